@@ -13,9 +13,9 @@ from common.operations.resize.rules import with_resize_condition, with_resize_st
 from common.operations.settings import with_operations
 from common.sdk import Apply, Gate, OperationType, Plan, Refused, Step, apply_all, with_gate
 from common.snapshot.copies.rules import with_copy_status
-from common.snapshot.rules import snapshot_events
-from common.snapshot.search import IGNORED_METRIC
-from common.snapshot.search_rules import with_search
+from common.snapshot.recovery.search import IGNORED_METRIC
+from common.snapshot.recovery.search_rules import with_search
+from common.snapshot.schedules.rules import snapshot_events
 from es_operator.objects.companions import companion_objects, delete_unused_objects, network_policies
 from es_operator.objects.services import disruption_budgets, services
 from es_operator.objects.storage import storage_classes

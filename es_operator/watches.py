@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from common.control.references import ReferenceIndex
+from common.control.reconcile.references import ReferenceIndex
 from common.helm.record import RECORD_PREFIX
 from common.kube.resource import NODE, STORAGE_CLASS
 from common.sdk import JOB, POD, SECRET, CustomResource, Key, Object, Resource, World
-from common.snapshot.observation import ON_DEMAND_LABEL
-from common.snapshot.observe import pending_resource_keys
+from common.snapshot.schedules.observation import ON_DEMAND_LABEL
+from common.snapshot.schedules.observe import pending_resource_keys
 from common.workload.names import MANAGED_BY
 from es_operator.api import v1_restore, v1_snapshot
 from es_operator.api.secret_references import referenced_secrets

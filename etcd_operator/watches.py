@@ -7,11 +7,11 @@ from typing import Any
 
 from msgspec import Struct
 
-from common.control.references import ReferenceIndex
+from common.control.reconcile.references import ReferenceIndex
 from common.kube.resource import CRD
 from common.sdk import JOB, POD, SECRET, SERVICE, STATEFUL_SET, CustomResource, Key, Resource, World
-from common.snapshot.observation import ON_DEMAND_LABEL
-from common.snapshot.observe import pending_resource_keys
+from common.snapshot.schedules.observation import ON_DEMAND_LABEL
+from common.snapshot.schedules.observe import pending_resource_keys
 from etcd_operator.api import coreos_v1beta2_backup, v1_snapshot
 from etcd_operator.api.hub import spec_of
 from etcd_operator.objects.restore import RESTORE_NAME_LABEL

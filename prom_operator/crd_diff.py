@@ -10,7 +10,7 @@ from pathlib import Path
 import msgspec
 import yaml
 
-from common.control.plan_command import print_error, write_output
+from common.control.commands.plan_command import print_error, write_output
 from common.kube.resource import CRD
 from common.resources.decode import format_validation_error
 from common.resources.drift import CrdSpec, Difference, differences

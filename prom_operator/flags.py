@@ -10,7 +10,7 @@ import re
 from collections.abc import Sequence
 from contextlib import suppress
 
-from common.control.flags import add_flag, add_switch
+from common.control.commands.flags import add_flag, add_switch
 from common.kube.quantity import QuantityError
 from common.kube.quantity import parse as parse_quantity
 from common.resources.fields import SUBDOMAIN_PATTERN

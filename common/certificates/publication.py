@@ -9,8 +9,8 @@ import msgspec
 from common.certificates.calls import PublishAuthority
 from common.certificates.parse import only_certificates
 from common.certificates.secret_keys import CA_BUNDLE
+from common.control.objects.ownership import write_object
 from common.control.operator import World
-from common.control.ownership import write_object
 from common.control.plan import Tolerated
 from common.kube.client import Client
 from common.kube.errors import ApiError

@@ -23,7 +23,7 @@ from common.kube.config import ClientConfig
 from common.kube.errors import NotFound, Unreachable, error_from_response
 from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.resource import Resource
-from common.snapshot.tls import shared_by_threads
+from common.snapshot.transfer.tls import shared_by_threads
 from common.version import VERSION
 
 Object = JsonDict

@@ -9,13 +9,13 @@ from typing import Any, Generic
 
 from typing_extensions import TypeVar
 
-from common.control import accepted_spec, legacy
 from common.control.admission import Admission, Operation
 from common.control.key import Key, owner_key
 from common.control.metrics import Instrumentation
 from common.control.plan import Call, Plan
-from common.control.retained import Retained
-from common.control.spec_hold import SpecHold
+from common.control.spec import accepted_spec, legacy
+from common.control.spec.retained import Retained
+from common.control.spec.spec_hold import SpecHold
 from common.kube.client import Client
 from common.kube.informer import Watch
 from common.kube.json_types import JsonDict

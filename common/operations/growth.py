@@ -6,9 +6,9 @@ from collections.abc import Iterable, Sequence
 
 from msgspec import Struct
 
+from common.control.objects.storage import GrowClaim
 from common.control.outcome import format_names
 from common.control.plan import Condition, Plan, Step
-from common.control.storage import GrowClaim
 from common.workload.pvc import ObservedPVC
 
 GROWTH_FACTOR = 1.5  # some clouds allow only a few expansions of a volume per day

@@ -11,8 +11,8 @@ from common.control.annotations.check import invalid_value
 from common.control.annotations.values import MAX_WINDOWS_LENGTH as MAX_WINDOWS_LENGTH
 from common.control.annotations.values import parse_windows
 from common.control.condition import epoch
-from common.control.operation_status import reported_running
 from common.control.plan import Plan, SpecFinding
+from common.control.reporting.operation_status import reported_running
 from common.control.verdict import HIBERNATED
 from common.keys import user_keys
 from common.kube.objects import HIBERNATED_REPLICAS, StatefulSet

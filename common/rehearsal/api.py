@@ -18,7 +18,7 @@ from common.resources.fields import (
     doc,
 )
 from common.resources.kind import AGE, Column, Kind, OneShot, Readiness, ValidationRule
-from common.snapshot.kinds import MESSAGE, PHASE
+from common.snapshot.one_time.kinds import MESSAGE, PHASE
 
 FAMILY = "rehearsal"
 CHECK_CONTAINER = "check"

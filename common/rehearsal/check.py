@@ -7,7 +7,7 @@ from common.rehearsal.api import CHECK_CONTAINER, FAMILY, RehearsalCheck
 from common.rehearsal.observation import RehearsalObservation
 from common.rehearsal.values import CheckAccess
 from common.snapshot.job_settings import JobSettings
-from common.snapshot.jobs import JobTemplate, build_job
+from common.snapshot.workloads.jobs import JobTemplate, build_job
 from common.workload import names
 from common.workload.assigned_uids import without_fixed_ids
 from common.workload.manifests import owner_reference

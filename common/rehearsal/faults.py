@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator
 from typing import NamedTuple
 
-from common.control import failures
-from common.control.readiness import STALLED
-from common.control.remedies import QUOTA_EXCEEDED
+from common.control.errors import failures
+from common.control.errors.remedies import QUOTA_EXCEEDED
+from common.control.reporting.readiness import STALLED
 from common.kube.objects import Pod
 from common.rehearsal import api
 from common.rehearsal.observation import RehearsalObservation

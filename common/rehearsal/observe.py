@@ -11,13 +11,13 @@ from functools import partial
 import msgspec
 from msgspec.structs import replace
 
-from common.control.bookkeeping import resource_key
 from common.control.condition import epoch
 from common.control.key import Key
-from common.control.one_shot import FINAL_PHASES
 from common.control.operator import World
 from common.control.plan import Reason, Refused
-from common.control.readiness import READY
+from common.control.reconcile.bookkeeping import resource_key
+from common.control.reporting.one_shot import FINAL_PHASES
+from common.control.reporting.readiness import READY
 from common.kube.errors import ApiError, Conflict
 from common.kube.json_types import JsonDict
 from common.kube.lookup import Lookup, LookupForbidden

@@ -5,13 +5,13 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.control.admission import Admission, Operation, OperationType
-from common.control.bookkeeping import resource_key
 from common.control.condition import epoch
 from common.control.key import Key
 from common.control.metadata.sources import cluster_name
-from common.control.one_shot import is_final
 from common.control.operator import World, oldest_resource
 from common.control.plan import Reason
+from common.control.reconcile.bookkeeping import resource_key
+from common.control.reporting.one_shot import is_final
 from common.kube.errors import Forbidden, NotFound
 from common.kube.json_types import JsonDict
 from common.kube.lookup import Lookup

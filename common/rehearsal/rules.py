@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control import failures
-from common.control.one_shot import FINAL_PHASES
+from common.control.errors import failures
 from common.control.plan import Action, Apply, Condition, Plan, Reason, Refused, Step
+from common.control.reporting.one_shot import FINAL_PHASES
 from common.control.verdict import reports_problem
 from common.rehearsal import api
 from common.rehearsal.application import RehearsalApplication

@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from common.control.outcome import format_names
 from common.control.plan import Refused
-from common.control.status import merge_patch
+from common.control.reporting.status import merge_patch
 from common.kube.json_types import JsonDict
 from common.kube.resource import NETWORK_POLICY
 from common.rehearsal.application import RehearsalApplication
@@ -21,8 +21,8 @@ from common.rehearsal.progress import noting
 from common.rehearsal.record import Record
 from common.rehearsal.selectors import HARMFUL_KINDS, Selector, placement_selectors
 from common.resources.kind import MAX_LABEL_LENGTH
-from common.snapshot.job_pods import AZURE_IDENTITY_LABEL
-from common.snapshot.restore import without_nulls
+from common.snapshot.one_time.restore import without_nulls
+from common.snapshot.workloads.job_pods import AZURE_IDENTITY_LABEL
 from common.workload.manifests import object_metadata, owner_reference, to_unstructured
 from common.workload.names import INSTANCE
 from common.workload.pod_template import as_mapping

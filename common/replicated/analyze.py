@@ -32,9 +32,9 @@ from common.replicated.api import ClusterStatus
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import ClusterObservation, resizes_of
 from common.replicated.resize import resize_application
-from common.snapshot import rules as snapshots
 from common.snapshot.copies.rules import copy_steps
-from common.snapshot.jobs import build_cron_job, cron_job_name
+from common.snapshot.schedules import rules as snapshots
+from common.snapshot.workloads.jobs import build_cron_job, cron_job_name
 from common.workload.names import check_name
 from common.workload.schedule import schedule_error
 

@@ -8,8 +8,8 @@ from typing import Annotated, ClassVar, Literal, TypeVar
 
 from msgspec import Meta, Struct, defstruct
 
-from common.control.accepted_spec import LastAcceptedSpec
 from common.control.admission import OperationStatuses
+from common.control.spec.accepted_spec import LastAcceptedSpec
 from common.control.verdict import RESIZED_IN_PLACE
 from common.keys.declaration import MetadataKey
 from common.kube.quantity import to_bytes
@@ -24,7 +24,7 @@ from common.resources.kind import AGE, Column, Kind, Readiness, Scale
 from common.snapshot import api as snapshot
 from common.snapshot.api import Destination, SnapshotSchedule
 from common.snapshot.job_settings import JOB_RESOURCES, JobSettings
-from common.snapshot.kinds import KEY, PHASE, BaseRunStatus, SnapshotDestination, run_kind
+from common.snapshot.one_time.kinds import KEY, PHASE, BaseRunStatus, SnapshotDestination, run_kind
 from common.workload.client_service import ClientService
 from common.workload.common_metadata import CommonMetadata
 

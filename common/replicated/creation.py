@@ -6,9 +6,9 @@ from msgspec.structs import replace
 
 from common.control.admission import Operation, OperationType
 from common.control.condition import epoch
-from common.control.operation_status import is_reported_running
 from common.control.outcome import format_names, proceed, wait
 from common.control.plan import Plan, Reason, Step, apply_all
+from common.control.reporting.operation_status import is_reported_running
 from common.replicated import objects, origin, recovery
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import (

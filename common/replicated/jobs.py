@@ -26,22 +26,23 @@ from common.replicated.application import DATA_DIRECTORY, Backups, ClusterContex
 from common.replicated.observation import JobResult
 from common.replicated.volumes import restored_bytes
 from common.resources.decode import decode_spec
-from common.snapshot import backups_program, catalog, entrypoint, list_program, listing, report, verification
 from common.snapshot.backends import open_storage
-from common.snapshot.backups_program import SNAPSHOT_MISSING
 from common.snapshot.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS, Failure
-from common.snapshot.jobs import SECRETS_DIRECTORY
+from common.snapshot.formats import listing, report
+from common.snapshot.formats.listing import StoredSnapshot
+from common.snapshot.formats.manifest import Manifest, Owner
+from common.snapshot.formats.result import encode_with_newest
 from common.snapshot.lineage import messages
 from common.snapshot.lineage.decision import latest
 from common.snapshot.lineage.graph import Lineage
 from common.snapshot.lineage.model import encode_ancestry
 from common.snapshot.lineage.store import hand_over_prefix, read_inventory
-from common.snapshot.listing import StoredSnapshot
-from common.snapshot.manifest import Manifest, Owner
-from common.snapshot.result import encode_with_newest
-from common.snapshot.search import DISMISS_ANNOTATION
-from common.snapshot.storage import Storage
-from common.snapshot.volume_errors import translate_volume_errors
+from common.snapshot.programs import backups_program, catalog, entrypoint, list_program, verification
+from common.snapshot.programs.backups_program import SNAPSHOT_MISSING
+from common.snapshot.recovery.search import DISMISS_ANNOTATION
+from common.snapshot.runtime.volume_errors import translate_volume_errors
+from common.snapshot.transfer.storage import Storage
+from common.snapshot.workloads.jobs import SECRETS_DIRECTORY
 
 STARTUP_TIMEOUT_SECONDS = 60.0
 VOLUME_NOT_EMPTY = "VolumeNotEmpty"

@@ -5,9 +5,9 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.control.admission import Operation, OperationType
+from common.control.objects.storage import delete_unbound_pvc, orphan_stateful_set
 from common.control.outcome import format_names, proceed, wait
 from common.control.plan import Condition, Plan, Reason
-from common.control.storage import delete_unbound_pvc, orphan_stateful_set
 from common.operations.moves import MOVING_VOLUMES, fit_problem
 from common.replicated import objects, scaling, volume_record, volumes
 from common.replicated.application import ReplicatedApplication

@@ -8,8 +8,8 @@ from posixpath import dirname
 from common.certificates.secret_keys import certificate_volume
 from common.certificates.spec import DesiredCertificates, Subject, dns_names
 from common.control.key import Key
+from common.control.objects.pvc_protection import PRUNE_PROTECTION
 from common.control.plan import Manifest
-from common.control.pvc_protection import PRUNE_PROTECTION
 from common.keys import core_keys
 from common.kube.json_types import JsonDict
 from common.kube.objects import ObjectMeta
@@ -23,10 +23,17 @@ from common.replicated.observation import ClusterObservation
 from common.replicated.origin import RESTORE_TARGET, data_id, first_copy, recorded, snapshot_member, state_annotations
 from common.resources.kind import CustomResource
 from common.snapshot.api import Destination, SnapshotSchedule
-from common.snapshot.arguments import bucket_options, format_args, key_prefix, lineage_options, s3_mounts, without_empty
-from common.snapshot.job_pods import with_container_user
-from common.snapshot.jobs import JobTemplate, SecretMount
-from common.snapshot.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
+from common.snapshot.schedules.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
+from common.snapshot.workloads.arguments import (
+    bucket_options,
+    format_args,
+    key_prefix,
+    lineage_options,
+    s3_mounts,
+    without_empty,
+)
+from common.snapshot.workloads.job_pods import with_container_user
+from common.snapshot.workloads.jobs import JobTemplate, SecretMount
 from common.workload import manifests, names
 from common.workload.client_service import ClientService, with_service_settings
 from common.workload.common_metadata import entries_of, with_pod_metadata

@@ -21,9 +21,9 @@ from common.operations.resize.observation import Resizes
 from common.operations.settings import Operations
 from common.replicated.api import ClusterSpec, SnapshotInfo
 from common.resources.kind import CustomResource
-from common.snapshot.observation import ObservedJob, ObservedSnapshots
-from common.snapshot.result import BaseResult
-from common.snapshot.search import BackupSearch
+from common.snapshot.formats.result import BaseResult
+from common.snapshot.recovery.search import BackupSearch
+from common.snapshot.schedules.observation import ObservedJob, ObservedSnapshots
 from common.workload import names
 from common.workload.pvc import ObservedPVC
 from common.workload.rehearsal_copy import is_copy

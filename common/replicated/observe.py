@@ -35,13 +35,13 @@ from common.replicated.certificates import publication
 from common.replicated.observation import ClusterObservation, JobResult, Member, SpecT, Workload
 from common.replicated.resize import resize_application
 from common.resources.kind import CustomResource
-from common.snapshot import observe as snapshots
 from common.snapshot.copies.observe import with_copies
-from common.snapshot.observation import SnapshotOutcome
-from common.snapshot.observed_copies import CopyPod
-from common.snapshot.result import decode_result
-from common.snapshot.search import BackupSearch
-from common.snapshot.search_observe import observe_search, schedule_locations
+from common.snapshot.formats.result import decode_result
+from common.snapshot.recovery.search import BackupSearch
+from common.snapshot.recovery.search_observe import observe_search, schedule_locations
+from common.snapshot.schedules import observe as snapshots
+from common.snapshot.schedules.observation import SnapshotOutcome
+from common.snapshot.schedules.observed_copies import CopyPod
 from common.workload.manifests import has_previous_owner
 from common.workload.payload import stored_data
 from common.workload.pvc import observe_pvc

@@ -5,14 +5,14 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.control.admission import Operation, OperationType
-from common.control.operation_status import is_reported_running
+from common.control.reporting.operation_status import is_reported_running
 from common.operations import hibernation
 from common.operations.gate import Gate
 from common.operations.resize.rules import resize_operation
 from common.replicated import certificates, creation, moves, rollout, scaling, volumes
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import BOOTSTRAP, CORE, ClusterObservation, resizes_of
-from common.snapshot.operations import snapshot_operations
+from common.snapshot.schedules.operations import snapshot_operations
 
 REPAIR = Operation(OperationType.REPAIR, "the replacement of a pod that does not work", identity=CORE)
 

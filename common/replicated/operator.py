@@ -10,13 +10,13 @@ from typing import NoReturn
 from common.certificates.calls import PublishAuthority, TlsCall
 from common.certificates.issuer import Issuer
 from common.certificates.publication import publish
-from common.control import cli
 from common.control.admission import Admission, Operation
+from common.control.commands import cli
 from common.control.key import Key, owner_key
+from common.control.objects.storage import AnnotateClaim, GrowClaim
 from common.control.operator import Operator, Reconciler, Reconcilers, World, owned_state, watch_owned
 from common.control.plan import Call, Tolerated
-from common.control.retained import WHEN_DELETED, WHEN_SCALED, Retained
-from common.control.storage import AnnotateClaim, GrowClaim
+from common.control.spec.retained import WHEN_DELETED, WHEN_SCALED, Retained
 from common.kube import resource as kinds
 from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict
@@ -37,10 +37,10 @@ from common.replicated.observe import MAX_MEMBERS, check_resources, connections,
 from common.replicated.operations import cached_blocker
 from common.replicated.rehearsal import rehearsal_application
 from common.resources.kind import CustomResource
-from common.snapshot.act import create_restored_cluster
-from common.snapshot.limits import schedule_limits
-from common.snapshot.observation import ON_DEMAND_LABEL
-from common.snapshot.restore import CreateCluster
+from common.snapshot.one_time.act import create_restored_cluster
+from common.snapshot.one_time.restore import CreateCluster
+from common.snapshot.schedules.limits import schedule_limits
+from common.snapshot.schedules.observation import ON_DEMAND_LABEL
 from common.workload.pvc_annotations import annotate_pvc
 from common.workload.pvc_expansion import expand_pvc
 from common.workload.rehearsal_copy import is_copy

@@ -8,7 +8,7 @@ from __future__ import annotations
 import msgspec
 from msgspec import Struct
 
-from common.control.storage import AnnotateClaim
+from common.control.objects.storage import AnnotateClaim
 from common.keys import core_keys
 from common.replicated.api import SnapshotInfo
 from common.replicated.application import ReplicatedApplication

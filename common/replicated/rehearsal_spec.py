@@ -14,8 +14,8 @@ from common.replicated import objects
 from common.replicated.api import ClusterSpec, RestoreSource
 from common.replicated.application import Rehearsals, ReplicatedApplication
 from common.replicated.observation import ClusterObservation
-from common.snapshot.arguments import key_prefix
-from common.snapshot.restore import without_nulls
+from common.snapshot.one_time.restore import without_nulls
+from common.snapshot.workloads.arguments import key_prefix
 from common.workload.manifests import to_unstructured
 
 NOT_ISOLATED = "CopyNotIsolated"

@@ -6,9 +6,9 @@ from collections.abc import Sequence
 
 from common.control.admission import Exemption, Operation, OperationType
 from common.control.condition import epoch
-from common.control.operation_status import is_reported_running
 from common.control.outcome import proceed, wait
 from common.control.plan import Plan
+from common.control.reporting.operation_status import is_reported_running
 from common.operations.gate import Gate
 from common.operations.resize.observation import RECORD
 from common.operations.resize.rules import with_resize_obstacle

@@ -15,13 +15,13 @@ from common.replicated.observation import RESTORED, ClusterObservation
 from common.replicated.observe import observe_objects, snapshot_format
 from common.replicated.operations import cached_gate, is_interrupted
 from common.resources.kind import CustomResource
-from common.snapshot import on_demand
 from common.snapshot.api import Destination
-from common.snapshot.arguments import default_destination
-from common.snapshot.jobs import JobTemplate
-from common.snapshot.observation import OnDemandObservation, OnDemandSnapshot
-from common.snapshot.observe import observe_snapshot_request, observe_snapshot_run
-from common.snapshot.restore import CREATED_BY_RESTORE, create_cluster_call
+from common.snapshot.one_time import on_demand
+from common.snapshot.one_time.restore import CREATED_BY_RESTORE, create_cluster_call
+from common.snapshot.schedules.observation import OnDemandObservation, OnDemandSnapshot
+from common.snapshot.schedules.observe import observe_snapshot_request, observe_snapshot_run
+from common.snapshot.workloads.arguments import default_destination
+from common.snapshot.workloads.jobs import JobTemplate
 from common.workload.manifests import owner_reference
 
 RESTORE_POLL_SECONDS = 3.0

@@ -8,8 +8,8 @@ from msgspec.structs import replace
 
 from common.control.admission import OperationType
 from common.control.condition import timestamp
+from common.control.objects.pvc_protection import terminating_pvcs_condition
 from common.control.plan import Condition, Plan, Reason
-from common.control.pvc_protection import terminating_pvcs_condition
 from common.operations import growth, hibernation, table
 from common.operations.gate import waiting_message
 from common.operations.report import OPERATION_WAITS, with_gate
@@ -30,9 +30,9 @@ from common.replicated.api import ClusterStatus
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import ClusterObservation, resizes_of
 from common.replicated.resize import resize_application
-from common.snapshot import rules as snapshots
 from common.snapshot.copies.rules import copy_statuses, with_copy_status
-from common.snapshot.schedule_metrics import schedule_metrics
+from common.snapshot.schedules import rules as snapshots
+from common.snapshot.schedules.schedule_metrics import schedule_metrics
 
 _NOT_EDITS = (OperationType.SNAPSHOT, OperationType.MAINTENANCE, OperationType.HIBERNATE, OperationType.CA_ROTATION)
 """The members match the spec while these are requested, or another condition says that they do not."""

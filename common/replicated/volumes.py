@@ -3,16 +3,16 @@
 from __future__ import annotations
 
 from common.control.admission import Operation, OperationType
+from common.control.objects.storage import await_expansion, expansion_unsupported, start_expansion
 from common.control.outcome import REQUEUE_WAIT_SECONDS
 from common.control.plan import Plan
-from common.control.storage import await_expansion, expansion_unsupported, start_expansion
 from common.kube.quantity import to_bytes
 from common.operations.growth import VolumeUsage, grow_volumes, recovery_volume_bytes
 from common.replicated import objects, origin
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import CORE, ClusterObservation
 from common.replicated.volume_record import members_to_move
-from common.snapshot.listing import StoredSnapshot
+from common.snapshot.formats.listing import StoredSnapshot
 
 NEARLY_FULL = 0.8
 

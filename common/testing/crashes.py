@@ -16,7 +16,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
-from common.control import cli
+from common.control.commands import cli
 from common.control.key import Key
 from common.control.operator import Operator, World
 from common.control.plan import Call

@@ -10,10 +10,10 @@ import msgspec
 from msgspec.structs import replace
 
 from common.certificates.observation import ObservedCA, ObservedCertificate, ObservedCertificates
-from common.control.offline import load_world
+from common.control.commands.offline import load_world
 from common.control.operator import Operator
 from common.control.plan import Manifest, Plan
-from common.control.planner import compute_plan, with_plain_status
+from common.control.reconcile.planner import compute_plan, with_plain_status
 from common.kube.objects import ObjectMeta
 from common.kube.quantity import to_bytes
 from common.operations.settings import read_operations

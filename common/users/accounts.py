@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import Any
 
-from common.control.bookkeeping import resource_key
 from common.control.operator import World
+from common.control.reconcile.bookkeeping import resource_key
 from common.kube.client import Client
 from common.kube.errors import Conflict, Forbidden, NotFound
 from common.kube.objects import Object, ObjectMeta

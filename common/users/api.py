@@ -6,7 +6,7 @@ from typing import Annotated, TypeVar
 
 from msgspec import Struct
 
-from common.control.accepted_spec import LastAcceptedSpec
+from common.control.spec.accepted_spec import LastAcceptedSpec
 from common.keys import user_keys
 from common.kube.resource import Resource
 from common.resources.fields import Conditions, Label, ObjectName, ObservedGeneration, doc

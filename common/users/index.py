@@ -7,9 +7,9 @@ from functools import partial
 from typing import Any
 from weakref import WeakKeyDictionary
 
-from common.control.bookkeeping import resource_key
 from common.control.key import Key, owner_key
 from common.control.operator import World
+from common.control.reconcile.bookkeeping import resource_key
 from common.kube.objects import Object
 from common.kube.resource import SECRET
 from common.resources.kind import CustomResource

@@ -6,8 +6,8 @@ from collections.abc import Callable, Container, Sequence
 from dataclasses import dataclass
 from typing import Generic
 
-from common.control import accepted_spec
 from common.control.plan import Reason
+from common.control.spec import accepted_spec
 from common.resources.kind import MAX_LABEL_LENGTH, CustomResource, Kind
 from common.users.api import ALLOWED_NAMESPACES_FIELD, AllowedT, UserSpec, UserSpecT
 

@@ -17,7 +17,7 @@ from functools import partial
 import msgspec
 from msgspec.structs import replace
 
-from common.control.ownership import set_secret_owner, write_object
+from common.control.objects.ownership import set_secret_owner, write_object
 from common.kube.secrets import read_secret, secret_version
 from common.sdk import SECRET, Client, Conflict, CustomResource, JsonDict, Key, Secret, World
 from common.users.accounts import observe_accounts

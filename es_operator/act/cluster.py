@@ -7,8 +7,8 @@ import json
 from contextlib import suppress
 
 from common.certificates.calls import DropAuthority, PublishAuthority, TlsCall
-from common.control.executor import execute_delete
-from common.control.storage import GrowClaim, orphan_stateful_set
+from common.control.objects.storage import GrowClaim, orphan_stateful_set
+from common.control.reconcile.executor import execute_delete
 from common.kube.client import annotate_pod
 from common.operations.resize.act import act_on_resize
 from common.operations.resize.observation import ResizeCall

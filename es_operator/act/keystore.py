@@ -7,7 +7,7 @@ from collections.abc import Mapping
 
 import msgspec
 
-from common.control.ownership import write_object
+from common.control.objects.ownership import write_object
 from common.kube.client import annotate_pod
 from common.kube.ownership import write_secret
 from common.kube.secrets import read_secret

@@ -17,7 +17,7 @@ from common.certificates.public_roots import public_roots
 from common.certificates.publication import publish
 from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY, STANDARD_KEYS
 from common.certificates.spec import Subject
-from common.control.ownership import write_object
+from common.control.objects.ownership import write_object
 from common.control.plan import Tolerated
 from common.kube.secrets import read_secret, secret_version
 from common.sdk import SECRET, ApiError, Client, Conflict, CustomResource, Key, Secret, World

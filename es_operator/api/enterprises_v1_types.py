@@ -6,7 +6,7 @@ from typing import Annotated
 
 from msgspec import Meta, Struct, field
 
-from common.control.accepted_spec import LastAcceptedSpec
+from common.control.spec.accepted_spec import LastAcceptedSpec
 from common.resources.fields import CertificatesExpire, EmbeddedList, Text
 from common.sdk import Conditions, Embedded, ObservedGeneration, doc, matching
 from common.snapshot.api import ENDPOINT_PATTERN, LastSnapshotTime

@@ -6,7 +6,7 @@ from typing import Annotated, Literal
 
 from msgspec import Meta, Struct, field
 
-from common.control.accepted_spec import LastAcceptedSpec
+from common.control.spec.accepted_spec import LastAcceptedSpec
 from common.operations.api import Hibernated, MaintenanceWindows, Rebalancing
 from common.resources.fields import CertificatesExpire, Image, ObjectName, Text, keyed
 from common.resources.kind import AGE

@@ -6,8 +6,8 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from common.sdk import Admission, Call, Client, CustomResource, Destination, Gate, Key, Operation, Plan, Reason, World
-from common.snapshot.observe import job_image
-from common.snapshot.on_demand import FINAL_PHASES, pending_plan, waiting_plan
+from common.snapshot.one_time.on_demand import FINAL_PHASES, pending_plan, waiting_plan
+from common.snapshot.schedules.observe import job_image
 from common.workload.manifests import owner_reference
 from es_operator.act.keystore import write_keystore
 from es_operator.act.preconditions import require_resource

@@ -8,7 +8,7 @@ from contextlib import asynccontextmanager
 from msgspec.structs import replace
 
 from common.certificates.secret_keys import CA_BUNDLE
-from common.control.bookkeeping import resource_key
+from common.control.reconcile.bookkeeping import resource_key
 from common.rehearsal.application import RehearsalApplication
 from common.rehearsal.reconciler import rehearsal_reconciler
 from common.rehearsal.values import CheckAccess

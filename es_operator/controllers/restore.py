@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.failures import FAILED
+from common.control.errors.failures import FAILED
 from common.control.outcome import REQUEUE_WAIT_SECONDS
 from common.operations.report import OPERATION_WAITS
 from common.sdk import (
@@ -23,12 +23,8 @@ from common.sdk import (
     World,
     admitted_steps,
 )
-from common.snapshot.act import create_restored_cluster
-from common.snapshot.arguments import default_destination, without_empty
-from common.snapshot.jobs import build_job, on_demand_job_name
-from common.snapshot.observation import OnDemandObservation
-from common.snapshot.observe import find_missing_secrets, jobs_with_pods, observe_job
-from common.snapshot.on_demand import (
+from common.snapshot.one_time.act import create_restored_cluster
+from common.snapshot.one_time.on_demand import (
     FINAL_PHASES,
     final_condition,
     final_status,
@@ -37,8 +33,12 @@ from common.snapshot.on_demand import (
     name_too_long,
     status_with_start_time,
 )
-from common.snapshot.operations import run_operation, waiting_reason
-from common.snapshot.restore import CREATED_BY_RESTORE, CreateCluster, create_cluster_call
+from common.snapshot.one_time.restore import CREATED_BY_RESTORE, CreateCluster, create_cluster_call
+from common.snapshot.schedules.observation import OnDemandObservation
+from common.snapshot.schedules.observe import find_missing_secrets, jobs_with_pods, observe_job
+from common.snapshot.schedules.operations import run_operation, waiting_reason
+from common.snapshot.workloads.arguments import default_destination, without_empty
+from common.snapshot.workloads.jobs import build_job, on_demand_job_name
 from common.workload.rehearsal_copy import is_copy
 from es_operator.api import v1, v1_restore
 from es_operator.api.plain_spec import plain_spec

@@ -5,11 +5,11 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.sdk import CustomResource, Destination, Key, Plan, SnapshotOutcome, World
-from common.snapshot.arguments import default_destination
-from common.snapshot.jobs import JobTemplate
-from common.snapshot.observation import OnDemandSnapshot
-from common.snapshot.observe import observe_snapshot_request, observe_snapshot_run
-from common.snapshot.on_demand import analyze_on_demand_snapshot
+from common.snapshot.one_time.on_demand import analyze_on_demand_snapshot
+from common.snapshot.schedules.observation import OnDemandSnapshot
+from common.snapshot.schedules.observe import observe_snapshot_request, observe_snapshot_run
+from common.snapshot.workloads.arguments import default_destination
+from common.snapshot.workloads.jobs import JobTemplate
 from es_operator.api.snapshots import SnapshotSummary
 from es_operator.controllers.access import ClusterAccess, add_repository_keys, observe_access
 from es_operator.objects.backup import repository_for, snapshot_task

@@ -8,7 +8,7 @@ from functools import partial
 
 from common.certificates.parse import InvalidCertificate, parse_certificate
 from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE
-from common.control.bookkeeping import resource_key
+from common.control.reconcile.bookkeeping import resource_key
 from common.sdk import CustomResource, Reason, Secret, World
 from common.users.application import Connection, UserApplication
 from common.users.identity import password_of

@@ -14,7 +14,7 @@ from msgspec.structs import replace
 from common.control.condition import epoch
 from common.sdk import Failure, format_names, timestamp
 from common.snapshot.lineage.model import Ancestry, Fork, encode_ancestry
-from common.snapshot.restore import SKIP_INITIAL_RESTORE
+from common.snapshot.one_time.restore import SKIP_INITIAL_RESTORE
 from es_operator.client.restore_target import (
     delete_indices,
     has_taken_writes,

@@ -16,7 +16,6 @@ from msgspec.structs import replace
 
 from common.sdk import Failure, timestamp
 from common.snapshot.coverage import shrinkage_warning
-from common.snapshot.entrypoint import BaseSnapshotRequest, owner_from, request_from, run_snapshot_job, snapshot_parser
 from common.snapshot.failure import (
     OBJECT_LOCKED,
     PERMANENT_REASONS,
@@ -24,13 +23,20 @@ from common.snapshot.failure import (
     STORAGE_FULL,
     WRONG_CLUSTER,
 )
+from common.snapshot.formats.manifest import Owner
+from common.snapshot.formats.result import MAX_LISTED_SNAPSHOTS, encode_with_newest
 from common.snapshot.lineage.model import Branch
 from common.snapshot.lineage.store import record_branch
-from common.snapshot.manifest import Owner
-from common.snapshot.object_lock import describe_locks
-from common.snapshot.result import MAX_LISTED_SNAPSHOTS, encode_with_newest
+from common.snapshot.programs.entrypoint import (
+    BaseSnapshotRequest,
+    owner_from,
+    request_from,
+    run_snapshot_job,
+    snapshot_parser,
+)
 from common.snapshot.retention import after_retention
-from common.snapshot.storage import Storage
+from common.snapshot.transfer.object_lock import describe_locks
+from common.snapshot.transfer.storage import Storage
 from es_operator.api.s3_support import DESTINATION_UNSUPPORTED
 from es_operator.api.versions import Version
 from es_operator.client.restore_target import read_inventory

@@ -10,14 +10,14 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 
 from common.sdk import Failure
-from common.snapshot.backups_program import BackupFormat, run_backups_program
-from common.snapshot.copying import Copier
 from common.snapshot.failure import CHECKSUM_MISMATCH, Ignoring
-from common.snapshot.list_program import ListRequest
-from common.snapshot.listing import COMPLETE, StoredSnapshot
-from common.snapshot.report import Check
-from common.snapshot.storage import Storage
-from common.snapshot.tar import TarEntry, tar_stream
+from common.snapshot.formats.listing import COMPLETE, StoredSnapshot
+from common.snapshot.formats.report import Check
+from common.snapshot.programs.backups_program import BackupFormat, run_backups_program
+from common.snapshot.programs.copying import Copier
+from common.snapshot.programs.list_program import ListRequest
+from common.snapshot.streams.tar import TarEntry, tar_stream
+from common.snapshot.transfer.storage import Storage
 from es_operator.jobs.listing import read_snapshots
 from es_operator.jobs.repository_blobs import part_name
 from es_operator.jobs.repository_copy import RepositoryCopy

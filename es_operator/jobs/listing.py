@@ -14,14 +14,14 @@ from msgspec.structs import replace
 
 from common.sdk import Failure, timestamp
 from common.snapshot.coverage import Coverage, Part
-from common.snapshot.entrypoint import retry_failures
 from common.snapshot.failure import OBJECT_MISSING, STORAGE_ERROR
+from common.snapshot.formats.listing import COMPLETE, FAILED, LATEST, PARTIAL, StoredSnapshot, newest_first, select
+from common.snapshot.formats.manifest import Owner
 from common.snapshot.lineage.decision import latest
 from common.snapshot.lineage.store import OWNER_MARKER, read_inventory
-from common.snapshot.list_program import ListRequest, list_parser, run_list_program
-from common.snapshot.listing import COMPLETE, FAILED, LATEST, PARTIAL, StoredSnapshot, newest_first, select
-from common.snapshot.manifest import Owner
-from common.snapshot.storage import Storage
+from common.snapshot.programs.entrypoint import retry_failures
+from common.snapshot.programs.list_program import ListRequest, list_parser, run_list_program
+from common.snapshot.transfer.storage import Storage
 from es_operator.jobs import safety
 from es_operator.jobs.coverage import label_of
 from es_operator.jobs.ownership import is_own_folder, recorded_owner

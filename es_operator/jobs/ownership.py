@@ -10,10 +10,10 @@ from collections.abc import Sequence
 from common.sdk import Failure
 from common.snapshot.backends import open_storage
 from common.snapshot.failure import PREFIX_TAKEN
+from common.snapshot.formats.manifest import Owner
 from common.snapshot.lineage.store import OWNER_MARKER, claim_prefix
-from common.snapshot.manifest import Owner
-from common.snapshot.retry import PROMPT_SECONDS
-from common.snapshot.storage import BucketConfig, Storage
+from common.snapshot.transfer.retry import PROMPT_SECONDS
+from common.snapshot.transfer.storage import BucketConfig, Storage
 from common.workload.manifests import decode_or
 from es_operator.client.snapshots import SnapshotInfo
 from es_operator.jobs.repository_files import READ_ONLY_MARKER

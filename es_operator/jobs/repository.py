@@ -15,8 +15,8 @@ from typing import TypeVar
 from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE
 from common.sdk import Failure, Provider
 from common.snapshot.failure import OBJECT_MISSING
-from common.snapshot.jobs import SECRETS_DIRECTORY as SECRETS
-from common.snapshot.storage import BucketConfig
+from common.snapshot.transfer.storage import BucketConfig
+from common.snapshot.workloads.jobs import SECRETS_DIRECTORY as SECRETS
 from es_operator.api.versions import parse_versions
 from es_operator.client.cluster import RequestFailed, Unreachable, connect
 from es_operator.client.credentials import Credentials, parse_credentials

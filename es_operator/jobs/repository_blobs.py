@@ -14,8 +14,8 @@ from itertools import chain
 
 from common.sdk import Failure
 from common.snapshot.failure import OBJECT_ARCHIVED, OBJECT_MISSING
-from common.snapshot.parallel import transfer_slot
-from common.snapshot.storage import Storage, StoredObject
+from common.snapshot.transfer.parallel import transfer_slot
+from common.snapshot.transfer.storage import Storage, StoredObject
 
 DAMAGED = "The file does not match its checksum"
 MISSING = "The file is missing"

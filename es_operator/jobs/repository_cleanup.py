@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Iterable
 
-from common.snapshot.parallel import in_parallel, transfer_slot
+from common.snapshot.transfer.parallel import in_parallel, transfer_slot
 from es_operator.jobs import repository_blobs as blobs
 from es_operator.jobs.repository_blobs import Files, ShardSnapshot
 from es_operator.jobs.repository_files import MAX_INDICES, Folder, RepositoryFiles, generations

@@ -6,11 +6,11 @@ import time
 from collections.abc import Collection, Iterable
 
 from common.sdk import Failure
-from common.snapshot.copying import COPY_DIFFERS, VERIFIED_EARLIER, Copier
 from common.snapshot.failure import ACCESS_DENIED, OBJECT_LOCKED, OBJECT_MISSING, STORAGE_FULL, Ignoring
-from common.snapshot.listing import COMPLETE, LATEST, StoredSnapshot, select
-from common.snapshot.object_lock import Lock, describe_locks
-from common.snapshot.report import Check
+from common.snapshot.formats.listing import COMPLETE, LATEST, StoredSnapshot, select
+from common.snapshot.formats.report import Check
+from common.snapshot.programs.copying import COPY_DIFFERS, VERIFIED_EARLIER, Copier
+from common.snapshot.transfer.object_lock import Lock, describe_locks
 from es_operator.jobs.listing import stored_snapshots
 from es_operator.jobs.repository_cleanup import Cleanup
 from es_operator.jobs.repository_files import READ_ONLY_MARKER, RepositoryFiles

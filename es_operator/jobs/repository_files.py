@@ -11,9 +11,9 @@ import msgspec
 
 from common.sdk import Failure
 from common.snapshot.failure import OBJECT_MISSING, STORAGE_ERROR
-from common.snapshot.parallel import in_parallel
-from common.snapshot.report import Check
-from common.snapshot.storage import Storage, StoredObject
+from common.snapshot.formats.report import Check
+from common.snapshot.transfer.parallel import in_parallel
+from common.snapshot.transfer.storage import Storage, StoredObject
 from es_operator.api.s3_support import DESTINATION_UNSUPPORTED
 from es_operator.jobs import repository_blobs as blobs
 from es_operator.jobs.repository_blobs import Files, ShardSnapshot

@@ -11,9 +11,9 @@ from functools import partial
 from typing import NamedTuple
 
 from common.sdk import Failure
-from common.snapshot.copying import Copier
-from common.snapshot.parallel import in_parallel
-from common.snapshot.storage import StoredObject
+from common.snapshot.programs.copying import Copier
+from common.snapshot.transfer.parallel import in_parallel
+from common.snapshot.transfer.storage import StoredObject
 from es_operator.jobs import repository_blobs as blobs
 from es_operator.jobs.repository_blobs import Files, ShardSnapshot
 from es_operator.jobs.repository_files import MAX_INDICES, Folder, RepositoryFiles, index_folder

@@ -11,14 +11,14 @@ from msgspec.structs import replace
 
 from common.sdk import Failure, format_names
 from common.snapshot.backends import open_storage
-from common.snapshot.entrypoint import request_from, run_restore_job
 from common.snapshot.failure import ACCESS_DENIED, CREDENTIALS_MISSING, IDENTITY_REJECTED, PERMANENT_REASONS
+from common.snapshot.formats.listing import PARTIAL, StoredSnapshot
 from common.snapshot.lineage import store
 from common.snapshot.lineage.decision import latest
 from common.snapshot.lineage.model import encode_ancestry
 from common.snapshot.lineage.store import OWNER_MARKER
-from common.snapshot.listing import PARTIAL, StoredSnapshot
-from common.snapshot.storage import Storage
+from common.snapshot.programs.entrypoint import request_from, run_restore_job
+from common.snapshot.transfer.storage import Storage
 from es_operator.client.restore_target import has_security_plugin, read_inventory
 from es_operator.client.snapshots import PLUGIN_MISSING, SnapshotClient, SnapshotInfo
 from es_operator.jobs import safety

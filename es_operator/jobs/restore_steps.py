@@ -10,7 +10,7 @@ import msgspec
 from msgspec.structs import replace
 
 from common.sdk import Failure
-from common.snapshot.storage import bucket_config_of
+from common.snapshot.transfer.storage import bucket_config_of
 from es_operator.api.snapshots import NO_FEATURE_STATES
 from es_operator.api.versions import Version
 from es_operator.client.restore_target import read_inventory

@@ -9,10 +9,10 @@ from itertools import pairwise
 from common.sdk import Failure
 from common.snapshot.coverage import Coverage, Part, Piece, irreplaceable
 from common.snapshot.failure import OBJECT_MISSING
-from common.snapshot.manifest import Owner
-from common.snapshot.object_lock import Lock
+from common.snapshot.formats.manifest import Owner
 from common.snapshot.retention import expired
-from common.snapshot.storage import Storage
+from common.snapshot.transfer.object_lock import Lock
+from common.snapshot.transfer.storage import Storage
 from es_operator.client.snapshots import SnapshotInfo
 from es_operator.jobs import safety
 from es_operator.jobs.coverage import CoveredSnapshot, failed_indices, unsaved_among

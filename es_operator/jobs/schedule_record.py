@@ -7,7 +7,7 @@ from msgspec import Struct
 
 from common.sdk import Failure
 from common.snapshot.failure import OBJECT_MISSING, Ignoring
-from common.snapshot.storage import Storage
+from common.snapshot.transfer.storage import Storage
 from common.workload.manifests import decode_or_none
 
 SCHEDULES_FOLDER = ".schedules/"

@@ -6,7 +6,7 @@ import re
 
 from common.sdk import Failure
 from common.snapshot import failure
-from common.snapshot.s3_errors import FULL, FULL_REMEDY
+from common.snapshot.transfer.s3_errors import FULL, FULL_REMEDY
 from es_operator.client.snapshots import PLUGIN_MISSING, REQUEST_REJECTED
 
 SNAPSHOT_FAILED, SNAPSHOT_PARTIAL = "SnapshotFailed", "SnapshotPartial"

@@ -9,7 +9,8 @@ from collections.abc import Mapping
 from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE
 from common.keys import label_keys
 from common.sdk import Destination, Key
-from common.snapshot.arguments import (
+from common.snapshot.schedules.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
+from common.snapshot.workloads.arguments import (
     bucket_options,
     default_destination,
     format_args,
@@ -17,9 +18,16 @@ from common.snapshot.arguments import (
     s3_mounts,
     without_empty,
 )
-from common.snapshot.job_pods import inherited_patch, with_container_user
-from common.snapshot.jobs import JobTemplate, Manifest, SecretMount, build_cron_job, build_job, cron_job_name, job_name
-from common.snapshot.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
+from common.snapshot.workloads.job_pods import inherited_patch, with_container_user
+from common.snapshot.workloads.jobs import (
+    JobTemplate,
+    Manifest,
+    SecretMount,
+    build_cron_job,
+    build_job,
+    cron_job_name,
+    job_name,
+)
 from common.workload import names
 from common.workload.assigned_uids import without_fixed_ids
 from common.workload.manifests import owner_reference

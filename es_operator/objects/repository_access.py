@@ -9,9 +9,9 @@ import msgspec
 from msgspec.structs import replace
 
 from common.sdk import BackupVolume, Destination, JsonDict, JsonMapping
-from common.snapshot.job_pods import AZURE_IDENTITY_LABEL, backup_volume
-from common.snapshot.jobs import Manifest, build_job, job_name
-from common.snapshot.search import Location, listing_template
+from common.snapshot.recovery.search import Location, listing_template
+from common.snapshot.workloads.job_pods import AZURE_IDENTITY_LABEL, backup_volume
+from common.snapshot.workloads.jobs import Manifest, build_job, job_name
 from common.workload import names
 from common.workload.pod_template import as_mapping, as_mappings, merge_pod_template
 from common.workload.rehearsal_copy import is_copy

@@ -9,9 +9,9 @@ import msgspec
 from msgspec.structs import replace
 
 from common.keys import label_keys
-from common.snapshot.arguments import bucket_options, without_empty
-from common.snapshot.jobs import JobTemplate, Manifest, build_cron_job, drill_name
-from common.snapshot.observation import SCHEDULE_LABEL
+from common.snapshot.schedules.observation import SCHEDULE_LABEL
+from common.snapshot.workloads.arguments import bucket_options, without_empty
+from common.snapshot.workloads.jobs import JobTemplate, Manifest, build_cron_job, drill_name
 from common.workload.manifests import container_security
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.snapshots import IndexSchedule

@@ -9,8 +9,8 @@ from typing import NamedTuple
 import msgspec
 from msgspec.structs import replace
 
-from common.control import retained
-from common.control.pvc_protection import PRUNE_PROTECTION
+from common.control.objects.pvc_protection import PRUNE_PROTECTION
+from common.control.spec import retained
 from common.keys import core_keys, es_keys
 from common.operations.moves import VolumeSpec
 from common.operations.resize.sizes import with_sizes

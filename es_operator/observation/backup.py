@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from msgspec import Struct
 
 from common.sdk import BaseResult, Destination, JobSettings, Key, Retention
-from common.snapshot import observation
+from common.snapshot.schedules import observation
 from es_operator.api.snapshots import SnapshotSummary
 
 BackupObservation = observation.ObservedSnapshots[SnapshotSummary]

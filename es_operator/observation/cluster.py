@@ -11,8 +11,8 @@ from common.operations.moves import Move, recorded_moves
 from common.operations.resize.observation import Resizes
 from common.resources.renamed import RenamedFields
 from common.sdk import Key, ObjectMeta, Operation, Operations, OperationType, Resource
-from common.snapshot.observation import ObservedDrills
-from common.snapshot.search import BackupSearch
+from common.snapshot.recovery.search import BackupSearch
+from common.snapshot.schedules.observation import ObservedDrills
 from es_operator.api.v1 import ElasticsearchClusterSpec
 from es_operator.api.versions import (
     OLDEST_OPENSEARCH,

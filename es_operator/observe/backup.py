@@ -9,12 +9,18 @@ from msgspec.structs import replace
 from common.control.condition import epoch
 from common.sdk import CopyPod, CustomResource, Job, Key, ObjectMeta, ObservedSnapshots, Pod, SnapshotOutcome, World
 from common.snapshot.copies.observe import with_copies
-from common.snapshot.observation import SCHEDULE_LABEL, ObservedDrill, ObservedDrills
-from common.snapshot.observe import SnapshotJobFormat, jobs_with_pods, observe_cron_jobs, read_result, snapshot_outcome
-from common.snapshot.restore import CREATED_BY_RESTORE, initial_restore_name
-from common.snapshot.result import decode_result
-from common.snapshot.search import BackupSearch
-from common.snapshot.search_observe import observe_search, schedule_locations
+from common.snapshot.formats.result import decode_result
+from common.snapshot.one_time.restore import CREATED_BY_RESTORE, initial_restore_name
+from common.snapshot.recovery.search import BackupSearch
+from common.snapshot.recovery.search_observe import observe_search, schedule_locations
+from common.snapshot.schedules.observation import SCHEDULE_LABEL, ObservedDrill, ObservedDrills
+from common.snapshot.schedules.observe import (
+    SnapshotJobFormat,
+    jobs_with_pods,
+    observe_cron_jobs,
+    read_result,
+    snapshot_outcome,
+)
 from common.workload import names
 from es_operator.api import v1, v1_restore
 from es_operator.api.snapshots import SnapshotSummary

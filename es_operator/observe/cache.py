@@ -8,13 +8,13 @@ import msgspec
 from msgspec.structs import replace
 
 from common.control.condition import epoch
-from common.control.operation_status import reported_running
 from common.control.operator import oldest_resource, resource_keys
+from common.control.reporting.operation_status import reported_running
 from common.kube import objects as kube
 from common.kube import resource as kinds
 from common.operations.observe import observe_operations
 from common.sdk import CustomResource, Destination, Key, World
-from common.snapshot.observe import observe_snapshot_jobs
+from common.snapshot.schedules.observe import observe_snapshot_jobs
 from common.workload.assigned_uids import uses_assigned_uids, without_fixed_ids
 from common.workload.manifests import decode_or, has_previous_owner
 from common.workload.names import APPLICATION as APPLICATION_LABEL

@@ -7,7 +7,7 @@ from functools import partial
 
 from msgspec.structs import replace
 
-from common.control.ownership import find_unmanaged
+from common.control.objects.ownership import find_unmanaged
 from common.kube.address import pod_address
 from common.kube.quantity import QuantityError, to_bytes
 from common.operations.observe import observe_imbalance

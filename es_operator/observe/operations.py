@@ -6,12 +6,12 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.control.failures import FAILED
+from common.control.errors.failures import FAILED
 from common.sdk import JOB, CustomResource, Job, Key, Operation, OperationType, World
-from common.snapshot.jobs import on_demand_job_name
-from common.snapshot.observe import job_start_error, jobs_with_pods
-from common.snapshot.on_demand import FINAL_PHASES
-from common.snapshot.operations import reported_obstacle, run_operation, snapshot_operations
+from common.snapshot.one_time.on_demand import FINAL_PHASES
+from common.snapshot.schedules.observe import job_start_error, jobs_with_pods
+from common.snapshot.schedules.operations import reported_obstacle, run_operation, snapshot_operations
+from common.snapshot.workloads.jobs import on_demand_job_name
 from es_operator.api import v1_restore, v1_snapshot
 from es_operator.objects.backup import RESTORE_APPLICATION, VERIFICATION_LABEL
 from es_operator.objects.restore import RESTORE_JOB_SUFFIX, RESTORE_LABEL

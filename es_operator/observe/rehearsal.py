@@ -7,12 +7,12 @@ from contextlib import suppress
 from msgspec import Raw, Struct
 from msgspec.structs import replace
 
-from common.control.bookkeeping import resource_key
+from common.control.reconcile.bookkeeping import resource_key
 from common.kube.lookup import LookupForbidden
 from common.rehearsal.values import NO_BACKUP, RestoredBackup
 from common.sdk import CONFIG_MAP, CustomResource, JsonDict, Key, Reason, World
-from common.snapshot.arguments import default_destination
-from common.snapshot.restore import initial_restore_name
+from common.snapshot.one_time.restore import initial_restore_name
+from common.snapshot.workloads.arguments import default_destination
 from common.workload.pod_template import as_mappings, find_container
 from es_operator.api import v1_restore, v1_snapshot
 from es_operator.api.plain_spec import plain_spec

@@ -9,9 +9,9 @@ from msgspec.structs import replace
 
 from common.resources.kind import SpecT
 from common.sdk import BackupVolume, Destination, Key, Kind, World
-from common.snapshot.arguments import default_destination
-from common.snapshot.observe import jobs_with_pods, observe_volumes, with_destinations
-from common.snapshot.on_demand import FINAL_PHASES
+from common.snapshot.one_time.on_demand import FINAL_PHASES
+from common.snapshot.schedules.observe import jobs_with_pods, observe_volumes, with_destinations
+from common.snapshot.workloads.arguments import default_destination
 from common.workload.manifests import DIGEST_LENGTH
 from es_operator.api import v1_restore, v1_snapshot
 from es_operator.api.snapshots import RestoreSource

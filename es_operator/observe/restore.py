@@ -8,7 +8,7 @@ import msgspec
 from msgspec.structs import replace
 
 from common.sdk import CustomResource, Destination, Key, World
-from common.snapshot.arguments import default_destination
+from common.snapshot.workloads.arguments import default_destination
 from es_operator.api import v1_snapshot
 from es_operator.api.snapshots import IndexSchedule
 from es_operator.api.v1_restore import ElasticsearchRestoreSpec

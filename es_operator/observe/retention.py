@@ -6,10 +6,10 @@ from collections.abc import Iterator
 
 from msgspec.structs import astuple, replace
 
-from common.control.retained import WHEN_DELETED, WHEN_SCALED, WHEN_SCALED_DOWN_ANNOTATION
+from common.control.spec.retained import WHEN_DELETED, WHEN_SCALED, WHEN_SCALED_DOWN_ANNOTATION
 from common.manifests.document import value_at
 from common.sdk import STATEFUL_SET, CustomResource, JsonDict, Key, Retained, StatefulSet, World
-from common.snapshot.limits import schedule_limits
+from common.snapshot.schedules.limits import schedule_limits
 from common.workload.payload import decode_spec
 from common.workload.pod_template import as_mapping, as_mappings
 from es_operator.api.v1 import ElasticsearchClusterSpec

@@ -8,7 +8,7 @@ import msgspec
 from msgspec.structs import replace
 
 from common.control.condition import epoch
-from common.control.pvc_protection import template_annotations
+from common.control.objects.pvc_protection import template_annotations
 from common.keys import core_keys, es_keys
 from common.kube import objects as kube
 from common.operations.moves import VolumeSpec

@@ -9,11 +9,9 @@ from msgspec.structs import replace
 
 from common.control.verdict import failing
 from common.sdk import Apply, Condition, Delete, SpecFinding, Step
-from common.snapshot.arguments import default_destination
 from common.snapshot.copies.rules import copy_steps
-from common.snapshot.jobs import job_name
-from common.snapshot.observation import SNAPSHOTS_CONDITION
-from common.snapshot.rules import (
+from common.snapshot.schedules.observation import SNAPSHOTS_CONDITION
+from common.snapshot.schedules.rules import (
     SNAPSHOT_RETRY_SECONDS,
     PendingSnapshot,
     delete_obsolete_cron_jobs,
@@ -21,6 +19,8 @@ from common.snapshot.rules import (
     schedule_finding,
     snapshot_condition,
 )
+from common.snapshot.workloads.arguments import default_destination
+from common.snapshot.workloads.jobs import job_name
 from common.workload.schedule import schedule_error
 from es_operator.api.snapshots import IndexSchedule, SnapshotSummary
 from es_operator.api.versions import Version

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from common.control.verdict import failing
 from common.sdk import Condition, SpecFinding, format_names
-from common.snapshot.search import DISMISS_ANNOTATION
+from common.snapshot.recovery.search import DISMISS_ANNOTATION
 from es_operator.api import v1
 from es_operator.api.enterprises_v1 import DEFAULT_IMAGE
 from es_operator.api.privileges import unknown_privileges

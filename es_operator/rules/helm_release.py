@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from msgspec.structs import replace
 
 from common.control.plan import merge_plans
-from common.control.retained import WHEN_DELETED, protected
+from common.control.spec.retained import WHEN_DELETED, protected
 from common.helm.keep import missing_keep_annotations
 from common.kube.resource import DISRUPTION_BUDGET
 from common.sdk import SERVICE, STATEFUL_SET, Apply, Delete, Manifest, Plan, Retained, Step

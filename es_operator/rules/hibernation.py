@@ -7,7 +7,7 @@ from collections.abc import Iterable
 import msgspec
 from msgspec.structs import replace
 
-from common.control import inventory
+from common.control.objects import inventory
 from common.operations.hibernation import hibernation_operation, stopped_steps, with_hibernation
 from common.sdk import (
     PVC,

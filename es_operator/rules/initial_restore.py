@@ -5,8 +5,8 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.sdk import OperationType, Plan, Reason, Step
-from common.snapshot.restore import SKIP_INITIAL_RESTORE, initial_restore_name, skips_initial_restore
-from common.snapshot.search import CONDITION as SEARCH_CONDITION
+from common.snapshot.one_time.restore import SKIP_INITIAL_RESTORE, initial_restore_name, skips_initial_restore
+from common.snapshot.recovery.search import CONDITION as SEARCH_CONDITION
 from es_operator.observation.calls import RecordInitialRestore
 from es_operator.observation.cluster import Observation
 from es_operator.observation.initial_restore import initial_restore, is_closed

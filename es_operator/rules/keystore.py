@@ -7,7 +7,7 @@ So they are written only after every node has reported the plugin. Only the node
 from __future__ import annotations
 
 from common.sdk import Destination, Plan, Reason, Step
-from common.snapshot.on_demand import pending_plan
+from common.snapshot.one_time.on_demand import pending_plan
 from common.snapshot.secret_keys import has_key_pair
 from es_operator.objects.keystore import keystore_format
 from es_operator.objects.repository_needs import has_keys

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from common.operations.report import OPERATION_WAITS
 from common.sdk import Apply, Destination, Reason, Step, format_names
-from common.snapshot.backup_volumes import volume_problem
+from common.snapshot.schedules.backup_volumes import volume_problem
 from es_operator.api import s3_support
 from es_operator.api.s3_support import DESTINATION_UNSUPPORTED, supports_azure_identity
 from es_operator.api.versions import Version, product_name

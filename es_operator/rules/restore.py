@@ -8,12 +8,12 @@ import msgspec
 from msgspec.structs import replace
 
 from common.sdk import Apply, Delete, Plan, Refused, Step, timestamp
-from common.snapshot.arguments import default_destination, without_empty
 from common.snapshot.lineage.model import encode_ancestry
-from common.snapshot.restore import initial_restore_manifest, initial_restore_name, without_nulls
-from common.snapshot.rules import delete_obsolete_drills, schedules_with_drills
-from common.snapshot.search import Application, Origin
-from common.snapshot.search_rules import await_search
+from common.snapshot.one_time.restore import initial_restore_manifest, initial_restore_name, without_nulls
+from common.snapshot.recovery.search import Application, Origin
+from common.snapshot.recovery.search_rules import await_search
+from common.snapshot.schedules.rules import delete_obsolete_drills, schedules_with_drills
+from common.snapshot.workloads.arguments import default_destination, without_empty
 from common.workload.manifests import to_unstructured
 from es_operator.api.snapshots import ALL_FEATURE_STATES, NO_FEATURE_STATES, RestoreFrom
 from es_operator.api.v1_restore import KIND

@@ -7,9 +7,9 @@ from collections.abc import Iterator
 from msgspec.structs import replace
 
 from common.certificates.calls import PublishAuthority
-from common.control.pvc_protection import terminating_pvcs_condition
+from common.control.objects.pvc_protection import terminating_pvcs_condition
 from common.sdk import Call, Condition, Gate, OperationType, Plan, Reason, format_names, timestamp, wait
-from common.snapshot.rules import (
+from common.snapshot.schedules.rules import (
     drill_condition,
     drill_status,
     snapshot_condition,
@@ -17,7 +17,7 @@ from common.snapshot.rules import (
     snapshot_metrics,
     snapshot_status,
 )
-from common.snapshot.schedule_metrics import drill_metrics, schedule_metrics
+from common.snapshot.schedules.schedule_metrics import drill_metrics, schedule_metrics
 from es_operator.api import enterprises_v1
 from es_operator.observation.cluster import Observation
 from es_operator.observation.initial_restore import is_closed

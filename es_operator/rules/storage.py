@@ -7,8 +7,8 @@ from collections.abc import Iterable
 import msgspec
 from msgspec.structs import replace
 
+from common.control.objects.storage import GrowClaim, await_expansion
 from common.control.outcome import REQUEUE_SOON_SECONDS
-from common.control.storage import GrowClaim, await_expansion
 from common.kube.quantity import to_bytes
 from common.operations.growth import VolumeUsage, grow_volumes, usage_metrics
 from common.sdk import Plan, Reason, Step, format_names, step

@@ -10,8 +10,8 @@ from collections.abc import Callable, Iterable, Iterator
 
 from msgspec.structs import replace
 
+from common.control.objects.storage import orphan_stateful_set
 from common.control.outcome import with_reason
-from common.control.storage import orphan_stateful_set
 from common.kube.resource import DISRUPTION_BUDGET
 from common.sdk import Action, Apply, Condition, Delete, Plan, Reason, Refused, Step, format_names, proceed, wait
 from es_operator.objects.workloads import workload_manifest

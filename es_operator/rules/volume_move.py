@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from common.control.storage import delete_unbound_pvc
+from common.control.objects.storage import delete_unbound_pvc
 from common.sdk import Plan, format_names, step, wait
 from es_operator.observation.calls import DropSurplusCopies, ReplaceVolume
 from es_operator.observation.cluster import Observation

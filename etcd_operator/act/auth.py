@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 
 from msgspec.structs import replace
 
-from common.control.ownership import write_object
+from common.control.objects.ownership import write_object
 from common.kube.ownership import require_owned
 from common.kube.secrets import read_secret, secret_version
 from common.sdk import CONFIG_MAP, SECRET, Client, Conflict, CustomResource, Key, Manifest, RawObject, Secret, World

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from common.certificates.calls import PublishAuthority, TlsCall
-from common.control.ownership import set_secret_owner
-from common.control.storage import AnnotateClaim, GrowClaim
+from common.control.objects.ownership import set_secret_owner
+from common.control.objects.storage import AnnotateClaim, GrowClaim
 from common.operations.resize.act import act_on_resize
 from common.operations.resize.observation import ResizeCall
 from common.sdk import POD, PVC, Call, Client, Key, PersistentVolumeClaim, Pod, World

@@ -6,7 +6,7 @@ import asyncio
 import logging
 import time
 
-from common.control.storage import GrowClaim
+from common.control.objects.storage import GrowClaim
 from common.sdk import Client, Conflict, PersistentVolumeClaim, Store
 from common.workload.pvc_expansion import expand_pvc
 from etcd_operator.client.cluster import EtcdError, session

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from common.control.storage import GrowClaim
+from common.control.objects.storage import GrowClaim
 from common.kube.quantity import to_bytes
 from common.sdk import Call, Conflict
 from etcd_operator.observation import calls

@@ -7,7 +7,7 @@ from typing import Annotated, Literal
 
 from msgspec import Meta, Struct, field
 
-from common.control.accepted_spec import LastAcceptedSpec
+from common.control.spec.accepted_spec import LastAcceptedSpec
 from common.kube.quantity import to_bytes
 from common.operations.api import Hibernated, MaintenanceWindows, MaxSize, Rebalancing
 from common.resources.fields import (

@@ -8,7 +8,7 @@ from msgspec import Struct
 
 from common.resources.fields import CompletionTime, StartTime
 from common.sdk import Column, Conditions, Label, ObservedGeneration, Resource, doc
-from common.snapshot.kinds import KEY, MESSAGE, PHASE, run_kind
+from common.snapshot.one_time.kinds import KEY, MESSAGE, PHASE, run_kind
 from etcd_operator.api.v1 import EtcdClusterSpec, RestoreFrom
 
 

@@ -14,7 +14,7 @@ from common.sdk import (
     doc,
 )
 from common.snapshot.api import SnapshotPhase, StatusBucket
-from common.snapshot.kinds import KEY, PHASE, SIZE, BaseRunStatus, SnapshotDestination, run_kind
+from common.snapshot.one_time.kinds import KEY, PHASE, SIZE, BaseRunStatus, SnapshotDestination, run_kind
 
 
 class EtcdSnapshotSpec(Struct, rename="camel", frozen=True, kw_only=True):

@@ -11,8 +11,8 @@ from common.cli.errors import CommandError
 from common.cli.status.probe import scrape
 from common.resources.decode import decode_spec
 from common.sdk import CustomResource, JobSettings
-from common.snapshot.arguments import default_destination
-from common.snapshot.job_pods import with_container_user
+from common.snapshot.workloads.arguments import default_destination
+from common.snapshot.workloads.job_pods import with_container_user
 from common.workload import names
 from common.workload.assigned_uids import without_fixed_ids
 from common.workload.pod_template import as_mapping

@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from common.cli.preview.forecast import HIBERNATION_NOTE, DataLoss, Edit, Forecast, Restart
 from common.cli.preview.retention import newly_expired, retention_losses
-from common.control import accepted_spec
+from common.control.spec import accepted_spec
 from common.control.verdict import HIBERNATION_REFUSED
 from common.operations.hibernation import hibernation_blocker
 from common.sdk import POD, CustomResource, Reason, Retention, World

@@ -25,13 +25,13 @@ from common.sdk import (
     World,
     admitted_steps,
 )
-from common.snapshot.jobs import build_cron_job, build_job, cron_job_name, on_demand_job_name
-from common.snapshot.observation import OnDemandObservation
-from common.snapshot.observe import observe_snapshot_jobs
-from common.snapshot.on_demand import missing_secret_message, name_too_long, waiting_plan
-from common.snapshot.operations import CLUSTER_HIBERNATED, run_operation, waiting_reason
-from common.snapshot.rules import retention_warning
-from common.snapshot.schedule_metrics import schedule_metrics
+from common.snapshot.one_time.on_demand import missing_secret_message, name_too_long, waiting_plan
+from common.snapshot.schedules.observation import OnDemandObservation
+from common.snapshot.schedules.observe import observe_snapshot_jobs
+from common.snapshot.schedules.operations import CLUSTER_HIBERNATED, run_operation, waiting_reason
+from common.snapshot.schedules.rules import retention_warning
+from common.snapshot.schedules.schedule_metrics import schedule_metrics
+from common.snapshot.workloads.jobs import build_cron_job, build_job, cron_job_name, on_demand_job_name
 from common.workload.assigned_uids import uses_assigned_uids, without_fixed_ids
 from common.workload.manifests import owner_reference
 from etcd_operator.api.coreos_v1beta2_backup import (

@@ -6,8 +6,9 @@ from collections.abc import Mapping, Sequence
 
 from msgspec.structs import replace
 
-from common.control import accepted_spec, failures
-from common.control.one_shot import block
+from common.control.errors import failures
+from common.control.reporting.one_shot import block
+from common.control.spec import accepted_spec
 from common.kube.quantity import to_bytes
 from common.operations.gate import waiting_message
 from common.sdk import (
@@ -29,10 +30,8 @@ from common.sdk import (
     World,
     timestamp,
 )
-from common.snapshot.act import create_restored_cluster
-from common.snapshot.observation import OnDemandObservation
-from common.snapshot.observe import find_missing_secrets, job_image, observe_volumes
-from common.snapshot.on_demand import (
+from common.snapshot.one_time.act import create_restored_cluster
+from common.snapshot.one_time.on_demand import (
     FINAL_PHASES,
     final_condition,
     in_progress_plan,
@@ -40,7 +39,9 @@ from common.snapshot.on_demand import (
     name_too_long,
     status_with_start_time,
 )
-from common.snapshot.restore import CREATED_BY_RESTORE, CreateCluster, create_cluster_call
+from common.snapshot.one_time.restore import CREATED_BY_RESTORE, CreateCluster, create_cluster_call
+from common.snapshot.schedules.observation import OnDemandObservation
+from common.snapshot.schedules.observe import find_missing_secrets, job_image, observe_volumes
 from common.workload import names
 from common.workload.manifests import owner_reference, to_unstructured
 from etcd_operator.api import coreos_v1beta2_restore, v1

@@ -9,7 +9,7 @@ from typing import TypeVar
 from msgspec import Struct
 
 from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY
-from common.control.bookkeeping import resource_key
+from common.control.reconcile.bookkeeping import resource_key
 from common.kube.address import pod_address
 from common.sdk import CONFIG_MAP, POD, STATEFUL_SET, CustomResource, Key, Reason, Secret, World
 from common.users.application import Connection, CopiedCertificate, IssuedCertificate, UserApplication

@@ -16,7 +16,11 @@ from msgspec.structs import replace
 from common.sdk import Failure, timestamp
 from common.snapshot import failure
 from common.snapshot.backends import open_storage
-from common.snapshot.catalog import (
+from common.snapshot.failure import PERMANENT_REASONS, WRONG_CLUSTER
+from common.snapshot.formats.manifest import MANIFEST_SUFFIX, Manifest, Owner
+from common.snapshot.lineage.model import Branch
+from common.snapshot.lineage.store import claim_prefix, record_branch
+from common.snapshot.programs.catalog import (
     Catalog,
     expire_incomplete,
     prune_and_list,
@@ -24,9 +28,8 @@ from common.snapshot.catalog import (
     verify_size,
     write_manifest,
 )
-from common.snapshot.cleanup import abort_uploads, as_warning, prune_if_full
-from common.snapshot.encryption import encrypt, key_suffix
-from common.snapshot.entrypoint import (
+from common.snapshot.programs.cleanup import abort_uploads, as_warning, prune_if_full
+from common.snapshot.programs.entrypoint import (
     UploadRequest,
     owner_from,
     request_from,
@@ -34,13 +37,10 @@ from common.snapshot.entrypoint import (
     run_snapshot_job,
     snapshot_parser,
 )
-from common.snapshot.failure import PERMANENT_REASONS, WRONG_CLUSTER
-from common.snapshot.lineage.model import Branch
-from common.snapshot.lineage.store import claim_prefix, record_branch
-from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest, Owner
-from common.snapshot.retry import while_waiting
-from common.snapshot.storage import PART_BYTES, Storage, StoredObject
-from common.snapshot.termination import defer_sigterm
+from common.snapshot.runtime.termination import defer_sigterm
+from common.snapshot.streams.encryption import encrypt, key_suffix
+from common.snapshot.transfer.retry import while_waiting
+from common.snapshot.transfer.storage import PART_BYTES, Storage, StoredObject
 from etcd_operator.jobs.backup_guard import DEFAULT_QUOTA_BYTES, QuotaGuard
 from etcd_operator.jobs.backup_keys import belongs_to_series, is_scheduled_key, listing_prefix, snapshot_key
 from etcd_operator.jobs.backup_source import (

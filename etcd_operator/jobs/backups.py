@@ -8,13 +8,13 @@ from functools import partial
 
 from msgspec.structs import replace
 
-from common.snapshot.backups_program import BackupFormat, run_backups_program
-from common.snapshot.copying import Copier, transfer_archive
-from common.snapshot.list_program import ListRequest
-from common.snapshot.listing import StoredSnapshot
-from common.snapshot.report import Check
-from common.snapshot.storage import Storage
-from common.snapshot.verification import check_manifests, check_snapshots, checked_contents
+from common.snapshot.formats.listing import StoredSnapshot
+from common.snapshot.formats.report import Check
+from common.snapshot.programs.backups_program import BackupFormat, run_backups_program
+from common.snapshot.programs.copying import Copier, transfer_archive
+from common.snapshot.programs.list_program import ListRequest
+from common.snapshot.programs.verification import check_manifests, check_snapshots, checked_contents
+from common.snapshot.transfer.storage import Storage
 from etcd_operator.jobs.backups_stream import check_timeline, copy_timelines
 from etcd_operator.jobs.listing import read_snapshots
 from etcd_operator.jobs.snapshot_file import VerifiedStream

@@ -10,11 +10,11 @@ from msgspec.structs import replace
 
 from common.control.condition import epoch
 from common.sdk import Failure
-from common.snapshot.copying import VERIFIED_EARLIER, Copier
-from common.snapshot.parallel import in_parallel
-from common.snapshot.report import Check
-from common.snapshot.storage import STREAM_FOLDER
-from common.snapshot.verification import failed_check
+from common.snapshot.formats.report import Check
+from common.snapshot.programs.copying import VERIFIED_EARLIER, Copier
+from common.snapshot.programs.verification import failed_check
+from common.snapshot.transfer.parallel import in_parallel
+from common.snapshot.transfer.storage import STREAM_FOLDER
 from etcd_operator.jobs.replay.target import format_time
 from etcd_operator.jobs.stream.chain import ChainBroken, Start, read_revisions
 from etcd_operator.jobs.stream.store import Base, Segment, StreamStore, Timeline, contiguous_runs, sequence_number

@@ -9,14 +9,14 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from common.sdk import format_names, timestamp
-from common.snapshot.catalog import Catalog
+from common.snapshot.formats.listing import RecoverableWindow, StoredSnapshot, describe_manifest
+from common.snapshot.formats.manifest import Manifest, Owner
 from common.snapshot.lineage.decision import latest
 from common.snapshot.lineage.graph import Lineage
 from common.snapshot.lineage.messages import describe
 from common.snapshot.lineage.model import Ancestry, Branch, Fork, Inventory
 from common.snapshot.lineage.store import LINEAGE_FOLDER, read_inventory
-from common.snapshot.listing import RecoverableWindow, StoredSnapshot, describe_manifest
-from common.snapshot.manifest import Manifest, Owner
+from common.snapshot.programs.catalog import Catalog
 from etcd_operator.jobs.stream.store import StreamStore
 from etcd_operator.observation.stream_report import Promotion
 

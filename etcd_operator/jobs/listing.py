@@ -9,13 +9,13 @@ from collections.abc import Sequence
 from msgspec.structs import replace
 
 from common.sdk import timestamp
-from common.snapshot.catalog import HOLD_SUFFIX, index_objects
-from common.snapshot.entrypoint import request_from
+from common.snapshot.formats.listing import COMPLETE, LATEST, Listing, StoredSnapshot, newest_first, select
+from common.snapshot.formats.manifest import MANIFEST_SUFFIX
 from common.snapshot.lineage.model import Inventory
-from common.snapshot.list_program import ListRequest, described_snapshots, list_parser, run_list_program
-from common.snapshot.listing import COMPLETE, LATEST, Listing, StoredSnapshot, newest_first, select
-from common.snapshot.manifest import MANIFEST_SUFFIX
-from common.snapshot.storage import Storage, StoredObject
+from common.snapshot.programs.catalog import HOLD_SUFFIX, index_objects
+from common.snapshot.programs.entrypoint import request_from
+from common.snapshot.programs.list_program import ListRequest, described_snapshots, list_parser, run_list_program
+from common.snapshot.transfer.storage import Storage, StoredObject
 from etcd_operator.jobs.lineage import OtherBranches, other_branches, stream_inventory
 from etcd_operator.jobs.replay.choose import preview_point
 from etcd_operator.jobs.replay.target import add_target_options, target_from

@@ -9,16 +9,16 @@ from pathlib import Path
 import msgspec
 
 from common.snapshot.backends import open_storage
-from common.snapshot.entrypoint import (
+from common.snapshot.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS
+from common.snapshot.lineage.model import Branch
+from common.snapshot.programs.entrypoint import (
     add_bucket_options,
     add_termination_log_option,
     bucket_config_from,
     run_restore_job,
 )
-from common.snapshot.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS
-from common.snapshot.lineage.model import Branch
-from common.snapshot.retry import INTERACTIVE_SECONDS
-from common.snapshot.volume_errors import translate_volume_errors
+from common.snapshot.runtime.volume_errors import translate_volume_errors
+from common.snapshot.transfer.retry import INTERACTIVE_SECONDS
 from etcd_operator.jobs.replay.target import add_target_options
 from etcd_operator.jobs.restore_volume import MemberDataDir, back_up_data, mark_rebuilt, remove_old_data
 from etcd_operator.observation.auth_reset import AuthReset

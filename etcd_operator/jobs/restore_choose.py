@@ -10,11 +10,11 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from common.sdk import Failure
-from common.snapshot.catalog import hold_snapshot
-from common.snapshot.entrypoint import owner_from
 from common.snapshot.failure import PERMANENT_REASONS
 from common.snapshot.lineage.store import hand_over_prefix
-from common.snapshot.storage import Storage
+from common.snapshot.programs.catalog import hold_snapshot
+from common.snapshot.programs.entrypoint import owner_from
+from common.snapshot.transfer.storage import Storage
 from etcd_operator.jobs.lineage import OtherBranches, ancestry_of, other_branches
 from etcd_operator.jobs.replay.target import Target, target_from
 from etcd_operator.jobs.restore_select import (

@@ -19,8 +19,8 @@ from msgspec import Struct
 
 from common.sdk import Failure
 from common.snapshot.backends import open_storage
-from common.snapshot.storage import BucketConfig
-from common.snapshot.volume_errors import remove, translate_volume_errors
+from common.snapshot.runtime.volume_errors import remove, translate_volume_errors
+from common.snapshot.transfer.storage import BucketConfig
 from etcd_operator.jobs.restore_volume import MemberDataDir, download_verified
 from etcd_operator.observation.restore_result import RESTORE_NOT_PENDING, VOLUME_TOO_SMALL, Replay
 

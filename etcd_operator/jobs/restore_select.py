@@ -12,11 +12,11 @@ from msgspec.structs import replace
 
 from common.sdk import Failure
 from common.snapshot import failure
-from common.snapshot.catalog import Catalog, read_manifest_at
-from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest
-from common.snapshot.result import shorten
-from common.snapshot.storage import Storage
-from common.snapshot.volume_errors import remove, translate_volume_errors
+from common.snapshot.formats.manifest import MANIFEST_SUFFIX, Manifest
+from common.snapshot.formats.result import shorten
+from common.snapshot.programs.catalog import Catalog, read_manifest_at
+from common.snapshot.runtime.volume_errors import remove, translate_volume_errors
+from common.snapshot.transfer.storage import Storage
 from etcd_operator.api.versions import parse_version
 from etcd_operator.jobs.restore_volume import write_file
 from etcd_operator.jobs.snapshot_file import VerifiedStream, read_revision

@@ -20,8 +20,8 @@ from pathlib import Path
 
 from common.sdk import Failure
 from common.snapshot import failure
-from common.snapshot.storage import Storage
-from common.snapshot.volume_errors import fsync_path, remove
+from common.snapshot.runtime.volume_errors import fsync_path, remove
+from common.snapshot.transfer.storage import Storage
 from etcd_operator.jobs.background_hash import BackgroundSha256
 
 DATA_FOLDER, STANDBY_FOLDER = "data", "standby"

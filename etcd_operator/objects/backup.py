@@ -9,7 +9,9 @@ from msgspec.structs import replace
 
 from common.resources.fields import PasswordSource
 from common.sdk import Destination, JobSettings, Key, Retention
-from common.snapshot.arguments import (
+from common.snapshot.lineage.messages import IGNORE_PROMOTION
+from common.snapshot.schedules.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
+from common.snapshot.workloads.arguments import (
     connection_options,
     default_destination,
     format_args,
@@ -18,8 +20,8 @@ from common.snapshot.arguments import (
     s3_mounts,
     without_empty,
 )
-from common.snapshot.job_pods import with_container_user
-from common.snapshot.jobs import (
+from common.snapshot.workloads.job_pods import with_container_user
+from common.snapshot.workloads.jobs import (
     SECRETS_DIRECTORY,
     JobTemplate,
     Manifest,
@@ -28,8 +30,6 @@ from common.snapshot.jobs import (
     build_job,
     cron_job_name,
 )
-from common.snapshot.lineage.messages import IGNORE_PROMOTION
-from common.snapshot.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
 from common.workload import names
 from etcd_operator.api import coreos_v1beta1
 from etcd_operator.api.ports import CLIENT_PORT

@@ -7,10 +7,10 @@ from collections.abc import Iterator, Mapping
 import msgspec
 from msgspec.structs import replace
 
-from common.control.pvc_protection import template_annotations
+from common.control.objects.pvc_protection import template_annotations
 from common.kube.quantity import QuantityError, parse
 from common.sdk import JsonDict, Key
-from common.snapshot.job_pods import container_user, with_job_access
+from common.snapshot.workloads.job_pods import container_user, with_job_access
 from common.workload.client_service import with_service_settings
 from common.workload.common_metadata import with_pod_metadata
 from common.workload.manifests import container_security, disruption_budget, object_metadata, pod_security

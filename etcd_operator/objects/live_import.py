@@ -5,8 +5,8 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.sdk import Destination
-from common.snapshot.arguments import default_destination
-from common.snapshot.jobs import build_job
+from common.snapshot.workloads.arguments import default_destination
+from common.snapshot.workloads.jobs import build_job
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.api.v1_import import ImportFrom
 from etcd_operator.api.versions import UNREADY_LEARNERS_SINCE

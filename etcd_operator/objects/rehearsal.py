@@ -9,7 +9,7 @@ from msgspec import Struct
 
 from common.rehearsal.isolation import CopySpec, Isolation
 from common.sdk import JsonDict, Key, Refused
-from common.snapshot.restore import without_nulls
+from common.snapshot.one_time.restore import without_nulls
 from common.workload.manifests import to_unstructured
 from common.workload.pod_template import as_mappings
 from etcd_operator.api import v1

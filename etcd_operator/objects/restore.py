@@ -11,11 +11,11 @@ from msgspec import Struct, field
 from common.keys import label_keys
 from common.kube.compare import APPLIED_HASH, with_applied_hash
 from common.sdk import Apply, Delete, Destination, JobSettings, JsonMapping, Step, StorageLocation
-from common.snapshot.arguments import S3_CREDENTIALS_DIRECTORY, format_args, key_prefix, without_empty
-from common.snapshot.job_pods import fit_job_pod, with_container_user
-from common.snapshot.jobs import drill_name
-from common.snapshot.observation import SCHEDULE_LABEL
-from common.snapshot.target import RecoveryTarget
+from common.snapshot.one_time.target import RecoveryTarget
+from common.snapshot.schedules.observation import SCHEDULE_LABEL
+from common.snapshot.workloads.arguments import S3_CREDENTIALS_DIRECTORY, format_args, key_prefix, without_empty
+from common.snapshot.workloads.job_pods import fit_job_pod, with_container_user
+from common.snapshot.workloads.jobs import drill_name
 from common.workload import names
 from common.workload.manifests import container_security, object_metadata, pod_security
 from common.workload.registry import Registry

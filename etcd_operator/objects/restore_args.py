@@ -7,7 +7,7 @@ from collections.abc import Sequence
 import msgspec
 
 from common.sdk import StorageLocation
-from common.snapshot.arguments import bucket_options, format_args, without_empty
+from common.snapshot.workloads.arguments import bucket_options, format_args, without_empty
 from etcd_operator.api.ports import CLIENT_PORT, PEER_PORT
 from etcd_operator.api.versions import Version
 from etcd_operator.observation.recovery import ActiveRestore

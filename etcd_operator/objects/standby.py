@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from common.snapshot.arguments import key_prefix
-from common.snapshot.job_pods import with_job_access
+from common.snapshot.workloads.arguments import key_prefix
+from common.snapshot.workloads.job_pods import with_job_access
 from common.workload.manifests import container_security
 from etcd_operator.api.ports import METRICS_PORT
 from etcd_operator.api.v1_standby import Standby

@@ -7,8 +7,8 @@ from msgspec.structs import replace
 from common.kube.quantity import to_bytes
 from common.kube.resource import DEPLOYMENT
 from common.sdk import JobSettings, Key
-from common.snapshot.jobs import build_job_pod, stream_name
-from common.snapshot.observation import SCHEDULE_LABEL
+from common.snapshot.schedules.observation import SCHEDULE_LABEL
+from common.snapshot.workloads.jobs import build_job_pod, stream_name
 from common.workload import names
 from common.workload.common_metadata import with_pod_metadata
 from common.workload.manifests import object_metadata

@@ -17,7 +17,7 @@ from common.certificates.spec import (
 )
 from common.keys import etcd_keys
 from common.sdk import Key
-from common.snapshot.arguments import without_empty
+from common.snapshot.workloads.arguments import without_empty
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.api.v1_security import IssuerReference

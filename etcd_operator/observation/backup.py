@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from common.snapshot import observation
+from common.snapshot.schedules import observation
 from etcd_operator.api.v1 import SnapshotTaken
 
 ObservedSnapshotJob = observation.ObservedRun[SnapshotTaken]

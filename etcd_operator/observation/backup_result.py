@@ -8,8 +8,8 @@ from typing import Literal
 from msgspec import Struct
 
 from common.sdk import BaseResult
-from common.snapshot.manifest import Manifest
-from common.snapshot.result import MAX_LISTED_SNAPSHOTS, encode_with_newest
+from common.snapshot.formats.manifest import Manifest
+from common.snapshot.formats.result import MAX_LISTED_SNAPSHOTS, encode_with_newest
 
 KeyStyle = Literal["plain", "backup", "once", "2017"]
 """`plain` is `<prefix>/<time>-<revision>[-<schedule>].db`. `backup` and `once` are the periodic and one-time keys of an

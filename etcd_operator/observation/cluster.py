@@ -7,13 +7,13 @@ from collections.abc import Mapping, Sequence
 from msgspec import Struct
 
 from common.certificates.handshake_error import HandshakeError
-from common.control import inventory
 from common.control.condition import epoch
+from common.control.objects import inventory
 from common.operations.balance import Imbalance
 from common.operations.resize.observation import Resizes
 from common.resources.renamed import RenamedFields
 from common.sdk import CustomResource, Key, ObjectMeta, Operation, Operations, OperationType, Resource
-from common.snapshot.search import BackupSearch
+from common.snapshot.recovery.search import BackupSearch
 from common.workload.manifests import owner_reference
 from etcd_operator.api.v1 import EtcdClusterSpec, Storage
 from etcd_operator.api.versions import MOVE_LEADER_SINCE, MinorVersion, Version, parse_version

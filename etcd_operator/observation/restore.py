@@ -11,12 +11,12 @@ from msgspec import Struct
 
 from common.keys import user_keys
 from common.sdk import ClaimState, Destination, Reason
-from common.snapshot.arguments import default_destination
-from common.snapshot.backup_volumes import volume_problem
+from common.snapshot.formats.manifest import Owner
 from common.snapshot.lineage.model import Ancestry
-from common.snapshot.manifest import Owner
-from common.snapshot.observation import ObservedDrills
-from common.snapshot.target import RecoveryTarget
+from common.snapshot.one_time.target import RecoveryTarget
+from common.snapshot.schedules.backup_volumes import volume_problem
+from common.snapshot.schedules.observation import ObservedDrills
+from common.snapshot.workloads.arguments import default_destination
 from common.workload.registry import Registry
 from etcd_operator.api.coreos_v1beta2_backup import S3Source
 from etcd_operator.api.coreos_v1beta2_restore import RestoreSpec

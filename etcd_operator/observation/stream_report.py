@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec import Struct
 
-from common.snapshot.listing import RecoverableWindow
+from common.snapshot.formats.listing import RecoverableWindow
 
 STREAM_PORT = 8080
 CHAIN_BROKEN = "ChainBroken"

@@ -5,11 +5,11 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.sdk import CopyPod, CustomResource, Key, SnapshotOutcome, World
-from common.snapshot.job_pods import with_container_user
-from common.snapshot.observe import SnapshotJobFormat, snapshot_outcome
-from common.snapshot.result import decode_result
-from common.snapshot.search import BackupSearch, Location
-from common.snapshot.search_observe import observe_search, schedule_locations
+from common.snapshot.formats.result import decode_result
+from common.snapshot.recovery.search import BackupSearch, Location
+from common.snapshot.recovery.search_observe import observe_search, schedule_locations
+from common.snapshot.schedules.observe import SnapshotJobFormat, snapshot_outcome
+from common.snapshot.workloads.job_pods import with_container_user
 from common.workload import names
 from etcd_operator.api import v1
 from etcd_operator.api.v1 import SnapshotTaken

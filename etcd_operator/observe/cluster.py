@@ -9,10 +9,11 @@ from functools import partial
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.control import accepted_spec, operation_status
-from common.control.bookkeeping import resource_key
 from common.control.condition import epoch
-from common.control.ownership import find_unmanaged
+from common.control.objects.ownership import find_unmanaged
+from common.control.reconcile.bookkeeping import resource_key
+from common.control.reporting import operation_status
+from common.control.spec import accepted_spec
 from common.kube.address import pod_address
 from common.kube.lookup import Lookup
 from common.kube.resource import CRD, POD_MONITOR
@@ -36,7 +37,7 @@ from common.sdk import (
     World,
 )
 from common.snapshot.copies.observe import with_copies
-from common.snapshot.observe import find_missing_secrets, observe_snapshot_jobs, with_destinations
+from common.snapshot.schedules.observe import find_missing_secrets, observe_snapshot_jobs, with_destinations
 from common.users.accounts import observe_accounts
 from common.workload.manifests import has_previous_owner
 from common.workload.names import selector

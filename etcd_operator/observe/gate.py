@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from common.sdk import Admission, CustomResource, Gate, Key, Operation, World
-from common.snapshot.operations import FIRST_STATUS_TIMEOUT_SECONDS
+from common.snapshot.schedules.operations import FIRST_STATUS_TIMEOUT_SECONDS
 from etcd_operator.api import v1
 from etcd_operator.api.hub import spec_of
 from etcd_operator.observation.cluster import Observation

@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from common.kube.lookup import Lookup, LookupForbidden
 from common.kube.resource import DISRUPTION_BUDGET
 from common.sdk import CONFIG_MAP, POD, PVC, SERVICE, STATEFUL_SET, Object, RawObject, World
-from common.snapshot.observe import find_missing_secrets
+from common.snapshot.schedules.observe import find_missing_secrets
 from common.workload.names import MANAGED_BY
 from common.workload.payload import decode_spec
 from etcd_operator.api.v1_import import ImportFrom

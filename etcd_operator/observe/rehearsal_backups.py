@@ -10,8 +10,8 @@ from msgspec.structs import replace
 from common.control.condition import epoch
 from common.rehearsal.values import NO_BACKUP, RestoredBackup
 from common.sdk import CustomResource, Destination, Reason, World
-from common.snapshot import search
-from common.snapshot.arguments import default_destination, key_prefix
+from common.snapshot.recovery import search
+from common.snapshot.workloads.arguments import default_destination, key_prefix
 from etcd_operator.api import v1_snapshot
 from etcd_operator.api.coreos_v1beta2_backup import PERIODIC
 from etcd_operator.api.v1 import InitialRestore

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.control.one_shot import may_run
+from common.control.reporting.one_shot import may_run
 from common.sdk import CustomResource, Key, Operation, World
-from common.snapshot.observe import observe_runs
-from common.snapshot.operations import snapshot_operations
+from common.snapshot.schedules.observe import observe_runs
+from common.snapshot.schedules.operations import snapshot_operations
 from etcd_operator.api import coreos_v1beta2_backup, v1_snapshot
 from etcd_operator.api.coreos_v1beta2_backup import BackupSpec
 from etcd_operator.observe.backup import SNAPSHOT_FORMAT

@@ -7,22 +7,22 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 import msgspec
 
 from common.control.condition import epoch
-from common.control.failures import FAILED
+from common.control.errors.failures import FAILED
 from common.control.metadata.manifests import built_hash
-from common.control.one_shot import RUN, is_tool_managed, may_run
+from common.control.reporting.one_shot import RUN, is_tool_managed, may_run
 from common.sdk import CONFIG_MAP, CustomResource, Destination, Job, Key, Pod, RawObject, StatefulSet, World
-from common.snapshot.arguments import default_destination
-from common.snapshot.observation import SCHEDULE_LABEL, ObservedDrill, ObservedDrills
-from common.snapshot.observe import (
+from common.snapshot.one_time.on_demand import FINAL_PHASES
+from common.snapshot.one_time.restore import CREATED_BY_RESTORE
+from common.snapshot.schedules.observation import SCHEDULE_LABEL, ObservedDrill, ObservedDrills
+from common.snapshot.schedules.observe import (
     job_image,
     job_start_error,
     jobs_with_pods,
     observe_cron_jobs,
     read_result,
 )
-from common.snapshot.on_demand import FINAL_PHASES
-from common.snapshot.operations import reported_obstacle
-from common.snapshot.restore import CREATED_BY_RESTORE
+from common.snapshot.schedules.operations import reported_obstacle
+from common.snapshot.workloads.arguments import default_destination
 from common.workload.manifests import has_previous_owner
 from etcd_operator.api import coreos_v1beta2_restore, v1_restore, v1_snapshot
 from etcd_operator.api.hub import spec_of

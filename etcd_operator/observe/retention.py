@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from common.control.retained import WHEN_DELETED, WHEN_SCALED
+from common.control.spec.retained import WHEN_DELETED, WHEN_SCALED
 from common.sdk import CustomResource, Key, Retained, Retention, World
-from common.snapshot.limits import backup_limits, schedule_limits
+from common.snapshot.schedules.limits import backup_limits, schedule_limits
 from etcd_operator.api.coreos_v1beta2_backup import BackupPolicy, BackupSpec
 from etcd_operator.api.hub import hub_of
 from etcd_operator.objects.secrets import credential_secrets

@@ -11,8 +11,8 @@ from common.control.condition import epoch
 from common.kube.objects import Deployment
 from common.kube.resource import DEPLOYMENT
 from common.sdk import POD, JsonMapping, Key, Pod, ResponseTooLarge, World
-from common.snapshot.observation import SCHEDULE_LABEL
-from common.snapshot.observe import pod_start_error
+from common.snapshot.schedules.observation import SCHEDULE_LABEL
+from common.snapshot.schedules.observe import pod_start_error
 from common.workload.names import APPLICATION
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.api.v1_stream import ContinuousBackupStatus

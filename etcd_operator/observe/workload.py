@@ -8,7 +8,7 @@ from collections.abc import Iterable
 import msgspec
 
 from common.control.condition import epoch
-from common.control.pvc_protection import template_annotations
+from common.control.objects.pvc_protection import template_annotations
 from common.kube.objects import HIBERNATED_REPLICAS
 from common.operations.resize.observation import RESIZED
 from common.sdk import JsonDict, JsonMapping, PersistentVolumeClaim, Pod, StatefulSet

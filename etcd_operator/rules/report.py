@@ -12,8 +12,8 @@ from common.operations.resize.rules import with_resize_condition
 from common.operations.settings import with_operations
 from common.sdk import Condition, Gate, Plan, Reason, with_gate
 from common.snapshot.copies.rules import with_copy_status
-from common.snapshot.rules import snapshot_events, snapshot_metrics
-from common.snapshot.schedule_metrics import drill_metrics, schedule_metrics
+from common.snapshot.schedules.rules import snapshot_events, snapshot_metrics
+from common.snapshot.schedules.schedule_metrics import drill_metrics, schedule_metrics
 from etcd_operator.api import v1
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.resize import RESIZE

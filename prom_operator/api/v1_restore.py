@@ -16,7 +16,7 @@ from common.sdk import (
     doc,
 )
 from common.snapshot.api import SnapshotTime
-from common.snapshot.kinds import MESSAGE, PHASE, BaseRunStatus, run_kind
+from common.snapshot.one_time.kinds import MESSAGE, PHASE, BaseRunStatus, run_kind
 
 
 class RestoreSource(Struct, rename="camel", frozen=True, kw_only=True):

@@ -30,7 +30,7 @@ from common.snapshot.api import (
     StatusBucket,
     TimeZone,
 )
-from common.snapshot.kinds import MESSAGE, PHASE, BaseRunStatus, run_kind
+from common.snapshot.one_time.kinds import MESSAGE, PHASE, BaseRunStatus, run_kind
 
 
 class PrometheusSnapshotSpec(Struct, rename="camel", frozen=True, kw_only=True):

@@ -9,7 +9,7 @@ from common.cli.backup.model import Backup, JobPod, Place, RestoreRequest, Row, 
 from common.cli.errors import CommandError
 from common.resources.decode import decode_spec
 from common.sdk import Key, ObjectMeta
-from common.snapshot.arguments import without_empty
+from common.snapshot.workloads.arguments import without_empty
 from common.workload import names as common_names
 from common.workload.assigned_uids import without_fixed_ids
 from prom_operator.api import v1, v1_snapshot

@@ -10,8 +10,8 @@ from msgspec.structs import replace
 
 from common.cli.preview.forecast import Edit, Forecast
 from common.cli.preview.retention import retention_losses
-from common.control import accepted_spec
-from common.control.storage import AnnotateClaim, GrowClaim
+from common.control.objects.storage import AnnotateClaim, GrowClaim
+from common.control.spec import accepted_spec
 from common.control.verdict import HIBERNATION_REFUSED, MAINTENANCE_PENDING
 from common.kube.lookup import LookupForbidden
 from common.kube.resource import NAMESPACE
@@ -32,7 +32,7 @@ from common.sdk import (
     Refused,
     World,
 )
-from common.snapshot.search import OPTIONAL_RESTORE_NOTE
+from common.snapshot.recovery.search import OPTIONAL_RESTORE_NOTE
 from prom_operator.api import v1_snapshot
 from prom_operator.cli.forecast_desired import BUILDERS, Desired, build_desired, without_pending_templates
 from prom_operator.cli.forecast_messages import (

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from common.control import verdict
-from common.control.offline import build_world
-from common.control.planner import compute_plan
+from common.control.commands.offline import build_world
+from common.control.reconcile.planner import compute_plan
 from common.manifests.document import Document, Position
 from common.sdk import SpecFinding
 from common.workload.pod_template import as_mapping

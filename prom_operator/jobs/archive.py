@@ -14,8 +14,8 @@ import msgspec
 from msgspec import Struct
 
 from common.sdk import Failure
-from common.snapshot.tar import TarEntry, tar_stream
-from common.snapshot.volume_errors import remove
+from common.snapshot.runtime.volume_errors import remove
+from common.snapshot.streams.tar import TarEntry, tar_stream
 
 CHUNK_BYTES = 1 << 20
 SYNC_BYTES = 64 << 20

@@ -15,8 +15,11 @@ import msgspec
 
 from common.sdk import Failure
 from common.snapshot.backends import open_storage
-from common.snapshot.catalog import add_snapshot, upload_object
-from common.snapshot.entrypoint import (
+from common.snapshot.failure import PERMANENT_REASONS, STORAGE_FULL
+from common.snapshot.formats.manifest import Manifest
+from common.snapshot.formats.result import encode_with_newest, shorten
+from common.snapshot.programs.catalog import add_snapshot, upload_object
+from common.snapshot.programs.entrypoint import (
     MAX_MESSAGE_LENGTH,
     UploadRequest,
     bucket_config_from,
@@ -26,11 +29,8 @@ from common.snapshot.entrypoint import (
     run_snapshot_job,
     snapshot_parser,
 )
-from common.snapshot.failure import PERMANENT_REASONS, STORAGE_FULL
-from common.snapshot.manifest import Manifest
-from common.snapshot.result import encode_with_newest, shorten
-from common.snapshot.retry import while_waiting
-from common.snapshot.storage import Storage
+from common.snapshot.transfer.retry import while_waiting
+from common.snapshot.transfer.storage import Storage
 from prom_operator.client.replica import ADMIN_API_OFF, PrometheusClient
 from prom_operator.jobs.archive import block_files, pack, read_blocks
 from prom_operator.jobs.blocks.collect import collect_blocks, expire_abandoned

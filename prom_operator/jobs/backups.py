@@ -7,15 +7,15 @@ from collections.abc import Iterable, Iterator, Sequence
 from functools import partial
 
 from common.sdk import Failure
-from common.snapshot.backups_program import BackupFormat, run_backups_program
-from common.snapshot.copying import Copier, transfer_archive
 from common.snapshot.failure import OBJECT_MISSING
-from common.snapshot.list_program import ListRequest
-from common.snapshot.listing import COMPLETE, StoredSnapshot
-from common.snapshot.manifest import Manifest
-from common.snapshot.report import Check
-from common.snapshot.storage import Storage
-from common.snapshot.verification import check_manifests, check_snapshots, checked_contents
+from common.snapshot.formats.listing import COMPLETE, StoredSnapshot
+from common.snapshot.formats.manifest import Manifest
+from common.snapshot.formats.report import Check
+from common.snapshot.programs.backups_program import BackupFormat, run_backups_program
+from common.snapshot.programs.copying import Copier, transfer_archive
+from common.snapshot.programs.list_program import ListRequest
+from common.snapshot.programs.verification import check_manifests, check_snapshots, checked_contents
+from common.snapshot.transfer.storage import Storage
 from prom_operator.jobs.blocks.collect import collect_blocks, expire_abandoned
 from prom_operator.jobs.blocks.copy import BlockCopy
 from prom_operator.jobs.blocks.index import is_incremental

@@ -9,9 +9,9 @@ from contextlib import suppress
 from pathlib import Path
 
 from common.sdk import BaseResult, Failure
-from common.snapshot.entrypoint import add_termination_log_option, run_restore_job
 from common.snapshot.failure import VOLUME_TOO_SMALL
-from common.snapshot.volume_errors import translate_volume_errors
+from common.snapshot.programs.entrypoint import add_termination_log_option, run_restore_job
+from common.snapshot.runtime.volume_errors import translate_volume_errors
 
 MARGIN_BYTES = 64 << 20
 """For the samples that arrive until the server stops, and the chunks that it writes while it replays the WAL."""

@@ -12,9 +12,9 @@ from pathlib import Path
 from typing import NamedTuple
 
 from common.sdk import BaseResult, Failure
-from common.snapshot.entrypoint import add_termination_log_option, run_restore_job
 from common.snapshot.failure import CHECKSUM_MISMATCH, VOLUME_TOO_SMALL
-from common.snapshot.volume_errors import fsync_path, remove, translate_volume_errors
+from common.snapshot.programs.entrypoint import add_termination_log_option, run_restore_job
+from common.snapshot.runtime.volume_errors import fsync_path, remove, translate_volume_errors
 from prom_operator.jobs.check_room import segment_sizes
 
 MARKER_FILE = ".triad-move"

@@ -12,7 +12,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from common.snapshot.coverage import Coverage, Part, TimeRange, merge_ranges
-from common.snapshot.listing import StoredSnapshot
+from common.snapshot.formats.listing import StoredSnapshot
 from prom_operator.client.replica import PrometheusClient
 from prom_operator.config.syntax import duration_ms
 from prom_operator.jobs.archive import BlockMeta

@@ -9,8 +9,8 @@ from itertools import islice
 from pathlib import Path
 
 from common.sdk import Failure, timestamp
-from common.snapshot.entrypoint import add_termination_log_option, retry_failures, run_restore_job
 from common.snapshot.failure import CHECKSUM_MISMATCH
+from common.snapshot.programs.entrypoint import add_termination_log_option, retry_failures, run_restore_job
 from prom_operator.client.replica import PrometheusClient
 from prom_operator.jobs.archive import NOT_BLOCKS, BlockMeta, read_blocks
 from prom_operator.jobs.listing import SNAPSHOT_MISSING

@@ -10,14 +10,14 @@ import msgspec
 
 from common.control.condition import epoch
 from common.sdk import Failure
-from common.snapshot.catalog import index_objects
 from common.snapshot.failure import CHECKSUM_MISMATCH, OBJECT_ARCHIVED, OBJECT_MISSING
+from common.snapshot.formats.listing import COMPLETE, CORRUPT, LATEST, StoredSnapshot, newest_first, select
 from common.snapshot.lineage.decision import latest
 from common.snapshot.lineage.store import read_inventory
-from common.snapshot.list_program import ListRequest, described_snapshots, list_parser, run_list_program
-from common.snapshot.listing import COMPLETE, CORRUPT, LATEST, StoredSnapshot, newest_first, select
-from common.snapshot.parallel import in_parallel
-from common.snapshot.storage import Storage
+from common.snapshot.programs.catalog import index_objects
+from common.snapshot.programs.list_program import ListRequest, described_snapshots, list_parser, run_list_program
+from common.snapshot.transfer.parallel import in_parallel
+from common.snapshot.transfer.storage import Storage
 from prom_operator.jobs.blocks.index import decode_index, is_incremental
 from prom_operator.jobs.blocks.store import BlockStore, folder_of
 from prom_operator.jobs.coverage import shard_count, with_derived_horizons

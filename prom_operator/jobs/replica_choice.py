@@ -16,9 +16,9 @@ from pathlib import Path
 
 import msgspec
 
-from common.control.logs import configure_logging
+from common.control.process.logs import configure_logging
 from common.sdk import Failure
-from common.snapshot.entrypoint import EXIT_PERMANENT, retry_failures
+from common.snapshot.programs.entrypoint import EXIT_PERMANENT, retry_failures
 from prom_operator.client.replica import PrometheusClient
 from prom_operator.jobs.volume import remove_leftovers, volume_id
 from prom_operator.server.observation.referral import FULLER_REPLICA, Referral

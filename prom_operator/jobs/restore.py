@@ -14,18 +14,23 @@ from msgspec.structs import replace
 
 from common.sdk import Failure, timestamp
 from common.snapshot.backends import open_storage
-from common.snapshot.backups_program import open_apart
-from common.snapshot.catalog import Catalog
-from common.snapshot.entrypoint import add_bucket_options, add_termination_log_option, request_from, run_restore_job
 from common.snapshot.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS, VOLUME_TOO_SMALL, Ignoring
+from common.snapshot.formats.listing import StoredSnapshot, describe_manifest
+from common.snapshot.formats.manifest import Manifest
+from common.snapshot.formats.result import MAX_MESSAGE_BYTES, shorten
 from common.snapshot.lineage.graph import Lineage
 from common.snapshot.lineage.model import Ancestry, decode_ancestry
 from common.snapshot.lineage.store import read_inventory
-from common.snapshot.listing import StoredSnapshot, describe_manifest
-from common.snapshot.manifest import Manifest
-from common.snapshot.result import MAX_MESSAGE_BYTES, shorten
-from common.snapshot.storage import Storage
-from common.snapshot.volume_errors import translate_volume_errors
+from common.snapshot.programs.backups_program import open_apart
+from common.snapshot.programs.catalog import Catalog
+from common.snapshot.programs.entrypoint import (
+    add_bucket_options,
+    add_termination_log_option,
+    request_from,
+    run_restore_job,
+)
+from common.snapshot.runtime.volume_errors import translate_volume_errors
+from common.snapshot.transfer.storage import Storage
 from prom_operator.config.version import parse
 from prom_operator.jobs.archive import NOT_BLOCKS
 from prom_operator.jobs.coverage import shard_count

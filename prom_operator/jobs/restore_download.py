@@ -10,11 +10,11 @@ from pathlib import Path
 from typing import NamedTuple
 
 from common.sdk import Failure
-from common.snapshot.catalog import hold_snapshot
 from common.snapshot.coverage import TimeRange
 from common.snapshot.failure import CHECKSUM_MISMATCH, VOLUME_TOO_SMALL
-from common.snapshot.manifest import Manifest
-from common.snapshot.storage import HashingStream, Storage
+from common.snapshot.formats.manifest import Manifest
+from common.snapshot.programs.catalog import hold_snapshot
+from common.snapshot.transfer.storage import HashingStream, Storage
 from prom_operator.jobs.archive import NOT_BLOCKS, BlockMeta, unpack, write_file
 from prom_operator.jobs.blocks.index import Block, BlockFile, decode_index, is_incremental, read_index_body
 from prom_operator.jobs.blocks.store import BlockStore, folder_of

@@ -7,7 +7,7 @@ from pathlib import Path
 from msgspec import Struct
 
 from common.snapshot.lineage.model import Ancestry
-from common.snapshot.storage import BucketConfig
+from common.snapshot.transfer.storage import BucketConfig
 from prom_operator.server.observation.job_results import RestoreSource
 
 

@@ -9,17 +9,17 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from common.sdk import Failure, format_names
-from common.snapshot.backups_program import open_apart
-from common.snapshot.catalog import read_manifest_at
 from common.snapshot.coverage import Coverage, Piece, TimeRange, assemble
 from common.snapshot.failure import CHECKSUM_MISMATCH, OBJECT_MISSING
+from common.snapshot.formats.listing import COMPLETE, StoredSnapshot
+from common.snapshot.formats.manifest import MANIFEST_SUFFIX
 from common.snapshot.lineage.decision import Source, latest
 from common.snapshot.lineage.graph import Lineage
 from common.snapshot.lineage.model import Ancestry, Inventory
 from common.snapshot.lineage.store import read_inventory
-from common.snapshot.listing import COMPLETE, StoredSnapshot
-from common.snapshot.manifest import MANIFEST_SUFFIX
-from common.snapshot.storage import BucketConfig, Storage, bucket_config
+from common.snapshot.programs.backups_program import open_apart
+from common.snapshot.programs.catalog import read_manifest_at
+from common.snapshot.transfer.storage import BucketConfig, Storage, bucket_config
 from prom_operator.config.version import parse
 from prom_operator.jobs.coverage import overlap, shard_count
 from prom_operator.jobs.listing import SNAPSHOT_MISSING, all_snapshots

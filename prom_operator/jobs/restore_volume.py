@@ -9,7 +9,7 @@ from pathlib import Path
 import msgspec
 
 from common.sdk import Failure
-from common.snapshot.volume_errors import fsync_path, remove
+from common.snapshot.runtime.volume_errors import fsync_path, remove
 from prom_operator.jobs.archive import BLOCK_NAME, write_file
 from prom_operator.server.observation.job_results import RestoreResult
 

@@ -16,9 +16,9 @@ from msgspec.structs import replace
 
 from common.sdk import Failure
 from common.snapshot.failure import OBJECT_MISSING, Ignoring
+from common.snapshot.formats.manifest import Owner
 from common.snapshot.lineage.store import OWNER_MARKER, read_owner
-from common.snapshot.manifest import Owner
-from common.snapshot.storage import Storage
+from common.snapshot.transfer.storage import Storage
 
 log = logging.getLogger(__name__)
 

@@ -13,8 +13,8 @@ from typing import Any
 import msgspec
 import yaml
 
-from common.control.controller import MAX_CONCURRENT_NEW_PLANS
 from common.control.plan import Manifest
+from common.control.reconcile.controller import MAX_CONCURRENT_NEW_PLANS
 from common.kube.client import Client
 from common.kube.objects import Object, RawObject
 from common.kube.resource import CONFIG_MAP, SECRET

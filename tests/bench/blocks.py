@@ -17,8 +17,8 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
-from common.snapshot.arguments import format_args
-from common.snapshot.entrypoint import retry_failures
+from common.snapshot.programs.entrypoint import retry_failures
+from common.snapshot.workloads.arguments import format_args
 from prom_operator.client.replica import PrometheusClient
 from prom_operator.jobs.archive import block_files
 from tests.integration.prom.loopback import Prometheus

@@ -14,9 +14,9 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
-from common.snapshot.arguments import format_args
 from common.snapshot.backends import open_storage
-from common.snapshot.storage import BucketConfig
+from common.snapshot.transfer.storage import BucketConfig
+from common.snapshot.workloads.arguments import format_args
 from deploy.local.tools import tool
 from tests.support import storages
 from tests.support.servers import ACCESS, S3, SECRET, Etcd, program

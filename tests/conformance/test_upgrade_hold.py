@@ -4,8 +4,8 @@ import os
 
 import pytest
 
-from common.control import accepted_spec
-from common.control.bookkeeping import Bookkeeper
+from common.control.reconcile.bookkeeping import Bookkeeper
+from common.control.spec import accepted_spec
 from common.kube.errors import Conflict
 from common.kube.resource import POD, PVC, STATEFUL_SET
 from common.testing.conformance.suite import TIMINGS_VARIABLE

@@ -16,7 +16,7 @@ import yaml
 
 from common.control.key import Key
 from common.control.plan import Apply
-from common.control.planner import compute_plan
+from common.control.reconcile.planner import compute_plan
 from common.resources.kind import Kind
 from common.resources.shapes import Shape
 from common.workload.yaml_loader import Loader

@@ -29,7 +29,7 @@ class _EveryValue(dict[str, float]):
 def registered(package: str) -> Iterator[tuple[str, str, str, str]]:
     """The name, type, labels and help of one operator's metrics. The registry is global, so use a new process."""
     import_module(STREAMER if package == STREAMER else f"{package}.operator")
-    import_module("common.control.controller")
+    import_module("common.control.reconcile.controller")
     registry = import_module(STREAMER if package == STREAMER else "common.control.metrics").REGISTRY
     values = _EveryValue({f"{name}/task/schedule": 0.0 for name in SCHEDULE_METRIC_HELP})
     for collector in registry._collector_to_names:

@@ -3,7 +3,7 @@
 import hashlib
 import subprocess
 
-from common.snapshot.storage import PART_BYTES
+from common.snapshot.transfer.storage import PART_BYTES
 from tests.support.job_programs import Jobs
 from tests.support.relay import relayed_destination
 

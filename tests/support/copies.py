@@ -4,11 +4,11 @@ import json
 
 import msgspec
 
-from common.snapshot import entrypoint
-from common.snapshot.arguments import format_args
 from common.snapshot.backends import open_storage
 from common.snapshot.backends.volume import Volume
 from common.snapshot.failure import Failure
+from common.snapshot.programs import entrypoint
+from common.snapshot.workloads.arguments import format_args
 from tests.support.storages import job_options, volume
 
 

@@ -13,10 +13,10 @@ from pathlib import Path
 
 import msgspec
 
-from common.snapshot.arguments import format_args
-from common.snapshot.listing import from_log
-from common.snapshot.report import Report
-from common.snapshot.storage import BucketConfig
+from common.snapshot.formats.listing import from_log
+from common.snapshot.formats.report import Report
+from common.snapshot.transfer.storage import BucketConfig
+from common.snapshot.workloads.arguments import format_args
 from tests.support.ports import free_port
 from tests.support.storages import job_options
 from tests.support.waiting import eventually

@@ -11,9 +11,9 @@ from typing import Any
 
 import yaml
 
-from common.control import legacy
-from common.control.cli import main
+from common.control.commands.cli import main
 from common.control.operator import Operator
+from common.control.spec import legacy
 from common.resources.kind import Kind
 
 Manifest = dict[str, Any]

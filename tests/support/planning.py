@@ -7,7 +7,7 @@ import tempfile
 
 import yaml
 
-from common.control.cli import main
+from common.control.commands.cli import main
 
 
 def plan(operator, *manifests):

@@ -5,12 +5,12 @@ from typing import Any, NamedTuple
 
 import msgspec
 
-from common.control import accepted_spec
 from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Reason, refused_plan, with_rejection
-from common.control.planner import compute_plan
-from common.control.status import build_status, unobserved_status
+from common.control.reconcile.planner import compute_plan
+from common.control.reporting.status import build_status, unobserved_status
+from common.control.spec import accepted_spec
 from common.resources.decode import decode
 from common.resources.kind import DEFAULT_STATUS
 from common.users.observation import UserObservation

@@ -23,7 +23,7 @@ from cryptography.hazmat.primitives.asymmetric import rsa
 
 from common.snapshot.backends import open_storage
 from common.snapshot.failure import Failure
-from common.snapshot.storage import BucketConfig
+from common.snapshot.transfer.storage import BucketConfig
 from deploy.local import azurite as azurite_package
 from deploy.local.releases import AGE
 from deploy.local.tools import tool

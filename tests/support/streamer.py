@@ -10,9 +10,9 @@ from typing import Any
 
 import msgspec
 
-from common.snapshot.arguments import format_args
 from common.snapshot.backends import open_storage
-from common.snapshot.storage import BucketConfig
+from common.snapshot.transfer.storage import BucketConfig
+from common.snapshot.workloads.arguments import format_args
 from etcd_operator.jobs.stream.store import StreamStore
 from etcd_operator.observation.stream_report import StreamReport
 from tests.support.ports import free_port

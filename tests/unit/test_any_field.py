@@ -16,7 +16,7 @@ from typing import Any
 import pytest
 import yaml
 
-from common.control.cli import main
+from common.control.commands.cli import main
 from common.control.operator import Operator
 from common.workload.yaml_loader import Loader
 from es_operator.operator import OPERATOR as ELASTICSEARCH

@@ -8,7 +8,7 @@ import pytest
 import yaml
 from msgspec.structs import replace
 
-from common.control.cli import main
+from common.control.commands.cli import main
 from common.control.plan import Delete
 from common.kube.compare import APPLIED_HASH, with_applied_hash
 from common.kube.objects import StatefulSet

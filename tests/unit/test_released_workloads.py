@@ -10,7 +10,7 @@ from types import SimpleNamespace
 import pytest
 import yaml
 
-from common.control.cli import main
+from common.control.commands.cli import main
 from common.kube.objects import ObjectMeta
 from es_operator.objects.keystore import secure_settings_entries
 from tests.upgrade.baseline import (

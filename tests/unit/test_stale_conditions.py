@@ -3,7 +3,7 @@
 import pytest
 
 from common.control.plan import Condition, Plan, Reason, refused_plan
-from common.control.status import unobserved_status
+from common.control.reporting.status import unobserved_status
 from es_operator.api import v1 as es_v1
 from etcd_operator.api import v1 as etcd_v1
 from prom_operator.api import alertmanager, v1_snapshot

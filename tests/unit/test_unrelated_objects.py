@@ -8,7 +8,7 @@ from urllib.parse import parse_qs, urlsplit
 
 import pytest
 
-from common.control.source import create_informers, live_world
+from common.control.process.source import create_informers, live_world
 from common.kube.objects import ObjectMeta
 from common.kube.resource import SECRET
 from es_operator.operator import OPERATOR as ELASTICSEARCH

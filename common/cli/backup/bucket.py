@@ -25,12 +25,12 @@ from common.kube.objects import Job, ObjectMeta, Pod
 from common.kube.resource import CORE_EVENT, JOB, POD
 from common.snapshot.api import Destination
 from common.snapshot.copies.objects import with_target_access
-from common.snapshot.jobs import build_job, job_name
-from common.snapshot.listing import PROGRAM, Listing, from_log
-from common.snapshot.observe import JOB_NAME, pod_start_error, read_result
-from common.snapshot.result import BaseResult
-from common.snapshot.search import Location, listing_template
-from common.snapshot.target import RecoveryTarget
+from common.snapshot.formats.listing import PROGRAM, Listing, from_log
+from common.snapshot.formats.result import BaseResult
+from common.snapshot.one_time.target import RecoveryTarget
+from common.snapshot.recovery.search import Location, listing_template
+from common.snapshot.schedules.observe import JOB_NAME, pod_start_error, read_result
+from common.snapshot.workloads.jobs import build_job, job_name
 from common.workload.assigned_uids import uses_assigned_uids
 from common.workload.common_metadata import with_defaults
 from common.workload.job_defaults import JobDefaults

@@ -15,8 +15,8 @@ from common.cli.backup.places import choose_place, find_places, url_of
 from common.cli.terminal import Line, Part, Styled
 from common.control.condition import epoch
 from common.control.outcome import format_names
-from common.snapshot.arguments import without_empty
-from common.snapshot.listing import COMPLETE, RecoverableWindow, RecoveredParts, StoredSnapshot
+from common.snapshot.formats.listing import COMPLETE, RecoverableWindow, RecoveredParts, StoredSnapshot
+from common.snapshot.workloads.arguments import without_empty
 
 
 def _scope(snapshot: StoredSnapshot) -> str | None:

@@ -15,10 +15,10 @@ from common.cli.clusters import Cluster
 from common.manifests.document import Document
 from common.resources.kind import CustomResource, Kind
 from common.snapshot.api import CopySchedule, Destination
-from common.snapshot.arguments import key_prefix
+from common.snapshot.formats.listing import RecoveryPoint, StoredSnapshot
 from common.snapshot.job_settings import JobSettings
-from common.snapshot.listing import RecoveryPoint, StoredSnapshot
-from common.snapshot.restore import without_nulls
+from common.snapshot.one_time.restore import without_nulls
+from common.snapshot.workloads.arguments import key_prefix
 
 Row = tuple[str, str]
 """A label and its text in the summary of a restore."""

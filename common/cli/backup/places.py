@@ -16,8 +16,8 @@ from common.kube.errors import Forbidden
 from common.kube.resource import PVC, SECRET, Resource
 from common.resources.decode import decode_spec, format_validation_error
 from common.snapshot.api import Destination
-from common.snapshot.copies.names import COPY_SUFFIX
 from common.snapshot.job_settings import JobSettings
+from common.snapshot.schedules.copy_names import COPY_SUFFIX
 
 
 class MissingReference(CommandError):

@@ -18,8 +18,8 @@ from common.cli.clusters import member_pods
 from common.cli.errors import USAGE, CommandError
 from common.control.condition import epoch
 from common.control.outcome import format_names
-from common.snapshot.listing import COMPLETE, LATEST, PARTIAL, Listing
-from common.snapshot.target import RecoveryTarget
+from common.snapshot.formats.listing import COMPLETE, LATEST, PARTIAL, Listing
+from common.snapshot.one_time.target import RecoveryTarget
 
 
 @dataclass(frozen=True)

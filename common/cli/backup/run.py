@@ -14,7 +14,7 @@ from common.cli.backup.outages import despite_outage
 from common.cli.errors import INTERRUPTED, CommandError
 from common.kube.errors import ApiError
 from common.kube.resource import Resource
-from common.snapshot.on_demand import FINAL_PHASES
+from common.snapshot.one_time.on_demand import FINAL_PHASES
 
 POLL_SECONDS = 1.0
 SILENT_OPERATOR_SECONDS = 20.0

@@ -12,12 +12,12 @@ from common.cli.backup.subject import manifest_of
 from common.cli.clusters import Cluster
 from common.cli.editing import require_active
 from common.cli.errors import USAGE, CommandError
-from common.control.accepted_spec import json_in_effect
 from common.control.outcome import format_names
+from common.control.spec.accepted_spec import json_in_effect
 from common.kube.resource import PVC
 from common.resources.kind import CustomResource, InvalidResource
-from common.snapshot.on_demand import FINAL_PHASES
-from common.snapshot.restore import without_nulls
+from common.snapshot.one_time.on_demand import FINAL_PHASES
+from common.snapshot.one_time.restore import without_nulls
 from common.workload import names
 from common.workload.manifests import to_unstructured
 

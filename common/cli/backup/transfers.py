@@ -29,8 +29,8 @@ from common.kube.errors import ApiError
 from common.snapshot.api import Destination
 from common.snapshot.backends.volume import publish_new
 from common.snapshot.copies.objects import copy_options, identity_conflict
-from common.snapshot.listing import LATEST
-from common.snapshot.report import DOWNLOAD_PORT, FRAME_HEADER_BYTES, PROGRAM, Report
+from common.snapshot.formats.listing import LATEST
+from common.snapshot.formats.report import DOWNLOAD_PORT, FRAME_HEADER_BYTES, PROGRAM, Report
 
 DEFAULT_TIMEOUT_SECONDS = 6 * 3600.0
 _STYLES = {"OK": "green", "Failed": "red", "Skipped": "yellow"}

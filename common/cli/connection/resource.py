@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from common.cli.clusters import Cluster
 from common.cli.errors import CommandError
-from common.control import accepted_spec
+from common.control.spec import accepted_spec
 from common.control.verdict import UPGRADE_REHEARSED
 from common.resources.decode import decode
 from common.resources.kind import CustomResource, Kind

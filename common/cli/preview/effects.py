@@ -19,16 +19,18 @@ from common.cli.preview.held_upgrade import after_rehearsal, with_rehearsal
 from common.cli.preview.protection import assume_protection
 from common.cli.preview.rehearsals import rehearsal_notes, suggest_rehearsal
 from common.cli.preview.users import revocations, without_login
-from common.control import accepted_spec, one_shot, verdict
-from common.control.bookkeeping import dry_run_stateful_sets
+from common.control import verdict
+from common.control.checks.missing_mounts import missing_mounts, required_mounts
+from common.control.checks.service_edits import service_rejection
 from common.control.condition import timestamp
-from common.control.failures import INVALID
+from common.control.errors.failures import INVALID
 from common.control.key import Key
-from common.control.missing_mounts import missing_mounts, required_mounts
 from common.control.operator import Operator, World
 from common.control.plan import Apply, Call, Delete, Plan, Reason, Refused, SpecFinding, Step
-from common.control.planner import compute_plan
-from common.control.service_edits import service_rejection
+from common.control.reconcile.bookkeeping import dry_run_stateful_sets
+from common.control.reconcile.planner import compute_plan
+from common.control.reporting import one_shot
+from common.control.spec import accepted_spec
 from common.kube.client import Client
 from common.kube.errors import Conflict, Forbidden, Invalid, NotFound
 from common.kube.resource import CRON_JOB, DEPLOYMENT, SERVICE, STATEFUL_SET, STORAGE_CLASS

@@ -24,11 +24,11 @@ from common.cli.preview.references import LiveClusters, mounts, removed_keys
 from common.cli.preview.result import Preview, with_findings
 from common.cli.session import Session
 from common.cli.status.values import value
-from common.control.executor import needed_steps
+from common.control.commands.offline import build_world
 from common.control.key import Key
-from common.control.offline import build_world
 from common.control.plan import Refused, SpecFinding
-from common.control.planner import compute_plan
+from common.control.reconcile.executor import needed_steps
+from common.control.reconcile.planner import compute_plan
 from common.kube.apply import Applier
 from common.kube.errors import Forbidden
 from common.kube.resource import CONFIG_MAP, NAMESPACE, SECRET, STATEFUL_SET, STORAGE_CLASS, Resource

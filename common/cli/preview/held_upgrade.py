@@ -11,7 +11,7 @@ from common.cli.preview.forecast import Edit, Forecast
 from common.control import verdict
 from common.control.admission import OperationType
 from common.control.plan import Plan, Reason
-from common.control.spec_hold import SpecHold
+from common.control.spec.spec_hold import SpecHold
 
 _NOTE = "The upgrade is first rehearsed on a copy from the newest backup. If that passes, it starts by itself."
 

@@ -27,7 +27,7 @@ from common.control import verdict
 from common.control.key import Key
 from common.control.operator import World, resource_keys
 from common.control.plan import Condition, Refused, SpecFinding
-from common.control.planner import compute_plan
+from common.control.reconcile.planner import compute_plan
 from common.kube.client import Client
 from common.kube.errors import ApiError, Unauthorized
 from common.kube.lookup import LookupForbidden

@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from common.cli.preview.result import Preview
 from common.cli.session import Session
-from common.control.failures import FAILED_CREATE
+from common.control.errors.failures import FAILED_CREATE
 from common.control.plan import SpecFinding
 from common.kube.errors import Forbidden
 from common.kube.resource import SERVICE_ACCOUNT, Resource

@@ -6,8 +6,8 @@ import msgspec
 from msgspec.structs import replace
 
 from common.cli.preview.forecast import Edit
-from common.control.retained import protected
 from common.control.retention import observe
+from common.control.spec.retained import protected
 from common.kube.json_types import JsonDict
 from common.kube.objects import Object
 from common.kube.resource import PVC, STATEFUL_SET, Resource

@@ -14,7 +14,7 @@ import msgspec
 from common.cli.errors import CommandError
 from common.cli.preview.dry_run import Outcome
 from common.control.operator import Operator, World
-from common.control.platform import platform_assigns_uids
+from common.control.process.platform import platform_assigns_uids
 from common.kube.client import Client
 from common.kube.codec import Codec
 from common.kube.config import ClientConfig

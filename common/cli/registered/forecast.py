@@ -11,8 +11,8 @@ from common.certificates.rules import rotation_reason
 from common.cli.preview.forecast import HIBERNATION_NOTE, DataLoss, Edit, Forecast, Restart, unknown_effect
 from common.cli.preview.resizes import with_resizes
 from common.cli.registered.resizes import with_predicted_resizes
-from common.control.executor import needed_steps
 from common.control.plan import Call, Reason, SpecFinding
+from common.control.reconcile.executor import needed_steps
 from common.kube.apply import Applier
 from common.kube.quantity import to_bytes
 from common.kube.resource import PVC
@@ -25,7 +25,7 @@ from common.replicated.observation import BOOTSTRAP, ClusterObservation, Member,
 from common.replicated.observe import observe
 from common.replicated.operations import derive_gate, is_stopping
 from common.replicated.resize import resize_application
-from common.snapshot.search import OPTIONAL_RESTORE_NOTE
+from common.snapshot.recovery.search import OPTIONAL_RESTORE_NOTE
 
 _REISSUE = "it gets a certificate from the new CA"
 _REMOVAL = "the previous CA is removed"

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from common.cli.preview.forecast import Edit
 from common.cli.preview.resizes import predict_resizes
-from common.control import accepted_spec
+from common.control.spec import accepted_spec
 from common.operations.resize.observation import Resizes
 from common.replicated import objects
 from common.replicated.application import ReplicatedApplication

@@ -16,7 +16,7 @@ import msgspec
 from common.cli.doctor.survey import fields, inflate
 from common.cli.preview.merge import LAST_APPLIED
 from common.cli.report import allowlists
-from common.control import accepted_spec
+from common.control.spec import accepted_spec
 from common.kube.json_types import JsonDict, JsonMapping
 from common.resources.schema import ANYTHING, Schema
 from common.workload.names import MANAGED_BY

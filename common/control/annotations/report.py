@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control import one_shot, verdict
+from common.control import verdict
 from common.control.annotations.check import REASON, check_metadata, faulty_keys
 from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Plan, Refused
+from common.control.reporting import one_shot
 from common.keys import DECLARED, user_keys
 from common.kube.resource import POD, PVC, STATEFUL_SET
 from common.resources.kind import CustomResource

@@ -6,13 +6,13 @@ from collections.abc import Callable, Iterator
 
 import msgspec
 
-from common.control import accepted_spec
 from common.control.key import Key
 from common.control.metadata.manifests import plain_metadata
 from common.control.metadata.sources import cluster_name, requested_entries
 from common.control.operator import Operator, World
 from common.control.plan import Apply, Plan
-from common.control.status import merge_patch
+from common.control.reporting.status import merge_patch
+from common.control.spec import accepted_spec
 from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict, NotFound
 from common.kube.json_types import JsonDict

@@ -9,16 +9,16 @@ from functools import partial
 import msgspec
 from msgspec.structs import replace
 
-from common.control.events import EventRecorder
-from common.control.failure_log import RETENTION, FailureLog, Subject
-from common.control.failures import failure_of
+from common.control.errors.failures import failure_of
 from common.control.key import Key
 from common.control.operator import Operator, World
 from common.control.outcome import format_names
 from common.control.plan import Condition, Delete, Manifest, Plan
-from common.control.retained import WHEN_DELETED, Retained, protected
+from common.control.reporting.events import EventRecorder
+from common.control.reporting.failure_log import RETENTION, FailureLog, Subject
+from common.control.reporting.status import merge_patch
 from common.control.retention import observe
-from common.control.status import merge_patch
+from common.control.spec.retained import WHEN_DELETED, Retained, protected
 from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict, Forbidden, Invalid, NotFound
 from common.kube.json_types import JsonDict

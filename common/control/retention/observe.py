@@ -9,11 +9,11 @@ from typing import Any
 import msgspec
 from msgspec.structs import replace
 
-from common.control import accepted_spec
 from common.control.key import Key
 from common.control.operator import Operator, World
 from common.control.plan import Apply, Manifest, Plan, Refused
-from common.control.retained import POLICY, Retained, outdated_owners, protected, retained_by
+from common.control.spec import accepted_spec
+from common.control.spec.retained import POLICY, Retained, outdated_owners, protected, retained_by
 from common.kube.json_types import JsonDict
 from common.kube.objects import Object, ObjectMeta, RawObject
 from common.kube.ownership import may_delete

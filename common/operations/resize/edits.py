@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from contextlib import suppress
 
-from common.control import accepted_spec
 from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Apply, Plan, Refused
+from common.control.spec import accepted_spec
 from common.kube.errors import Forbidden, Invalid
 from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.quantity import QuantityError

@@ -14,8 +14,8 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from common.control import accepted_spec, verdict
-from common.control.failures import failure_of, summarize
+from common.control import verdict
+from common.control.errors.failures import failure_of, summarize
 from common.control.key import Key
 from common.control.operator import Operator, World
 from common.control.plan import (
@@ -30,7 +30,8 @@ from common.control.plan import (
     refused_plan,
     with_rejection,
 )
-from common.control.spec_hold import SpecHold
+from common.control.spec import accepted_spec
+from common.control.spec.spec_hold import SpecHold
 from common.keys import core_keys
 from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict, NotFound

@@ -9,10 +9,10 @@ from functools import cached_property
 
 import msgspec
 
-from common.control import accepted_spec
 from common.control.admission import OperationType
-from common.control.operation_status import is_reported_running
 from common.control.plan import Apply, Plan
+from common.control.reporting.operation_status import is_reported_running
+from common.control.spec import accepted_spec
 from common.keys import core_keys
 from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import Object, Pod, PodSpec, StatefulSet

@@ -2,17 +2,17 @@
 
 from __future__ import annotations
 
-from common.snapshot.storage import BucketConfig, Storage
+from common.snapshot.transfer.storage import BucketConfig, Storage
 
 
 def open_storage(config: BucketConfig, retry_seconds: float | None = None) -> Storage:
     """Return the client of a destination. Raises Failure.
 
-    Requests are retried for minutes, unless `retry_seconds` is one of the lower limits in `common.snapshot.retry`.
+    Requests are retried for minutes, unless `retry_seconds` is one of the lower limits in `transfer.retry`.
     """
     match config.provider:
         case "s3":
-            from common.snapshot.s3 import Bucket
+            from common.snapshot.backends.s3 import Bucket
 
             return Bucket(config, retry_seconds)
         case "azure":

@@ -20,10 +20,10 @@ from common.snapshot.backends.azure_credentials import azure_credentials
 from common.snapshot.backends.cloud import Action, CloudStorage, is_addressable
 from common.snapshot.backends.transport import Request, ServiceError, Signer, Transport
 from common.snapshot.failure import Failure, Unavailable
-from common.snapshot.multipart import content_md5
-from common.snapshot.remote import BINARY, SMALL_BODY_BYTES, Page, PageQuery
-from common.snapshot.s3_errors import foreign_response
-from common.snapshot.storage import BucketConfig, StoredObject
+from common.snapshot.transfer.multipart import content_md5
+from common.snapshot.transfer.remote import BINARY, SMALL_BODY_BYTES, Page, PageQuery
+from common.snapshot.transfer.s3_errors import foreign_response
+from common.snapshot.transfer.storage import BucketConfig, StoredObject
 
 API_VERSION = "2023-11-03"
 _CONTENTS = "x-ms-meta-triadcontents"

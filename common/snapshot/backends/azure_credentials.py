@@ -15,7 +15,7 @@ from common.snapshot import failure
 from common.snapshot.backends.tokens import BearerSigner, Token
 from common.snapshot.backends.transport import Request, Signer, Transport
 from common.snapshot.failure import Failure
-from common.snapshot.mounted_secret import MountedSecret
+from common.snapshot.runtime.mounted_secret import MountedSecret
 from common.snapshot.secret_keys import azure_key_name, azure_keys_problem
 
 _IDENTITY_VARIABLES = ("AZURE_CLIENT_ID", "AZURE_TENANT_ID", "AZURE_FEDERATED_TOKEN_FILE")

@@ -11,14 +11,15 @@ from typing import Literal
 from urllib.parse import quote
 from xml.etree.ElementTree import Element, ParseError, fromstring
 
-from common.snapshot import failure, multipart
+from common.snapshot import failure
 from common.snapshot.backends.transport import Request, Response, ServiceError, Signer, Transport
 from common.snapshot.failure import Failure, Unavailable
-from common.snapshot.mounted_secret import MountedSecret
-from common.snapshot.remote import Download, RemoteStorage
-from common.snapshot.s3_errors import foreign_response
+from common.snapshot.runtime.mounted_secret import MountedSecret
 from common.snapshot.secret_keys import CA
-from common.snapshot.storage import BucketConfig
+from common.snapshot.transfer import multipart
+from common.snapshot.transfer.remote import Download, RemoteStorage
+from common.snapshot.transfer.s3_errors import foreign_response
+from common.snapshot.transfer.storage import BucketConfig
 
 PARTS_IN_FLIGHT = 2
 Action = Literal["list", "read", "write", "delete"]

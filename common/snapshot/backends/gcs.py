@@ -16,9 +16,9 @@ from common.snapshot.backends.cloud import Action, CloudStorage, is_addressable
 from common.snapshot.backends.gcs_credentials import credentials_file, file_signer, metadata_signer
 from common.snapshot.backends.transport import ServiceError, Signer, Transport
 from common.snapshot.failure import Failure, Unavailable
-from common.snapshot.remote import BINARY, Page, PageQuery
-from common.snapshot.s3_errors import foreign_response
-from common.snapshot.storage import BucketConfig, StoredObject
+from common.snapshot.transfer.remote import BINARY, Page, PageQuery
+from common.snapshot.transfer.s3_errors import foreign_response
+from common.snapshot.transfer.storage import BucketConfig, StoredObject
 
 _PERMISSIONS = {
     "list": "storage.objects.list",

@@ -19,7 +19,7 @@ from msgspec.structs import replace
 from common.snapshot.backends.tokens import BearerSigner, Token
 from common.snapshot.backends.transport import Request, Response, ServiceError, Signer, Transport
 from common.snapshot.failure import CREDENTIALS_MISSING, Failure
-from common.snapshot.mounted_secret import MountedSecret
+from common.snapshot.runtime.mounted_secret import MountedSecret
 from common.snapshot.secret_keys import gcs_key_name, gcs_keys_problem, service_account_problem
 
 _SCOPE = "https://www.googleapis.com/auth/cloud-platform"

@@ -18,10 +18,10 @@ import urllib3
 from msgspec import Struct
 from urllib3 import exceptions
 
-from common.snapshot.remote import SMALL_BODY_BYTES
-from common.snapshot.s3_errors import is_transient_status, summarize
-from common.snapshot.storage import CONNECT_SECONDS, MAX_CONNECTIONS, READ_SECONDS
-from common.snapshot.tls import shared_by_threads
+from common.snapshot.transfer.remote import SMALL_BODY_BYTES
+from common.snapshot.transfer.s3_errors import is_transient_status, summarize
+from common.snapshot.transfer.storage import CONNECT_SECONDS, MAX_CONNECTIONS, READ_SECONDS
+from common.snapshot.transfer.tls import shared_by_threads
 
 _BLOCK_BYTES = 128 << 10
 _MAX_ERROR_BYTES = 64 << 10

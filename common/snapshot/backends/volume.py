@@ -12,7 +12,7 @@ from pathlib import Path
 
 from common.snapshot import failure
 from common.snapshot.failure import Failure
-from common.snapshot.storage import PART_BYTES, BucketConfig, Storage, StoredObject
+from common.snapshot.transfer.storage import PART_BYTES, BucketConfig, Storage, StoredObject
 
 FILE_MODE, FOLDER_MODE = 0o660, 0o2770
 """Backups are secret, and the pods that share them have a group in common."""

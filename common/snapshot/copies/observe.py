@@ -15,15 +15,21 @@ from common.kube.objects import Job, ObjectMeta
 from common.kube.resource import CRON_JOB, JOB, POD
 from common.resources.kind import CustomResource
 from common.snapshot.api import CopyStatus, SnapshotSchedule
-from common.snapshot.arguments import key_prefix
-from common.snapshot.copies.names import COPY_APPLICATION, COPY_LABEL
 from common.snapshot.copies.objects import DESTINATION_ANNOTATION
-from common.snapshot.cron_times import cron_times
-from common.snapshot.observation import ObservedSnapshots, T
-from common.snapshot.observe import JOB_NAME, RESULT_LOST, find_missing_secrets, job_start_error, termination_result
-from common.snapshot.observed_copies import CopyCronJob, CopyPod, CopyRun, DesiredCopy, ObservedCopies
-from common.snapshot.report import CopyResult
-from common.snapshot.result import decode_result
+from common.snapshot.formats.report import CopyResult
+from common.snapshot.formats.result import decode_result
+from common.snapshot.schedules.copy_names import COPY_APPLICATION, COPY_LABEL
+from common.snapshot.schedules.cron_times import cron_times
+from common.snapshot.schedules.observation import ObservedSnapshots, T
+from common.snapshot.schedules.observe import (
+    JOB_NAME,
+    RESULT_LOST,
+    find_missing_secrets,
+    job_start_error,
+    termination_result,
+)
+from common.snapshot.schedules.observed_copies import CopyCronJob, CopyPod, CopyRun, DesiredCopy, ObservedCopies
+from common.snapshot.workloads.arguments import key_prefix
 from common.workload import names
 from common.workload.manifests import owner_reference
 from common.workload.payload import decode_spec

@@ -11,14 +11,14 @@ from common.control.condition import epoch, timestamp
 from common.control.plan import Apply, Condition, Delete, Event, Plan, SpecFinding, Step
 from common.control.verdict import MAX_MESSAGE_LENGTH, failing
 from common.snapshot.api import CopyStatus
-from common.snapshot.copies.names import COPIES_CONDITION
 from common.snapshot.copies.objects import copy_cron_job, identity_conflict
 from common.snapshot.failure import OBJECT_LOCKED
-from common.snapshot.observation import ObservedSnapshots, T
-from common.snapshot.observed_copies import CopyRun, DesiredCopy, ObservedCopies
-from common.snapshot.report import CHECKS_SKIPPED
-from common.snapshot.rules import INVALID_SCHEDULE, STUCK_SECONDS, destination_problems
-from common.snapshot.schedule_metrics import ScheduledTask
+from common.snapshot.formats.report import CHECKS_SKIPPED
+from common.snapshot.schedules.copy_names import COPIES_CONDITION
+from common.snapshot.schedules.observation import ObservedSnapshots, T
+from common.snapshot.schedules.observed_copies import CopyRun, DesiredCopy, ObservedCopies
+from common.snapshot.schedules.rules import INVALID_SCHEDULE, STUCK_SECONDS, destination_problems
+from common.snapshot.schedules.schedule_metrics import ScheduledTask
 from common.workload.schedule import is_never_due, schedule_error
 
 INVALID_COPY = "InvalidCopy"

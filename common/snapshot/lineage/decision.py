@@ -10,9 +10,9 @@ from msgspec.structs import replace
 
 from common.control.condition import epoch
 from common.snapshot.coverage import Piece, assemble
+from common.snapshot.formats.listing import COMPLETE, LATEST, PARTIAL, StoredSnapshot, newest_first, select
 from common.snapshot.lineage.graph import Cluster, Descent, Lineage
 from common.snapshot.lineage.model import Ancestry, Branch, Inventory
-from common.snapshot.listing import COMPLETE, LATEST, PARTIAL, StoredSnapshot, newest_first, select
 
 MAX_CLOCK_SKEW_SECONDS = 60
 

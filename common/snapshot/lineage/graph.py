@@ -15,9 +15,9 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from common.control.condition import epoch
+from common.snapshot.formats.listing import StoredSnapshot, newest_first
+from common.snapshot.formats.manifest import Owner
 from common.snapshot.lineage.model import Ancestry, Branch, Fork, Inventory, OwnerRecord
-from common.snapshot.listing import StoredSnapshot, newest_first
-from common.snapshot.manifest import Owner
 
 MAX_UIDS = 3
 Cluster = frozenset[str]

@@ -9,8 +9,8 @@ from msgspec import Meta, Struct
 from msgspec.structs import replace
 
 from common.control.condition import epoch
-from common.snapshot.listing import StoredSnapshot
-from common.snapshot.manifest import Owner
+from common.snapshot.formats.listing import StoredSnapshot
+from common.snapshot.formats.manifest import Owner
 
 MAX_ANCESTORS = 8
 """An ancestry must fit in a termination message. Earlier ancestors follow from the records of these."""

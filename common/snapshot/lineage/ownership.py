@@ -9,9 +9,9 @@ import msgspec
 from msgspec.structs import asdict, replace
 
 from common.control.condition import epoch
+from common.snapshot.formats.manifest import Owner
 from common.snapshot.lineage.graph import Lineage, derived_branches
 from common.snapshot.lineage.model import Branch, Inventory, OwnerRecord
-from common.snapshot.manifest import Owner
 
 MAX_PREDECESSORS = 20
 

@@ -7,11 +7,11 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from common.control.outcome import format_names
+from common.snapshot.formats.listing import ARCHIVED, CORRUPT, Listing, RecoveredParts, StoredSnapshot
 from common.snapshot.lineage.decision import Decision, latest, pieces
 from common.snapshot.lineage.graph import Lineage
 from common.snapshot.lineage.messages import describe
 from common.snapshot.lineage.model import Inventory
-from common.snapshot.listing import ARCHIVED, CORRUPT, Listing, RecoveredParts, StoredSnapshot
 
 
 def with_recovery(listing: Listing, inventory: Inventory, own_uid: str) -> Listing:

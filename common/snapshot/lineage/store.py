@@ -15,12 +15,12 @@ from msgspec.structs import asdict, replace
 from common.control.condition import timestamp
 from common.snapshot import failure
 from common.snapshot.failure import Failure
+from common.snapshot.formats.listing import StoredSnapshot
+from common.snapshot.formats.manifest import MANIFEST_SUFFIX, Manifest, Owner
 from common.snapshot.lineage.graph import derived_branches
 from common.snapshot.lineage.model import Ancestry, Branch, Inventory, OwnerRecord
 from common.snapshot.lineage.ownership import Claim, judge_claim, next_marker
-from common.snapshot.listing import StoredSnapshot
-from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest, Owner
-from common.snapshot.storage import Storage, StoredObject
+from common.snapshot.transfer.storage import Storage, StoredObject
 
 log = logging.getLogger(__name__)
 OWNER_MARKER = ".owner.json"

@@ -14,9 +14,9 @@ from msgspec.structs import replace
 from common.control.condition import epoch
 from common.limits.compression import decompress
 from common.snapshot.coverage import assemble
+from common.snapshot.formats.listing import COMPLETE, LATEST, PARTIAL, StoredSnapshot, newest_first, select
 from common.snapshot.lineage.graph import Lineage
 from common.snapshot.lineage.model import Branch, Inventory
-from common.snapshot.listing import COMPLETE, LATEST, PARTIAL, StoredSnapshot, newest_first, select
 
 MAX_SUMMARY_BYTES = 3300
 MAX_UNPACKED_BYTES = 1 << 20

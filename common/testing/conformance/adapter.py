@@ -13,7 +13,7 @@ from common.kube.json_types import JsonDict
 from common.kube.objects import HIBERNATED_REPLICAS
 from common.kube.quantity import to_bytes, to_millis
 from common.kube.resource import JOB, PVC, STATEFUL_SET
-from common.snapshot.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
+from common.snapshot.schedules.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
 from common.testing.conformance.actions import SCHEDULE, members_of, standard_actions
 from common.testing.conformance.resize import RESIZE, cpu_request
 from common.testing.conformance.user import ANNOTATIONS, ManifestPath, User, UserAction

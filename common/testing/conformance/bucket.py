@@ -8,9 +8,9 @@ import msgspec
 
 from common.control.condition import timestamp
 from common.replicated import job_context
+from common.snapshot.formats.listing import COMPLETE, StoredSnapshot
 from common.snapshot.lineage.model import Branch, Inventory, decode_ancestry
-from common.snapshot.list_program import search_result
-from common.snapshot.listing import COMPLETE, StoredSnapshot
+from common.snapshot.programs.list_program import search_result
 from common.testing.kubernetes.pods import FakePod
 
 

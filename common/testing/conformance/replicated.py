@@ -19,7 +19,7 @@ from common.replicated.application import Connection, ReplicatedApplication
 from common.replicated.jobs import STARTUP_TIMEOUT_SECONDS
 from common.replicated.observation import BOOTSTRAP, JobResult
 from common.replicated.volumes import restored_bytes
-from common.snapshot import listing
+from common.snapshot.formats import listing
 from common.snapshot.lineage.graph import Lineage
 from common.snapshot.lineage.model import encode_ancestry
 from common.testing.conformance.adapter import ConformanceAdapter

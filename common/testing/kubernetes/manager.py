@@ -11,14 +11,14 @@ from typing import Any
 
 import msgspec
 
-from common.control.controller import Controller
-from common.control.events import EventRecorder
 from common.control.key import Key
-from common.control.manager import DEBOUNCE_SECONDS
 from common.control.metrics import Instrumentation
 from common.control.operator import Operator, World
 from common.control.plan import Call, Plan
-from common.control.source import ResourceSource
+from common.control.process.manager import DEBOUNCE_SECONDS
+from common.control.process.source import ResourceSource
+from common.control.reconcile.controller import Controller
+from common.control.reporting.events import EventRecorder
 from common.kube.apply import Applier
 from common.kube.client import Client
 from common.kube.informer import Watch

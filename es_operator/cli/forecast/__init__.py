@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from common.cli.preview.forecast import Edit, Forecast, Restart
 from common.cli.preview.retention import retention_losses
 from common.sdk import CustomResource, Reason, Refused, Window
-from common.snapshot.search import OPTIONAL_RESTORE_NOTE
+from common.snapshot.recovery.search import OPTIONAL_RESTORE_NOTE
 from es_operator.api import v1_config, v1_restore, v1_user
 from es_operator.api.versions import parse_version
 from es_operator.cli.forecast.calls import KnownCall as KnownCall

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from common.certificates import calls as tls
-from common.control.storage import GrowClaim
+from common.control.objects.storage import GrowClaim
 from common.operations.resize.observation import ResizeCall
 from common.users.observation import WriteBinding
 from es_operator.observation import calls

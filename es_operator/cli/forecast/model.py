@@ -9,7 +9,7 @@ from typing import assert_never
 from msgspec.structs import replace
 
 from common.certificates.calls import Certify, DropAuthority, RotateAuthority
-from common.control.storage import GrowClaim
+from common.control.objects.storage import GrowClaim
 from common.kube.quantity import to_bytes
 from es_operator.api.v1 import ALL_ROLES
 from es_operator.cli.forecast.calls import ClusterCall, InertCall, ObjectCall

@@ -13,7 +13,7 @@ from msgspec.structs import replace
 from common.cli.preview.forecast import Edit
 from common.cli.preview.resizes import predict_resizes
 from common.cli.revisions import Template
-from common.control import accepted_spec
+from common.control.spec import accepted_spec
 from common.kube.resource import DEPLOYMENT
 from common.kube.revisions import read_revisions
 from common.operations.resize.observation import Resizes

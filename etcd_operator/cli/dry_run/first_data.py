@@ -6,8 +6,8 @@ from collections.abc import Iterator
 
 from common.cli.preview.forecast import Forecast
 from common.snapshot.lineage.decision import Action
-from common.snapshot.search import OPTIONAL_RESTORE_NOTE
-from common.snapshot.search_rules import await_search
+from common.snapshot.recovery.search import OPTIONAL_RESTORE_NOTE
+from common.snapshot.recovery.search_rules import await_search
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.rules.state.first_data import awaits_restore, lineage_decides
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from common.certificates import calls as tls
-from common.control.storage import AnnotateClaim, GrowClaim
+from common.control.objects.storage import AnnotateClaim, GrowClaim
 from common.operations.resize.observation import ResizeCall
 from common.users.observation import WriteBinding
 from etcd_operator.observation import calls

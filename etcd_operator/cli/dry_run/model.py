@@ -11,7 +11,7 @@ from msgspec.structs import replace
 
 from common.certificates.calls import TlsCall
 from common.cli.revisions import is_equivalent
-from common.control.storage import GrowClaim
+from common.control.objects.storage import GrowClaim
 from common.kube.objects import HIBERNATED_REPLICAS
 from common.kube.quantity import to_bytes
 from common.operations.moves import VolumeSpec

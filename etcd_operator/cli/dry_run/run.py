@@ -6,8 +6,8 @@ from msgspec.structs import replace
 
 from common.certificates.calls import PublishAuthority, TlsCall
 from common.cli.preview.forecast import Forecast, unknown_effect
+from common.control.objects.storage import AnnotateClaim
 from common.control.plan import refused_plan
-from common.control.storage import AnnotateClaim
 from common.sdk import Action, Apply, Call, Delete, Plan, Reason, Refused
 from etcd_operator.act.preconditions import unmet_precondition
 from etcd_operator.analyze import analyze

@@ -8,11 +8,11 @@ from msgspec.structs import replace
 
 from common.control.condition import epoch
 from common.sdk import Failure
-from common.snapshot.catalog import Catalog
 from common.snapshot.failure import CHECKSUM_MISMATCH, OBJECT_MISSING
-from common.snapshot.listing import RecoveryPoint
-from common.snapshot.manifest import Manifest
-from common.snapshot.storage import Storage
+from common.snapshot.formats.listing import RecoveryPoint
+from common.snapshot.formats.manifest import Manifest
+from common.snapshot.programs.catalog import Catalog
+from common.snapshot.transfer.storage import Storage
 from etcd_operator.jobs.replay.database import Growth
 from etcd_operator.jobs.replay.target import Target, format_time
 from etcd_operator.jobs.replay.timelines import (

@@ -18,8 +18,8 @@ from msgspec import Struct
 
 from common.sdk import Failure
 from common.snapshot.failure import OBJECT_MISSING
-from common.snapshot.storage import Storage
-from common.snapshot.volume_errors import fsync_path
+from common.snapshot.runtime.volume_errors import fsync_path
+from common.snapshot.transfer.storage import Storage
 from etcd_operator.jobs.replay.bolt_writer import write_snapshot
 from etcd_operator.jobs.snapshot_file import (
     COMPACT_REVISION_KEYS,

@@ -7,8 +7,8 @@ from pathlib import Path
 import msgspec
 
 from common.sdk import Failure
-from common.snapshot.storage import Storage
-from common.snapshot.volume_errors import translate_volume_errors
+from common.snapshot.runtime.volume_errors import translate_volume_errors
+from common.snapshot.transfer.storage import Storage
 from etcd_operator.jobs.replay.choose import ContinuousBackup
 from etcd_operator.jobs.replay.database import KeyspaceDigest, replay_stream
 from etcd_operator.jobs.replay.target import Target

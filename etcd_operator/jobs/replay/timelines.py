@@ -8,7 +8,7 @@ from msgspec import Struct
 
 from common.control.condition import epoch
 from common.sdk import Failure
-from common.snapshot.listing import RecoverableWindow
+from common.snapshot.formats.listing import RecoverableWindow
 from etcd_operator.jobs.replay.target import Target, format_time
 from etcd_operator.jobs.stream.store import (
     Base,

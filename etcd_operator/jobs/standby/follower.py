@@ -15,12 +15,12 @@ from msgspec.structs import replace
 from common.sdk import Failure
 from common.snapshot.backends import open_storage
 from common.snapshot.failure import KEY_MISSING
+from common.snapshot.formats.result import shorten
 from common.snapshot.lineage.model import Ancestry, Fork
-from common.snapshot.mounted_secret import MountedSecret
-from common.snapshot.result import shorten
-from common.snapshot.retry import PROMPT_SECONDS
-from common.snapshot.storage import BucketConfig
-from common.snapshot.volume_errors import translate_volume_errors
+from common.snapshot.runtime.mounted_secret import MountedSecret
+from common.snapshot.runtime.volume_errors import translate_volume_errors
+from common.snapshot.transfer.retry import PROMPT_SECONDS
+from common.snapshot.transfer.storage import BucketConfig
 from etcd_operator.jobs.lineage import ancestry_of
 from etcd_operator.jobs.replay.target import format_time
 from etcd_operator.jobs.restore_select import version_conflict

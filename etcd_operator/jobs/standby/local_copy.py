@@ -19,8 +19,8 @@ from aetcd import rpc
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.snapshot.storage import Storage
-from common.snapshot.volume_errors import fsync_path, remove
+from common.snapshot.runtime.volume_errors import fsync_path, remove
+from common.snapshot.transfer.storage import Storage
 from etcd_operator.jobs.replay.database import history_of, is_tombstone, last_changes, lease_ttls
 from etcd_operator.jobs.restore_volume import STANDBY_FOLDER, download_verified, write_file
 from etcd_operator.jobs.snapshot_file import BoltReader, Element, translate_format_errors

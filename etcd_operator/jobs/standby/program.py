@@ -12,8 +12,8 @@ from typing import NoReturn
 
 import msgspec
 
-from common.control.logs import configure_logging
-from common.snapshot.entrypoint import add_bucket_options, bucket_config_from
+from common.control.process.logs import configure_logging
+from common.snapshot.programs.entrypoint import add_bucket_options, bucket_config_from
 from etcd_operator.api.ports import METRICS_PORT
 from etcd_operator.jobs.standby.follower import Follower
 from etcd_operator.jobs.status_server import create_server

@@ -14,8 +14,8 @@ from itertools import takewhile
 
 from common.sdk import Failure
 from common.snapshot.failure import OBJECT_MISSING
-from common.snapshot.storage import Storage
-from common.snapshot.volume_errors import fsync_path, remove
+from common.snapshot.runtime.volume_errors import fsync_path, remove
+from common.snapshot.transfer.storage import Storage
 from etcd_operator.jobs.replay.bolt_writer import write_snapshot
 from etcd_operator.jobs.replay.database import lease_bucket, main_revision, revision_key
 from etcd_operator.jobs.restore_volume import MemberDataDir

@@ -8,9 +8,9 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from typing import NamedTuple
 
 from common.sdk import Failure
-from common.snapshot.catalog import MAX_CONCURRENT_READS
 from common.snapshot.failure import OBJECT_MISSING
-from common.snapshot.storage import Storage
+from common.snapshot.programs.catalog import MAX_CONCURRENT_READS
+from common.snapshot.transfer.storage import Storage
 from etcd_operator.jobs.stream.segment import CorruptSegment, Event, Revision, decode_chunks, next_digest
 from etcd_operator.jobs.stream.store import Base, Segment, StreamStore, authenticated
 from etcd_operator.observation.stream_report import CHAIN_BROKEN

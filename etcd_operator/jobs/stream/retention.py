@@ -6,9 +6,9 @@ from collections.abc import Iterable, Sequence
 from itertools import islice, takewhile
 
 from common.control.condition import epoch
-from common.snapshot.catalog import Catalog
-from common.snapshot.entrypoint import BaseSnapshotRequest
-from common.snapshot.manifest import Manifest, Owner
+from common.snapshot.formats.manifest import Manifest, Owner
+from common.snapshot.programs.catalog import Catalog
+from common.snapshot.programs.entrypoint import BaseSnapshotRequest
 from common.snapshot.retention import expired
 from etcd_operator.jobs.stream.store import Segment, StreamStore
 

@@ -15,12 +15,12 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from common.sdk import Failure, timestamp
-from common.snapshot.catalog import MAX_CONCURRENT_READS, index_objects
-from common.snapshot.encryption import encrypt, key_suffix
 from common.snapshot.failure import CHECKSUM_MISMATCH, OBJECT_ARCHIVED, OBJECT_LOCKED, OBJECT_MISSING, Ignoring
-from common.snapshot.listing import RecoverableWindow
-from common.snapshot.manifest import Manifest
-from common.snapshot.storage import PART_BYTES, STREAM_FOLDER, Storage, StoredObject
+from common.snapshot.formats.listing import RecoverableWindow
+from common.snapshot.formats.manifest import Manifest
+from common.snapshot.programs.catalog import MAX_CONCURRENT_READS, index_objects
+from common.snapshot.streams.encryption import encrypt, key_suffix
+from common.snapshot.transfer.storage import PART_BYTES, STREAM_FOLDER, Storage, StoredObject
 from etcd_operator.jobs.stream.segment import CorruptSegment
 from etcd_operator.observation.stream_report import Promotion
 

@@ -11,9 +11,9 @@ from collections.abc import Collection, Sequence
 from msgspec.structs import replace
 
 from common.sdk import Failure
-from common.snapshot.catalog import read_manifest_at
 from common.snapshot.failure import KEY_MISSING
-from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest
+from common.snapshot.formats.manifest import MANIFEST_SUFFIX, Manifest
+from common.snapshot.programs.catalog import read_manifest_at
 from etcd_operator.jobs.backup import SnapshotRequest, snapshot_client, store_snapshot
 from etcd_operator.jobs.backup_keys import is_scheduled_key, snapshot_key
 from etcd_operator.jobs.stream.retention import stream_series

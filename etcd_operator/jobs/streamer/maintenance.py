@@ -8,8 +8,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 from common.sdk import Failure
-from common.snapshot.catalog import Catalog
 from common.snapshot.failure import PREFIX_TAKEN
+from common.snapshot.programs.catalog import Catalog
 from etcd_operator.jobs.backup import SnapshotRequest, claim
 from etcd_operator.jobs.lineage import PromotionWatch
 from etcd_operator.jobs.stream.retention import prune_segments, prune_stream_snapshots

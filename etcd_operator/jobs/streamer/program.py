@@ -15,12 +15,12 @@ from contextlib import suppress
 import msgspec
 from prometheus_client import CONTENT_TYPE_PLAIN_0_0_4, generate_latest
 
-from common.control.logs import configure_logging
+from common.control.process.logs import configure_logging
 from common.snapshot.backends import open_storage
-from common.snapshot.entrypoint import owner_from, request_from
-from common.snapshot.retry import PROMPT_SECONDS
-from common.snapshot.storage import Storage
-from common.snapshot.termination import Terminated, ignore_sigterm, raise_on_sigterm
+from common.snapshot.programs.entrypoint import owner_from, request_from
+from common.snapshot.runtime.termination import Terminated, ignore_sigterm, raise_on_sigterm
+from common.snapshot.transfer.retry import PROMPT_SECONDS
+from common.snapshot.transfer.storage import Storage
 from etcd_operator.jobs import backup
 from etcd_operator.jobs.backup import SnapshotRequest
 from etcd_operator.jobs.status_server import create_server

@@ -13,9 +13,9 @@ from prometheus_client import CollectorRegistry, Counter, Gauge, ProcessCollecto
 
 from common.control.condition import epoch
 from common.sdk import Failure, timestamp
-from common.snapshot.entrypoint import MAX_MESSAGE_LENGTH
-from common.snapshot.listing import RecoverableWindow
-from common.snapshot.result import shorten
+from common.snapshot.formats.listing import RecoverableWindow
+from common.snapshot.formats.result import shorten
+from common.snapshot.programs.entrypoint import MAX_MESSAGE_LENGTH
 from etcd_operator.jobs.stream.store import Segment, Timeline
 from etcd_operator.jobs.streamer.resume import GAP_REASONS, Position
 from etcd_operator.jobs.streamer.source import Connection

@@ -15,7 +15,7 @@ import grpc  # type: ignore[import-untyped]
 from msgspec.structs import replace
 
 from common.sdk import Failure
-from common.snapshot.manifest import Manifest, Owner
+from common.snapshot.formats.manifest import Manifest, Owner
 from etcd_operator.jobs.backup import SnapshotRequest, claim, snapshot_client
 from etcd_operator.jobs.backup_source import select_member
 from etcd_operator.jobs.stream.store import Segment, StreamStore, Timeline

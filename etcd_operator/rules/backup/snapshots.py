@@ -5,15 +5,15 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.sdk import Apply, Gate, Operation, OperationType, Plan, SnapshotSchedule, Step
-from common.snapshot.arguments import default_destination, key_prefix
 from common.snapshot.copies.rules import copy_steps
-from common.snapshot.jobs import cron_job_name
+from common.snapshot.formats.result import MAX_LISTED_SNAPSHOTS
 from common.snapshot.lineage.messages import SUPERSEDED
-from common.snapshot.observation import SNAPSHOTS_CONDITION
-from common.snapshot.result import MAX_LISTED_SNAPSHOTS
-from common.snapshot.rules import delete_obsolete_cron_jobs, delete_obsolete_drills, schedules_with_drills
-from common.snapshot.search import Application, Origin
-from common.snapshot.search_rules import with_search
+from common.snapshot.recovery.search import Application, Origin
+from common.snapshot.recovery.search_rules import with_search
+from common.snapshot.schedules.observation import SNAPSHOTS_CONDITION
+from common.snapshot.schedules.rules import delete_obsolete_cron_jobs, delete_obsolete_drills, schedules_with_drills
+from common.snapshot.workloads.arguments import default_destination, key_prefix
+from common.snapshot.workloads.jobs import cron_job_name
 from common.workload.schedule import schedule_error
 from etcd_operator.api.v1 import SnapshotTaken
 from etcd_operator.api.v1_stream import EtcdSchedule

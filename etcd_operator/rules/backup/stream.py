@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from common.kube.resource import DEPLOYMENT
 from common.sdk import Apply, Delete, Refused, Step
-from common.snapshot.arguments import key_prefix
+from common.snapshot.workloads.arguments import key_prefix
 from etcd_operator.api.v1_stream import EtcdSchedule, streaming_schedules
 from etcd_operator.api.versions import Version, parse_version
 from etcd_operator.objects.stream import stream_deployment, stream_pod_monitor

@@ -12,8 +12,8 @@ from common.control.condition import epoch
 from common.limits.errors import RESPONSE_TOO_LARGE
 from common.sdk import Condition, Event, Plan
 from common.snapshot.failure import PERMANENT_REASONS
-from common.snapshot.jobs import stream_name
-from common.snapshot.rules import STUCK_SECONDS
+from common.snapshot.schedules.rules import STUCK_SECONDS
+from common.snapshot.workloads.jobs import stream_name
 from etcd_operator.api.v1_stream import BackupGap, ContinuousBackupStatus, EtcdSchedule, streaming_schedules
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.stream import STREAM_CONDITION

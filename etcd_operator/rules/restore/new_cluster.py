@@ -6,14 +6,14 @@ from msgspec.structs import replace
 
 from common.control.outcome import join_names
 from common.sdk import Event, Plan, Reason
-from common.snapshot.arguments import key_prefix
+from common.snapshot.formats.manifest import Owner
 from common.snapshot.lineage.decision import Action
 from common.snapshot.lineage.model import Branch
-from common.snapshot.manifest import Owner
-from common.snapshot.restore import SKIP_INITIAL_RESTORE
-from common.snapshot.search import BackupSearch
-from common.snapshot.search_rules import await_search
-from common.snapshot.target import RecoveryTarget
+from common.snapshot.one_time.restore import SKIP_INITIAL_RESTORE
+from common.snapshot.one_time.target import RecoveryTarget
+from common.snapshot.recovery.search import BackupSearch
+from common.snapshot.recovery.search_rules import await_search
+from common.snapshot.workloads.arguments import key_prefix
 from common.workload.rehearsal_copy import is_copy
 from etcd_operator.api import v1
 from etcd_operator.observation.calls import ConfirmEmpty

@@ -10,9 +10,9 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.sdk import Apply, Delete, Destination, Plan, Step, wait
-from common.snapshot.arguments import key_prefix
 from common.snapshot.failure import PERMANENT_REASONS
-from common.snapshot.jobs import build_job
+from common.snapshot.workloads.arguments import key_prefix
+from common.snapshot.workloads.jobs import build_job
 from etcd_operator.objects.backup import SnapshotOptions, observed_source, snapshot_task
 from etcd_operator.observation.backup import ObservedSnapshotJob
 from etcd_operator.observation.cluster import Observation

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from common.control.outcome import join_names
-from common.snapshot.arguments import default_destination
-from common.snapshot.jobs import job_name
-from common.snapshot.rules import PendingSnapshot, require_snapshot
+from common.snapshot.schedules.rules import PendingSnapshot, require_snapshot
+from common.snapshot.workloads.arguments import default_destination
+from common.snapshot.workloads.jobs import job_name
 from etcd_operator.api.versions import (
     AUTH_LOG_CHANGED_IN,
     NO_V2_WRITES_SINCE,

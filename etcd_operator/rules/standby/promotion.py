@@ -13,10 +13,10 @@ from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
 from common.keys import user_keys
 from common.sdk import Plan, Refused, Step, proceed, timestamp, wait
 from common.snapshot.api import StoredLocation
-from common.snapshot.arguments import key_prefix
 from common.snapshot.failure import KEY_INVALID, KEY_MISSING
+from common.snapshot.formats.manifest import Owner
 from common.snapshot.lineage.model import Ancestry, Branch, Fork
-from common.snapshot.manifest import Owner
+from common.snapshot.workloads.arguments import key_prefix
 from etcd_operator.api.v1_standby import Standby
 from etcd_operator.api.versions import parse_version
 from etcd_operator.objects.restore import ensure_job, notification_job

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from itertools import count
 
-from common.snapshot.jobs import job_name
+from common.snapshot.workloads.jobs import job_name
 from etcd_operator.observation.backup import ObservedSnapshotJob
 from etcd_operator.observation.cluster import Observation
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from common.snapshot.restore import skips_initial_restore
+from common.snapshot.one_time.restore import skips_initial_restore
 from etcd_operator.api import v1
 from etcd_operator.observation.cluster import Observation
 

@@ -11,7 +11,7 @@ from msgspec.structs import replace
 
 from common.operations.hibernation import hibernation_operation
 from common.sdk import Exemption, Gate, Operation, OperationType, Plan, admitted_steps
-from common.snapshot.operations import snapshot_operations
+from common.snapshot.schedules.operations import snapshot_operations
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.restore import RESTORE_FROM_FIELD
 from etcd_operator.observation.standby import STANDBY_FIELD

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.storage import AnnotateClaim
+from common.control.objects.storage import AnnotateClaim
 from common.sdk import Condition, Plan, Step
 from common.snapshot.lineage.messages import IGNORE_PROMOTION, SUPERSEDED
-from common.snapshot.search import PROMOTED
+from common.snapshot.recovery.search import PROMOTED
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.history import HISTORY_ANNOTATION, DataHistory, encode_history
 from etcd_operator.observation.recovery import MAX_HISTORY, ActiveRestore

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from common.control.outcome import join_names
 from common.sdk import Destination
-from common.snapshot.arguments import default_destination
-from common.snapshot.backup_volumes import volume_problem
+from common.snapshot.schedules.backup_volumes import volume_problem
+from common.snapshot.workloads.arguments import default_destination
 from etcd_operator.observation.backup import ObservedSnapshotJob
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import deletion_releases_data

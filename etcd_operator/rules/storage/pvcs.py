@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS
-from common.control.storage import (
+from common.control.objects.storage import (
     await_expansion,
     expansion_unsupported,
     orphan_stateful_set,
     start_expansion,
 )
+from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS
 from common.sdk import Delete, Plan, Reason, proceed, wait
 from etcd_operator.api.v1 import pvc_spec
 from etcd_operator.objects.cluster import ClusterObjects, is_superset

@@ -6,7 +6,7 @@ import argparse
 import re
 from collections.abc import Callable
 
-from common.control.flags import add_flag, add_switch
+from common.control.commands.flags import add_flag, add_switch
 from common.resources.fields import LABEL_PATTERN, duration_seconds
 from prom_operator.settings import KubeletSettings
 

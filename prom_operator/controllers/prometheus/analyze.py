@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from common.sdk import Plan
-from common.snapshot.search_rules import with_search
+from common.snapshot.recovery.search_rules import with_search
 from prom_operator.controllers.prometheus.observation import Observation
 from prom_operator.controllers.prometheus.rules.apply import apply, prometheus_status, refuse_invalid
 from prom_operator.controllers.prometheus.rules.initial_restore import (

@@ -9,7 +9,7 @@ from msgspec import Raw, Struct
 
 from common.resources.renamed import RenamedFields
 from common.sdk import JobSettings, JsonDict, ObjectMeta, Version
-from common.snapshot.search import BackupSearch
+from common.snapshot.recovery.search import BackupSearch
 from prom_operator.api.v1 import DEFAULT_VERSION, PrometheusSpec
 from prom_operator.config.errors import ResourceRef, Selected
 from prom_operator.config.prometheus.context import ZONE_VARIABLES, PrometheusContext

@@ -8,10 +8,10 @@ from msgspec.structs import replace
 
 from common.keys import prom_keys
 from common.sdk import POD, PVC, SECRET, CustomResource, Key, Object, ObjectMeta, Resource, World
-from common.snapshot.arguments import key_prefix
-from common.snapshot.restore import CREATED_BY_RESTORE, initial_restore_name
-from common.snapshot.search import BackupSearch, Location
-from common.snapshot.search_observe import copy_location, observe_search
+from common.snapshot.one_time.restore import CREATED_BY_RESTORE, initial_restore_name
+from common.snapshot.recovery.search import BackupSearch, Location
+from common.snapshot.recovery.search_observe import copy_location, observe_search
+from common.snapshot.workloads.arguments import key_prefix
 from common.workload import names as common_names
 from common.workload.pvc import observe_pvc
 from common.workload.rehearsal_copy import is_copy

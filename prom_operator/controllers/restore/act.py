@@ -5,8 +5,8 @@ from __future__ import annotations
 from contextlib import suppress
 
 from common.sdk import Call, Client, Conflict, Key, World
-from common.snapshot.act import create_restored_cluster
-from common.snapshot.restore import CreateCluster
+from common.snapshot.one_time.act import create_restored_cluster
+from common.snapshot.one_time.restore import CreateCluster
 from prom_operator.api.v1 import PROMETHEUS
 from prom_operator.controllers.restore.observation import CreateClaim
 

@@ -5,8 +5,7 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.sdk import Apply, Condition, JsonDict, Key, OperationType, Plan, Reason, Step, admitted_steps
-from common.snapshot.jobs import build_job, on_demand_job_name
-from common.snapshot.on_demand import (
+from common.snapshot.one_time.on_demand import (
     FINAL_PHASES,
     final_condition,
     final_status,
@@ -15,8 +14,9 @@ from common.snapshot.on_demand import (
     name_too_long,
     status_with_start_time,
 )
-from common.snapshot.operations import run_operation, waiting_reason
-from common.snapshot.restore import create_cluster_call
+from common.snapshot.one_time.restore import create_cluster_call
+from common.snapshot.schedules.operations import run_operation, waiting_reason
+from common.snapshot.workloads.jobs import build_job, on_demand_job_name
 from common.workload.names import MAX_NAME_LENGTH
 from prom_operator.api.v1 import KIND, PROMETHEUS
 from prom_operator.config.version import parse

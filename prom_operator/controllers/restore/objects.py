@@ -5,9 +5,9 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.sdk import Manifest
-from common.snapshot.arguments import bucket_options, format_args, s3_mounts
-from common.snapshot.jobs import JobTemplate
-from common.snapshot.restore import CREATED_BY_RESTORE
+from common.snapshot.one_time.restore import CREATED_BY_RESTORE
+from common.snapshot.workloads.arguments import bucket_options, format_args, s3_mounts
+from common.snapshot.workloads.jobs import JobTemplate
 from common.workload import names as common_names
 from common.workload.manifests import owner_reference
 from prom_operator.api.v1_restore import KIND, Recovery, RecoverySource

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from msgspec import Struct
 
 from common.sdk import Call, Destination, Gate, Manifest, ObjectMeta, ObservedJob
-from common.snapshot.observation import OnDemandObservation
+from common.snapshot.schedules.observation import OnDemandObservation
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.api.v1_restore import PrometheusRestoreSpec
 from prom_operator.controllers.prometheus.objects.replica import Replica

@@ -7,9 +7,9 @@ from msgspec.structs import replace
 from common.keys import user_keys
 from common.resources.decode import decode
 from common.sdk import PVC, CustomResource, Key, ObjectMeta, World
-from common.snapshot.arguments import key_prefix
-from common.snapshot.observe import job_image, jobs_with_pods, observe_job
-from common.snapshot.restore import CREATED_BY_RESTORE
+from common.snapshot.one_time.restore import CREATED_BY_RESTORE
+from common.snapshot.schedules.observe import job_image, jobs_with_pods, observe_job
+from common.snapshot.workloads.arguments import key_prefix
 from common.workload.rehearsal_copy import is_copy
 from prom_operator.api import v1_snapshot
 from prom_operator.api.v1 import KIND as PROMETHEUS

@@ -28,8 +28,7 @@ from common.sdk import (
     timestamp,
 )
 from common.snapshot.copies.rules import INVALID_COPY, copy_steps, with_copy_status
-from common.snapshot.jobs import JobTemplate, build_cron_job, build_job, cron_job_name, on_demand_job_name
-from common.snapshot.on_demand import (
+from common.snapshot.one_time.on_demand import (
     FINAL_PHASES,
     final_condition,
     in_progress_plan,
@@ -37,9 +36,9 @@ from common.snapshot.on_demand import (
     name_too_long,
     running_plan,
 )
-from common.snapshot.on_demand import POLL_SECONDS as RETRY_SECONDS
-from common.snapshot.operations import CLUSTER_HIBERNATED, STARTING, run_operation, waiting_reason
-from common.snapshot.rules import (
+from common.snapshot.one_time.on_demand import POLL_SECONDS as RETRY_SECONDS
+from common.snapshot.schedules.operations import CLUSTER_HIBERNATED, STARTING, run_operation, waiting_reason
+from common.snapshot.schedules.rules import (
     INVALID_SCHEDULE,
     delete_obsolete_cron_jobs,
     snapshot_condition,
@@ -47,7 +46,8 @@ from common.snapshot.rules import (
     snapshot_metrics,
     snapshot_status,
 )
-from common.snapshot.schedule_metrics import schedule_metrics
+from common.snapshot.schedules.schedule_metrics import schedule_metrics
+from common.snapshot.workloads.jobs import JobTemplate, build_cron_job, build_job, cron_job_name, on_demand_job_name
 from common.workload.schedule import schedule_error, time_zone_error
 from prom_operator.api.v1 import KIND as PROMETHEUS
 from prom_operator.api.v1_snapshot import SnapshotInfo, shard_name

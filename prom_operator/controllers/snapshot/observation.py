@@ -10,7 +10,7 @@ from common.keys import label_keys
 from common.operations.growth import grown_volume_bytes
 from common.sdk import Call, Gate, JsonMapping, ObjectMeta, ObservedRun, ObservedSnapshots, Operation, OperationType
 from common.snapshot.lineage.model import Ancestry
-from common.snapshot.observation import ObservedDrills, OnDemandObservation
+from common.snapshot.schedules.observation import ObservedDrills, OnDemandObservation
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec, SnapshotInfo
 from prom_operator.controllers.prometheus.objects.replica import Replica

@@ -20,10 +20,10 @@ import time
 from collections.abc import Callable, Sequence
 
 from common.sdk import Failure
-from common.snapshot.catalog import HOLD_SECONDS, HOLD_SUFFIX, expire_incomplete
-from common.snapshot.cleanup import as_warning, best_effort
 from common.snapshot.failure import STORAGE_FULL, Ignoring
-from common.snapshot.storage import Storage
+from common.snapshot.programs.catalog import HOLD_SECONDS, HOLD_SUFFIX, expire_incomplete
+from common.snapshot.programs.cleanup import as_warning, best_effort
+from common.snapshot.transfer.storage import Storage
 from prom_operator.jobs.blocks.store import (
     DELETION_PREFIX,
     DELETION_RECORD_SECONDS,

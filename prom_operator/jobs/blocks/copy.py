@@ -6,14 +6,14 @@ import time
 from functools import partial
 
 from common.sdk import Failure
-from common.snapshot.copying import Copier
-from common.snapshot.encryption import SUFFIX
 from common.snapshot.failure import CHECKSUM_MISMATCH, OBJECT_ARCHIVED, OBJECT_MISSING, Ignoring
-from common.snapshot.listing import StoredSnapshot
-from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest
-from common.snapshot.parallel import in_parallel, transfer_slot
-from common.snapshot.report import Check
-from common.snapshot.storage import Storage, StoredObject
+from common.snapshot.formats.listing import StoredSnapshot
+from common.snapshot.formats.manifest import MANIFEST_SUFFIX, Manifest
+from common.snapshot.formats.report import Check
+from common.snapshot.programs.copying import Copier
+from common.snapshot.streams.encryption import SUFFIX
+from common.snapshot.transfer.parallel import in_parallel, transfer_slot
+from common.snapshot.transfer.storage import Storage, StoredObject
 from prom_operator.jobs.blocks.index import INDEX_SUFFIX, BlockFile, decode_index, read_index_body
 from prom_operator.jobs.blocks.store import BlockStore, checked_file, folder_of
 from prom_operator.jobs.blocks.upload import extend_locks, require_files

@@ -10,8 +10,8 @@ from msgspec import Meta, Struct
 
 from common.sdk import Failure
 from common.snapshot.failure import CHECKSUM_MISMATCH
-from common.snapshot.manifest import IndexDigest, Manifest
-from common.snapshot.storage import Storage
+from common.snapshot.formats.manifest import IndexDigest, Manifest
+from common.snapshot.transfer.storage import Storage
 from prom_operator.jobs.archive import BLOCK_FILE
 
 INDEX_SUFFIX = ".blocks"

@@ -12,11 +12,11 @@ from itertools import chain, count
 from typing import NamedTuple
 
 from common.sdk import Failure
-from common.snapshot.cleanup import snapshot_keys
-from common.snapshot.encryption import SUFFIX
 from common.snapshot.failure import CHECKSUM_MISMATCH, OBJECT_MISSING, Ignoring, Unavailable
-from common.snapshot.manifest import MANIFEST_SUFFIX
-from common.snapshot.storage import HashingStream, Storage, StoredObject
+from common.snapshot.formats.manifest import MANIFEST_SUFFIX
+from common.snapshot.programs.cleanup import snapshot_keys
+from common.snapshot.streams.encryption import SUFFIX
+from common.snapshot.transfer.storage import HashingStream, Storage, StoredObject
 from prom_operator.jobs.archive import BLOCK_NAME
 from prom_operator.jobs.blocks.index import INDEX_SUFFIX, BlockFile, BlockIndex, decode_index, flat_path
 

@@ -11,12 +11,12 @@ from pathlib import Path
 import msgspec
 
 from common.sdk import Failure, timestamp
-from common.snapshot.cleanup import abort_uploads
-from common.snapshot.encryption import encrypt, key_suffix
-from common.snapshot.entrypoint import UploadRequest
 from common.snapshot.failure import OBJECT_LOCKED
-from common.snapshot.manifest import Manifest
-from common.snapshot.storage import HashingStream, Storage, part_bytes_for
+from common.snapshot.formats.manifest import Manifest
+from common.snapshot.programs.cleanup import abort_uploads
+from common.snapshot.programs.entrypoint import UploadRequest
+from common.snapshot.streams.encryption import encrypt, key_suffix
+from common.snapshot.transfer.storage import HashingStream, Storage, part_bytes_for
 from prom_operator.jobs.archive import CHANGED, CHUNK_BYTES, block_files, read_blocks, read_file
 from prom_operator.jobs.blocks.index import INDEX_SUFFIX, Block, BlockFile, BlockIndex, digest_of
 from prom_operator.jobs.blocks.store import BlockStore, blocks_prefix

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from common.sdk import Failure
-from common.snapshot.catalog import read_manifest_at
 from common.snapshot.failure import OBJECT_MISSING
-from common.snapshot.listing import StoredSnapshot
-from common.snapshot.manifest import MANIFEST_SUFFIX
-from common.snapshot.report import Check
-from common.snapshot.storage import Storage
-from common.snapshot.verification import failed_check
+from common.snapshot.formats.listing import StoredSnapshot
+from common.snapshot.formats.manifest import MANIFEST_SUFFIX
+from common.snapshot.formats.report import Check
+from common.snapshot.programs.catalog import read_manifest_at
+from common.snapshot.programs.verification import failed_check
+from common.snapshot.transfer.storage import Storage
 from prom_operator.jobs.archive import pack_files
 from prom_operator.jobs.blocks.index import BlockFile, BlockIndex, read_index
 from prom_operator.jobs.blocks.store import BlockStore, folder_of

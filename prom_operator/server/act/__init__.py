@@ -10,9 +10,9 @@ from contextlib import suppress
 import msgspec
 from msgspec import field
 
-from common.control.events import event_manifest
+from common.control.objects.storage import AnnotateClaim, GrowClaim
 from common.control.plan import Tolerated
-from common.control.storage import AnnotateClaim, GrowClaim
+from common.control.reporting.events import event_manifest
 from common.kube.client import annotate_pod
 from common.kube.errors import Forbidden, Invalid, NotFound
 from common.kube.objects import HIBERNATED_REPLICAS

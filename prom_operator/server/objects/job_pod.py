@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from common.sdk import JsonMapping, Manifest
-from common.snapshot.job_pods import with_container_user
-from common.snapshot.jobs import JobTemplate, build_job
+from common.snapshot.workloads.job_pods import with_container_user
+from common.snapshot.workloads.jobs import JobTemplate, build_job
 from common.workload.assigned_uids import ID_FIELDS
 from common.workload.manifests import owner_reference, pod_security
 from common.workload.names import APPLICATION, INSTANCE, KIND, MANAGED_BY

@@ -6,8 +6,8 @@ from collections.abc import Mapping
 from typing import Literal
 
 from common.sdk import Manifest
-from common.snapshot.arguments import format_args
-from common.snapshot.jobs import job_name
+from common.snapshot.workloads.arguments import format_args
+from common.snapshot.workloads.jobs import job_name
 from common.workload.manifests import json_digest
 from prom_operator.server.objects.job_pod import next_to_pod, volume_job
 from prom_operator.server.objects.manifests import pvc_from_template

@@ -5,8 +5,8 @@ from __future__ import annotations
 from msgspec import Struct
 
 from common.sdk import BaseResult
+from common.snapshot.formats.manifest import Manifest
 from common.snapshot.lineage.model import Ancestry
-from common.snapshot.manifest import Manifest
 
 
 class SnapshotSummary(Struct, frozen=True, array_like=True):

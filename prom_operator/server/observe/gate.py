@@ -6,13 +6,13 @@ from collections.abc import Iterable, Iterator
 
 from msgspec.structs import replace
 
-from common.control.operation_status import is_reported_running
+from common.control.reporting.operation_status import is_reported_running
 from common.operations.hibernation import hibernation_operation, resume_operation
 from common.operations.observe import observe_operations
 from common.sdk import JOB, STATEFUL_SET, CustomResource, Gate, Key, Kind, Operation, OperationType, Window, World
-from common.snapshot.observe import SnapshotJobFormat, observe_runs
-from common.snapshot.on_demand import FINAL_PHASES
-from common.snapshot.operations import reported_obstacle, run_operation, snapshot_operations
+from common.snapshot.one_time.on_demand import FINAL_PHASES
+from common.snapshot.schedules.observe import SnapshotJobFormat, observe_runs
+from common.snapshot.schedules.operations import reported_obstacle, run_operation, snapshot_operations
 from prom_operator.api import v1, v1_restore, v1_snapshot
 from prom_operator.server.names import SNAPSHOT_APPLICATION
 from prom_operator.server.observation.operations import creation, is_serving

@@ -5,7 +5,7 @@ from __future__ import annotations
 import msgspec
 from msgspec.structs import replace
 
-from common.control import accepted_spec
+from common.control.spec import accepted_spec
 from common.kube.lookup import LookupForbidden
 from common.kube.resource import STORAGE_CLASS
 from common.operations.moves import recorded_moves

@@ -6,8 +6,8 @@ from collections import defaultdict
 
 from msgspec.structs import replace
 
-from common.control import accepted_spec
-from common.control.operation_status import is_reported_running
+from common.control.reporting.operation_status import is_reported_running
+from common.control.spec import accepted_spec
 from common.operations.observe import observe_imbalance, observe_operations
 from common.sdk import POD, STATEFUL_SET, CustomResource, Key, OperationType, Pod, World
 from common.workload.pvc_expansion import allows_expansion

@@ -7,7 +7,7 @@ from functools import lru_cache
 import msgspec
 from msgspec.structs import replace
 
-from common.control import accepted_spec
+from common.control.spec import accepted_spec
 from common.sdk import POD, CustomResource, Key, Kind, World
 from common.workload.full_volumes import exited_on_full_volume
 from common.workload.rehearsal_copy import is_copy

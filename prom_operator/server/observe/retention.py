@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from common.control.retained import WHEN_DELETED, WHEN_SCALED
+from common.control.spec.retained import WHEN_DELETED, WHEN_SCALED
 from common.sdk import CustomResource, Key, Retained, World
-from common.snapshot.copies.names import COPY_LABEL
-from common.snapshot.limits import backup_limits
+from common.snapshot.schedules.copy_names import COPY_LABEL
+from common.snapshot.schedules.limits import backup_limits
 from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec
 
 

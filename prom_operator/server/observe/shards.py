@@ -17,7 +17,7 @@ from common.sdk import (
     StatefulSet,
     World,
 )
-from common.snapshot.observe import pod_start_error
+from common.snapshot.schedules.observe import pod_start_error
 from common.workload.names import KIND
 from common.workload.payload import decode_spec
 from prom_operator.config.prometheus.retention import retention_flags

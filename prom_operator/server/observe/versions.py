@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from msgspec.structs import replace
 
-from common.control import accepted_spec
+from common.control.spec import accepted_spec
 from common.sdk import POD, STATEFUL_SET, CustomResource, Key, PodSpec, StatefulSet, World
 from common.workload.names import KIND
 from common.workload.payload import WorkloadSpec, decode_spec

@@ -6,7 +6,7 @@ from collections import defaultdict
 
 from common.control.condition import epoch
 from common.sdk import JOB, POD, BaseResult, Key, Pod, World
-from common.snapshot.observe import JOB_NAME, job_image, observe_job
+from common.snapshot.schedules.observe import JOB_NAME, job_image, observe_job
 from common.workload import names
 from prom_operator.server.observation.volume_jobs import KIND_LABEL, VolumeJob, VolumeJobs
 

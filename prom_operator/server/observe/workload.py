@@ -7,8 +7,8 @@ from collections.abc import Awaitable, Callable, Collection, Iterable, Iterator
 from msgspec import Raw
 from msgspec.structs import replace
 
-from common.control import accepted_spec
 from common.control.condition import epoch
+from common.control.spec import accepted_spec
 from common.control.verdict import REHEARSAL_CONFIGURED, UPGRADE_REHEARSED
 from common.kube.resource import NAMESPACE
 from common.sdk import (

@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 
 from msgspec.structs import replace
 
-from common.control.failures import FAILED
+from common.control.errors.failures import FAILED
 from common.control.verdict import MAINTENANCE_PENDING
 from common.operations.gate import CLOSED_WINDOW, waiting_message
 from common.operations.report import OPERATION_WAITS

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.control import inventory
+from common.control.objects import inventory
 from common.operations.hibernation import stopped_steps, with_hibernation, with_stop_blocker
 from common.sdk import PVC, OperationType, Plan, Step, admitted_steps
 from prom_operator.server.observation.calls import ScaleShard

@@ -11,8 +11,8 @@ from collections.abc import Iterator
 from msgspec import UNSET
 from msgspec.structs import replace
 
+from common.control.objects.storage import delete_unbound_pvc, orphan_stateful_set
 from common.control.outcome import REQUEUE_WAIT_SECONDS
-from common.control.storage import delete_unbound_pvc, orphan_stateful_set
 from common.operations.gate import CLOSED_WINDOW
 from common.operations.moves import DATA_DOES_NOT_FIT, MOVING_VOLUMES
 from common.sdk import (

@@ -6,8 +6,8 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from msgspec.structs import replace
 
+from common.control.objects.storage import orphan_stateful_set
 from common.control.outcome import REQUEUE_SOON_SECONDS
-from common.control.storage import orphan_stateful_set
 from common.kube.compare import covers
 from common.sdk import Manifest, Plan, Reason, Refused, proceed, wait
 from common.workload.manifests import json_digest

@@ -8,8 +8,8 @@ from itertools import islice
 
 from msgspec.structs import replace
 
-from common.control.failures import FAILED
-from common.control.pvc_protection import terminating_pvcs_condition
+from common.control.errors.failures import FAILED
+from common.control.objects.pvc_protection import terminating_pvcs_condition
 from common.control.verdict import failing
 from common.sdk import Condition, CustomResource, JsonDict, Kind, Plan, SpecFinding, Step
 from prom_operator.config.errors import ResourceRef, Selected, Skipped

@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterator
 
 from msgspec.structs import replace
 
-from common.control.storage import await_expansion, expansion_unsupported, start_expansion
+from common.control.objects.storage import await_expansion, expansion_unsupported, start_expansion
 from common.operations.moves import Move, VolumeSpec, next_move, recorded_moves
 from common.sdk import POD, STATEFUL_SET, Apply, Delete, Manifest, Plan, Reason, Refused, Step
 from common.workload.manifests import json_digest

@@ -14,7 +14,7 @@ from common.control.outcome import REQUEUE_WAIT_SECONDS
 from common.operations.gate import PAUSE
 from common.sdk import JOB, POD, Apply, BaseResult, Delete, ObservedJob, ObservedPVC, Plan, Step
 from common.snapshot.failure import VOLUME_TOO_SMALL
-from common.snapshot.jobs import job_name
+from common.snapshot.workloads.jobs import job_name
 from common.workload.manifests import json_digest
 from prom_operator.server.names import BY_KIND
 from prom_operator.server.objects.room import room_job

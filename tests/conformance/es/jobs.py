@@ -3,7 +3,7 @@
 import msgspec
 
 from common.control.condition import timestamp
-from common.snapshot import listing
+from common.snapshot.formats import listing
 from common.snapshot.lineage.model import Ancestry, Fork, encode_ancestry
 from common.testing.conformance.bucket import FakeCatalog
 from common.testing.kubernetes.pods import ProcessExit

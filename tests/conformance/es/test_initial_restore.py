@@ -4,10 +4,10 @@ import msgspec
 import pytest
 
 from common.kube.resource import CONFIG_MAP, CRON_JOB, PVC, STATEFUL_SET
+from common.snapshot.formats.listing import COMPLETE, PROGRAM, StoredSnapshot
 from common.snapshot.lineage.model import Inventory, decode_ancestry
-from common.snapshot.list_program import search_result
-from common.snapshot.listing import COMPLETE, PROGRAM, StoredSnapshot
-from common.snapshot.restore import SKIP_INITIAL_RESTORE
+from common.snapshot.one_time.restore import SKIP_INITIAL_RESTORE
+from common.snapshot.programs.list_program import search_result
 from common.testing.conformance.scenario import open_scenario
 from common.testing.kubernetes.documents import at, condition_of, name_of
 from common.testing.kubernetes.pods import ProcessExit

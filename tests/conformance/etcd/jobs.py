@@ -3,8 +3,8 @@
 import msgspec
 
 from common.control.condition import timestamp
-from common.snapshot import listing
-from common.snapshot.manifest import Manifest, Owner
+from common.snapshot.formats import listing
+from common.snapshot.formats.manifest import Manifest, Owner
 from common.testing.conformance.bucket import FakeCatalog
 from common.testing.kubernetes.pods import ProcessExit
 from common.workload.names import INSTANCE

@@ -8,8 +8,8 @@ import msgspec
 from msgspec.structs import replace
 
 from common.snapshot.backends import open_storage
-from common.snapshot.catalog import Catalog, write_manifest
-from common.snapshot.entrypoint import owner_from, request_from
+from common.snapshot.programs.catalog import Catalog, write_manifest
+from common.snapshot.programs.entrypoint import owner_from, request_from
 from common.testing.kubernetes.pods import ProcessExit
 from etcd_operator.jobs import backup, listing, restore
 from etcd_operator.jobs.lineage import ancestry_of
@@ -20,7 +20,7 @@ from tests.conformance.etcd.adapter import Etcd
 from tests.conformance.etcd.jobs import SELECTION_SECONDS, Jobs, selection
 from tests.support.storages import volume
 
-STORAGE_USERS = ("common.snapshot.list_program", "etcd_operator.jobs.restore")
+STORAGE_USERS = ("common.snapshot.programs.list_program", "etcd_operator.jobs.restore")
 CLOCK_USERS = ("common.snapshot.lineage.store", "etcd_operator.jobs.lineage")
 
 

@@ -7,8 +7,8 @@ import pytest
 
 from common.kube.quantity import to_bytes
 from common.kube.resource import CRON_JOB, JOB, POD, PVC
-from common.snapshot.catalog import HOLD_SECONDS, Catalog
 from common.snapshot.failure import Failure
+from common.snapshot.programs.catalog import HOLD_SECONDS, Catalog
 from common.testing.conformance.scenario import open_scenario
 from common.testing.kubernetes.documents import at, condition_of, name_of
 from common.testing.kubernetes.pods import FakePod

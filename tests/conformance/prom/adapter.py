@@ -6,7 +6,7 @@ from common.control.admission import OperationType as Type
 from common.keys.user_keys import REHEARSAL
 from common.kube.resource import JOB
 from common.operations.table import Caveat
-from common.snapshot.observation import SCHEDULE_LABEL
+from common.snapshot.schedules.observation import SCHEDULE_LABEL
 from common.testing.conformance.rehearsal_actions import rehearsal_actions
 from common.testing.conformance.user import ANNOTATIONS, UserAction
 from common.testing.conformance.violations import Check

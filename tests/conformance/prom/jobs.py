@@ -5,11 +5,11 @@ from urllib.parse import urlsplit
 import msgspec
 
 from common.sdk import timestamp
+from common.snapshot.formats.listing import COMPLETE, StoredSnapshot
+from common.snapshot.formats.manifest import Owner
+from common.snapshot.formats.result import BaseResult
 from common.snapshot.lineage.model import Branch, Inventory, decode_ancestry
-from common.snapshot.list_program import search_result
-from common.snapshot.listing import COMPLETE, StoredSnapshot
-from common.snapshot.manifest import Owner
-from common.snapshot.result import BaseResult
+from common.snapshot.programs.list_program import search_result
 from common.testing.kubernetes.pods import ProcessExit
 from prom_operator.controllers.snapshot.observation import FALLBACK, ROLE_LABEL
 from prom_operator.jobs.backup import STARTUP_TIMEOUT_SECONDS

@@ -7,8 +7,8 @@ import pytest
 from msgspec.structs import fields
 
 from common import sdk
-from common.control.events import EventRecorder
-from common.control.preexisting import Releaser
+from common.control.objects.preexisting import Releaser
+from common.control.reporting.events import EventRecorder
 from common.kube.resource import CONFIG_MAP, POD, PVC, SECRET
 from common.testing.conformance.forecasts import key_of
 from common.testing.kubernetes.documents import condition_of, name_of

@@ -11,7 +11,7 @@ import time
 import pytest
 
 from common.snapshot.backends import open_storage
-from common.snapshot.storage import BucketConfig
+from common.snapshot.transfer.storage import BucketConfig
 from deploy.install.waiting import State, eventually
 from es_operator.jobs.repository_files import RepositoryFiles
 from tests.e2e.cli.conftest import triad, triad_as, workstation

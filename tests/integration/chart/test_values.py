@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from common.control.cli import build_parser
+from common.control.commands.cli import build_parser
 from etcd_operator.operator import OPERATOR
 from tests.integration.chart.commands import MONITORING, OPERATORS, CommandFailed, by_name, pod_of, render
 

@@ -20,7 +20,7 @@ SPEC = {
     "snapshots": [{"name": "s", "schedule": "0 0 1 1 *", "destination": DESTINATION}],
 }
 IMPATIENT = (
-    "import runpy; from common.control import installation as i; "
+    "import runpy; from common.control.process import installation as i; "
     "i.SWEEP_SECONDS, i.PROBE_SECONDS, i.TAKEOVER_SECONDS = 0.2, 0.5, 3; "
     "runpy.run_module('etcd_operator', run_name='__main__')"
 )

@@ -8,10 +8,10 @@ from typing import ClassVar
 import pytest
 
 from common.control.admission import Admission, Operation, OperationType
-from common.control.executor import Executor
 from common.control.key import Key
 from common.control.operator import World, watch_owned
 from common.control.plan import Apply, Call, Delete, Step
+from common.control.reconcile.executor import Executor
 from common.kube.apply import Applier
 from common.kube.client import Client
 from common.kube.config import load_client_config

@@ -10,10 +10,10 @@ from typing import Any
 import pytest
 
 from common.certificates.generate import generate_ca
+from common.snapshot.backends.s3 import Bucket
 from common.snapshot.failure import Failure
-from common.snapshot.manifest import Owner
-from common.snapshot.s3 import Bucket
-from common.snapshot.storage import BucketConfig
+from common.snapshot.formats.manifest import Owner
+from common.snapshot.transfer.storage import BucketConfig
 from es_operator.api.versions import Version
 from es_operator.client.snapshots import SnapshotClient
 from es_operator.jobs.backup import SnapshotRequest, take_snapshot

@@ -11,9 +11,9 @@ import pytest
 from common.control.condition import timestamp
 from common.kube.address import ForwardedAddress
 from common.snapshot.failure import Failure
+from common.snapshot.formats.manifest import Owner
 from common.snapshot.lineage.model import decode_ancestry
-from common.snapshot.manifest import Owner
-from common.snapshot.storage import BucketConfig
+from common.snapshot.transfer.storage import BucketConfig
 from es_operator.api.versions import parse_version
 from es_operator.client.cluster import connect
 from es_operator.client.restore_target import read_inventory

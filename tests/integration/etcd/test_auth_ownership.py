@@ -13,7 +13,7 @@ import msgspec
 import pytest
 from msgspec.structs import replace
 
-from common.control.ownership import write_object
+from common.control.objects.ownership import write_object
 from common.kube.address import ForwardedAddress
 from common.resources.decode import decode
 from common.sdk import CONFIG_MAP, Plan, RawObject

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 from kubernetes.client.exceptions import ApiException
 
-from common.control.legacy import ANNOTATION, APPLIED
+from common.control.spec.legacy import ANNOTATION, APPLIED
 from tests.integration.etcd.conftest import V1BETA1, V1BETA2, Etcds
 from tests.support.waiting import eventually
 

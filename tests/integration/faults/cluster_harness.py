@@ -29,8 +29,8 @@ from common.kube.resource import (
     Resource,
 )
 from common.resources.kind import Kind
-from common.snapshot import search
-from common.snapshot.observe import JOB_NAME
+from common.snapshot.recovery import search
+from common.snapshot.schedules.observe import JOB_NAME
 from tests.support.faults.harness import Harness, Outcome
 from tests.support.faults.rules import Rule
 from tests.support.faults.state import FullObject, State, state

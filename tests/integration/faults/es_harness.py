@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any, Self
 
 from common.kube.config import ClientConfig
-from common.snapshot.observe import job_image
+from common.snapshot.schedules.observe import job_image
 from es_operator.api import v1_restore, v1_snapshot
 from es_operator.api.v1 import KIND
 from tests.integration.faults.cluster_harness import ClusterHarness, operator_command, progressing

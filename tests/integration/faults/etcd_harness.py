@@ -11,7 +11,7 @@ from typing import Any
 import grpc
 from aetcd import rpc
 
-from common.snapshot.observe import job_image
+from common.snapshot.schedules.observe import job_image
 from deploy.local.builds import BUILDS
 from etcd_operator.api import v1_restore, v1_snapshot
 from etcd_operator.api.ports import CLIENT_PORT

@@ -4,8 +4,8 @@ import json
 
 import pytest
 
-from common.control.executor import needed_steps
 from common.control.plan import Delete, Step
+from common.control.reconcile.executor import needed_steps
 from common.kube.apply import Applier
 from common.kube.compare import APPLIED_HASH
 from common.kube.errors import Conflict, NameTaken

@@ -17,7 +17,7 @@ from common.certificates.generate import generate_ca, issue_certificate
 from common.certificates.spec import Subject
 from common.control.key import Key
 from common.control.plan import Apply, Condition
-from common.control.planner import compute_plan
+from common.control.reconcile.planner import compute_plan
 from common.kube.resource import POD
 from deploy.install.waiting import TIMEOUT_FACTOR
 from prom_operator.server.observe import reloader, reloads

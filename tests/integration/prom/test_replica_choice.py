@@ -5,7 +5,7 @@ from contextlib import ExitStack
 
 import pytest
 
-from common.snapshot.entrypoint import retry_failures
+from common.snapshot.programs.entrypoint import retry_failures
 from prom_operator.client.replica import PrometheusClient
 from prom_operator.jobs.replica_choice import read_histories
 from tests.integration.prom.loopback import Prometheus

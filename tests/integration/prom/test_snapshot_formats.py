@@ -16,8 +16,8 @@ import msgspec
 import pytest
 
 from common.snapshot.backends import open_storage
-from common.snapshot.entrypoint import retry_failures
 from common.snapshot.failure import Failure
+from common.snapshot.programs.entrypoint import retry_failures
 from prom_operator.client.replica import PrometheusClient
 from prom_operator.jobs import drill
 from prom_operator.jobs.restore_volume import STAGING_DIR

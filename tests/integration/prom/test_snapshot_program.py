@@ -14,7 +14,7 @@ from typing import Any
 
 import pytest
 
-from common.snapshot.arguments import format_args
+from common.snapshot.workloads.arguments import format_args
 from deploy.install.waiting import State, eventually
 from deploy.local.builds import PROMETHEUS_VERSION
 from tests.integration.prom.loopback import Prometheus

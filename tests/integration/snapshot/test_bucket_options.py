@@ -11,14 +11,14 @@ import msgspec
 import pytest
 
 from common.snapshot.api import Destination
-from common.snapshot.arguments import bucket_options, format_args
-from common.snapshot.catalog import hold_snapshot
-from common.snapshot.entrypoint import add_bucket_options, bucket_config_from
+from common.snapshot.backends.s3 import Bucket
 from common.snapshot.failure import Failure
+from common.snapshot.formats.manifest import Owner
 from common.snapshot.lineage.store import claim_prefix
-from common.snapshot.manifest import Owner
-from common.snapshot.multipart import upload
-from common.snapshot.s3 import Bucket
+from common.snapshot.programs.catalog import hold_snapshot
+from common.snapshot.programs.entrypoint import add_bucket_options, bucket_config_from
+from common.snapshot.transfer.multipart import upload
+from common.snapshot.workloads.arguments import bucket_options, format_args
 from tests.integration.snapshot.conftest import Snapshots
 from tests.support.minio import DOMAIN, KMS_KEY, MinIO
 from tests.support.s3_fixtures import MinIOBucket, Store, versitygw_only

@@ -23,7 +23,7 @@ from msgspec.structs import replace
 from common.snapshot.backends import open_storage, tokens
 from common.snapshot.backends.transport import Request
 from common.snapshot.failure import Failure
-from common.snapshot.storage import BucketConfig
+from common.snapshot.transfer.storage import BucketConfig
 from etcd_operator.jobs.stream.store import StreamStore
 from tests.support import certificates
 from tests.support.ports import free_port

@@ -11,8 +11,8 @@ from contextlib import ExitStack
 import pytest
 
 from common.snapshot.backends import open_storage
-from common.snapshot.copying import Copier
-from common.snapshot.storage import PART_BYTES
+from common.snapshot.programs.copying import Copier
+from common.snapshot.transfer.storage import PART_BYTES
 from etcd_operator.jobs.streamer.merge import merge_segments
 from tests.integration.snapshot.streaming import Rig
 from tests.support.job_programs import TOKEN, Jobs, failed_checks

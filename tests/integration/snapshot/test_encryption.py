@@ -10,8 +10,8 @@ import msgspec
 import pytest
 
 from common.snapshot.backends import open_storage
-from common.snapshot.encryption import Keyring, encrypt
 from common.snapshot.failure import Failure
+from common.snapshot.streams.encryption import Keyring, encrypt
 from deploy.local.releases import AGE
 from etcd_operator.jobs.stream.chain import ChainBroken
 from etcd_operator.jobs.streamer.merge import merge_segments

@@ -9,10 +9,10 @@ from contextlib import ExitStack
 import pytest
 
 from common.control.condition import timestamp
-from common.snapshot.arguments import format_args
+from common.snapshot.formats.result import decode_result
 from common.snapshot.lineage.decision import Action, Intent, decide
-from common.snapshot.result import decode_result
-from common.snapshot.search import NewestBackup
+from common.snapshot.recovery.search import NewestBackup
+from common.snapshot.workloads.arguments import format_args
 from etcd_operator.jobs import listing
 from etcd_operator.jobs.restore_fetch import empty_snapshot
 from etcd_operator.jobs.stream.store import Timeline

@@ -18,13 +18,13 @@ import boto3
 import pytest
 from botocore.exceptions import ClientError
 
-from common.snapshot import s3 as s3_module
+from common.snapshot.backends import s3 as s3_module
+from common.snapshot.backends.s3 import Bucket
 from common.snapshot.failure import Failure
+from common.snapshot.formats.manifest import Owner
 from common.snapshot.lineage.store import claim_prefix
-from common.snapshot.manifest import Owner
-from common.snapshot.multipart import upload
-from common.snapshot.s3 import Bucket
-from common.snapshot.storage import BucketConfig
+from common.snapshot.transfer.multipart import upload
+from common.snapshot.transfer.storage import BucketConfig
 from deploy.install.waiting import TIMEOUT_FACTOR
 from tests.integration.snapshot.conftest import Snapshots
 from tests.integration.snapshot.test_restore import choose

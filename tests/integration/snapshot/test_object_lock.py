@@ -12,13 +12,13 @@ from pathlib import Path
 import boto3
 import pytest
 
-from common.snapshot.catalog import Catalog, hold_snapshot, prune_and_list, write_manifest
+from common.snapshot.backends.s3 import Bucket
 from common.snapshot.failure import Failure
+from common.snapshot.formats.manifest import Manifest, Owner
 from common.snapshot.lineage.store import claim_prefix
-from common.snapshot.manifest import Manifest, Owner
-from common.snapshot.multipart import upload
-from common.snapshot.s3 import Bucket
-from common.snapshot.storage import BucketConfig
+from common.snapshot.programs.catalog import Catalog, hold_snapshot, prune_and_list, write_manifest
+from common.snapshot.transfer.multipart import upload
+from common.snapshot.transfer.storage import BucketConfig
 from tests.integration.snapshot.conftest import Snapshots
 from tests.integration.snapshot.test_restore import choose
 from tests.support.minio import REGION, MinIO

@@ -9,9 +9,9 @@ from msgspec.structs import replace
 
 from common.snapshot.backends import open_storage
 from common.snapshot.failure import Failure
+from common.snapshot.formats.manifest import Owner
 from common.snapshot.lineage.store import claim_prefix
-from common.snapshot.manifest import Owner
-from common.snapshot.storage import BucketConfig
+from common.snapshot.transfer.storage import BucketConfig
 from etcd_operator.jobs.replay.timelines import read_timelines
 from etcd_operator.jobs.stream.store import Base, StreamStore, Timeline
 from tests.support.job_programs import Jobs, failed_checks
@@ -25,7 +25,7 @@ from tests.support.storages import (
     stored_keys,
     volume,
 )
-from tests.unit.common.snapshot.test_catalog_retention import store as store_snapshot
+from tests.unit.common.snapshot.programs.test_catalog_retention import store as store_snapshot
 
 
 def put_blob(config, key, headers, query="", body=b""):

@@ -7,8 +7,8 @@ from contextlib import ExitStack
 import pytest
 
 from common.snapshot.backends import open_storage
-from common.snapshot.catalog import hold_snapshot, hold_time
-from common.snapshot.storage import BucketConfig
+from common.snapshot.programs.catalog import hold_snapshot, hold_time
+from common.snapshot.transfer.storage import BucketConfig
 from deploy.local.tools import tool
 from etcd_operator.jobs.streamer.merge import merge_segments
 from tests.integration.snapshot.streaming import Rig

@@ -8,11 +8,11 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
 
-from common.snapshot import retry, s3
-from common.snapshot.backends import open_storage, transport
+from common.snapshot.backends import open_storage, s3, transport
 from common.snapshot.failure import Failure
-from common.snapshot.remote import PageQuery
-from common.snapshot.storage import BucketConfig
+from common.snapshot.transfer import retry
+from common.snapshot.transfer.remote import PageQuery
+from common.snapshot.transfer.storage import BucketConfig
 from tests.support.faulty_storage import (
     FaultyStorage,
     GoogleOnMinIO,

@@ -17,13 +17,13 @@ import pytest
 from aetcd import rpc
 
 from common.control.condition import timestamp
-from common.snapshot.arguments import format_args
-from common.snapshot.catalog import HOLD_SUFFIX, write_manifest
+from common.snapshot.backends.s3 import Bucket
 from common.snapshot.failure import Failure
-from common.snapshot.listing import from_log
-from common.snapshot.manifest import Manifest, Owner
-from common.snapshot.s3 import Bucket
-from common.snapshot.storage import BucketConfig
+from common.snapshot.formats.listing import from_log
+from common.snapshot.formats.manifest import Manifest, Owner
+from common.snapshot.programs.catalog import HOLD_SUFFIX, write_manifest
+from common.snapshot.transfer.storage import BucketConfig
+from common.snapshot.workloads.arguments import format_args
 from etcd_operator.jobs import restore
 from etcd_operator.jobs.replay.database import apply_revisions
 from etcd_operator.jobs.replay.drill import verify_replayed_data

@@ -14,8 +14,8 @@ from typing import Any
 import msgspec
 import pytest
 
-from common.snapshot.catalog import HOLD_SECONDS, HOLD_SUFFIX
 from common.snapshot.failure import Failure
+from common.snapshot.programs.catalog import HOLD_SECONDS, HOLD_SUFFIX
 from etcd_operator.jobs.restore_verify import LocalEtcd, verify_restored_data, verify_single_member
 from etcd_operator.observation.restore_result import SelectedSnapshot
 from tests.integration.snapshot.conftest import ROOT, Snapshots

@@ -11,9 +11,9 @@ import pytest
 
 from common.cli.backup.model import Place, RestoreRequest, Subject
 from common.snapshot.api import Destination
-from common.snapshot.arguments import format_args
 from common.snapshot.failure import Failure
-from common.snapshot.listing import from_log
+from common.snapshot.formats.listing import from_log
+from common.snapshot.workloads.arguments import format_args
 from etcd_operator.api.v1 import RestoreFrom
 from etcd_operator.cli.backup import BACKUP
 from etcd_operator.jobs import restore

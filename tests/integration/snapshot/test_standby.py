@@ -12,7 +12,7 @@ import msgspec
 import pytest
 from aetcd import rpc
 
-from common.snapshot.arguments import format_args
+from common.snapshot.workloads.arguments import format_args
 from etcd_operator.jobs.standby.local_copy import MIN_GROWTH_BYTES, LocalCopy
 from etcd_operator.observation.standby import FRESH_PATH, FollowerReport
 from etcd_operator.observation.stream_report import Promotion

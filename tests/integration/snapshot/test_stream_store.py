@@ -7,9 +7,9 @@ import time
 import pytest
 
 from common.control.condition import timestamp
-from common.snapshot.catalog import hold_snapshot, write_manifest
-from common.snapshot.manifest import Manifest, Owner
-from common.snapshot.storage import BucketConfig
+from common.snapshot.formats.manifest import Manifest, Owner
+from common.snapshot.programs.catalog import hold_snapshot, write_manifest
+from common.snapshot.transfer.storage import BucketConfig
 from etcd_operator.jobs.backup import SnapshotRequest, apply_retention
 from etcd_operator.jobs.stream.chain import ChainBroken, read_revisions
 from etcd_operator.jobs.stream.segment import Event, Revision, encode_block, next_digest

@@ -6,11 +6,11 @@ import json
 
 import pytest
 
-from common.snapshot.arguments import format_args
 from common.snapshot.failure import Failure
+from common.snapshot.formats.manifest import Owner
 from common.snapshot.lineage.store import claim_prefix
-from common.snapshot.manifest import Owner
-from common.snapshot.remote import RemoteStorage
+from common.snapshot.transfer.remote import RemoteStorage
+from common.snapshot.workloads.arguments import format_args
 from etcd_operator.jobs.restore import main
 from tests.integration.snapshot.test_bucket_options import client
 

@@ -5,7 +5,7 @@ import pytest
 from common.keys.user_keys import REHEARSAL_CHECK
 from common.kube.resource import JOB
 from common.resources.crd import build_crds
-from common.snapshot.restore import without_nulls
+from common.snapshot.one_time.restore import without_nulls
 from common.workload.manifests import to_unstructured
 from postgres_operator.application import POSTGRES
 from tests.integration.tenancy.chart import EXAMPLE_POLICY, objects

@@ -1,7 +1,7 @@
 """Builds the copies of rehearsals, and answers the requests of their clients."""
 
 from common.rehearsal.isolation import Isolation
-from common.snapshot.restore import without_nulls
+from common.snapshot.one_time.restore import without_nulls
 from common.workload.rehearsal_copy import copy_name
 from es_operator.api.plain_spec import plain_spec
 from es_operator.client.cluster import Client

@@ -2,7 +2,7 @@
 
 from contextlib import asynccontextmanager
 
-from common.control.bookkeeping import resource_key
+from common.control.reconcile.bookkeeping import resource_key
 from common.kube.secrets import read_secret
 from common.resources.decode import decode
 from es_operator.api.v1_user import KIND

@@ -5,7 +5,7 @@ from msgspec.structs import replace
 from common.control.admission import OperationType
 from common.operations.hibernation import Hibernation
 from common.operations.window import Window
-from common.snapshot.observation import ObservedRun
+from common.snapshot.schedules.observation import ObservedRun
 from etcd_operator.analyze import analyze
 
 NOW = 1000.0

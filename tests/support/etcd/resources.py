@@ -9,13 +9,13 @@ import msgspec
 from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Apply, Plan
-from common.control.planner import compute_plan
+from common.control.reconcile.planner import compute_plan
 from common.kube.objects import Job, Object, Pod
 from common.kube.resource import JOB, POD, SECRET
 from common.resources.decode import decode
 from common.resources.kind import Kind
-from common.snapshot.manifest import Manifest, Owner
-from common.snapshot.observe import JOB_NAME
+from common.snapshot.formats.manifest import Manifest, Owner
+from common.snapshot.schedules.observe import JOB_NAME
 from etcd_operator.observation.backup_result import SnapshotResult, encode_snapshot_result, summarize_manifest
 from etcd_operator.operator import OPERATOR
 

@@ -7,7 +7,7 @@ from typing import Any
 from msgspec.structs import replace
 
 from common.control.condition import timestamp
-from common.snapshot.jobs import stream_name
+from common.snapshot.workloads.jobs import stream_name
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.stream import ObservedStreamer, ObservedStreams
 from etcd_operator.observation.stream_report import RecoverableWindow, StreamReport

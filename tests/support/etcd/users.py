@@ -13,7 +13,7 @@ import msgspec
 from aetcd import rpc
 from msgspec.structs import replace
 
-from common.control.bookkeeping import resource_key
+from common.control.reconcile.bookkeeping import resource_key
 from common.kube.address import pod_address
 from common.kube.secrets import read_secret
 from common.resources.decode import decode

@@ -18,12 +18,13 @@ from pathlib import Path
 
 import aiohttp
 
-from common.control import controller, manager
-from common.control.cli import main
+from common.control.commands.cli import main
 from common.control.key import Key
 from common.control.operator import Operator, World
 from common.control.plan import Call
-from common.control.queue import WorkQueue
+from common.control.process import manager
+from common.control.reconcile import controller
+from common.control.reconcile.queue import WorkQueue
 from common.kube import informer
 from common.kube.client import Client
 from tests.support.faults.request_info import REPORT_PATH
@@ -31,7 +32,7 @@ from tests.support.faults.request_info import REPORT_PATH
 MAX_BACKOFF_SECONDS = 1.0  # between watch retries
 READY = "Caches are filled"
 PRELOADED = (
-    "common.control.manager",
+    "common.control.process.manager",
     "kopf",
     "tests.support.faults.process",
     "etcd_operator.operator",

@@ -13,16 +13,16 @@ from dataclasses import dataclass
 from msgspec.structs import replace
 
 from common.control.condition import timestamp
-from common.snapshot.catalog import add_snapshot, index_objects, upload_object
-from common.snapshot.entrypoint import UploadRequest
 from common.snapshot.failure import PREFIX_TAKEN, Failure
+from common.snapshot.formats.manifest import Owner
 from common.snapshot.lineage.decision import Action, Intent, decide, pieces
 from common.snapshot.lineage.graph import Lineage
 from common.snapshot.lineage.model import Ancestry, Branch
 from common.snapshot.lineage.store import claim_prefix, hand_over_prefix, read_inventory, record_branch
-from common.snapshot.list_program import described_snapshots, search_result
-from common.snapshot.manifest import Owner
-from common.snapshot.storage import BucketConfig
+from common.snapshot.programs.catalog import add_snapshot, index_objects, upload_object
+from common.snapshot.programs.entrypoint import UploadRequest
+from common.snapshot.programs.list_program import described_snapshots, search_result
+from common.snapshot.transfer.storage import BucketConfig
 from tests.support.lineage.bucket import Killed, MemoryBucket
 from tests.support.lineage.databases import KeyValueStore
 

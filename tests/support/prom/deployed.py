@@ -4,8 +4,8 @@ import asyncio
 
 from msgspec.structs import replace
 
-from common.control import accepted_spec
 from common.control.key import Key
+from common.control.spec import accepted_spec
 from common.kube.resource import POD, PVC, STATEFUL_SET
 from tests.support.prom.observations import NAMESPACE, Cluster, applied, resource
 

@@ -15,7 +15,7 @@ import yaml
 from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Apply, Plan
-from common.control.planner import compute_plan
+from common.control.reconcile.planner import compute_plan
 from common.kube.objects import Object
 from common.resources.decode import decode
 from prom_operator.config.references import ALL_KEYS, Reference, ReferenceKind

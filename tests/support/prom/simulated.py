@@ -9,9 +9,9 @@ import itertools
 
 import msgspec
 
-from common.control import accepted_spec
+from common.control.objects.storage import GrowClaim
 from common.control.plan import Apply, Delete
-from common.control.storage import GrowClaim
+from common.control.spec import accepted_spec
 from common.kube.errors import Conflict, Forbidden
 from common.kube.resource import resource_of
 from prom_operator.server.act.moves import act_on_move

@@ -7,7 +7,7 @@ from itertools import count
 from unittest.mock import patch
 
 from common.snapshot.backends import open_storage
-from common.snapshot.manifest import Owner
+from common.snapshot.formats.manifest import Owner
 from prom_operator.jobs import backup
 from prom_operator.jobs.archive import block_files
 from prom_operator.jobs.restore import RestoreRequest, restore_snapshot

@@ -9,7 +9,8 @@ from functools import partial
 
 from msgspec.structs import replace
 
-from common.control import accepted_spec, inventory
+from common.control.objects import inventory
+from common.control.spec import accepted_spec
 from common.kube.resource import JOB, POD, PVC, STATEFUL_SET
 from tests.support.simulation.cluster import NAME
 

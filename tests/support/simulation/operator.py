@@ -10,14 +10,14 @@ from typing import Any, cast
 
 import msgspec
 
-from common.control.bookkeeping import Bookkeeper
-from common.control.controller import REQUEUE_AFTER_CALL_SECONDS
-from common.control.executor import step_batches, step_lanes
 from common.control.key import Key
 from common.control.operator import Operator, World
 from common.control.plan import Apply, Call, Delete, Plan, Step
-from common.control.planner import compute_plan
-from common.control.status import build_status, merge_patch
+from common.control.reconcile.bookkeeping import Bookkeeper
+from common.control.reconcile.controller import REQUEUE_AFTER_CALL_SECONDS
+from common.control.reconcile.executor import step_batches, step_lanes
+from common.control.reconcile.planner import compute_plan
+from common.control.reporting.status import build_status, merge_patch
 from common.kube.apply import Applier, dry_run_create
 from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict
@@ -31,7 +31,9 @@ from tests.support.simulation.trace import Trace
 
 RETRY_SECONDS = 1.0  # after a failed reconcile; the real backoff starts lower and doubles
 
-logging.getLogger("common.control.bookkeeping").setLevel(logging.ERROR)  # it warns of each injected API failure
+logging.getLogger("common.control.reconcile.bookkeeping").setLevel(
+    logging.ERROR
+)  # it warns of each injected API failure
 
 
 @dataclass(frozen=True)

@@ -1,10 +1,10 @@
 """Builders for the vault operator's resources and caches."""
 
-from common.control import accepted_spec
 from common.control.condition import epoch
 from common.control.key import Key
 from common.control.operator import World
-from common.control.planner import compute_plan
+from common.control.reconcile.planner import compute_plan
+from common.control.spec import accepted_spec
 from common.resources.decode import decode
 from tests.support.vault.operator import OPERATOR
 

@@ -5,10 +5,10 @@ from typing import Any
 
 import msgspec
 
-from common.control.accepted_spec import LastAcceptedSpec
 from common.control.key import owner_key
 from common.control.operator import Operator, no_calls, owned_state
 from common.control.plan import Apply, Condition, Plan, Refused, Step
+from common.control.spec.accepted_spec import LastAcceptedSpec
 from common.kube.informer import Watch
 from common.kube.objects import PersistentVolumeClaim, RawObject, StatefulSet
 from common.kube.resource import CONFIG_MAP, PVC, STATEFUL_SET, Resource

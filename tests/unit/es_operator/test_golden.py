@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 import yaml
 
-from common.control.cli import main
+from common.control.commands.cli import main
 from es_operator.operator import OPERATOR
 
 GOLDEN = Path(__file__).parents[2] / "golden" / "es"

@@ -6,8 +6,8 @@ from typing import Any
 
 import msgspec
 
-from common.control import accepted_spec
 from common.control.operator import World
+from common.control.spec import accepted_spec
 from common.kube.objects import Object, ObjectMeta
 from common.kube.resource import NODE, SECRET
 from common.workload.names import MANAGED_BY

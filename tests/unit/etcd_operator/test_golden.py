@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 import yaml
 
-from common.control.cli import main
+from common.control.commands.cli import main
 from etcd_operator.operator import OPERATOR
 
 GOLDEN = Path(__file__).parents[2] / "golden" / "etcd"

@@ -5,8 +5,8 @@ import json
 import msgspec
 import pytest
 
-from common.control.cli import build_parser, main
-from common.snapshot.restore import CreateCluster
+from common.control.commands.cli import build_parser, main
+from common.snapshot.one_time.restore import CreateCluster
 from prom_operator.flags import FLAGS, parse_selector
 from prom_operator.operator import OPERATOR
 from prom_operator.scope import why_unmanaged

@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 import yaml
 
-from common.control.plan_command import show_plan
+from common.control.commands.plan_command import show_plan
 from prom_operator.operator import operator
 
 GOLDEN = Path(__file__).parents[2] / "golden" / "prom"

@@ -9,8 +9,8 @@ from msgspec.structs import replace
 from common.operations.growth import recovery_volume_bytes
 from common.sdk import Destination
 from common.snapshot.lineage.model import encode_ancestry
-from common.snapshot.restore import initial_restore_manifest, without_nulls
-from common.snapshot.search import Found
+from common.snapshot.one_time.restore import initial_restore_manifest, without_nulls
+from common.snapshot.recovery.search import Found
 from common.workload.manifests import to_unstructured
 from prom_operator.api import v1, v1_restore
 from prom_operator.api.v1_restore import Recovery, RecoverySource

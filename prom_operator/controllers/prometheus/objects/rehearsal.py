@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from common.sdk import JsonDict, JsonMapping, Manifest, Version
-from common.snapshot.restore import initial_restore_manifest, without_nulls
+from common.snapshot.one_time.restore import initial_restore_manifest, without_nulls
 from common.workload.manifests import object_metadata, to_unstructured
 from common.workload.pod_template import find_container, merge_pod_template
 from prom_operator.api import v1, v1_restore

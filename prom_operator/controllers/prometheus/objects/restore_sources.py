@@ -8,9 +8,9 @@ import msgspec
 from msgspec.structs import replace
 
 from common.sdk import Destination
-from common.snapshot.arguments import format_args, without_empty
-from common.snapshot.job_pods import access_patch
-from common.snapshot.jobs import SECRETS_DIRECTORY, JobTemplate, SecretMount
+from common.snapshot.workloads.arguments import format_args, without_empty
+from common.snapshot.workloads.job_pods import access_patch
+from common.snapshot.workloads.jobs import SECRETS_DIRECTORY, JobTemplate, SecretMount
 from common.workload.pod_template import merge_pod_template
 from prom_operator.api.v1_restore import RecoverySource
 from prom_operator.server.observation.job_results import RestoreSource

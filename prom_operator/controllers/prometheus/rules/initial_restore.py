@@ -9,17 +9,25 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.control.storage import AnnotateClaim
+from common.control.objects.storage import AnnotateClaim
 from common.keys import user_keys
 from common.sdk import Condition, ObjectMeta, Plan, Refused, Step, format_names, wait
-from common.snapshot.restore import (
+from common.snapshot.one_time.restore import (
     CREATED_BY_RESTORE,
     SKIP_INITIAL_RESTORE,
     initial_restore_name,
     skips_initial_restore,
 )
-from common.snapshot.search import CONDITION, DISMISS_ANNOTATION, LEFT_OUT, SELECTED, Application, BackupSearch, Origin
-from common.snapshot.search_rules import await_search
+from common.snapshot.recovery.search import (
+    CONDITION,
+    DISMISS_ANNOTATION,
+    LEFT_OUT,
+    SELECTED,
+    Application,
+    BackupSearch,
+    Origin,
+)
+from common.snapshot.recovery.search_rules import await_search
 from prom_operator.controllers.prometheus.objects.recovery import recovery_manifest
 from prom_operator.controllers.prometheus.objects.rehearsal import copy_restore
 from prom_operator.controllers.prometheus.objects.replica import volume_blocker

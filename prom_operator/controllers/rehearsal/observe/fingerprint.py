@@ -12,8 +12,8 @@ import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.control.bookkeeping import resource_key
 from common.control.condition import epoch
+from common.control.reconcile.bookkeeping import resource_key
 from common.sdk import POD, CustomResource, JsonDict, JsonMapping, Key, Reason, World
 from common.workload.manifests import to_unstructured
 from prom_operator.api.v1_restore import RestoredSamples

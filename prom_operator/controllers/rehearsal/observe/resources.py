@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import msgspec
 
-from common.control import accepted_spec
-from common.control.bookkeeping import resource_key
 from common.control.metadata.sources import own_entries
+from common.control.reconcile.bookkeeping import resource_key
+from common.control.spec import accepted_spec
 from common.rehearsal.values import NO_BACKUP, RestoredBackup
 from common.sdk import CustomResource, JsonDict, Reason, World, format_names
-from common.snapshot.restore import initial_restore_name
+from common.snapshot.one_time.restore import initial_restore_name
 from common.workload.manifests import to_unstructured
 from prom_operator.api import v1_restore, v1_snapshot
 from prom_operator.api.v1_restore import PrometheusRestoreStatus

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from common.snapshot.arguments import bucket_options, format_args, key_prefix, lineage_options, s3_mounts
-from common.snapshot.jobs import JobTemplate
-from common.snapshot.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
+from common.snapshot.schedules.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
+from common.snapshot.workloads.arguments import bucket_options, format_args, key_prefix, lineage_options, s3_mounts
+from common.snapshot.workloads.jobs import JobTemplate
 from common.workload import names as common_names
 from common.workload.manifests import owner_reference
 from prom_operator.api.v1_snapshot import KIND, shard_name

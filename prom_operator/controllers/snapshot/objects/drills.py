@@ -5,9 +5,9 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.sdk import JsonMapping, Manifest
-from common.snapshot.arguments import bucket_options, format_args, key_prefix, s3_mounts
-from common.snapshot.jobs import JobTemplate, build_cron_job, drill_name
-from common.snapshot.observation import SCHEDULE_LABEL
+from common.snapshot.schedules.observation import SCHEDULE_LABEL
+from common.snapshot.workloads.arguments import bucket_options, format_args, key_prefix, s3_mounts
+from common.snapshot.workloads.jobs import JobTemplate, build_cron_job, drill_name
 from common.workload import names as common_names
 from common.workload.manifests import owner_reference
 from common.workload.pod_template import find_container

@@ -19,15 +19,15 @@ from common.sdk import (
     World,
     timestamp,
 )
+from common.snapshot.formats.result import decode_result
 from common.snapshot.lineage.model import decode_ancestry
-from common.snapshot.observe import (
+from common.snapshot.one_time.on_demand import FINAL_PHASES
+from common.snapshot.schedules.observe import (
     SnapshotJobFormat,
     observe_snapshot_jobs,
     snapshot_outcome,
     with_destinations,
 )
-from common.snapshot.on_demand import FINAL_PHASES
-from common.snapshot.result import decode_result
 from common.workload.pod_template import find_container
 from prom_operator.api.v1 import KIND as PROMETHEUS
 from prom_operator.api.v1 import PrometheusSpec

@@ -6,8 +6,8 @@ from collections import defaultdict
 
 from common.control.condition import epoch
 from common.sdk import CustomResource, Key, World
-from common.snapshot.observation import SCHEDULE_LABEL, ObservedDrill, ObservedDrills
-from common.snapshot.observe import jobs_with_pods, observe_cron_jobs, observe_job
+from common.snapshot.schedules.observation import SCHEDULE_LABEL, ObservedDrill, ObservedDrills
+from common.snapshot.schedules.observe import jobs_with_pods, observe_cron_jobs, observe_job
 from prom_operator.api.v1_snapshot import shard_name
 from prom_operator.server.names import RESTORE_APPLICATION
 from prom_operator.server.observation.job_results import DrillResult

@@ -9,8 +9,8 @@ from msgspec.structs import replace
 from common.control.condition import epoch
 from common.kube.resource import CRON_JOB
 from common.sdk import Key, ObjectMeta, World
-from common.snapshot.observation import SCHEDULE_LABEL
-from common.snapshot.observe import jobs_with_pods, read_result
+from common.snapshot.schedules.observation import SCHEDULE_LABEL
+from common.snapshot.schedules.observe import jobs_with_pods, read_result
 from common.workload.names import APPLICATION
 from prom_operator.api import v1_snapshot
 from prom_operator.controllers.snapshot.observation import (

@@ -7,9 +7,9 @@ from contextlib import suppress
 
 from msgspec.structs import replace
 
-from common.control import accepted_spec
 from common.control.condition import epoch
-from common.control.failures import FAILED
+from common.control.errors.failures import FAILED
+from common.control.spec import accepted_spec
 from common.kube.errors import Forbidden
 from common.sdk import (
     POD,
@@ -24,7 +24,7 @@ from common.sdk import (
     Pod,
     World,
 )
-from common.snapshot.observe import job_image
+from common.snapshot.schedules.observe import job_image
 from common.workload.pod_template import find_container
 from common.workload.pvc import observe_pvc
 from prom_operator.api.v1 import PrometheusSpec

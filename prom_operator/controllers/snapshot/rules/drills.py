@@ -8,9 +8,9 @@ from msgspec.structs import replace
 
 from common.sdk import Apply, Delete, Plan, Step
 from common.snapshot.api import ScheduleWithDrill
-from common.snapshot.observation import ObservedDrills
-from common.snapshot.rules import drill_condition, drill_status
-from common.snapshot.schedule_metrics import drill_metrics
+from common.snapshot.schedules.observation import ObservedDrills
+from common.snapshot.schedules.rules import drill_condition, drill_status
+from common.snapshot.schedules.schedule_metrics import drill_metrics
 from common.workload.schedule import schedule_error
 from prom_operator.api.v1_snapshot import shard_name
 from prom_operator.controllers.snapshot.objects.drills import drill_cron_job

@@ -12,7 +12,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from msgspec.structs import replace
 
 from common.sdk import Step
-from common.snapshot.jobs import cron_job_name, job_name
+from common.snapshot.workloads.jobs import cron_job_name, job_name
 from prom_operator.api.v1_snapshot import shard_name
 from prom_operator.controllers.snapshot.observation import (
     DiscardJob,

@@ -11,10 +11,11 @@ from unittest.mock import patch
 import msgspec
 from elastic_transport import RoundRobinSelector
 
-from common.control import accepted_spec, inventory
+from common.control.objects import inventory
+from common.control.objects.storage import GrowClaim
 from common.control.outcome import step
 from common.control.plan import Condition, Delete, Plan
-from common.control.storage import GrowClaim
+from common.control.spec import accepted_spec
 from common.kube.resource import POD
 from es_operator import analyze
 from es_operator.act import rollout as act_rollout

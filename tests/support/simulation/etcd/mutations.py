@@ -10,10 +10,11 @@ from unittest.mock import patch
 
 import msgspec
 
-from common.control import accepted_spec, inventory
+from common.control.objects import inventory
+from common.control.objects.storage import GrowClaim
 from common.control.outcome import proceed
 from common.control.plan import Apply, Condition, Delete, Plan, Reason, Step
-from common.control.storage import GrowClaim
+from common.control.spec import accepted_spec
 from common.kube.quantity import to_bytes
 from common.operations import window
 from etcd_operator import analyze

@@ -14,7 +14,7 @@ from common.kube.kubeconfig import ConfigError
 from common.kube.resource import CONFIG_MAP
 from tests.support.kube.api_server import until
 from tests.support.kube.authentication import CA, V1, Plugin, SecureApi, kopf_watching
-from tests.unit.common.control.test_controller import box
+from tests.unit.common.control.reconcile.test_controller import box
 
 both_forms = pytest.mark.parametrize("form", ["token", "certificate"])
 SECRET = "s3cret"

@@ -22,7 +22,7 @@ from common.kube.resource import CONFIG_MAP
 from deploy.install.cluster import Cluster
 from tests.support.kube.api_server import until
 from tests.support.kube.authentication import CA, SecureApi, kopf_watching
-from tests.unit.common.control.test_controller import box
+from tests.unit.common.control.reconcile.test_controller import box
 
 USER = {"token": "first"}
 

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 import pytest
 
-from common.control import failure_log
+from common.control.reporting import failure_log
 from common.limits.errors import ResponseTooLarge
 from common.limits.memory import (
     GUARANTEED_BYTES,
@@ -20,7 +20,7 @@ from common.limits.memory import (
 from common.resources.decode import decode
 from tests.support.kube.api_server import ApiServer, until
 from tests.toy.operator import BOX, OPERATOR
-from tests.unit.common.control.test_controller import KEY, RECONCILED, box, running_controller
+from tests.unit.common.control.reconcile.test_controller import KEY, RECONCILED, box, running_controller
 
 
 def test_accounts_of_a_namespace_share_its_limit_until_they_end():

@@ -7,7 +7,7 @@ from common.certificates.secret_annotations import ROTATE_CA
 from common.replicated import volume_record
 from common.replicated.observation import BOOTSTRAP
 from common.sdk import Storage, plan_example
-from common.snapshot.observation import ObservedRun, ObservedSnapshots
+from common.snapshot.schedules.observation import ObservedRun, ObservedSnapshots
 from tests.support.sample_application import CACHE
 from tests.unit.common.replicated.test_analyze import (
     CLOSED,

@@ -5,10 +5,10 @@ import hashlib
 import msgspec
 import pytest
 
-from common.control import one_shot
+from common.control.reporting import one_shot
 from common.resources.decode import decode, format_validation_error
 from common.snapshot.api import Destination, Retention, StoredLocation
-from common.snapshot.arguments import bucket_options, format_args
+from common.snapshot.workloads.arguments import bucket_options, format_args
 from etcd_operator.api import v1_restore
 from etcd_operator.api.coreos_v1beta2_restore import RestoreSpec
 from etcd_operator.api.v1 import RestoreFrom

@@ -7,14 +7,14 @@ import msgspec
 import pytest
 
 from common.snapshot.api import Destination, SnapshotSchedule, StoredLocation
-from common.snapshot.arguments import S3_CREDENTIALS_DIRECTORY, bucket_options, format_args
-from common.snapshot.entrypoint import bucket_config_from
-from common.snapshot.job_pods import KEYS_DIRECTORY, access_patch, with_job_access
 from common.snapshot.job_settings import JobSettings
-from common.snapshot.list_program import list_parser
-from common.snapshot.observation import ObservedSnapshots
-from common.snapshot.rules import snapshot_condition
-from common.snapshot.storage import bucket_config_of
+from common.snapshot.programs.entrypoint import bucket_config_from
+from common.snapshot.programs.list_program import list_parser
+from common.snapshot.schedules.observation import ObservedSnapshots
+from common.snapshot.schedules.rules import snapshot_condition
+from common.snapshot.transfer.storage import bucket_config_of
+from common.snapshot.workloads.arguments import S3_CREDENTIALS_DIRECTORY, bucket_options, format_args
+from common.snapshot.workloads.job_pods import KEYS_DIRECTORY, access_patch, with_job_access
 
 AZURE = {"azure": {"account": "acme", "container": "backups"}}
 GCS, VOLUME = {"gcs": {"bucket": "my_backups"}}, {"volume": {"claimName": "backups"}}

@@ -1,6 +1,6 @@
 from common.control.condition import epoch
-from common.snapshot.arguments import lineage_options
 from common.snapshot.coverage import RELEASE_ANNOTATION, Coverage, Part, assemble, irreplaceable, shrinkage_warning
+from common.snapshot.workloads.arguments import lineage_options
 from tests.support.lineage.records import at, backup
 
 

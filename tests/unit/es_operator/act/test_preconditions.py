@@ -10,8 +10,8 @@ import pytest
 from msgspec.structs import replace
 
 from common.certificates.calls import DropAuthority
-from common.control.live_checks import LiveChecks
 from common.control.plan import Step
+from common.control.reconcile.live_checks import LiveChecks
 from common.kube.errors import Conflict
 from common.kube.objects import ObjectMeta, PersistentVolumeClaim, Pod, StatefulSet
 from common.kube.resource import POD, PVC, STATEFUL_SET

@@ -9,12 +9,12 @@ import msgspec
 from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Apply, Plan
-from common.control.planner import compute_plan
+from common.control.reconcile.planner import compute_plan
 from common.kube.objects import Job, Object, Pod
 from common.kube.resource import JOB, POD, SECRET
 from common.resources.decode import decode
 from common.resources.kind import Kind
-from common.snapshot.restore import CreateCluster
+from common.snapshot.one_time.restore import CreateCluster
 from es_operator.api import v1, v1_restore, v1_snapshot
 from es_operator.observation import state
 from es_operator.observation.calls import KeepKeys

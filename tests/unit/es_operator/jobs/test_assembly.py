@@ -8,10 +8,10 @@ import pytest
 from common.control.condition import timestamp
 from common.snapshot.api import Destination
 from common.snapshot.failure import Failure
+from common.snapshot.formats.manifest import Owner
+from common.snapshot.formats.result import MAX_MESSAGE_BYTES
 from common.snapshot.lineage.model import decode_ancestry
-from common.snapshot.manifest import Owner
-from common.snapshot.result import MAX_MESSAGE_BYTES
-from common.snapshot.storage import BucketConfig
+from common.snapshot.transfer.storage import BucketConfig
 from es_operator.client.snapshots import SnapshotClient
 from es_operator.jobs import recovery
 from es_operator.jobs import restore as program

@@ -9,9 +9,9 @@ from typing import Any
 import pytest
 
 from common.snapshot.failure import ACCESS_DENIED, PREFIX_TAKEN, Failure
-from common.snapshot.manifest import Owner
-from common.snapshot.result import MAX_MESSAGE_BYTES, decode_result, encode_with_newest
-from common.snapshot.storage import BucketConfig
+from common.snapshot.formats.manifest import Owner
+from common.snapshot.formats.result import MAX_MESSAGE_BYTES, decode_result, encode_with_newest
+from common.snapshot.transfer.storage import BucketConfig
 from es_operator.api.versions import Version
 from es_operator.client.snapshots import KEYS_NOT_LOADED, PLUGIN_MISSING, ShardFailure, SnapshotClient, SnapshotInfo
 from es_operator.jobs import backup as program

@@ -7,7 +7,7 @@ import pytest
 
 from common.snapshot.backends import open_storage
 from common.snapshot.failure import Failure
-from common.snapshot.list_program import ListRequest
+from common.snapshot.programs.list_program import ListRequest
 from es_operator.client.snapshots import SnapshotInfo
 from es_operator.jobs.backup import snapshots_to_delete
 from es_operator.jobs.listing import read_snapshots

@@ -6,9 +6,9 @@ import zlib
 import pytest
 
 from common.snapshot.backends import open_storage
-from common.snapshot.copying import Copier
 from common.snapshot.failure import Failure
-from common.snapshot.list_program import ListRequest
+from common.snapshot.programs.copying import Copier
+from common.snapshot.programs.list_program import ListRequest
 from es_operator.jobs import backups
 from es_operator.jobs.listing import read_snapshots
 from es_operator.jobs.repository_files import RepositoryFiles

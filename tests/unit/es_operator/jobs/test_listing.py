@@ -7,11 +7,11 @@ from msgspec.structs import replace
 
 from common.control.condition import epoch
 from common.snapshot.backends import open_storage
-from common.snapshot.copies.retention import CopyRetention
 from common.snapshot.coverage import assemble
 from common.snapshot.failure import Failure
 from common.snapshot.lineage.graph import Lineage
 from common.snapshot.lineage.model import Ancestry, Fork
+from common.snapshot.programs.copy_retention import CopyRetention
 from es_operator.jobs import listing
 from es_operator.jobs.backup import claim_repository
 from es_operator.jobs.restore import with_sources

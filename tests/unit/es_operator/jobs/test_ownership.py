@@ -3,7 +3,7 @@
 import pytest
 
 from common.snapshot.failure import Failure
-from common.snapshot.manifest import Owner
+from common.snapshot.formats.manifest import Owner
 from es_operator.api.versions import Version
 from es_operator.client.snapshots import SnapshotClient
 from es_operator.jobs.backup import take_snapshot

@@ -3,7 +3,7 @@
 import pytest
 
 from common.snapshot.failure import Failure
-from common.snapshot.storage import BucketConfig
+from common.snapshot.transfer.storage import BucketConfig
 from es_operator.api.versions import parse_version
 from es_operator.client.snapshots import SnapshotClient
 from es_operator.jobs.repository import repository_settings

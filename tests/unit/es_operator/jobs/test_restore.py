@@ -6,9 +6,9 @@ from typing import Any
 
 import pytest
 
-from common.snapshot.entrypoint import request_from
 from common.snapshot.failure import Failure
-from common.snapshot.storage import BucketConfig, StoredObject
+from common.snapshot.programs.entrypoint import request_from
+from common.snapshot.transfer.storage import BucketConfig, StoredObject
 from es_operator.api.versions import Version
 from es_operator.client.snapshots import SnapshotClient
 from es_operator.jobs import repository

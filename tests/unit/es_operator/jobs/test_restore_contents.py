@@ -4,7 +4,7 @@ import msgspec
 import pytest
 
 from common.snapshot.failure import Failure
-from common.snapshot.result import MAX_MESSAGE_BYTES
+from common.snapshot.formats.result import MAX_MESSAGE_BYTES
 from es_operator.api.versions import Version
 from es_operator.client.snapshots import SnapshotClient
 from es_operator.jobs.restore import PERMANENT_FAILURES, restore_from_path

@@ -5,12 +5,12 @@ from contextlib import asynccontextmanager, nullcontext
 import msgspec
 import pytest
 
-from common.control import one_shot
-from common.snapshot.entrypoint import request_from
+from common.control.reporting import one_shot
 from common.snapshot.failure import Failure
-from common.snapshot.manifest import Owner
-from common.snapshot.observation import ObservedJob
-from common.snapshot.restore import CREATED_BY_RESTORE
+from common.snapshot.formats.manifest import Owner
+from common.snapshot.one_time.restore import CREATED_BY_RESTORE
+from common.snapshot.programs.entrypoint import request_from
+from common.snapshot.schedules.observation import ObservedJob
 from es_operator.api import v1, v1_restore, v1_snapshot
 from es_operator.api.versions import Version
 from es_operator.client.snapshots import SnapshotClient

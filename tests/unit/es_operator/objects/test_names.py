@@ -7,7 +7,7 @@ from hypothesis import strategies as st
 
 from common.control.key import Key
 from common.control.operator import World
-from common.control.planner import compute_plan
+from common.control.reconcile.planner import compute_plan
 from common.kube.lookup import Lookup
 from common.kube.objects import Object, ObjectMeta
 from es_operator.objects.names import cluster_labels, distribute, duplicate_group_name

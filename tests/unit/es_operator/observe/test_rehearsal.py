@@ -2,7 +2,7 @@
 
 import pytest
 
-from common.snapshot.restore import initial_restore_name
+from common.snapshot.one_time.restore import initial_restore_name
 from es_operator.api import v1, v1_restore, v1_snapshot
 from es_operator.observe.rehearsal import observe_original, restored_backup, running_spec
 from tests.support.es.observations import spec_of

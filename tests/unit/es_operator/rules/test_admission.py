@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from common.control.admission import Operation, OperationType
 from common.control.plan import Apply
 from common.operations.balance import ANNOTATION
-from common.snapshot.observation import ObservedCronJob, ObservedRun, ObservedSnapshots
+from common.snapshot.schedules.observation import ObservedCronJob, ObservedRun, ObservedSnapshots
 from es_operator.analyze import analyze
 from es_operator.observation import calls
 from tests.support.es.observations import (

@@ -7,9 +7,9 @@ from typing import Any
 import msgspec
 
 from common.control.plan import Apply, Delete, Plan
-from common.snapshot.jobs import cron_job_name, drill_name
-from common.snapshot.observation import ObservedCronJob, ObservedRun, SnapshotOutcome
-from common.snapshot.rules import SNAPSHOT_RETRY_SECONDS
+from common.snapshot.schedules.observation import ObservedCronJob, ObservedRun, SnapshotOutcome
+from common.snapshot.schedules.rules import SNAPSHOT_RETRY_SECONDS
+from common.snapshot.workloads.jobs import cron_job_name, drill_name
 from es_operator.analyze import analyze
 from es_operator.api.snapshots import SnapshotSummary
 from es_operator.api.versions import Version

@@ -7,7 +7,7 @@ import pytest
 from msgspec.structs import replace
 
 from common.certificates.parse import parse_certificate
-from common.control import inventory
+from common.control.objects import inventory
 from common.control.plan import Apply
 from common.kube.objects import HIBERNATED_REPLICAS, ObjectMeta, StatefulSet
 from common.kube.resource import STATEFUL_SET

@@ -3,7 +3,7 @@
 import pytest
 from msgspec.structs import replace
 
-from common.snapshot.restore import SKIP_INITIAL_RESTORE
+from common.snapshot.one_time.restore import SKIP_INITIAL_RESTORE
 from es_operator.api.versions import Version
 from es_operator.objects.names import CLOSED_LABEL
 from es_operator.objects.services import services

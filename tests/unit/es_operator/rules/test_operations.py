@@ -6,7 +6,7 @@ import pytest
 from msgspec.structs import replace
 
 from common.control.admission import OperationType
-from common.snapshot.observation import ObservedRun, ObservedSnapshots
+from common.snapshot.schedules.observation import ObservedRun, ObservedSnapshots
 from es_operator.analyze import analyze
 from es_operator.api.snapshots import SnapshotSummary
 from tests.support.es.observations import (

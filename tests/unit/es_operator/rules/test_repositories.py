@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from common.snapshot.storage import BucketConfig
+from common.snapshot.transfer.storage import BucketConfig
 from es_operator.act.repository_keys import client_settings
 from es_operator.jobs.repository import repository_settings
 from es_operator.objects.settings import node_settings

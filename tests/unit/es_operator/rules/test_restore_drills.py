@@ -7,7 +7,7 @@ from typing import Any
 import yaml
 
 from common.control.plan import Delete
-from common.snapshot.observation import ObservedCronJob, ObservedDrill, ObservedDrills, ObservedSnapshots
+from common.snapshot.schedules.observation import ObservedCronJob, ObservedDrill, ObservedDrills, ObservedSnapshots
 from es_operator.analyze import analyze
 from es_operator.api.snapshots import SnapshotSummary
 from es_operator.observation.cluster import Observation

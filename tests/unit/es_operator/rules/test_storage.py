@@ -6,8 +6,8 @@ import json
 
 import msgspec
 
+from common.control.objects.storage import GrowClaim
 from common.control.plan import Apply
-from common.control.storage import GrowClaim
 from es_operator.analyze import analyze
 from es_operator.observation.calls import EnableAllocation, KeepVolumes, LowerReplicas, RenewStatefulSet
 from es_operator.observation.cluster import Observation

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from common.control.storage import GrowClaim
+from common.control.objects.storage import GrowClaim
 from es_operator.analyze import analyze
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import FullDisks

@@ -8,7 +8,7 @@ import msgspec
 import pytest
 
 from common.control.plan import Apply
-from common.snapshot.observation import ObservedRun
+from common.snapshot.schedules.observation import ObservedRun
 from es_operator.analyze import analyze
 from es_operator.api.snapshots import SnapshotSummary
 from es_operator.api.versions import Version, parse_version

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from common.control.plan import Reason, Refused, refused_plan
-from common.control.status import build_status
+from common.control.reporting.status import build_status
 from common.resources.decode import decode
 from common.resources.kind import CustomResource, Kind
 from etcd_operator.api import coreos_v1beta1, coreos_v1beta2

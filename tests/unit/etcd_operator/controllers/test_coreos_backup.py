@@ -9,7 +9,7 @@ import pytest
 
 from common.control.key import Key
 from common.control.plan import Delete
-from common.control.status import build_status
+from common.control.reporting.status import build_status
 from common.kube.objects import RawObject
 from common.kube.resource import CRON_JOB, JOB, SECRET
 from etcd_operator.api import coreos_v1beta2_backup

@@ -16,7 +16,7 @@ from common.kube.resource import CONFIG_MAP, POD
 from common.resources.decode import decode
 from common.resources.kind import Kind
 from common.snapshot.api import Destination
-from common.snapshot.restore import CreateCluster
+from common.snapshot.one_time.restore import CreateCluster
 from common.workload.names import labels
 from etcd_operator.api import coreos_v1beta2, coreos_v1beta2_restore, v1, v1_restore
 from etcd_operator.controllers.restore import EtcdRestoreObservation, analyze, shape_status

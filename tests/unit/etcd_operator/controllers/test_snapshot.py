@@ -5,7 +5,7 @@ from __future__ import annotations
 from common.kube.resource import JOB
 from common.resources.decode import decode
 from common.snapshot.api import Destination, SnapshotSchedule
-from common.snapshot.observe import merge_catalog, observe_snapshot_jobs
+from common.snapshot.schedules.observe import merge_catalog, observe_snapshot_jobs
 from etcd_operator.api import coreos_v1beta1, v1, v1_snapshot
 from etcd_operator.api.v1 import SnapshotTaken
 from etcd_operator.observe.backup import SNAPSHOT_FORMAT

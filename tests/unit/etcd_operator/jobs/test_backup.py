@@ -19,12 +19,12 @@ from aetcd.rpc import rpc_pb2_grpc
 from hypothesis import given
 from hypothesis import strategies as st
 
-from common.snapshot.encryption import Keyring
 from common.snapshot.failure import CHECKSUM_MISMATCH, Failure
-from common.snapshot.manifest import Manifest, Owner
-from common.snapshot.result import MAX_MESSAGE_BYTES, decode_result
-from common.snapshot.storage import BucketConfig, StoredObject
-from common.snapshot.termination import Terminated, raise_on_sigterm
+from common.snapshot.formats.manifest import Manifest, Owner
+from common.snapshot.formats.result import MAX_MESSAGE_BYTES, decode_result
+from common.snapshot.runtime.termination import Terminated, raise_on_sigterm
+from common.snapshot.streams.encryption import Keyring
+from common.snapshot.transfer.storage import BucketConfig, StoredObject
 from etcd_operator.jobs import backup as program
 from etcd_operator.jobs.backup import SnapshotRequest, abort_stale_uploads, apply_retention, delete_incomplete_snapshots
 from etcd_operator.jobs.backup_keys import belongs_to_series, listing_prefix, snapshot_key

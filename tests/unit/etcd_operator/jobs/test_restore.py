@@ -13,11 +13,11 @@ from typing import Any
 import msgspec
 import pytest
 
-from common.snapshot.catalog import Catalog
 from common.snapshot.failure import Failure
-from common.snapshot.manifest import Manifest, Owner
-from common.snapshot.result import decode_result
-from common.snapshot.storage import StoredObject
+from common.snapshot.formats.manifest import Manifest, Owner
+from common.snapshot.formats.result import decode_result
+from common.snapshot.programs.catalog import Catalog
+from common.snapshot.transfer.storage import StoredObject
 from etcd_operator.jobs import restore_volume
 from etcd_operator.jobs.restore import parser
 from etcd_operator.jobs.restore_fetch import WAL_BYTES, empty_snapshot, ensure_free_space, needs_restore

@@ -4,7 +4,7 @@ import pytest
 
 from common.sdk import Destination
 from common.snapshot.api import BackupVolume
-from common.snapshot.catalog import HOLD_SUFFIX
+from common.snapshot.programs.catalog import HOLD_SUFFIX
 from etcd_operator.jobs.restore import main
 from etcd_operator.jobs.restore_fetch import empty_snapshot
 from etcd_operator.objects.restore_args import choose_args

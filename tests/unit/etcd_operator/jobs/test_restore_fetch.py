@@ -7,7 +7,7 @@ import os
 import pytest
 
 from common.snapshot.failure import Failure
-from common.snapshot.storage import BucketConfig
+from common.snapshot.transfer.storage import BucketConfig
 from etcd_operator.jobs import restore_fetch, restore_volume
 from etcd_operator.jobs.restore_volume import MemberDataDir
 from tests.support import storages

@@ -8,7 +8,7 @@ import pytest
 from common.rehearsal.isolation import Isolation
 from common.resources.decode import decode
 from common.sdk import Destination, Refused
-from common.snapshot.restore import without_nulls
+from common.snapshot.one_time.restore import without_nulls
 from common.workload.manifests import to_unstructured
 from etcd_operator.api import v1
 from etcd_operator.api.v1_security import TLS, Auth

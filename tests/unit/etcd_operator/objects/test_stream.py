@@ -8,7 +8,7 @@ import pytest
 from msgspec.structs import replace
 
 from common.control.plan import Apply
-from common.snapshot.jobs import MAX_CRON_JOB_NAME_LENGTH, stream_name
+from common.snapshot.workloads.jobs import MAX_CRON_JOB_NAME_LENGTH, stream_name
 from common.workload.assigned_uids import without_fixed_ids
 from etcd_operator.analyze import analyze
 from etcd_operator.objects.backup import snapshot_cron_job

@@ -4,7 +4,7 @@ import pytest
 from msgspec.structs import replace
 
 from common.control.plan import Apply
-from common.snapshot.observation import ObservedCronJob
+from common.snapshot.schedules.observation import ObservedCronJob
 from etcd_operator.analyze import analyze
 from etcd_operator.api.v1 import SnapshotTaken
 from tests.support.etcd.observations import applied, cluster

@@ -4,9 +4,9 @@ from functools import partial
 
 import pytest
 
-from common.snapshot import retry
 from common.snapshot.backends.volume import Volume
 from common.snapshot.failure import Failure, Unavailable
+from common.snapshot.transfer import retry
 from prom_operator.jobs import backup
 from tests.support.prom.snapshots import FORMATS, write_block
 

@@ -4,10 +4,10 @@ import hashlib
 import os
 
 from common.snapshot.backends import open_storage
-from common.snapshot.catalog import write_manifest
-from common.snapshot.copying import Copier
-from common.snapshot.list_program import ListRequest
-from common.snapshot.manifest import Manifest, Owner
+from common.snapshot.formats.manifest import Manifest, Owner
+from common.snapshot.programs.catalog import write_manifest
+from common.snapshot.programs.copying import Copier
+from common.snapshot.programs.list_program import ListRequest
 from prom_operator.jobs import backups
 from prom_operator.jobs.listing import read_snapshots
 from prom_operator.jobs.restore import RestoreRequest, choose_snapshot

@@ -1,7 +1,7 @@
 import pytest
 
 from common.snapshot.failure import Failure
-from common.snapshot.listing import COMPLETE, StoredSnapshot
+from common.snapshot.formats.listing import COMPLETE, StoredSnapshot
 from prom_operator.jobs.listing import restored_together
 
 

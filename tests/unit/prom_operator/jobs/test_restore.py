@@ -6,8 +6,8 @@ from typing import Any, NamedTuple
 
 import pytest
 
-from common.snapshot.manifest import Manifest, Owner
-from common.snapshot.storage import BucketConfig
+from common.snapshot.formats.manifest import Manifest, Owner
+from common.snapshot.transfer.storage import BucketConfig
 from prom_operator.jobs import restore as module
 from prom_operator.jobs.restore import RestoreRequest, restore_snapshot
 from prom_operator.jobs.restore_volume import IN_PROGRESS_FILE

@@ -5,7 +5,7 @@ import pytest
 
 from common.snapshot.backends.volume import Volume
 from common.snapshot.failure import Failure
-from common.snapshot.list_program import ListRequest
+from common.snapshot.programs.list_program import ListRequest
 from prom_operator.jobs.drill import run_drill
 from prom_operator.jobs.listing import read_snapshots
 from tests.support.prom.snapshots import (

@@ -4,9 +4,9 @@ import pytest
 
 from common.sdk import Failure
 from common.snapshot.backends import open_storage
+from common.snapshot.formats.manifest import Owner
 from common.snapshot.lineage.store import claim_prefix
-from common.snapshot.manifest import Owner
-from common.snapshot.storage import BucketConfig
+from common.snapshot.transfer.storage import BucketConfig
 from prom_operator.jobs.shard_identity import shard_owner
 
 PREFIX = "default/p/shard-0"

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from common.control import accepted_spec
+from common.control.spec import accepted_spec
 from common.kube.resource import SERVICE_MONITOR
 from prom_operator.server.observation.calls import KeepPods, ReadReferences
 from prom_operator.server.observation.workload import ADOPTION_ANNOTATION, INPUT_HASH

@@ -5,7 +5,7 @@ import asyncio
 import pytest
 from msgspec.structs import replace
 
-from common.control.live_checks import LiveChecks
+from common.control.reconcile.live_checks import LiveChecks
 from common.sdk import Conflict, Step
 from prom_operator.server.observation import calls
 from prom_operator.server.observation.writes import MetricsEndpoint

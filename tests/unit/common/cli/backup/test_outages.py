@@ -9,8 +9,8 @@ from common.cli.backup import bucket, run
 from common.kube.errors import ApiError, Forbidden, Unreachable
 from common.kube.resource import JOB
 from common.snapshot.api import Destination
-from common.snapshot.listing import to_log
-from common.snapshot.report import Report
+from common.snapshot.formats.listing import to_log
+from common.snapshot.formats.report import Report
 from common.workload.job_defaults import JobDefaults
 
 METADATA = {"metadata": {"namespace": "default", "name": "db-copy", "uid": "1"}}

@@ -8,7 +8,7 @@ import pytest
 
 from common.cli.backup import transfers
 from common.cli.errors import CommandError
-from common.snapshot.report import Report
+from common.snapshot.formats.report import Report
 
 SNAPSHOT = b"snapshot"
 

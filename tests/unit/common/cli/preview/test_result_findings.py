@@ -7,9 +7,9 @@ import pytest
 import yaml
 
 from common.cli.applications import applications
-from common.control.offline import load_world
-from common.control.plan_command import plan_for
-from common.control.status import build_status
+from common.control.commands.offline import load_world
+from common.control.commands.plan_command import plan_for
+from common.control.reporting.status import build_status
 from tests.support.cli.mutated_manifests import disagreement, mutations, surroundings, write
 
 OURS, MONITORING = "data.triad.dev/v1", "monitoring.coreos.com/v1"

@@ -6,7 +6,7 @@ import pytest
 
 from common.cli.report.logs import MAX_BYTES, MAX_READ_BYTES, only_namespace, tail
 from common.control.key import Key
-from common.control.logs import KeyValueFormatter
+from common.control.process.logs import KeyValueFormatter
 
 
 def test_a_long_log_is_cut_between_lines():

@@ -5,10 +5,10 @@ import asyncio
 import msgspec
 import pytest
 
-from common.control import accepted_spec
 from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Plan, Reason, refused_plan
+from common.control.spec import accepted_spec
 from common.kube.objects import StatefulSet
 from common.kube.resource import STATEFUL_SET
 from common.resources.decode import decode

@@ -7,9 +7,9 @@ import pytest
 
 from common.kube.resource import CRON_JOB
 from common.snapshot.api import Destination
-from common.snapshot.arguments import TARGET_CREDENTIALS_DIRECTORY
 from common.snapshot.copies.objects import copy_options
-from common.snapshot.storage import BucketConfig, bucket_config_of
+from common.snapshot.transfer.storage import BucketConfig, bucket_config_of
+from common.snapshot.workloads.arguments import TARGET_CREDENTIALS_DIRECTORY
 from common.testing.conformance.scenario import open_scenario
 from es_operator.operator import OPERATOR as ELASTICSEARCH
 from etcd_operator.operator import OPERATOR as ETCD

@@ -1,8 +1,8 @@
 import pytest
 import yaml
 
-from common.control.offline import load_world
-from common.control.planner import compute_plan
+from common.control.commands.offline import load_world
+from common.control.reconcile.planner import compute_plan
 from common.kube.resource import SECRET
 from prom_operator.operator import OPERATOR as PROMETHEUS
 from prom_operator.server.observe.views import REFERENCED_SECRET

@@ -9,11 +9,11 @@ from msgspec.structs import replace
 from common.cli.preview.retention import retention_losses
 from common.control.condition import epoch
 from common.control.plan import Apply, Delete
-from common.control.retained import Retained, protected
+from common.control.spec.retained import Retained, protected
 from common.kube.objects import CronJob
 from common.kube.resource import CRON_JOB, JOB
 from common.snapshot.api import SnapshotSchedule
-from common.snapshot.limits import schedule_limits
+from common.snapshot.schedules.limits import schedule_limits
 from etcd_operator.api import v1
 from tests.support.etcd.resources import CLUSTER, END, HOURLY, START, Cluster
 

@@ -3,10 +3,10 @@
 import pytest
 from msgspec.structs import replace
 
+from common.snapshot.formats.listing import CORRUPT, PARTIAL
 from common.snapshot.lineage.decision import Action, Intent, decide, latest
 from common.snapshot.lineage.graph import derived_branches
 from common.snapshot.lineage.model import Branch, OwnerRecord
-from common.snapshot.listing import CORRUPT, PARTIAL
 from tests.support.lineage.records import at, backup, branch, holding, owner
 
 PROMOTION = branch("b", 2, "a", 1, revision=7, promoted=True, name="dr")

@@ -1,6 +1,6 @@
 from common.snapshot.coverage import Coverage, Part
+from common.snapshot.formats.listing import CORRUPT, Listing
 from common.snapshot.lineage.preview import with_left_out, with_recovery
-from common.snapshot.listing import CORRUPT, Listing
 from tests.support.lineage.records import at, backup, holding
 
 NIGHTLY = backup("a", 1, coverage=Coverage(parts=(Part("orders"), Part("customers")), scope=("*",)))

@@ -5,11 +5,11 @@ from msgspec.structs import replace
 
 from common.control.condition import timestamp
 from common.snapshot.coverage import Coverage, Part
+from common.snapshot.formats.listing import FAILED, PARTIAL
+from common.snapshot.formats.result import MAX_MESSAGE_BYTES
 from common.snapshot.lineage.decision import Action, latest
 from common.snapshot.lineage.model import Branch
-from common.snapshot.list_program import search_result
-from common.snapshot.listing import FAILED, PARTIAL
-from common.snapshot.result import MAX_MESSAGE_BYTES
+from common.snapshot.programs.list_program import search_result
 from tests.support.lineage.records import backup, holding, owner
 
 

@@ -9,8 +9,8 @@ from common.cli.preview.forecast import Forecast
 from common.cli.registered.forecast import Forecaster
 from common.control.admission import OperationStatus
 from common.control.admission import OperationType as Type
-from common.control.live_checks import LiveChecks
 from common.control.plan import Delete, Step
+from common.control.reconcile.live_checks import LiveChecks
 from common.operations import table
 from common.testing.conformance.suite import check_pair
 from common.testing.conformance.violations import Check, Violation

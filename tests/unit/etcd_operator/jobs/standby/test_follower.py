@@ -8,10 +8,10 @@ import pytest
 from aetcd import rpc
 
 from common.snapshot.backends import open_storage
-from common.snapshot.catalog import write_manifest
 from common.snapshot.failure import Failure
-from common.snapshot.manifest import Manifest, Owner
-from common.snapshot.storage import Storage
+from common.snapshot.formats.manifest import Manifest, Owner
+from common.snapshot.programs.catalog import write_manifest
+from common.snapshot.transfer.storage import Storage
 from etcd_operator.jobs.restore_fetch import empty_snapshot
 from etcd_operator.jobs.standby import follower
 from etcd_operator.jobs.stream.segment import Event, Revision, encode_block, next_digest

@@ -3,7 +3,7 @@
 import pytest
 
 from common.control.condition import timestamp
-from common.snapshot.manifest import Manifest, Owner
+from common.snapshot.formats.manifest import Manifest, Owner
 from etcd_operator.jobs.stream.retention import expired_stream_snapshots
 
 

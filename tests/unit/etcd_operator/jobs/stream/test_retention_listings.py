@@ -5,7 +5,7 @@ from etcd_operator.jobs.backup_keys import belongs_to_series
 from etcd_operator.jobs.stream.retention import prune_segments
 from etcd_operator.jobs.stream.store import Base, StreamStore, Timeline
 from tests.support.storages import stored_keys, volume
-from tests.unit.common.snapshot.test_catalog_retention import store
+from tests.unit.common.snapshot.programs.test_catalog_retention import store
 
 
 def test_timeline_stays_if_only_the_listing_lacks_its_snapshot(tmp_path):

@@ -2,7 +2,7 @@
 
 import pytest
 
-from common.snapshot.manifest import Manifest, Owner
+from common.snapshot.formats.manifest import Manifest, Owner
 from etcd_operator.jobs.stream.store import Base, Segment
 from etcd_operator.jobs.streamer.bases import Backoff, snapshot_reason
 

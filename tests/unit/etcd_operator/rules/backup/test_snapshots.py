@@ -9,11 +9,17 @@ import pytest
 
 from common.control.condition import epoch
 from common.control.plan import Apply, Condition, Delete, Event
-from common.snapshot import rules
-from common.snapshot.jobs import MAX_CRON_JOB_NAME_LENGTH, MAX_JOB_NAME_LENGTH, cron_job_name, drill_name, job_name
-from common.snapshot.observation import ObservedCronJob, SnapshotOutcome
-from common.snapshot.result import MAX_LISTED_SNAPSHOTS
-from common.snapshot.rules import snapshot_metrics, snapshot_status
+from common.snapshot.formats.result import MAX_LISTED_SNAPSHOTS
+from common.snapshot.schedules import rules
+from common.snapshot.schedules.observation import ObservedCronJob, SnapshotOutcome
+from common.snapshot.schedules.rules import snapshot_metrics, snapshot_status
+from common.snapshot.workloads.jobs import (
+    MAX_CRON_JOB_NAME_LENGTH,
+    MAX_JOB_NAME_LENGTH,
+    cron_job_name,
+    drill_name,
+    job_name,
+)
 from etcd_operator.analyze import analyze
 from etcd_operator.api.v1 import SnapshotTaken
 from etcd_operator.objects.backup import snapshot_job

@@ -8,8 +8,8 @@ import msgspec
 import pytest
 
 from common.control.plan import Delete
-from common.snapshot.observation import ObservedCronJob, ObservedDrills, ObservedRun
-from common.snapshot.result import MAX_LISTED_SNAPSHOTS
+from common.snapshot.formats.result import MAX_LISTED_SNAPSHOTS
+from common.snapshot.schedules.observation import ObservedCronJob, ObservedDrills, ObservedRun
 from etcd_operator.analyze import analyze
 from etcd_operator.api.v1 import SnapshotTaken
 from etcd_operator.api.v1_stream import ContinuousBackupStatus

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from msgspec.structs import replace
 
-from common.control.events import step_object, step_reason
+from common.control.reporting.events import step_object, step_reason
 from etcd_operator.analyze import analyze
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.recovery import RecoveryState

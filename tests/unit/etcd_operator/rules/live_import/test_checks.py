@@ -6,7 +6,7 @@ import pytest
 from msgspec.structs import replace
 
 from common.control.plan import Apply, Refused
-from common.snapshot.observation import ObservedRun
+from common.snapshot.schedules.observation import ObservedRun
 from etcd_operator.analyze import analyze
 from etcd_operator.api.v1 import SnapshotTaken
 from etcd_operator.observation.live_import import ImportState, SourceObservation

@@ -10,8 +10,8 @@ import pytest
 from common.control.plan import Apply, Plan
 from common.resources.fields import PasswordSource
 from common.snapshot.api import Destination, StoredLocation
-from common.snapshot.observation import ObservedRun as SnapshotRun
-from common.snapshot.observation import ObservedSnapshots, SnapshotOutcome
+from common.snapshot.schedules.observation import ObservedRun as SnapshotRun
+from common.snapshot.schedules.observation import ObservedSnapshots, SnapshotOutcome
 from etcd_operator.act.preconditions import unmet_restore_precondition
 from etcd_operator.analyze import analyze
 from etcd_operator.api.v1 import SnapshotTaken

@@ -9,8 +9,8 @@ import pytest
 from msgspec.structs import replace
 
 from common.resources.decode import decode
-from common.snapshot.jobs import drill_name
-from common.snapshot.target import RecoveryTarget
+from common.snapshot.one_time.target import RecoveryTarget
+from common.snapshot.workloads.jobs import drill_name
 from etcd_operator.analyze import analyze
 from etcd_operator.api import v1_restore
 from etcd_operator.jobs.restore import parser

@@ -7,8 +7,8 @@ from msgspec.structs import replace
 from common.control.plan import Delete
 from common.kube.objects import ObjectMeta, Pod, StatefulSet, StatefulSetStatus
 from common.kube.resource import POD
-from common.snapshot.observation import ObservedRun, ObservedSnapshots
-from common.snapshot.observe import JOB_NAME
+from common.snapshot.schedules.observation import ObservedRun, ObservedSnapshots
+from common.snapshot.schedules.observe import JOB_NAME
 from etcd_operator.act.preconditions import unmet_restore_precondition
 from etcd_operator.analyze import analyze
 from etcd_operator.api import coreos_v1beta2_restore, v1, v1_restore

@@ -3,7 +3,7 @@
 import pytest
 from msgspec.structs import replace
 
-from common.control.storage import GrowClaim
+from common.control.objects.storage import GrowClaim
 from common.operations.settings import Operations
 from common.operations.window import Window
 from etcd_operator.analyze import analyze

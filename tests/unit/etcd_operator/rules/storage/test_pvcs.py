@@ -7,8 +7,8 @@ from typing import Any
 import msgspec
 import pytest
 
+from common.control.objects.storage import GrowClaim
 from common.control.plan import Apply, Delete, Refused
-from common.control.storage import GrowClaim
 from common.kube.lookup import LookupForbidden
 from common.workload.pvc_expansion import StorageClass
 from etcd_operator.act.preconditions import is_done, unmet_precondition

@@ -8,7 +8,7 @@ import msgspec
 import pytest
 import yaml
 
-from common.control.cli import main
+from common.control.commands.cli import main
 from common.control.key import Key
 from prom_operator.api.alertmanager import KIND
 from prom_operator.cli.forecast import prepare

@@ -2,7 +2,7 @@
 
 import pytest
 
-from common.control.cli import build_parser, main
+from common.control.commands.cli import build_parser, main
 from prom_operator.operator import OPERATOR
 from prom_operator.settings import KubeletSettings
 

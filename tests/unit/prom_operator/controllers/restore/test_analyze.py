@@ -11,8 +11,8 @@ import pytest
 from common.cli.backup.model import Place, RestoreRequest
 from common.control.plan import Plan
 from common.snapshot.api import Destination
-from common.snapshot.listing import StoredSnapshot
-from common.snapshot.restore import CREATED_BY_RESTORE, CreateCluster
+from common.snapshot.formats.listing import StoredSnapshot
+from common.snapshot.one_time.restore import CREATED_BY_RESTORE, CreateCluster
 from prom_operator.cli.backup import BACKUP
 from prom_operator.controllers.restore.observation import CreateClaim
 from prom_operator.server.observation.job_results import RestoreResult

@@ -2,8 +2,8 @@
 
 import pytest
 
-from common.control import one_shot
 from common.control.key import Key
+from common.control.reporting import one_shot
 from prom_operator.api import v1_restore, v1_snapshot
 from tests.support.prom.observations import prometheus
 from tests.unit.prom_operator.controllers.restore.test_analyze import reconcile, restore, world

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from common.control.plan import Delete, Plan
-from common.snapshot.result import encode_with_newest
+from common.snapshot.formats.result import encode_with_newest
 from prom_operator.api.v1_snapshot import KIND
 from prom_operator.server.observation.job_results import SnapshotResult, SnapshotSummary
 from tests.support.prom.observations import Cluster, Manifest, applied, prometheus, resource

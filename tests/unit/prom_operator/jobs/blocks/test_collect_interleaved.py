@@ -9,11 +9,11 @@ from functools import partial
 
 import pytest
 
-from common.snapshot.catalog import Catalog, hold_snapshot, write_manifest
-from common.snapshot.entrypoint import UploadRequest
 from common.snapshot.failure import OBJECT_MISSING, Failure, Ignoring
-from common.snapshot.manifest import Owner
-from common.snapshot.storage import BucketConfig, Storage, StoredObject
+from common.snapshot.formats.manifest import Owner
+from common.snapshot.programs.catalog import Catalog, hold_snapshot, write_manifest
+from common.snapshot.programs.entrypoint import UploadRequest
+from common.snapshot.transfer.storage import BucketConfig, Storage, StoredObject
 from prom_operator.jobs.blocks import collect
 from prom_operator.jobs.blocks.index import decode_index
 from prom_operator.jobs.blocks.store import BlockStore

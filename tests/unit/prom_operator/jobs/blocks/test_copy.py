@@ -4,9 +4,9 @@ import pytest
 
 from common.snapshot.backends import open_storage
 from common.snapshot.backends.volume import Volume
-from common.snapshot.copies.retention import CopyRetention
-from common.snapshot.copying import Copier
-from common.snapshot.object_lock import Lock
+from common.snapshot.programs.copy_retention import CopyRetention
+from common.snapshot.programs.copying import Copier
+from common.snapshot.transfer.object_lock import Lock
 from prom_operator.jobs import backups
 from prom_operator.jobs.listing import all_snapshots
 from tests.support.prom.snapshots import PREFIX, block_keys, files_of, flip_byte, restore, write_block

@@ -2,7 +2,7 @@ import pytest
 
 from common.snapshot.backends import open_storage
 from common.snapshot.failure import Failure
-from common.snapshot.list_program import ListRequest
+from common.snapshot.programs.list_program import ListRequest
 from prom_operator.jobs import backups
 from prom_operator.jobs.archive import pack
 from prom_operator.jobs.listing import all_snapshots

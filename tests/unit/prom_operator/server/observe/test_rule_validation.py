@@ -6,7 +6,7 @@ import threading
 import pytest
 
 from common.control.key import Key
-from common.control.planner import compute_plan
+from common.control.reconcile.planner import compute_plan
 from prom_operator.api.v1 import KIND
 from prom_operator.config.rule_files import generate
 from tests.support.prom.observations import Cluster, applied, prometheus, resource, rules

@@ -2,7 +2,7 @@
 
 import pytest
 
-from common.control.storage import GrowClaim
+from common.control.objects.storage import GrowClaim
 from prom_operator.server.observation.writes import PodWrites, WriteCounters
 from tests.support.prom.deployed import CLOSED, Deployed, actions, condition
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from common.control import inventory
+from common.control.objects import inventory
 from prom_operator.server.observation.budgets import BUDGET_ANNOTATION
 from prom_operator.server.observation.writes import PodWrites, WriteCounters
 from tests.support.prom.deployed import SPECS, Deployed, condition

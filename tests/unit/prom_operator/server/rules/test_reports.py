@@ -7,11 +7,11 @@ from typing import Any
 import pytest
 from msgspec.structs import replace
 
-from common.control import accepted_spec
-from common.control.cli import main
+from common.control.commands.cli import main
 from common.control.key import Key
 from common.control.plan import Condition, Plan
-from common.control.status import build_status
+from common.control.reporting.status import build_status
+from common.control.spec import accepted_spec
 from common.resources.decode import decode
 from prom_operator.api.v1 import KIND
 from prom_operator.config.errors import ResourceRef

@@ -7,8 +7,8 @@ from typing import Any
 import msgspec
 import pytest
 
+from common.control.objects.storage import GrowClaim
 from common.control.plan import Delete, Plan
-from common.control.storage import GrowClaim
 from common.kube.lookup import LookupForbidden
 from common.workload.pvc_expansion import StorageClass
 from prom_operator.server.observation.calls import ConfirmClaims

@@ -2,7 +2,7 @@
 
 import pytest
 
-from common.control.storage import GrowClaim
+from common.control.objects.storage import GrowClaim
 from common.operations.api import MAX_SIZE_ANNOTATION
 from common.sdk import Condition, Delete, timestamp
 from prom_operator.server.observation.writes import PodWrites, WriteCounters

@@ -2,8 +2,8 @@
 
 import pytest
 
+from common.control.objects.storage import GrowClaim
 from common.control.plan import Delete
-from common.control.storage import GrowClaim
 from prom_operator.server.names import TEMPLATE_ANNOTATION
 from tests.support.prom.deployed import CLOSED, SPECS, UNTIL_OPEN_SECONDS, Deployed, actions, condition
 from tests.support.prom.observations import applied, config_text, service_monitor

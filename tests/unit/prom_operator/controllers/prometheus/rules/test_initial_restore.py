@@ -5,13 +5,13 @@ import json
 import msgspec
 import pytest
 
-from common.control.storage import AnnotateClaim
+from common.control.objects.storage import AnnotateClaim
 from common.operations.api import MAX_SIZE_ANNOTATION
 from common.sdk import timestamp
+from common.snapshot.formats.listing import COMPLETE, StoredSnapshot
 from common.snapshot.lineage.model import Inventory, decode_ancestry
 from common.snapshot.lineage.summary import pack
-from common.snapshot.listing import COMPLETE, StoredSnapshot
-from common.snapshot.search import NewestBackup
+from common.snapshot.recovery.search import NewestBackup
 from prom_operator.jobs.restore import parser
 from prom_operator.server.observation.calls import CreateRestore
 from prom_operator.server.observation.job_results import RestoredPart, RestoreResult

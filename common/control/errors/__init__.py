@@ -1,0 +1,1 @@
+"""Turns failed steps and rejected requests into conditions with a remedy."""

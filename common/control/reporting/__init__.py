@@ -1,0 +1,1 @@
+"""What a reconcile reports: status, readiness, events and the metrics of conditions."""

@@ -1,0 +1,1 @@
+"""Which spec is in effect: the accepted one, what it retains, and the parts of an edit that are held back."""

@@ -1,0 +1,1 @@
+"""What Jobs store and report: snapshot manifests, listings, reports and termination messages."""

@@ -1,0 +1,1 @@
+"""The operator's search for the backups from which a new cluster recovers."""

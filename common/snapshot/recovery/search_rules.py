@@ -1,0 +1,246 @@
+"""The steps and conditions of the search for earlier backups. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+import msgspec
+
+from common.control.key import Key
+from common.control.outcome import REQUEUE_WAIT_SECONDS, format_names
+from common.control.plan import Apply, Condition, Delete, Plan, Reason, SpecFinding, Step
+from common.snapshot.lineage import messages
+from common.snapshot.lineage.decision import Action, Source
+from common.snapshot.recovery.search import (
+    APPLICATION,
+    AWAITED_RETRY_SECONDS,
+    CONDITION,
+    DEADLINE_SECONDS,
+    DISMISS_ANNOTATION,
+    DIVERGED,
+    IGNORED_METRIC,
+    LEFT_OUT,
+    PROMOTED,
+    RETRY_SECONDS,
+    SEARCH_FAILED,
+    SEARCHING,
+    SELECTED,
+    Application,
+    BackupSearch,
+    Found,
+    Location,
+    Origin,
+    listing_template,
+)
+from common.snapshot.workloads.jobs import Manifest, build_job
+from common.workload import names
+
+STALE_SECONDS = 2 * DEADLINE_SECONDS
+"""The age at which a result is refreshed while the cluster waits."""
+_HAS_DATA = Condition(CONDITION, "False", "NotStartedEmpty", "The cluster has restored or existing data")
+
+
+def await_search(search: BackupSearch) -> Plan:
+    """Return the plan of a cluster with an optional restore, while the decision is to wait."""
+    progress = _progress(search)
+    return Plan(reasons=(Reason(progress.reason, progress.message),), requeue_after=REQUEUE_WAIT_SECONDS)
+
+
+def with_search(plan: Plan, search: BackupSearch, application: Application, origin: Origin) -> Plan:
+    """Add the steps, condition and metric of the search. The steps come last, so that a rejected Job blocks nothing."""
+    if origin == "undecided" or plan.rejects_spec or plan.provisional:
+        return _with_condition(plan, search.reported) if plan.conditions else plan
+    awaited = origin == "optional" and not search.found_nothing
+    condition = _condition(search, application, awaited=awaited, has_data=origin == "data" or search.inherits_data)
+    searching = condition is not None and condition.status == "Unknown"
+    if awaited and search.decision.unreadable and _reports_left_out(search):
+        condition = search.reported  # the Jobs were deleted, and the restore may end before their replacements
+    steps, delay = _search_steps(search, application, awaited=awaited) if searching else ((), None)
+    # The Jobs hold the result until the status does.
+    in_use = search.locations if searching or awaited or condition != search.reported else {}
+    steps += tuple(_delete(search, name, "The search has finished") for name in search.jobs if name not in in_use)
+    delay = min((due for due in (plan.requeue_after, delay) if due is not None), default=None)
+    return _with_condition(msgspec.structs.replace(plan, steps=(*plan.steps, *steps), requeue_after=delay), condition)
+
+
+def _reports_left_out(search: BackupSearch) -> bool:
+    reported = search.reported
+    return reported is not None and reported.status == "True" and reported.reason == SELECTED
+
+
+def _with_condition(plan: Plan, condition: Condition | None) -> Plan:
+    others = tuple(c for c in plan.conditions if c.type != CONDITION)
+    if condition is None:
+        return msgspec.structs.replace(plan, conditions=others)
+    if condition.reason == PROMOTED:
+        superseded = Condition(messages.SUPERSEDED, "True", PROMOTED, condition.message)
+        others = (*(c for c in others if c.type != superseded.type), superseded)
+    needs_attention = condition.status == "True" or condition.reason in (DIVERGED, PROMOTED)
+    metric = {IGNORED_METRIC: 1.0} if needs_attention else {}
+    return msgspec.structs.replace(plan, conditions=(*others, condition), metrics={**plan.metrics, **metric})
+
+
+def _condition(search: BackupSearch, application: Application, *, awaited: bool, has_data: bool) -> Condition | None:
+    if awaited:
+        return _progress(search) if search.decision.action is Action.WAIT else _selection(search)
+    reported = search.reported
+    if reported is None and not (search.locations and (search.recent or search.jobs)):
+        return None
+    dismissed = search.dismissed
+    if reported is not None and reported.status == "True" and not dismissed:
+        was_used = reported.reason == SELECTED and (has_data or search.followed)
+        if was_used or reported.reason == LEFT_OUT:
+            return Condition(CONDITION, "True", LEFT_OUT, reported.message)
+    if has_data:
+        return _HAS_DATA if dismissed else _other_backups(search)
+    if dismissed:
+        return Condition(CONDITION, "False", "EarlierBackupsDismissed", f"{DISMISS_ANNOTATION} is set")
+    if search.concluded or not search.locations:
+        return reported if search.concluded else None
+    return _progress(search) if search.decision.unreadable else _unused_backups(search, application)
+
+
+def _other_backups(search: BackupSearch) -> Condition:
+    """Check a restore from a named source. If that stays in Git, it brings back the same old data after each loss."""
+    was_selected = search.reported is not None and search.reported.reason == SELECTED
+    forks = search.ancestry.forks if search.ancestry is not None else ()
+    if not forks or not search.locations or was_selected or search.concluded or search.inherits_data:
+        return _HAS_DATA
+    decision = search.decision
+    if decision.unreadable:
+        return _progress(search)
+    ancestors = {one for fork in forks for one in fork.ids}
+    others = (source for source in (*decision.sources[:1], *decision.left_out) if source.ids.isdisjoint(ancestors))
+    if unused := [source for source in others if not source.newest.empty]:
+        message = f"The cluster was restored from a backup of {forks[0].until}. {_left_out(search, unused)}"
+        return Condition(CONDITION, "True", LEFT_OUT, message)
+    return _HAS_DATA
+
+
+def _selection(search: BackupSearch) -> Condition:
+    """Return what an optional restore has selected, and what it leaves out."""
+    decision = search.decision
+    message = "The cluster follows the backup of its primary"
+    if decision.action is Action.RESTORE:
+        first = decision.sources[0]
+        message = f"The cluster starts from the backup of {first.newest.time} in {_url(search, first)}"
+    if omitted := max((job.result.omitted_until for job in search.jobs.values() if job.result), default=""):
+        message += f". Backups up to {omitted} were not considered"
+    if not decision.left_out or search.dismissed:
+        return Condition(CONDITION, "False", SELECTED, message)
+    return Condition(CONDITION, "True", SELECTED, f"{message}. {_left_out(search, decision.left_out)}")
+
+
+def _unused_backups(search: BackupSearch, application: Application) -> Condition:
+    """Return what a cluster that did not wait for the search has missed."""
+    decision = search.decision
+    if search.followed:
+        unused = [*decision.sources[:1], *decision.left_out]
+        followed = {source.ids for source in decision.sources if source.destination == search.followed}
+        if unused := [source for source in unused if source.ids not in followed]:
+            message = f"The cluster follows the backup of its primary. {_left_out(search, unused)}"
+            return Condition(CONDITION, "True", LEFT_OUT, message)
+        return Condition(CONDITION, "False", "NotStartedEmpty", "The cluster follows the backup of its primary")
+    if decision.sources:
+        warning = _warning(search.key, search.found(decision.sources[0]), application)
+        return Condition(CONDITION, "True", "EarlierBackupsExist", warning)
+    return Condition(CONDITION, "False", "NoEarlierBackups", f"There were no backups in {_urls(search)}")
+
+
+def _left_out(search: BackupSearch, sources: Sequence[Source]) -> str:
+    described = format_names([messages.describe(source, _url(search, source)) for source in sources], 3)
+    return (
+        f"It does not have the data in {described}. `triad backups` lists those backups, and `triad restore` "
+        f"restores one. If you do not need them, set the annotation {DISMISS_ANNOTATION}=true."
+    )
+
+
+def _conflict(search: BackupSearch) -> Condition:
+    """Return the choice that the user has to make."""
+    decision = search.decision
+    if decision.promotion is not None:
+        return Condition(CONDITION, "Unknown", PROMOTED, messages.superseded_backup(decision.promotion))
+    options = [messages.describe(one, _url(search, one)) for one in (*decision.sources[:1], *decision.left_out)]
+    message = messages.diverged(options)
+    if search.followed and any(source.destination == search.followed for source in decision.left_out):
+        message += " A standby loads only its primary's newest timeline. For another, use spec.restoreFrom instead."
+    return Condition(CONDITION, "Unknown", DIVERGED, message)
+
+
+def _url(search: BackupSearch, source: Source) -> str:
+    return search.locations[source.destination].url
+
+
+def _progress(search: BackupSearch) -> Condition:
+    if not search.locations:
+        message = "The optional restore searches the destinations of the snapshot schedules, but there is no schedule"
+        message += ". Add one, or remove the optional restore."
+        return Condition(
+            CONDITION, "Unknown", SEARCH_FAILED, message, (SpecFinding(SEARCH_FAILED, message, "spec.restoreFrom"),)
+        )
+    for name, location in search.locations.items():
+        job, unreadable = search.jobs.get(name), f"Cannot tell whether {location.url} has earlier backups: "
+        if job is not None and job.problem:
+            return Condition(CONDITION, "Unknown", SEARCH_FAILED, unreadable + job.problem)
+        retrying = job is None or job.result is None
+        if retrying and search.reported is not None and search.reported.message.startswith(unreadable):
+            return search.reported
+    if not search.decision.unreadable:
+        return _conflict(search)
+    if search.reported is not None and search.reported.reason in (DIVERGED, PROMOTED):
+        return search.reported  # the search is only being repeated
+    return Condition(CONDITION, "Unknown", SEARCHING, f"Searching {_urls(search)} for earlier backups")
+
+
+def _urls(search: BackupSearch) -> str:
+    return ", ".join(dict.fromkeys(location.url for location in search.locations.values()))
+
+
+def _warning(key: Key, found: Found, application: Application) -> str:
+    backup = found.backup
+    source = f"--from {backup.name}" if backup.name else f"--to latest --timeline {backup.timeline}"
+    command = (
+        f"triad restore {application.reference}/{key.name} -n {key.namespace} --schedule {found.location.schedule}"
+    )
+    into = "" if application.restores_in_place else f" --into {key.name}-restored"
+    return (
+        f"The cluster started empty, but {found.location.url} has the backups of an earlier one, up to {backup.time}. "
+        f"To restore them, run `{command} {source}{into}`. "
+        f"To keep the empty cluster, set the annotation {DISMISS_ANNOTATION}=true."
+    )
+
+
+def _search_steps(search: BackupSearch, application: Application, *, awaited: bool) -> tuple[tuple[Step, ...], float]:
+    """Return the steps and the requeue delay. No watch reports that a bucket has become readable."""
+    steps, delay = [], AWAITED_RETRY_SECONDS if awaited else RETRY_SECONDS
+    for name, location in search.locations.items():
+        job = search.jobs.get(name)
+        if job is None:
+            manifest = _search_job(name, location, search, application, awaited=awaited)
+            steps.append(Step(Apply(manifest), f"Searching {location.url} for earlier backups", quiet=True))
+        elif job.ended and job.problem and search.now - job.ended >= delay:
+            steps.append(_delete(search, name, "Retrying the search for earlier backups"))
+        elif job.result is not None and search.now - job.ended >= STALE_SECONDS:
+            steps.append(_delete(search, name, "Repeating the search, because the backups may have changed"))
+    result_pending = any(job.ended and not job.problem and job.result is None for job in search.jobs.values())
+    return tuple(steps), REQUEUE_WAIT_SECONDS if result_pending else delay
+
+
+def _delete(search: BackupSearch, name: str, why: str) -> Step:
+    return Step(Delete("batch/v1", "Job", search.key.namespace, name, search.jobs[name].uid), why, quiet=True)
+
+
+def _search_job(name: str, at: Location, search: BackupSearch, application: Application, *, awaited: bool) -> Manifest:
+    key = search.key
+    meta = search.meta
+    takes_over = awaited and application.takes_over_prefix and at.role == "schedule"
+    query = {
+        "newest": True,
+        "owner-uid": meta.uid,
+        "running-since": None if awaited or at.role == "followed" else meta.creation_timestamp,
+        "take-over": f"{key.namespace}/{key.name}" if takes_over else None,
+    }
+    template = listing_template(at, application.package, key.namespace, search.image, query, DEADLINE_SECONDS)
+    job = build_job(name, msgspec.structs.replace(template, owner=search.owner))
+    job["metadata"]["labels"] = names.labels(at.pod_labels[names.MANAGED_BY], APPLICATION, key.kind, key.name)
+    return job

@@ -1,0 +1,1 @@
+"""The operator's part in scheduled snapshots and drills: observation, rules and metrics."""

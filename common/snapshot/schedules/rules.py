@@ -1,0 +1,291 @@
+"""Steps, conditions, events, status and metrics for scheduled snapshots, required ones and drills. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from itertools import count, takewhile
+from typing import TypeVar
+
+import msgspec
+from msgspec import Struct
+
+from common.control.condition import epoch
+from common.control.plan import Condition, Delete, Event, Manifest, SpecFinding, Step
+from common.control.verdict import failing
+from common.snapshot.addressing import virtual_host_error
+from common.snapshot.api import Destination, ScheduleWithDrill, SnapshotSchedule
+from common.snapshot.coverage import COVERAGE_SHRANK
+from common.snapshot.failure import OBJECT_ARCHIVED, OBJECT_LOCKED, VIRTUAL_HOST_UNUSABLE
+from common.snapshot.schedules.backup_volumes import volume_problem
+from common.snapshot.schedules.observation import (
+    SNAPSHOTS_CONDITION,
+    ObservedDrills,
+    ObservedRun,
+    ObservedSnapshots,
+    T,
+)
+from common.snapshot.secret_keys import KEYS_PROBLEMS, encryption_keys_problem
+from common.snapshot.workloads.jobs import drill_name
+from common.workload.schedule import is_never_due, schedule_error, time_zone_error
+
+INVALID_SCHEDULE = "InvalidSchedule"
+STUCK_SECONDS = 120.0
+"""How long a pod may fail to start before that is reported."""
+
+
+def delete_obsolete_cron_jobs(snapshots: ObservedSnapshots[T], namespace: str, kept: set[str]) -> tuple[Step, ...]:
+    """Delete the CronJobs that are not in `kept`. It includes invalid schedules, whose CronJobs keep running."""
+    obsolete = [c for c in snapshots.schedules if c.name not in kept]
+    return tuple(
+        Step(Delete("batch/v1", "CronJob", namespace, c.name, c.uid), f"Schedule {c.schedule} was removed")
+        for c in obsolete
+    )
+
+
+def snapshot_condition(
+    snapshots: ObservedSnapshots[T],
+    schedules: Sequence[SnapshotSchedule],
+    now: float,
+    path: str = "spec.snapshots[{}]",
+    sharers: Callable[[SnapshotSchedule], str] = lambda _: "",
+) -> Condition | None:
+    """Return the SnapshotsSucceed condition, or None if no schedule is active.
+
+    `path` gives the field of an index, and `sharers` names the pods that mount a schedule's PVC at the same time.
+    """
+    active = [s for s in schedules if not s.suspend]
+    problems = [
+        problem
+        for index, s in enumerate(schedules)
+        if (problem := schedule_finding(snapshots, s, path.format(index), sharers(s)) or run_finding(snapshots, s, now))
+    ]
+    if problems:
+        return failing(SNAPSHOTS_CONDITION, problems)
+    if not active:
+        return None
+    last = next((s for s in snapshots.catalogue if s.schedule), None)
+    if last is None:
+        return Condition(SNAPSHOTS_CONDITION, "Unknown", "NoneYet", "No scheduled snapshot has been taken yet")
+    taken = f"{last.key} was taken at {last.time}"
+    warnings = {s.name: warning for s in active if (warning := retention_warning(snapshots.last_finished_run(s.name)))}
+    shrunk = [f"Schedule {name}: {one.note}" for name, one in warnings.items() if one.reason == COVERAGE_SHRANK]
+    if shrunk:
+        return failing(SNAPSHOTS_CONDITION, [SpecFinding(COVERAGE_SHRANK, note, error=False) for note in shrunk])
+    if not warnings:
+        return Condition(SNAPSHOTS_CONDITION, "True", "Verified", taken)
+    message = "; ".join((taken, *(f"Schedule {name}: {warning.note}" for name, warning in warnings.items())))
+    return Condition(SNAPSHOTS_CONDITION, "True", next(iter(warnings.values())).reason, message[:1500])
+
+
+def retention_warning(run: ObservedRun[T] | None) -> Event | None:
+    """Return why a Job that stored its snapshot did not delete the expired ones."""
+    if run is None or run.outcome is None or not run.outcome.warning:
+        return None
+    reason, _, message = run.outcome.warning.partition(": ")
+    if reason in (OBJECT_LOCKED, OBJECT_ARCHIVED, COVERAGE_SHRANK):
+        return Event("Warning", reason, message)
+    return Event("Warning", "RetentionFailed", run.outcome.warning)
+
+
+def schedule_finding(
+    snapshots: ObservedSnapshots[T], schedule: SnapshotSchedule, path: str, sharers: str = ""
+) -> SpecFinding | None:
+    """Return why a schedule, which is the field `path`, can never take a snapshot."""
+
+    def finding(reason: str, problem: str, field: str, *, error: bool = True) -> SpecFinding:
+        return SpecFinding(reason, f"Schedule {schedule.name}: {problem}", f"{path}.{field}", error)
+
+    if problem := time_zone_error(schedule.time_zone):
+        return finding(INVALID_SCHEDULE, problem, "timeZone")
+    if problem := schedule_error(schedule.schedule):
+        return finding(INVALID_SCHEDULE, f"{schedule.schedule!r} is invalid: {problem}", "schedule")
+    if schedule.suspend:
+        return None
+    for reason, problem, field in destination_problems(snapshots, schedule.destination, sharers):
+        return finding(reason, problem, f"destination.{field}")
+    if is_never_due(schedule.schedule):  # only a warning, because it is a common way to run a CronJob on demand
+        problem = f"{schedule.schedule!r} never runs, because the month has no such day. Correct it, or set suspend"
+        return finding(INVALID_SCHEDULE, problem, "schedule", error=False)
+    return None
+
+
+def destination_problems(
+    snapshots: ObservedSnapshots[T], to: Destination, sharers: str
+) -> Iterator[tuple[str, str, str]]:
+    """Yield the reason, the message and the field of each problem."""
+    if to.virtual_host and (problem := virtual_host_error(to.name, to.endpoint or "")):
+        yield VIRTUAL_HOST_UNUSABLE, problem, "pathStyle"
+    encryption_secret = to.client_encryption.secret_name if to.client_encryption else None
+    for secret, check, field in (
+        (to.secret_name, None if to.web_identity else KEYS_PROBLEMS.get(to.provider), "secretName"),
+        (encryption_secret, encryption_keys_problem, "clientEncryption.secretName"),
+    ):
+        if secret is None:
+            continue
+        if secret in snapshots.missing_secrets:
+            yield "SecretMissing", f"Secret {secret} does not exist; create it", field
+        elif secret in snapshots.secret_keys and check and (problem := check(secret, snapshots.secret_keys[secret])):
+            yield "SecretIncomplete", problem, field
+    if (unusable := volume_problem(snapshots.volumes, to, sharers)) is not None:
+        yield unusable.code, unusable.message, "volume.claimName"
+
+
+def run_finding(snapshots: ObservedSnapshots[T], schedule: SnapshotSchedule, now: float) -> SpecFinding | None:
+    """Return why the Jobs of a schedule do not start, or why the last one failed."""
+    if schedule.suspend:
+        return None
+    if any(cron_job.left_suspended for cron_job in snapshots.schedules if cron_job.schedule == schedule.name):
+        message = f"Schedule {schedule.name}: its CronJob is suspended, and stays so until you unset spec.paused"
+        return SpecFinding("ScheduleSuspended", message, error=False)
+    stuck = next((r for r in snapshots.runs if r.schedule == schedule.name and _is_stuck(r, now)), None)
+    if stuck is not None:
+        message = f"Schedule {schedule.name}: Job {stuck.name} cannot start: {stuck.complaint}"
+        return SpecFinding("DoesNotStart", message, error=False)
+    newest = snapshots.last_finished_run(schedule.name)
+    if newest is None or newest.succeeded:
+        return None
+    finished = (run for run in snapshots.runs if run.schedule == schedule.name and not run.running)
+    failed = ", ".join(run.name for run in takewhile(lambda run: not run.succeeded, finished))
+    message = f"Schedule {schedule.name}: {newest.message} (failed since the last success: {failed})"
+    return SpecFinding(newest.reason, message, error=False)
+
+
+def _is_stuck(run: ObservedRun[T], now: float) -> bool:
+    return run.running and bool(run.complaint) and now - run.started > STUCK_SECONDS
+
+
+def snapshot_events(snapshots: ObservedSnapshots[T], described: Callable[[T], str]) -> tuple[Event, ...]:
+    """Return an event for each Job that finished since the status was last written.
+
+    The status records what was reported, so a restarted operator emits each missed event once.
+    """
+    reported = {s.key for s in snapshots.reported}
+    events = []
+    for run in reversed(snapshots.runs):
+        last_reported_time = snapshots.last_reported_time(run.schedule)
+        if run.taken is not None and run.taken.key not in reported and run.taken.time >= last_reported_time:
+            events.append(Event("Normal", "SnapshotTaken", f"Took snapshot {run.taken.key}: {described(run.taken)}"))
+            if (warning := retention_warning(run)) is not None:
+                events.append(warning)
+        elif _is_unreported_failure(snapshots, run) and run.ended > epoch(last_reported_time):
+            events.append(Event("Warning", "SnapshotFailed", f"Job {run.name} failed: {run.reason}: {run.message}"))
+    return tuple(events)
+
+
+def _is_unreported_failure(snapshots: ObservedSnapshots[T], run: ObservedRun[T]) -> bool:
+    """Only scheduled Jobs count: an on-demand resource reports its own failure."""
+    over = not run.running and not run.succeeded
+    return over and bool(run.schedule) and run.name not in snapshots.reported_failures
+
+
+def snapshot_status(snapshots: ObservedSnapshots[T]) -> dict[str, object]:
+    """Return the status fields that list the snapshots."""
+    last = snapshots.last
+    return {
+        "snapshots": [msgspec.to_builtins(s) for s in snapshots.catalogue],
+        "lastSnapshotTime": last.time if last is not None else "",
+    }
+
+
+def snapshot_metrics(snapshots: ObservedSnapshots[T]) -> Mapping[str, float]:
+    """Return the time and size of the newest snapshot, and whether it lacks data, as metrics."""
+    last = snapshots.last
+    if last is None:
+        return {}
+    metrics = {"snapshot_last_success_timestamp_seconds": epoch(last.time), "snapshot_size_bytes": float(last.size)}
+    warnings = (retention_warning(snapshots.last_finished_run(one.schedule)) for one in snapshots.schedules)
+    if any(warning is not None and warning.reason == COVERAGE_SHRANK for warning in warnings):
+        metrics["snapshot_coverage_shrank"] = 1.0
+    return metrics
+
+
+SNAPSHOT_RETRY_SECONDS = 300.0
+"""The delay before a failed snapshot Job, which has already tried twice, is replaced."""
+
+
+class PendingSnapshot(Struct, frozen=True):
+    """A required snapshot that has not been taken yet."""
+
+    why: str
+    job: Manifest | None = None
+    """The Job to create, if one is needed now."""
+
+
+def require_snapshot(
+    snapshots: ObservedSnapshots[T], now: float, name: Callable[[int], str], job: Callable[[str], Manifest | None]
+) -> PendingSnapshot | None:
+    """Return the snapshot to wait for, or None once an attempt has succeeded.
+
+    `name` maps an attempt (from 1) to a Job name that is unique to the snapshot's purpose. An earlier snapshot
+    therefore never counts, and an interrupted reconcile never starts a second Job.
+    """
+    failed = ""
+    ended = 0.0
+    for attempt in count(1):
+        run = snapshots.run(name(attempt))
+        if run is None:
+            if failed and now - ended < SNAPSHOT_RETRY_SECONDS:
+                return PendingSnapshot(f"{failed}; retrying {SNAPSHOT_RETRY_SECONDS:g} seconds after the failure")
+            manifest = job(name(attempt))
+            message = f"Job {name(attempt)} is taking a snapshot"
+            if manifest is None:
+                message = "Waiting for the credentials that the snapshot Job needs"
+            return PendingSnapshot(failed or message, manifest)
+        if run.succeeded:
+            return None
+        if run.running:
+            detail = f": {run.complaint}" if run.complaint else ""
+            return PendingSnapshot(f"Job {run.name} is taking a snapshot{detail}")
+        failed, ended = f"Snapshot Job {run.name} failed: {run.reason}: {run.message}", run.ended
+    return None
+
+
+DRILL_CONDITION = "DrillFailed"
+S = TypeVar("S", bound=ScheduleWithDrill)
+
+
+def schedules_with_drills(schedules: Sequence[S]) -> tuple[S, ...]:
+    """Return the schedules that have a valid drill schedule."""
+    return tuple(s for s in schedules if s.drill is not None and not schedule_error(s.drill, s.time_zone))
+
+
+def delete_obsolete_drills(
+    drills: ObservedDrills, namespace: str, cluster: str, schedules: Sequence[ScheduleWithDrill]
+) -> tuple[Step, ...]:
+    """Delete the CronJobs of removed drills. A drill with an invalid schedule keeps its CronJob."""
+    kept = {drill_name(cluster, s.name) for s in schedules if s.drill is not None}
+    return tuple(
+        Step(Delete("batch/v1", "CronJob", namespace, c.name, c.uid), "The restore drill was removed")
+        for c in drills.cron_jobs
+        if c.name not in kept
+    )
+
+
+def drill_condition(drills: ObservedDrills, schedules: Sequence[ScheduleWithDrill]) -> Condition | None:
+    """Return the DrillFailed condition, or None if no drill is configured."""
+    invalid = [
+        SpecFinding(
+            INVALID_SCHEDULE,
+            f"Schedule {s.name}: drill {s.drill!r} is invalid: {problem}",
+            f"spec.snapshots[{i}].drill",
+        )
+        for i, s in enumerate(schedules)
+        if s.drill is not None and (problem := schedule_error(s.drill, s.time_zone))
+    ]
+    if invalid:
+        return msgspec.structs.replace(failing(DRILL_CONDITION, invalid), status="Unknown")
+    if not any(s.drill is not None for s in schedules):
+        return None
+    last = drills.last
+    if not last:
+        return Condition(DRILL_CONDITION, "Unknown", "NoneYet", "No restore drill has finished yet")
+    if last["succeeded"]:
+        return Condition(DRILL_CONDITION, "False", "Restored", f"{last['key']} passed the drill at {last['time']}")
+    reason, _, message = str(last["message"]).partition(": ")
+    return Condition(DRILL_CONDITION, "True", reason, message)
+
+
+def drill_status(drills: ObservedDrills) -> dict[str, object]:
+    """Return the status field for the last drill."""
+    last = drills.last
+    return {"drill": last} if last else {}

@@ -1,0 +1,1 @@
+"""Operations on a stream of chunks: archiving, encryption and threading."""

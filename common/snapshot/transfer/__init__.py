@@ -1,0 +1,1 @@
+"""The Storage interface, and what its implementations share: retries, paging, multipart uploads and errors."""

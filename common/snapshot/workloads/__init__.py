@@ -1,0 +1,1 @@
+"""The manifests and command lines of snapshot and restore Jobs and CronJobs."""

@@ -1,0 +1,226 @@
+"""A new cluster beside the backups of a lost one, from the caches to the plan, in all three operators."""
+
+import json
+import time
+
+import pytest
+import yaml
+
+from common.control.commands.offline import load_world
+from common.control.condition import timestamp
+from common.control.plan import Apply, Delete
+from common.control.reconcile.planner import compute_plan
+from es_operator.operator import OPERATOR as ELASTICSEARCH
+from etcd_operator.operator import OPERATOR as ETCD
+from prom_operator.operator import operator as prometheus
+from tests.support.planning import resource
+
+CONDITION = "EarlierBackupsIgnored"
+STORAGE = {"volumeClaimTemplate": {"spec": {"resources": {"requests": {"storage": "1Gi"}}}}}
+NEWEST = {"time": "2026-01-02T00:00:00Z", "name": "last", "prefix": "default/db"}
+DENIED = {"reason": "AccessDenied", "message": "Check Secret s3"}
+
+
+class Scenario:
+    """The manifests of one cluster, and what Kubernetes adds to them."""
+
+    def __init__(self, application, folder, *, optional, buckets=("backups",)):
+        self.file, self.objects = folder / "world.yaml", {}
+        schedules = [{"name": b, "schedule": "@daily", "destination": {"bucket": b}} for b in buckets]
+        restore = {"restoreFrom": {"optional": True}} if optional else {}
+        if application == "etcd":
+            spec = {"version": "3.6.16", "tls": {"mode": "Off"}, "snapshots": schedules, **restore}
+            self.operator, self.cluster = ETCD, resource("EtcdCluster", "db", spec)
+        elif application == "es":
+            spec = {"version": "8.19.0", "nodeSets": [{"name": "all", "count": 1}], "snapshots": schedules, **restore}
+            self.operator, self.cluster = ELASTICSEARCH, resource("ElasticsearchCluster", "db", spec)
+        else:
+            annotations = {"triad.dev/restore-from": "optional"} if optional else {}
+            spec, version = {"storage": STORAGE}, "monitoring.coreos.com/v1"
+            self.operator, self.cluster = (
+                prometheus(),
+                resource("Prometheus", "db", spec, version, annotations=annotations),
+            )
+            for schedule in schedules:
+                name = schedule.pop("name")
+                self.objects[name] = resource("PrometheusSnapshot", name, {"prometheusName": "db", **schedule})
+        self.cluster["metadata"] |= {"uid": "uid-of-db", "creationTimestamp": timestamp(time.time() - 600)}
+
+    async def reconcile(self):
+        self.file.write_text(yaml.safe_dump_all(json.loads(json.dumps([self.cluster, *self.objects.values()]))))
+        world, (key, *_) = load_world(self.operator, [str(self.file)])
+        world.offline = False
+        self.plan = await compute_plan(self.operator, key, world.resource(key), world)
+        self.condition = next((c for c in self.plan.conditions if c.type == CONDITION), None)
+
+    def report(self):
+        """Write the condition to the status."""
+        fields = ("type", "status", "reason", "message")
+        self.cluster["status"] = {"conditions": [{name: getattr(self.condition, name) for name in fields}]}
+
+    def applied(self, kind):
+        objects = (step.action.object for step in self.plan.steps if isinstance(step.action, Apply))
+        return [one for one in objects if one["kind"] == kind]
+
+    def searches(self):
+        return [job for job in self.applied("Job") if "--newest" in arguments(job)]
+
+    def deleted_jobs(self):
+        return [s.action.name for s in self.plan.steps if isinstance(s.action, Delete) and s.action.kind == "Job"]
+
+    def starts_pods(self):
+        return any(one["spec"]["replicas"] for one in self.applied("StatefulSet"))
+
+    def restore(self):
+        """The arguments of etcd's selection Job, or the restore resource of the others."""
+        calls = [step.action.manifest for step in self.plan.steps if "Restore" in getattr(step.action, "manifest", "")]
+        return " ".join(calls + [" ".join(arguments(job)) for job in self.applied("Job") if "choose" in arguments(job)])
+
+    async def search_ends(self, *results, seconds_ago=0):
+        await self.reconcile()
+        ended = timestamp(time.time() - seconds_ago)
+        for job, result in zip(self.searches(), results, strict=False):
+            name, outcome = job["metadata"]["name"], "Failed" if "reason" in result else "Complete"
+            status = {"conditions": [{"type": outcome, "status": "True", "lastTransitionTime": ended}]}
+            self.objects[name] = {**job, "metadata": {**job["metadata"], "uid": name}, "status": status}
+            owner = {"apiVersion": "batch/v1", "kind": "Job", "name": name, "uid": name, "controller": True}
+            state = {"terminated": {"exitCode": int("reason" in result), "message": json.dumps(result)}}
+            self.objects[f"{name}-pod"] = {
+                "apiVersion": "v1",
+                "kind": "Pod",
+                "metadata": {**job["spec"]["template"]["metadata"], "name": f"{name}-x", "ownerReferences": [owner]},
+                "status": {"phase": "Succeeded", "containerStatuses": [{"name": "list-snapshots", "state": state}]},
+            }
+        await self.reconcile()
+
+
+def arguments(job):
+    return job["spec"]["template"]["spec"]["containers"][0]["args"]
+
+
+@pytest.fixture(params=["etcd", "es", "prometheus"])
+def application(request):
+    return request.param
+
+
+@pytest.fixture
+def plain(application, tmp_path):
+    return Scenario(application, tmp_path, optional=False)
+
+
+@pytest.fixture
+def optional(application, tmp_path):
+    return Scenario(application, tmp_path, optional=True, buckets=("first", "second"))
+
+
+async def test_cluster_starts_at_once_and_searches_without_writing_to_the_bucket(plain):
+    await plain.reconcile()
+    assert plain.starts_pods()
+    (job,) = plain.searches()
+    assert not any(word.startswith("--take-over") for word in arguments(job))
+    assert (plain.condition.status, plain.condition.reason) == ("Unknown", "SearchingBackups")
+
+
+async def test_earlier_backups_are_reported_with_the_restore_command(plain, application):
+    await plain.search_ends(NEWEST)
+    assert (plain.condition.status, plain.condition.reason) == ("True", "EarlierBackupsExist")
+    assert f"`triad restore {application}/db -n default --schedule backups --from last" in plain.condition.message
+    assert plain.plan.metrics["earlier_backups_ignored"] == 1
+
+
+async def test_job_is_deleted_only_after_the_status_has_its_result_which_then_stays(plain):
+    await plain.search_ends(NEWEST)
+    assert plain.deleted_jobs() == []
+    warning = plain.condition
+    plain.report()
+    await plain.reconcile()
+    (name,) = plain.deleted_jobs()
+    del plain.objects[name], plain.objects[f"{name}-pod"]
+    for paused in (False, True):
+        plain.cluster["spec"]["paused"] = paused
+        await plain.reconcile()
+        assert (plain.condition, plain.searches()) == (warning, [])
+
+
+async def test_annotation_dismisses_the_warning(plain):
+    await plain.search_ends(NEWEST)
+    plain.report()
+    plain.cluster["metadata"]["annotations"] = {"triad.dev/ignore-earlier-backups": "true"}
+    await plain.reconcile()
+    assert plain.condition.status == "False"
+    assert "earlier_backups_ignored" not in plain.plan.metrics
+
+
+async def test_unreadable_bucket_is_not_reported_as_empty(plain):
+    await plain.search_ends(DENIED)
+    assert (plain.condition.status, plain.condition.reason) == ("Unknown", "BackupSearchFailed")
+    assert "AccessDenied: Check Secret s3" in plain.condition.message
+
+
+async def test_cluster_from_before_the_operator_upgrade_is_not_searched(plain):
+    plain.cluster["metadata"]["creationTimestamp"] = "2024-01-01T00:00:00Z"
+    plain.cluster["status"] = {"observedGeneration": 1}
+    await plain.reconcile()
+    assert (plain.condition, plain.searches()) == (None, [])
+
+
+@pytest.mark.parametrize("results", [(), ({},), (NEWEST,), ({}, DENIED), (NEWEST, DENIED)])
+async def test_optional_restore_waits_until_every_destination_was_read(optional, results):
+    await optional.search_ends(*results)
+    assert not optional.starts_pods()
+    assert not optional.restore()
+    assert optional.plan.reasons[0].code == ("BackupSearchFailed" if DENIED in results else "SearchingBackups")
+
+
+async def test_optional_restore_retries_a_failed_search(optional):
+    await optional.search_ends({}, DENIED, seconds_ago=31)
+    (name,) = optional.deleted_jobs()
+    assert "--bucket=second" in arguments(optional.objects[name])
+
+
+async def test_optional_restore_starts_empty_if_no_destination_has_a_backup(optional):
+    await optional.search_ends({}, {})
+    assert optional.starts_pods()
+    assert not optional.restore()
+    assert (optional.condition.status, optional.condition.reason) == ("False", "NoEarlierBackups")
+
+
+async def test_optional_restore_uses_the_destination_with_the_newest_backup(optional, application):
+    await optional.search_ends(NEWEST | {"time": "2026-01-01T00:00:00Z"}, NEWEST)
+    assert "second" in optional.restore()
+    assert "first" not in optional.restore()
+    assert optional.condition.reason == "BackupSelected"
+    if application == "es":  # it is restored while it runs
+        assert optional.applied("CronJob") == []
+    else:
+        assert not optional.starts_pods()
+
+
+async def test_optional_restore_without_a_schedule_does_not_start_empty(application, tmp_path):
+    cluster = Scenario(application, tmp_path, optional=True, buckets=())
+    await cluster.reconcile()
+    assert not cluster.starts_pods()
+    assert "there is no schedule" in cluster.plan.reasons[0].message
+
+
+async def test_optional_restore_replays_a_continuous_backup(tmp_path):
+    cluster = Scenario("etcd", tmp_path, optional=True)
+    await cluster.search_ends(NEWEST | {"name": "", "timeline": "1-abc"})
+    assert "--to-latest" in cluster.restore()
+
+
+@pytest.mark.parametrize(("phase", "starts"), [("Restoring", False), ("Failed", False), ("Succeeded", True)])
+async def test_prometheus_starts_only_on_restored_volumes(tmp_path, phase, starts):
+    server = Scenario("prometheus", tmp_path, optional=True)
+    await server.search_ends(NEWEST)
+    server.objects["restore"] = json.loads(server.restore()) | {"status": {"phase": phase}}
+    await server.reconcile()
+    assert server.starts_pods() == starts
+
+
+@pytest.mark.parametrize("application", ["etcd", "es"])
+async def test_optional_restore_cannot_name_another_source(optional):
+    optional.cluster["spec"]["restoreFrom"]["snapshotName"] = "old"
+    await optional.reconcile()
+    assert optional.plan.refused
+    assert "excludes snapshotName" in optional.plan.reasons[0].message

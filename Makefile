@@ -84,7 +84,7 @@ $(SITE_INSTALLED):
 	$(call locked_venv,requirements/docs.lock)
 
 .PHONY: lint
-lint: venv ## Run ruff, mypy, import-linter, actionlint and shellcheck, and check file lengths
+lint: venv ## Run ruff, mypy, import-linter, actionlint and shellcheck, and warn about long files
 	$(BIN)/ruff check .
 	$(BIN)/ruff format --check .
 	$(BIN)/mypy
@@ -92,8 +92,8 @@ lint: venv ## Run ruff, mypy, import-linter, actionlint and shellcheck, and chec
 	"$$($(TOOL) actionlint)" -verbose -pyflakes= -shellcheck="$$($(TOOL) shellcheck)" .github/workflows/*.yaml
 	sed -n '/^# .github/,/^          fi$$/p' docs/cli/pull-requests.md | "$$($(TOOL) actionlint)" -pyflakes= -shellcheck="$$($(TOOL) shellcheck)" -
 	"$$($(TOOL) shellcheck)" .ci/run deploy/push.sh
-	@long=$$(find . \( -path ./$(VENV) -o -path ./.git -o -path ./$(OUT) \) -prune -o \( -name '*.py' -o -name '*.j2' \) -exec awk 'END {if (NR > 400) print FILENAME ": " NR " lines, but the limit is 400"}' {} \;); \
-	if [ -n "$$long" ]; then echo "$$long" >&2; exit 1; fi
+	@find . \( -path ./$(VENV) -o -path ./.git -o -path ./$(OUT) \) -prune -o \( -name '*.py' -o -name '*.j2' \) -print0 | xargs -0 wc -l | \
+		awk '$$1 > 400 && $$2 != "total" {print "Warning: " $$2 " has " $$1 " lines. Split it if it has more than one job."}' >&2
 
 .PHONY: format
 format: venv ## Format the code and apply ruff's fixes

@@ -72,7 +72,8 @@ class _Loader:
 
 def _resolve(module: ModuleType, name: str) -> object:
     """An old name of the module: its own entry in the table, or else the same name in the module's successor."""
-    names, successor = _NAMES.get(module.__name__, {}), _MODULES.get(module.__name__)
+    names = _NAMES.get(module.__name__, {})
+    successor = _MODULES.get(module.__name__)
     if name == "__all__":
         inherited = vars(import_module(successor)) if successor else ()
         return sorted(each for each in {*vars(module), *inherited, *names} if not each.startswith("_"))

@@ -248,7 +248,8 @@ def apply_objects(observed: Observation, release: Release) -> tuple[Step, ...]:
 
 def _mounted_object_steps(observed: Observation, release: Release, why: str) -> tuple[Step, ...]:
     """Return the steps for the Secrets and the ConfigMap. Before the first pod exists, they can run concurrently."""
-    certificates, users = tls.certificate_steps(observed), auth.user_steps(observed)
+    certificates = tls.certificate_steps(observed)
+    users = auth.user_steps(observed)
     apply = Apply(bootstrap.desired_config_map(observed, release))
     config_map = Step(apply, f"{why}: writing the settings and the initial masters", alone=True)
     keys = tuple(filter(None, (keystore.legacy_s3_secret_step(observed), keystore.keystore_step(observed))))

@@ -26,7 +26,9 @@ from etcd_operator.observe.tls import CERTIFICATE_CRD
 def affected(resource: Resource, old: Any, new: Any, world: World) -> Iterable[Key]:
     """Return the keys of the resources to reconcile after this change."""
     meta = (new or old).metadata
-    namespace, name, changed = meta.namespace, meta.name, old is not None and new is not None
+    namespace = meta.namespace
+    name = meta.name
+    changed = old is not None and new is not None
     if resource == CRD:
         return cluster_keys(world) if name in (POD_MONITOR_CRD, CERTIFICATE_CRD) and not changed else ()
     if resource == SECRET:

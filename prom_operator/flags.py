@@ -108,7 +108,8 @@ def watched_namespaces(given: Settings | None) -> Sequence[str | None]:
 
 def parse_selector(text: str) -> LabelSelector:
     """Parse a label selector in the syntax of `kubectl --selector`."""
-    requirements, position = [], 0
+    requirements = []
+    position = 0
     while position < len(text.rstrip()):
         found = _REQUIREMENT.match(text, position)
         if found is None:

@@ -20,7 +20,8 @@ def why_unmanaged(resource: CustomResource, world: World) -> str:
     if name := getattr(resource.spec, "prometheus_name", None):
         find = partial(world.custom[v1.KIND.key].get, resource.metadata.namespace)
         resource = find(name) or find(copy_name(resource.metadata.uid)) or resource
-    settings, meta = settings_of(world), resource.metadata
+    settings = settings_of(world)
+    meta = resource.metadata
     by_kind = {alertmanager.KIND.key: settings.alertmanager, thanos_ruler.KIND.key: settings.thanos_ruler}
     own = by_kind.get(resource.kind.key, settings.prometheus)
     subject = f"{resource.kind.resource.kind} {meta.namespace}/{meta.name}"

@@ -121,5 +121,6 @@ def _keys_with_budget(old: RawObject | None, new: RawObject | None, world: World
 def workload_owner(observed: Object) -> Key | None:
     """Return the resource that a pod, PVC or StatefulSet belongs to, whichever operator created it."""
     labels = observed.metadata.labels
-    kind, name = _KIND_BY_APPLICATION.get(labels.get(APPLICATION, "")), labels.get(INSTANCE)
+    kind = _KIND_BY_APPLICATION.get(labels.get(APPLICATION, ""))
+    name = labels.get(INSTANCE)
     return owner_key(observed) or (Key(kind, observed.metadata.namespace, name) if kind and name else None)

@@ -104,7 +104,8 @@ def _generate(
     from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat, load_pem_private_key
 
     # Every TLS library supports P-256, and generating such a key is about 1,000 times faster than with RSA.
-    key, is_ca = ec.generate_private_key(ec.SECP256R1()), ca is None
+    key = ec.generate_private_key(ec.SECP256R1())
+    is_ca = ca is None
     attributes = {x509.NameOID.ORGANIZATION_NAME: identity.organization, x509.NameOID.COMMON_NAME: identity.common_name}
     subject = x509.Name([x509.NameAttribute(oid, value) for oid, value in attributes.items() if value])
     usage = x509.KeyUsage(

@@ -195,5 +195,6 @@ def _cross_signer_changed(
 
 
 def _trust_is_outdated(observed: ObservedCertificates, part: str) -> bool:
-    leaf, ca = observed.leaves.get(part), observed.authority
+    leaf = observed.leaves.get(part)
+    ca = observed.authority
     return leaf is not None and ca is not None and leaf.trust != str(ca.trust)

@@ -6,8 +6,10 @@ from collections.abc import Collection, Sequence
 
 from msgspec import Struct
 
-CERTIFICATE, KEY, CA_BUNDLE = "tls.crt", "tls.key", "ca.crt"
-"""File names inside the container, regardless of the keys in the Secret."""
+# File names inside the container, regardless of the keys in the Secret.
+CERTIFICATE = "tls.crt"
+KEY = "tls.key"
+CA_BUNDLE = "ca.crt"
 CA_KEY = "ca.key"
 """The private key of a CA that the user provides."""
 

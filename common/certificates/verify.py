@@ -29,7 +29,8 @@ def untrusted_issuer(chain: bytes, bundle: bytes) -> str:
     `chain` is the certificate followed by its intermediate CAs. Raises InvalidCertificate.
     """
     leaf, *intermediates = load_certificates(chain)[:MAX_CHAIN_LENGTH]
-    anchors, reached = load_certificates(bundle), [leaf]
+    anchors = load_certificates(bundle)
+    reached = [leaf]
     for certificate in reached:
         if certificate in anchors or any(is_issued_by(certificate, anchor) for anchor in anchors):
             return ""

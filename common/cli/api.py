@@ -229,7 +229,8 @@ def _rest_client(access: ClientConfig) -> RESTClientObject:
     configuration.retries = urllib3.Retry(
         3, connect=0, other=0, redirect=False, allowed_methods={"GET"}, raise_on_status=False
     )
-    configuration.proxy, configuration.no_proxy = access.proxy, ""
+    configuration.proxy = access.proxy
+    configuration.no_proxy = ""
     if configuration.proxy and (credentials := urllib3.util.parse_url(configuration.proxy).auth):
         configuration.proxy_headers = urllib3.make_headers(proxy_basic_auth=credentials)
     if access.insecure:

@@ -173,7 +173,8 @@ def _poll(api: Api, cluster: Cluster, timeout: float) -> Iterator[tuple[Cluster,
     """Yield the live resource with its pods and state, until the timeout raises CommandError."""
     deadline = time.monotonic() + timeout
     while True:
-        live, pods = replace(cluster, object=_reread(api, cluster)), member_pods(api, cluster)
+        live = replace(cluster, object=_reread(api, cluster))
+        pods = member_pods(api, cluster)
         state = cluster_state(live, sum(map(is_ready, pods)))
         yield live, pods, state
         if timeout and time.monotonic() >= deadline:

@@ -67,7 +67,8 @@ def console(*, stderr: bool = False) -> Console:
 
 def show(lines: Iterable[Line], *, stderr: bool = False) -> None:
     """Print lines. They have styles only on a terminal, and not with NO_COLOR."""
-    stream, lines = sys.stderr if stderr else sys.stdout, list(lines)
+    stream = sys.stderr if stderr else sys.stdout
+    lines = list(lines)
     if lines and (stream.isatty() or os.environ.get("FORCE_COLOR")) and not os.environ.get("NO_COLOR"):
         console(stderr=stderr).print(rich_text(lines))
     else:
@@ -114,7 +115,8 @@ def table(
     sizes = [[_width(cell) for cell in row] for row in cells]
     widths = dict(enumerate(max(column) for column in zip(*sizes, strict=True)))
     text_width = widths.popitem()[1] if prose and widths else 0
-    width, gap = (width or terminal_width() or sys.maxsize) - len(indent), COLUMN_GAP
+    width = (width or terminal_width() or sys.maxsize) - len(indent)
+    gap = COLUMN_GAP
     if sum(widths.values()) + gap * (len(widths) - (not prose)) + min(text_width, MIN_PROSE_WIDTH) > width:
         gap -= 1
         for name in (name for name in optional if name in header):

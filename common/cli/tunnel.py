@@ -75,7 +75,10 @@ class Tunnel:
         local_port: int = 0,
         on_error: Callable[[str], None] = lambda message: None,
     ) -> None:
-        self._api, self._namespace, self._pod, self._port = api, namespace, pod, port
+        self._api = api
+        self._namespace = namespace
+        self._pod = pod
+        self._port = port
         self._on_error = on_error
         try:
             self._listener = socket.create_server((LOOPBACK, local_port))

@@ -19,7 +19,8 @@ from common.kube.resource import Resource
 
 REGISTRY = CollectorRegistry()
 ProcessCollector(registry=REGISTRY)
-_counter, _gauge = partial(Counter, registry=REGISTRY), partial(Gauge, registry=REGISTRY)
+_counter = partial(Counter, registry=REGISTRY)
+_gauge = partial(Gauge, registry=REGISTRY)
 
 RECONCILES = _counter("controller_runtime_reconcile", "Number of reconciles, by result.", ["controller", "result"])
 RECONCILE_ERRORS = _counter("controller_runtime_reconcile_errors", "Number of failed reconciles.", ["controller"])

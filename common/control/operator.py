@@ -183,7 +183,8 @@ class World:
 
         Its deletion event will then be ignored, so the resources that wait for its name are enqueued here.
         """
-        meta, store = resource.metadata, self.custom[resource.kind.key]
+        meta = resource.metadata
+        store = self.custom[resource.kind.key]
         cached = store.get(meta.namespace, meta.name)
         if cached is not None and cached.metadata.uid == meta.uid:
             store.discard(meta.namespace, meta.name)

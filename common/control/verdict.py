@@ -10,7 +10,9 @@ from collections.abc import Iterator, Sequence
 from common.control.plan import Condition, Plan, SpecFinding
 
 MAX_MESSAGE_LENGTH = 1500
-MAINTENANCE_PENDING, HIBERNATED, HIBERNATION_REFUSED = "MaintenancePending", "Hibernated", "HibernationRefused"
+MAINTENANCE_PENDING = "MaintenancePending"
+HIBERNATED = "Hibernated"
+HIBERNATION_REFUSED = "HibernationRefused"
 STANDBY = "Standby"
 RESIZED_IN_PLACE = "ResizedInPlace"
 OPERATIONS = "OperationsInProgress"

@@ -95,7 +95,8 @@ class Applier:
 
     def needed(self, manifest: Manifest) -> bool:
         """Whether `apply` would send a request. This check uses only the caches."""
-        object_key, desired = _object_key(manifest), with_applied_hash(manifest)
+        object_key = _object_key(manifest)
+        desired = with_applied_hash(manifest)
         if object_key[0] not in self._stores:
             return not self._was_recently_applied(object_key, desired)
         return not self._is_in_sync(object_key, desired, self._cached(*object_key))
@@ -127,7 +128,8 @@ class Applier:
 
     async def apply(self, manifest: Manifest) -> bool:
         """Apply the manifest unless the object is in sync. Return whether anything was written. Raises NameTaken."""
-        object_key, desired = _object_key(manifest), with_applied_hash(manifest)
+        object_key = _object_key(manifest)
+        desired = with_applied_hash(manifest)
         resource, namespace, name = object_key
         store = self._stores.get(resource)
         if store is None and self._was_recently_applied(object_key, desired):

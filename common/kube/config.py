@@ -129,7 +129,8 @@ def in_cluster_config(host: str, port: str, account: Path = SERVICE_ACCOUNT) -> 
 
 def _from_files(paths: list[Path], context: str | None) -> ClientConfig:
     config = load(paths, context or "")
-    name, files = context or config.current_context, ", ".join(map(str, paths))
+    name = context or config.current_context
+    files = ", ".join(map(str, paths))
     if (chosen := config.contexts.get(name)) is None:
         problem = f"Found no context {name!r}" if name else "Found no current-context"
         available = ", ".join(sorted(config.contexts)) or "none"

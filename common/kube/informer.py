@@ -135,7 +135,8 @@ class Informer(Generic[T]):
 
     async def _list_and_watch(self, namespace: str | None) -> None:
         backoff = Backoff(INITIAL_BACKOFF_SECONDS, MAX_BACKOFF_SECONDS)
-        clock, fields = asyncio.get_running_loop().time, self._log_fields(namespace)
+        clock = asyncio.get_running_loop().time
+        fields = self._log_fields(namespace)
         while True:
             since = clock()
             try:

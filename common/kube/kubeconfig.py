@@ -111,7 +111,8 @@ def load(paths: Sequence[Path], context: str | None = None) -> Kubeconfig:
         name: Context(*(str(entry.get(field) or "") for field in ("cluster", "user", "namespace")))
         for name, (entry, _) in files.entries("context").items()
     }
-    clusters, users = files.entries("cluster"), files.entries("user")
+    clusters = files.entries("cluster")
+    users = files.entries("user")
     if context is not None:
         chosen = contexts.get(context or files.current_context, Context())
         clusters = {name: entry for name, entry in clusters.items() if name == chosen.cluster}
@@ -164,7 +165,8 @@ class _Files:
     def entries(self, kind: str) -> _Entries:
         found: _Entries = {}
         for node in self._merger.config.value[f"{kind}s"] if self._merger.config else ():
-            item, path = node.value, self._originals.get(node.path, Path(node.path))
+            item = node.value
+            path = self._originals.get(node.path, Path(node.path))
             if not isinstance(item, dict) or "name" not in item or not isinstance(item.get(kind) or {}, dict):
                 raise _malformed(path)
             found[str(item["name"])] = item.get(kind) or {}, path

@@ -65,7 +65,8 @@ async def write_owned(client: Client, manifest: Manifest, field_manager: str, li
 
     Raises NameTaken if it belongs to something else, and Conflict if it was deleted or replaced meanwhile.
     """
-    kind, meta = manifest["kind"], manifest["metadata"]
+    kind = manifest["kind"]
+    meta = manifest["metadata"]
     if live is None:
         try:
             return await create_only(client, manifest, field_manager)

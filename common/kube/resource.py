@@ -90,7 +90,8 @@ def declare(resources: Iterable[Resource]) -> None:
 
 def resource_of(manifest: JsonMapping) -> Resource:
     """Return the resource type of a manifest. Raises KeyError for one that is neither built in nor declared."""
-    version, kind = manifest["apiVersion"], manifest["kind"]
+    version = manifest["apiVersion"]
+    kind = manifest["kind"]
     if (found := _BY_KIND.get((version, kind))) is None:
         raise KeyError(f"The kind {kind} of {version} is unknown. Add it to Operator.watches or Operator.unwatched.")
     return found

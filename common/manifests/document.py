@@ -128,7 +128,8 @@ class Document:
         """
         if len(self.nearest(field)[0]) < 2:
             named = _FIELD_IN_MESSAGE.search(message)
-            field, shown = named[0] if named else "", bool(named and message.startswith(f"{named[0]}: "))
+            field = named[0] if named else ""
+            shown = bool(named and message.startswith(f"{named[0]}: "))
         else:
             shown = True
         for prefix in (field, field.removeprefix("spec.")) if shown else ():

@@ -84,11 +84,13 @@ def _value_events(text: str) -> Iterator[Any]:
 
 
 def _parts(text: str) -> Iterator[tuple[str, int]]:
-    start, line = 0, 1
+    start = 0
+    line = 1
     for separator in _SEPARATOR.finditer(text):
         yield text[start : separator.start()].removeprefix("\ufeff"), line
         end = separator.end() + 1
-        start, line = end, line + text.count("\n", start, end)
+        line += text.count("\n", start, end)
+        start = end
     yield text[start:].removeprefix("\ufeff"), line
 
 
@@ -105,7 +107,8 @@ class _Part:
             values = usage.values
             if self._parse_json():
                 return self._tree.documents
-            usage.values, self._tree = values, TreeBuilder(usage)
+            self._tree = TreeBuilder(usage)
+            usage.values = values
         self._parse_yaml()
         return self._tree.documents
 
@@ -119,7 +122,8 @@ class _Part:
                 self._add_token(token[2])
                 if not self._tree.depth:
                     msgspec.json.decode(self._text[start:offset], type=msgspec.Raw)  # checks commas and colons
-                    start, complete = offset, complete + 1
+                    start = offset
+                    complete += 1
         except (ValueError, msgspec.DecodeError):
             pass
         if complete and _JSON_START.match(self._text, start):
@@ -167,7 +171,8 @@ def _syntax_error(error: yaml.MarkedYAMLError, text: str, first_line: int) -> tu
     line = first_line + text.count("\n", 0, index)
     if error.problem == "exceeded maximum nesting depth":  # recent versions of libyaml notice it first
         return line, TOO_DEEP
-    before, after = text[max(0, index - _CONTEXT_LENGTH) : index], text[index : index + _CONTEXT_LENGTH]
+    before = text[max(0, index - _CONTEXT_LENGTH) : index]
+    after = text[index : index + _CONTEXT_LENGTH]
     written = "\n".join(before.split("\n")[-2:]) + after.partition("\n")[0]  # the cause is often a line earlier
     message = f"Invalid YAML: {error.problem}"
     if context is not None and first_line + context.line != line:

@@ -90,7 +90,8 @@ class TreeBuilder:
         parent.values += node.values
         parent.characters += node.characters
         parent.depth = max(parent.depth, node.depth + 1)
-        key, parent.key = parent.key, None
+        key = parent.key
+        parent.key = None
         if key is None:
             _children(parent.position)[len(parent.value)] = node.position
             parent.value.append(node.value)

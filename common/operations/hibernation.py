@@ -127,11 +127,14 @@ def with_hibernation(
     """
     settled = hibernation.requested and hibernation.stopped and not pods
     if settled:
-        code, message = HIBERNATED, "All pods are stopped, and the volumes are kept. To start them, run `triad resume`"
+        code = HIBERNATED
+        message = "All pods are stopped, and the volumes are kept. To start them, run `triad resume`"
     elif hibernation.requested:
-        code, message = HIBERNATING, f"Stopping {format_names(pods) or 'the pods'}"
+        code = HIBERNATING
+        message = f"Stopping {format_names(pods) or 'the pods'}"
     else:
-        code, message = RESUMING, "Preparing to start the pods"
+        code = RESUMING
+        message = "Preparing to start the pods"
     health = {
         "Available": Condition("Available", "False", code, message),
         "Progressing": Condition("Progressing", "False" if settled else "True", code, message),

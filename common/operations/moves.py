@@ -103,7 +103,8 @@ def needs_new_volumes(template: VolumeSpec, desired: VolumeSpec) -> bool:
 
 def _differs(pvc: ObservedPVC, move: Move) -> bool:
     """A PVC that is smaller than both sizes comes from a reverted edit, and its class may not allow expansion."""
-    origin, target = move.origin, move.target
+    origin = move.origin
+    target = move.target
     too_large = target.size < origin.size and pvc.least > target.size
     too_small = pvc.requested < min(origin.size, target.size)
     return too_large or too_small or pvc.storage_class != (target.storage_class or origin.storage_class)

@@ -30,7 +30,9 @@ async def observe_imbalance(pods: Sequence[Pod], outage: int, world: World, look
     if lookup is None or count < max(outage, 2) or not all(pod.ready for pod in pods):
         return None
     crowd = sorted((pod for pod in pods if pod.spec.node_name == node), key=lambda pod: pod.metadata.name)
-    names, targets, movable = tuple(pod.metadata.name for pod in crowd), set[str](), {}
+    names = tuple(pod.metadata.name for pod in crowd)
+    targets = set[str]()
+    movable = {}
     try:
         free = [n for n in await lookup.all(NODE, Node) if n.is_usable and counts[n.metadata.name] + 1 < max(outage, 2)]
         for pod in crowd if free else ():

@@ -141,7 +141,8 @@ class PodConstraints(Object, kw_only=True):
 
     def fits(self, node: Node) -> bool:
         """Whether its selectors and tolerations allow the node."""
-        spec, repelling = self.spec, (t for t in node.spec.taints if t.effect != "PreferNoSchedule")
+        spec = self.spec
+        repelling = (t for t in node.spec.taints if t.effect != "PreferNoSchedule")
         return (
             spec.node_selector.items() <= node.metadata.labels.items()
             and spec.affinity.node_affinity.required.selects(node)

@@ -43,10 +43,14 @@ def read_operations(
     stopped = any(HIBERNATED_REPLICAS in found.metadata.annotations for found in stateful_sets)
     if resource.kind.operations is None:
         return Operations()
-    reader, spec = _Annotations(resource.metadata.annotations), resource.spec
+    reader = _Annotations(resource.metadata.annotations)
+    spec = resource.spec
     windows: Sequence[api.MaintenanceWindow] | None
     if resource.kind.operations == "spec":
-        windows, hibernated, rebalancing, max_size = spec.maintenance_windows, spec.hibernated, spec.rebalancing, 0
+        windows = spec.maintenance_windows
+        hibernated = spec.hibernated
+        rebalancing = spec.rebalancing
+        max_size = 0
     else:
         windows = reader.windows()
         max_size = to_bytes(reader.valid(user_keys.STORAGE_MAX_SIZE) or 0)

@@ -137,7 +137,8 @@ def _snapshot_program(app: ReplicatedApplication, backups: Backups, arguments: S
 
     def work() -> bytes:
         request = entrypoint.request_from(entrypoint.UploadRequest, options, owner=_owner(options))
-        storage, now = open_storage(request.place), time.time()
+        storage = open_storage(request.place)
+        now = time.time()
         name = f"{socket.gethostname()[-5:]}.{backups.extension}"  # the pod's name keeps concurrent Jobs' keys apart
 
         def upload() -> Manifest:

@@ -206,7 +206,8 @@ def claim_template(app: ReplicatedApplication, observed: ClusterObservation, nam
 
 def stateful_set(app: ReplicatedApplication, observed: ClusterObservation, replicas: int) -> JsonDict:
     """Return the StatefulSet."""
-    key, annotations = observed.key, pod_annotations(app, observed)
+    key = observed.key
+    annotations = pod_annotations(app, observed)
     spec = _TEMPLATES.render(
         "stateful_set",
         name=key.name,
@@ -268,7 +269,8 @@ def job_template(
     optional: Mapping[str, object] | None = None,
 ) -> JobTemplate:
     """Return a Job that runs a program of jobs.py. An older image ignores the `optional` options."""
-    key, meta = observed.key, observed.resource.metadata
+    key = observed.key
+    meta = observed.resource.metadata
     common = {"prefix": key_prefix(to, key.namespace, key.name), "owner": f"{key.namespace}/{key.name}"}
     arguments = {**bucket_options(to), "path-style": to.path_style, **common, "owner-uid": meta.uid, **options}
     mounts: list[Manifest] = [{"name": "tmp", "mountPath": "/tmp"}]  # noqa: S108

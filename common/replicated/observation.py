@@ -32,9 +32,12 @@ SpecT = TypeVar("SpecT", bound=ClusterSpec, covariant=True, default=ClusterSpec)
 AppSpecT = TypeVar("AppSpecT", bound=ClusterSpec, default=Any)
 FactsT = TypeVar("FactsT", default=Any)
 
-BOOTSTRAP, RESTORED, REMOVED_PVC = "BOOTSTRAP", "RESTORED", "REMOVED_PVC"
-"""The core's keys in the state: the pod that may create empty data, the snapshot that filled the first volume, and
-the UID of the last removed member's PVC."""
+BOOTSTRAP = "BOOTSTRAP"
+"""State key for the pod that may create empty data."""
+RESTORED = "RESTORED"
+"""State key for the snapshot that filled the first volume."""
+REMOVED_PVC = "REMOVED_PVC"
+"""State key for the UID of the last removed member's PVC."""
 CORE = "core"
 """The identity of the core's operations, which distinguishes them from an application's of the same type."""
 

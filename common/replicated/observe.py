@@ -127,7 +127,8 @@ def _members(app: ReplicatedApplication, key: Key, world: World) -> dict[int, Me
     members: dict[int, Member] = {}
     for ordinal in range(MAX_MEMBERS):
         name = f"{key.name}-{ordinal}"
-        pod, pvc = pods.get(name), pvcs.get(f"data-{name}")
+        pod = pods.get(name)
+        pvc = pvcs.get(f"data-{name}")
         if pod is not None:
             problem = "" if pod.ready else f"is not ready. {snapshots.pod_start_error([pod])}".rstrip(". ")
             version = next((image_tag(c.image) for c in pod.spec.containers if c.name == app.name), "")

@@ -62,7 +62,9 @@ class CallError(Exception):
 def build_operator(application: ReplicatedApplication[AppSpecT, FactsT]) -> Operator:
     """Return the operator of an application."""
     app: ReplicatedApplication = application
-    name, act, (snapshot, restore) = app.operator_name, partial(_act, app), app.run_kinds
+    name = app.operator_name
+    act = partial(_act, app)
+    (snapshot, restore) = app.run_kinds
     reconcilers: list[Reconciler] = [Reconciler((app.kind,), partial(observe, app), partial(analyze, app), act)]
     if app.backups is not None:
         reconcilers += [

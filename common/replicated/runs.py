@@ -72,7 +72,8 @@ async def observe_restore(
     app: ReplicatedApplication, key: Key, resource: CustomResource[RestoreSpec], world: World
 ) -> Restore:
     """Observe the target of a restore."""
-    target, meta = Key(app.kind.key, key.namespace, resource.spec.cluster_name), resource.metadata
+    target = Key(app.kind.key, key.namespace, resource.spec.cluster_name)
+    meta = resource.metadata
     cluster = world.resource(target)
     own = cluster is not None and cluster.metadata.annotations.get(CREATED_BY_RESTORE) == meta.uid
     return Restore(
@@ -88,12 +89,14 @@ async def observe_restore(
 
 def analyze_restore(app: ReplicatedApplication, observed: Restore) -> Plan:
     """Create the cluster with `restoreFrom`, and report what becomes of it. No data is ever overwritten."""
-    name, cluster = observed.spec.cluster_name, observed.cluster
+    name = observed.spec.cluster_name
+    cluster = observed.cluster
     if observed.status.get("phase") in on_demand.FINAL_PHASES:
         return _finished(observed.status)
     if (failure := _failure(observed)) is not None:
         return _finished(on_demand.final_status(observed, failure))
-    steps, message = tuple[Step, ...](), f"Creating {app.kind.resource.kind} {name}"
+    steps = tuple[Step, ...]()
+    message = f"Creating {app.kind.resource.kind} {name}"
     if cluster is None:
         if app.validate is not None:
             app.validate(observed.spec.template)
@@ -111,7 +114,8 @@ def analyze_restore(app: ReplicatedApplication, observed: Restore) -> Plan:
 
 
 def _failure(observed: Restore) -> Reason | None:
-    name, job = observed.spec.cluster_name, observed.cluster.restore if observed.cluster else None
+    name = observed.spec.cluster_name
+    job = observed.cluster.restore if observed.cluster else None
     if observed.is_name_taken:
         return Reason("NameTaken", f"Cluster {name} or its PVCs already exist; restore under another name")
     if observed.cluster is None and observed.status.get("phase") == "Running":

@@ -23,7 +23,8 @@ def breaking_changes(old_crd: Node, new_crd: Node) -> list[str]:
 
     A changed pattern or CEL rule is always listed, because there is no general way to tell whether it accepts more.
     """
-    old, new = old_crd["spec"], new_crd["spec"]
+    old = old_crd["spec"]
+    new = new_crd["spec"]
     changes = [f"{part} changed" for part in ("group", "scope") if old[part] != new[part]]
     changes += [f"names.{n} changed" for n in ("kind", "plural") if old["names"][n] != new["names"][n]]
     changes += [f"short name {name} removed" for name in _only_in(old["names"], new["names"], "shortNames")]
@@ -57,7 +58,8 @@ def _schema(old: Node, new: Node, path: str) -> list[str]:
             changes.append(f"{place} removed")
     changes += [f"{path}.{name} is required now" for name in _only_in(new, old, "required")]
     for inner, mark in (("items", "[]"), ("additionalProperties", "{}")):
-        before, after = old.get(inner), new.get(inner)
+        before = old.get(inner)
+        after = new.get(inner)
         if isinstance(before, Mapping) and isinstance(after, Mapping):
             changes += _schema(before, after, path + mark)
         elif isinstance(before, Mapping) and not new.get(PRESERVE_UNKNOWN_FIELDS):
@@ -66,7 +68,8 @@ def _schema(old: Node, new: Node, path: str) -> list[str]:
 
 
 def _type(old: Node, new: Node, path: str) -> list[str]:
-    was, now = old.get("type"), new.get("type")
+    was = old.get("type")
+    now = new.get("type")
     if was == now:
         widened = not old.get(INT_OR_STRING) or new.get(INT_OR_STRING) or (now is None and _accepts_anything(new))
     elif now is None:
@@ -114,7 +117,8 @@ def _limits(old: Node, new: Node, path: str) -> list[str]:
 
 
 def _changed(old: Node, new: Node, path: str) -> list[str]:
-    old, new = with_pattern(old), with_pattern(new)
+    old = with_pattern(old)
+    new = with_pattern(new)
     changes = []
     for name in ("pattern", "format"):
         if name in new and new[name] != old.get(name):

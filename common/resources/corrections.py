@@ -39,7 +39,8 @@ def _candidates(text: str, pattern: str, name: object) -> Iterator[list[str]]:
     if (amount := _AMOUNT.fullmatch(text)) is not None:
         if re.search(r",[0-9]{3}\Z", amount[1]):
             return  # 1,500 is a fraction in some countries, and not in others
-        number, unit = amount[1].replace(",", "."), amount[2]
+        number = amount[1].replace(",", ".")
+        unit = amount[2]
         if pattern == QUANTITY_PATTERN and not Decimal(number):
             return  # no unit makes it enough
         if name == "cpu":

@@ -114,7 +114,8 @@ def _drop_null(raw: object, steps: list[re.Match[str]]) -> object:
     if not steps:
         return None
     step, *rest = steps
-    name, index = step["name"], step["index"]
+    name = step["name"]
+    index = step["index"]
     if name is not None and isinstance(raw, Mapping) and name in raw:
         if not rest:
             return {k: v for k, v in raw.items() if k != name} if raw[name] is None else None

@@ -78,7 +78,8 @@ def differences(crds: Iterable[CrdSpec], kinds: Iterable[Kind], shapes: Shapes, 
         ours.setdefault(kind.key, {})[kind.resource.version] = kind
     found: set[Difference] = set()
     for crd in crds:
-        name, versions = crd.names.kind, ours.get(f"{crd.names.kind}.{crd.group}")
+        name = crd.names.kind
+        versions = ours.get(f"{crd.names.kind}.{crd.group}")
         for version in (version for version in crd.versions if version.served):
             if versions is None:
                 found.add(Difference(name, version.name, "", "kind", "the kind is not served"))

@@ -8,7 +8,8 @@ from common.kube.json_types import JsonDict, JsonMapping
 from common.resources.fields import PATTERN_DESCRIPTIONS
 
 RULES = "x-kubernetes-validations"
-_PREFIX, _SUFFIX = 'self.matches(r"', '")'
+_PREFIX = 'self.matches(r"'
+_SUFFIX = '")'
 _MAX_OCCURRENCES = 4096
 """The API server refuses a CRD if a rule's worst case, all items at their full length, exceeds its cost budget."""
 

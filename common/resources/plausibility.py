@@ -84,7 +84,8 @@ def _mistake(path: FieldPath, value: str, siblings: JsonDict) -> Mistake | None:
         return None
     if parent in _SIZES.get(name, ()):
         return _too_few_bytes(path, amount, fatal=parent != "requests" or name == "storage")
-    millions, requested = amount["unit"].startswith("M"), parent == "requests"
+    millions = amount["unit"].startswith("M")
+    requested = parent == "requests"
     too_many = millions or (requested and not amount["unit"] and number >= MAX_CORES)
     if name == "cpu" and parent in ("requests", "limits") and too_many:
         message = f"{value} is {'millions of' if millions else value} cores. Did you mean {amount['number']}m?"
@@ -93,7 +94,8 @@ def _mistake(path: FieldPath, value: str, siblings: JsonDict) -> Mistake | None:
 
 
 def _too_few_bytes(path: FieldPath, amount: re.Match[str], *, fatal: bool) -> Mistake | None:
-    number, milli = float(amount["number"]), amount["unit"] == "m"
+    number = float(amount["number"])
+    milli = amount["unit"] == "m"
     size = number / 1000 if milli else number
     if amount["unit"].startswith("M") or size >= MEBIBYTE:
         return None

@@ -15,7 +15,8 @@ class RenamedFields(StructMeta):
 
     def __new__(cls, name: str, bases: tuple[type, ...], namespace: dict[str, Any], **options: Any) -> RenamedFields:
         """Create the class. It must have no `__post_init__`, and its renamed fields need defaults."""
-        fields, aliases = namespace.get("__annotations__", {}), ALIASES["members"]
+        fields = namespace.get("__annotations__", {})
+        aliases = ALIASES["members"]
         renamed = {
             old: new
             for old, new in aliases.get(namespace.get("__module__", ""), {}).get(name, {}).items()

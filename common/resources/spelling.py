@@ -65,7 +65,8 @@ def normalize(raw: object, type_: object, api: LegacyAPI, *, exact: bool = False
     """
     matcher = _Matcher(api, exact)
     spec = matcher.value(raw, _fields_of(type_), "spec")
-    ignored, more = matcher.ignored[:MAX_REPORTED_KEYS], len(matcher.ignored) - MAX_REPORTED_KEYS
+    ignored = matcher.ignored[:MAX_REPORTED_KEYS]
+    more = len(matcher.ignored) - MAX_REPORTED_KEYS
     return spec, (*ignored, *([f"{more} more keys"] if more > 0 else []))
 
 
@@ -126,9 +127,11 @@ class _Matcher:
         winner: str | None = name if name in keys else keys[-1]
         why = f"{winner} takes precedence"
         if winner != name and f"{path}.{name}" in self._api.guarded:
-            winner, why = None, f"write it as {name}"
+            winner = None
+            why = f"write it as {name}"
         elif winner != name and self._exact:
-            winner, why = None, f"read as {name} from the next rollout on"
+            winner = None
+            why = f"read as {name} from the next rollout on"
         self.ignored += (f"{path}.{key} ({why})" for key in keys if key != winner)
         return winner
 

@@ -7,7 +7,9 @@ from collections.abc import Collection
 
 from common.control.outcome import format_names
 
-CA, CREDENTIALS_FILE, CONFIG_FILE = "ca.crt", "credentials", "config"
+CA = "ca.crt"
+CREDENTIALS_FILE = "credentials"
+CONFIG_FILE = "config"
 SETTINGS = ("aws_access_key_id", "aws_secret_access_key", "aws_session_token")
 """What the AWS SDKs call the three values."""
 OWN_NAMES = ("access-key", "secret-key", "session-token")
@@ -19,8 +21,10 @@ AZURE_NAMES = {
 }
 GCS_KEY = "credentials.json"
 _SERVICE_ACCOUNT_FIELDS = ("client_id", "client_email", "private_key", "private_key_id")
-CURRENT_KEY, MORE_RECIPIENTS = "key.txt", "recipients.txt"
-"""In the Secret for client-side encryption: the key for new backups, and further public keys that can read them."""
+CURRENT_KEY = "key.txt"
+"""In the Secret for client-side encryption: the key for new backups."""
+MORE_RECIPIENTS = "recipients.txt"
+"""In the same Secret: further public keys that can read new backups."""
 
 
 def key_names(present: Collection[str]) -> dict[str, str]:

@@ -36,7 +36,8 @@ def killed_after_each_write(
     `target` names an Operator or a ReplicatedApplication, as `module:attribute`. The result returns the steps so far.
     Status, events and repeats of an earlier step do not count. Raises RuntimeError if the operator exits by itself.
     """
-    stop, failures = threading.Event(), list[int]()
+    stop = threading.Event()
+    failures = list[int]()
     with TemporaryDirectory() as directory, log.open("ab") as output:
         journal = Path(directory, "journal")
         journal.touch()
@@ -71,7 +72,8 @@ def killed_after_each_write(
 def _run(target: str, journal: Path, arguments: list[str]) -> int:
     found = pkgutil.resolve_name(target)
     operator: Operator = build_operator(found) if isinstance(found, ReplicatedApplication) else found
-    lines, send = journal.read_text().splitlines(), Transport.request
+    lines = journal.read_text().splitlines()
+    send = Transport.request
     writes = {line.partition(" ")[0] for line in lines}
     # A call counts again once something was written since. Checks that precede a write are repeated on every start.
     since_write = max((number for number, line in enumerate(lines) if not line.startswith("call ")), default=0)

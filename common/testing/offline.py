@@ -51,7 +51,8 @@ def observe_example(
 
     Its pods and PVCs were created from `deployed`, which defaults to `spec`. The time is 2026-01-01T00:00:00Z.
     """
-    app, before = application, deployed or spec
+    app = application
+    before = deployed or spec
     meta = ObjectMeta(name="db", namespace="default", uid="db")
     status = {"conditions": [{"type": "Available", "status": "True", "reason": "Serving"}]}
     resource = CustomResource(metadata=meta, kind=app.kind, spec=spec, status=status)
@@ -69,7 +70,8 @@ def observe_example(
     observed = replace(observed, certificates=ObservedCertificates(authority=ca, leaves=leaves))
     earlier = replace(observed, resource=replace(resource, spec=before))
     annotations = objects.pod_annotations(app, earlier)
-    size, storage_class = to_bytes(before.storage.size), before.storage.storage_class_name or ""
+    size = to_bytes(before.storage.size)
+    storage_class = before.storage.storage_class_name or ""
     members = tuple(
         Member(
             name=(name := f"db-{ordinal}"),

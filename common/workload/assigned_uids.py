@@ -45,7 +45,8 @@ def uses_assigned_uids(
 
 def without_fixed_ids(patch: JsonMapping) -> JsonDict:
     """Extend a user's pod template so that it removes the default IDs. IDs that the user sets stay."""
-    metadata, spec = as_mapping(patch.get("metadata")), as_mapping(patch.get("spec"))
+    metadata = as_mapping(patch.get("metadata"))
+    spec = as_mapping(patch.get("spec"))
     security = spec.get("securityContext", {})
     if isinstance(security, Mapping) and "$patch" not in security:
         spec = {**spec, "securityContext": {**dict.fromkeys(ID_FIELDS), **security}}

@@ -38,8 +38,10 @@ def merge_pod_template(generated: JsonMapping, user: JsonMapping | None) -> Json
 
 def _allow_requested_root(merged: JsonDict, patch: JsonMapping) -> None:
     """Lift the operator's runAsNonRoot where the user asks for UID 0. The kubelet would never start that container."""
-    spec, requested = as_mapping(merged.get("spec")), as_mapping(patch.get("spec"))
-    pod, own = as_mapping(spec.get("securityContext")), as_mapping(requested.get("securityContext"))
+    spec = as_mapping(merged.get("spec"))
+    requested = as_mapping(patch.get("spec"))
+    pod = as_mapping(spec.get("securityContext"))
+    own = as_mapping(requested.get("securityContext"))
     if not pod.get("runAsNonRoot") or "runAsNonRoot" in own:
         return
     if own.get("runAsUser") == 0:

@@ -54,7 +54,8 @@ class Registry(Struct, frozen=True, kw_only=True):
             return image
         host, _, path = image.partition("/")
         if not path or not _is_host(host):
-            host, path = _DOCKER_HUB[0], image
+            host = _DOCKER_HUB[0]
+            path = image
         if host in _DOCKER_HUB and "/" not in path:
             path = f"library/{path}"
         return f"{self.mirror}/{path}" if host in _MIRRORED else image

@@ -189,7 +189,8 @@ def is_due(schedule: str, now: float, last: float, within: float, time_zone: str
     period = every_seconds(schedule)
     if period is not None:
         return now - last >= period
-    cron, zone = _parse(schedule), _zone(time_zone)
+    cron = _parse(schedule)
+    zone = _zone(time_zone)
     minute = now // MINUTE_SECONDS * MINUTE_SECONDS
     while minute > max(last, now - within):
         when = datetime.fromtimestamp(minute, zone)
@@ -204,7 +205,8 @@ def next_due(schedule: str, after: float, time_zone: str | None = None) -> float
 
     A time that a change of the clocks skips is due that much later, and a repeated one only once.
     """
-    cron, zone = _parse(schedule), _zone(time_zone)
+    cron = _parse(schedule)
+    zone = _zone(time_zone)
     day = datetime.fromtimestamp(after, zone).date()
     while True:
         times = product(cron.hours, cron.minutes) if cron.includes(day) else ()
@@ -226,7 +228,8 @@ class _Cron(NamedTuple):
     """As in cron, either day field may match if both are restricted."""
 
     def includes(self, day: date) -> bool:
-        of_month, of_week = day.day in self.days, day.isoweekday() % 7 in self.weekdays
+        of_month = day.day in self.days
+        of_week = day.isoweekday() % 7 in self.weekdays
         return day.month in self.months and (of_month or of_week if self.either_day else of_month and of_week)
 
 
@@ -253,7 +256,8 @@ def _expand_field(text: str, field: CronField) -> frozenset[int]:
         if match is None:
             continue
         step = int(match["step"] or 1)
-        first, last = field.least, field.most
+        first = field.least
+        last = field.most
         if match["first"] not in ("*", "?"):
             first = parse_field_value(match["first"], field) or 0
             alone = match["last"] is None and match["step"] is None

@@ -82,7 +82,8 @@ class Application(ABC):
 
     def state(self) -> State:
         """Check that exactly the desired number of pods exist and are ready, and that the application is healthy."""
-        desired_pods, pods = self.desired_pods(self.resource()["spec"]), self.pods()
+        desired_pods = self.desired_pods(self.resource()["spec"])
+        pods = self.pods()
         ready = [p["metadata"]["name"] for p in pods if pod_is_ready(p)]
         counted = f"{len(ready)}/{desired_pods} pods ready"
         if not ready:
@@ -198,7 +199,8 @@ class Elasticsearch(Application):
 
     def scale_down_patch(self, spec: Mapping[str, Any]) -> tuple[dict[str, Any], str]:
         """Return a patch that scales a legacy spec to two data nodes and one client node, and its description."""
-        nodes, clients = int(spec["data-node-replicas"]), int(spec["client-node-replicas"])
+        nodes = int(spec["data-node-replicas"])
+        clients = int(spec["client-node-replicas"])
         description = f"{nodes} to 2 data nodes, {clients} to 1 client nodes"
         return {"data-node-replicas": 2, "client-node-replicas": 1}, description
 
@@ -209,7 +211,8 @@ class Elasticsearch(Application):
     def health_of(self, pods: list[str], desired_pods: int) -> State:
         """Check that the cluster is green and has the desired number of nodes."""
         health = self.call("GET", "/_cluster/health?timeout=1s", pod=pods[0])
-        nodes, color = health["number_of_nodes"], health["status"]
+        nodes = health["number_of_nodes"]
+        color = health["status"]
         moving = health["relocating_shards"] + health["initializing_shards"]
         text = f"{nodes} nodes, {color}" + (f", {moving} shards moving" if moving else "")
         return State(color == "green" and nodes == desired_pods, text)

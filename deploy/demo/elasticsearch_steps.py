@@ -15,7 +15,8 @@ from deploy.install.images import make_images
 from deploy.install.waiting import State
 
 INDEX = "orders"
-SNAPSHOT, COPY = "before-the-copy", "example-copy"
+SNAPSHOT = "before-the-copy"
+COPY = "example-copy"
 TARGET_VERSION = "9.2.0"
 SNAPSHOTS = {
     "scheduler-enabled": True,
@@ -107,7 +108,8 @@ class ElasticsearchSteps:
 
     def _verify_documents(self) -> None:
         """Raise AssertionError if the document counts differ or an acknowledged document is missing."""
-        original, restored = self.elasticsearch.count(INDEX), self._copy.count(INDEX)
+        original = self.elasticsearch.count(INDEX)
+        restored = self._copy.count(INDEX)
         self._say(f"  documents: {original} in {self.elasticsearch.name}, {restored} in {COPY}")
         if original != restored or original < self.client.acknowledged:
             raise AssertionError(f"Expected equal document counts of at least {self.client.acknowledged}")
@@ -123,7 +125,8 @@ class ElasticsearchSteps:
         return State(bool(scheduled), f"{len(scheduled)}, latest: {scheduled[-1]['key']}" if scheduled else "none yet")
 
     def _upgraded(self) -> State:
-        versions, health = self.elasticsearch.versions(), self.elasticsearch.state()
+        versions = self.elasticsearch.versions()
+        health = self.elasticsearch.state()
         done = health.ready and set(versions) == {TARGET_VERSION}
         return State(done, f"{versions.count(TARGET_VERSION)}/{len(versions)} nodes at {TARGET_VERSION}, {health.text}")
 

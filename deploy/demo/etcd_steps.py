@@ -20,7 +20,8 @@ from deploy.install.waiting import State
 EXAMPLE = ROOT / "deploy/etcd/examples/snapshots.yaml"
 TARGET_VERSION = "3.6.16"
 PREFIX = "demo/orders/"
-SNAPSHOT, RESTORE = "before-the-fire", "after-the-fire"
+SNAPSHOT = "before-the-fire"
+RESTORE = "after-the-fire"
 RECOVERY = "before-the-accident"
 MAX_LOSS_SECONDS = 2.0
 """The continuous backup may lack the writes of this period before the loss of all volumes."""

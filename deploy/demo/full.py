@@ -59,7 +59,8 @@ class FullDemo(Demo):
         yield Step("Prometheus: scrape the applications and send alerts", "monitored", self.scrape)
         yield Step("Scale up each application", "scaled up", self.scale_up)
         yield Step("Prometheus: discover the new pods", "", self.check_targets)
-        etcd, elasticsearch = self.etcd_steps, self.elasticsearch_steps
+        etcd = self.etcd_steps
+        elasticsearch = self.elasticsearch_steps
         yield Step("etcd: create a second cluster with continuous backup, and start a client", "ready", etcd.create)
         if not self.brief:
             yield Step(

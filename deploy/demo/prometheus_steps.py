@@ -11,7 +11,8 @@ from deploy.demo.applications import Prometheus
 from deploy.demo.waiting import Wait
 from deploy.install.waiting import State
 
-SNAPSHOT, COPY = "until-now", "look-back"
+SNAPSHOT = "until-now"
+COPY = "look-back"
 S3_SECRET = "orders-s3"  # created by the etcd example
 DESTINATION = {
     "bucket": "triad",
@@ -56,7 +57,8 @@ class PrometheusSteps:
 
     def _delete_previous_copy(self) -> State:
         """Delete the copy of an earlier run and its PVCs, because a restore never overwrites data."""
-        cluster, namespace = self.copy.cluster, self.copy.namespace
+        cluster = self.copy.cluster
+        namespace = self.copy.namespace
         cluster.delete(self.copy.api_version, self.copy.kind, namespace, COPY)
         claims = [c["metadata"]["name"] for c in cluster.list_("v1", "PersistentVolumeClaim", namespace)]
         remaining = [name for name in claims if name.endswith(f"-{self.copy.first_pod}")]

@@ -82,12 +82,14 @@ class ShortDemo(Demo):
         self._triad("backups", tour.application.name)
 
     def _restore(self, tour: Tour[Any], *flags: str) -> None:
-        name, manifest = tour.application.name, tour.copy_manifest()
+        name = tour.application.name
+        manifest = tour.copy_manifest()
         self._triad("restore", name, *flags, "--into", tour.copy.name, "--yes", manifest=manifest)
         tour.verify(tour.copy)
 
     def _recover(self, tour: EtcdTour) -> None:
-        etcd, destination = tour.application, S3Server(self.cluster, NAMESPACE).destination
+        etcd = tour.application
+        destination = S3Server(self.cluster, NAMESPACE).destination
         self.say(f"  EtcdCluster {etcd.name}: adding a snapshot schedule with continuous: true")
         etcd.edit(
             {"snapshots": [{"name": "daily", "schedule": "@daily", "destination": destination, "continuous": True}]}

@@ -46,7 +46,9 @@ async def observe(key: sdk.Key, tier: sdk.CustomResource[TierSpec], world: sdk.W
 
 def analyze(observed: Observation) -> sdk.Plan[TierStatus]:
     """Return the desired objects. The core writes only those that differ."""
-    tier, meta, spec = observed.tier, observed.tier.metadata, observed.tier.spec
+    tier = observed.tier
+    meta = observed.tier.metadata
+    spec = observed.tier.spec
     priority = {"value": spec.priority, "description": spec.description}
     limits = {"spec": {"limits": [{"type": "Container", "max": {"memory": spec.max_memory}}]}}
     objects = (

@@ -61,9 +61,13 @@ class Login:
 def login(cluster: Cluster, api_version: str, namespace: str, name: str) -> Login | None:
     """Read the credentials from the cluster's Secrets. Returns None for a cluster without TLS."""
     if api_version.startswith("enterprises"):
-        service, user, tls = f"elasticsearch-{name}", f"es-elastic-user-{name}", f"es-certs-{name}"
+        service = f"elasticsearch-{name}"
+        user = f"es-elastic-user-{name}"
+        tls = f"es-certs-{name}"
     else:
-        service, user, tls = f"{name}-es", f"{name}-es-elastic-user", f"{name}-es-http-tls"
+        service = f"{name}-es"
+        user = f"{name}-es-elastic-user"
+        tls = f"{name}-es-http-tls"
     secrets = [cluster.get("v1", "Secret", namespace, secret) for secret in (user, tls)]
     if secrets[0] is None or secrets[1] is None:
         return None

@@ -33,7 +33,8 @@ class Installation:
         found = cluster.get("apps/v1", "Deployment", self.namespace, self.deployment)
         if found is None:
             return State(False, "no Deployment")
-        status, generation = found.get("status", {}), found["metadata"]["generation"]
+        status = found.get("status", {})
+        generation = found["metadata"]["generation"]
         available = any(c["type"] == "Available" and c["status"] == "True" for c in status.get("conditions", []))
         updated = status.get("updatedReplicas", 0) == found["spec"]["replicas"] == status.get("replicas", 0)
         if available and updated and status.get("observedGeneration") == generation:

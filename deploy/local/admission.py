@@ -35,7 +35,8 @@ OPERATORS_NAMESPACE = "default"
 
 def mutations(manifest: Body, path: str = "") -> Iterator[dict[str, Any]]:
     """Yield the JSON patch for an object and for all templates in it."""
-    metadata, spec = manifest.get("metadata") or {}, manifest.get("spec") or {}
+    metadata = manifest.get("metadata") or {}
+    spec = manifest.get("spec") or {}
     labels = (metadata.get("labels") or {}) | dict([LABEL])
     if metadata:
         yield {"op": "add", "path": f"{path}/metadata/labels", "value": labels}

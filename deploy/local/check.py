@@ -51,7 +51,8 @@ def check() -> None:
     name = f"check-{os.getpid()}"
     os.environ["CLUSTER"] = name
     before = machine_state()
-    parts, nodes = chosen_parts(), chosen_nodes()
+    parts = chosen_parts()
+    nodes = chosen_nodes()
     try:
         seconds = _timed(lambda: up(parts, nodes))
         say(f"up: {duration(seconds)}")

@@ -26,7 +26,8 @@ def link_programs(instance: Instance) -> None:
     folder = instance.folder / "bin"
     folder.mkdir(exist_ok=True)
     for name in PROGRAMS:
-        link, built = folder / name, kubernetes_program(name, instance.kubernetes)
+        link = folder / name
+        built = kubernetes_program(name, instance.kubernetes)
         if link.is_symlink() and link.readlink() == built:
             continue
         link.unlink(missing_ok=True)

@@ -62,7 +62,8 @@ def unpack(packages: Iterable[str], folder: Path, release: str = "") -> Path:
     apt resolves them against an empty system, so the result does not depend on what is installed here. No maintainer
     script runs. `release` defaults to this machine's Debian release.
     """
-    archives, root = folder / "archives", folder / "root"
+    archives = folder / "archives"
+    root = folder / "root"
     (archives / "partial").mkdir(parents=True)
     for name in ("bin", "sbin", "lib", "lib64"):
         (root / "usr" / name).mkdir(parents=True)
@@ -92,7 +93,8 @@ def _of_release(name: str, folder: Path) -> list[str]:
     own = [line.split() for line in known if "-" not in line.split()[0]]  # not bookworm-security and the like
     if not own or own[0][0] == name:
         return []
-    sources, lists = folder / "sources.list", folder / "lists"
+    sources = folder / "sources.list"
+    lists = folder / "lists"
     sources.write_text(f"deb [signed-by={DEBIAN_KEYS}] {own[0][1]} {name} main\n")
     (lists / "partial").mkdir(parents=True)
     caches = ["Dir::Cache::pkgcache=", "Dir::Cache::srcpkgcache="]

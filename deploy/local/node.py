@@ -32,7 +32,8 @@ def start_node(instance: Instance) -> None:
 
 def start_agents(host: Host) -> None:
     """Start kubelet and kube-proxy. containerd must be running."""
-    folder, programs = host.folder, host.cluster.folder / "bin"
+    folder = host.folder
+    programs = host.cluster.folder / "bin"
     pki.kubeconfig(host.cluster, pki.kubelet_user(host), folder / "kubelet.kubeconfig")
     pki.kubeconfig(host.cluster, "proxy", folder / "proxy.kubeconfig")
     (folder / "kubelet.json").write_text(json.dumps(kubelet_config(host) | _multi_node_config(host), indent=2))
@@ -70,7 +71,8 @@ def _multi_node_config(host: Host) -> dict[str, object]:
 
 def kubelet_config(host: Host) -> dict[str, object]:
     """Return a configuration that works without CAP_SYS_RESOURCE, with cgroup v1 or v2, and with or without swap."""
-    folder, certificates = host.folder, host.cluster.folder / "pki"
+    folder = host.folder
+    certificates = host.cluster.folder / "pki"
     return {
         "apiVersion": "kubelet.config.k8s.io/v1beta1",
         "kind": "KubeletConfiguration",

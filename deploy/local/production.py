@@ -15,7 +15,8 @@ from .settings import SOURCE, Instance
 from .shell import Trouble, run, succeeds
 
 UNRESTRICTED = "local.triad.dev/unrestricted"
-TEAMS, APPLICATIONS = 20, 25
+TEAMS = 20
+APPLICATIONS = 25
 QUEUE = "100"  # the default of kube-network-policies
 
 

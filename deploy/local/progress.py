@@ -56,7 +56,8 @@ class Schedule:
 
     def line(self, elapsed: float) -> str:
         """Format the progress line."""
-        done, total = len(self.spent) + 1, len(self.expected)
+        done = len(self.spent) + 1
+        total = len(self.expected)
         name = self.expected[len(self.spent)][0]
         return (
             f"[{done}/{total}] {name}: {duration(elapsed)} of about {duration(self.step_seconds(elapsed))}; "
@@ -67,7 +68,8 @@ class Schedule:
         """Run the next step, and show progress if it is slow."""
         started = time.monotonic()
         live = sys.stderr.isatty()
-        finished, shown = threading.Event(), threading.Event()
+        finished = threading.Event()
+        shown = threading.Event()
 
         def show() -> None:
             delay = INITIAL_DELAY_SECONDS

@@ -41,7 +41,8 @@ NUDGE_SECONDS = 2.0
 
 def volume_for(claim: Body, policy: str, folder: Path, node: str | None) -> dict[str, Any] | None:
     """Build the PV for a PVC, or return None if it is bound or not ours. Without a node, any worker can mount it."""
-    meta, spec = claim["metadata"], claim["spec"]
+    meta = claim["metadata"]
+    spec = claim["spec"]
     if meta.get("annotations", {}).get(STORAGE_PROVISIONER) != PROVISIONER or spec.get("volumeName"):
         return None
     name = f"pvc-{meta['uid']}"

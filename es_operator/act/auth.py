@@ -172,7 +172,8 @@ async def set_secret_owners(
     call: SetSecretOwners, key: Key, resource: CustomResource, world: World, client: Client
 ) -> None:
     """Add or remove the owner reference. Raises Conflict if a Secret has changed since it was observed."""
-    layout, store = layout_of(key, resource, resource.hub), world.store(SECRET)
+    layout = layout_of(key, resource, resource.hub)
+    store = world.store(SECRET)
     for name in set(call.secrets).intersection(secrets_with_wrong_owner(key, resource, layout, world)):
         if (found := store.get(key.namespace, name)) is not None:
             version = found.metadata.resource_version

@@ -109,7 +109,8 @@ class _Sync:
 
     async def _write(self, client: ConfigClient, item: Item, *, done: bool) -> None:
         """The cluster accepts a template whose pipeline is missing, and would then reject every document."""
-        observed, body = self._observed, self._observed.desired[item]
+        observed = self._observed
+        body = self._observed.desired[item]
         needed = rules.dependencies(item, body, observed.desired)
         missing = next((other for other in needed if self._is_missing(other)), None)
         if missing is not None:

@@ -88,7 +88,8 @@ def _desired_entries(
     origins: dict[str, state.KeyOrigin] = {}
     desired = {SEED_ENTRY: stored[SEED_ENTRY]}
     for name, secret in sorted(sources.items()):
-        source, before = parse_key_source(name), known.origins.get(name)
+        source = parse_key_source(name)
+        before = known.origins.get(name)
         if secret is None and source.secret:
             continue
         version = secret.metadata.resource_version if secret is not None else ""

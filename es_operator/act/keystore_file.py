@@ -20,9 +20,12 @@ SEED_ENTRY = "keystore.seed"
 """Without this entry, a node rewrites the keystore at startup."""
 _SEED_LENGTH = 20
 _MAGIC = 0x3FD76C17
-_SALT_BYTES, _IV_BYTES = 64, 12
-_LAST_TYPED_FORMAT, _LITTLE_ENDIAN_SINCE = 3, 5
-_MORE_ITERATIONS_SINCE, _LONGER_KEY_SINCE = 6, 7
+_SALT_BYTES = 64
+_IV_BYTES = 12
+_LAST_TYPED_FORMAT = 3
+_LITTLE_ENDIAN_SINCE = 5
+_MORE_ITERATIONS_SINCE = 6
+_LONGER_KEY_SINCE = 7
 
 
 def encode_keystore(entries: Mapping[str, str | bytes], format_version: int, program: str = "elasticsearch") -> bytes:

@@ -59,7 +59,8 @@ async def refresh_cache(
     kind: Resource, type_: type[Object], kubernetes: Kubernetes, key: Key, world: World, name: str
 ) -> None:
     """Update the cache after a deletion: drop the object, or store its terminating state."""
-    terminating, known = await kubernetes.get_as(kind, key.namespace, name, type_), world.store(kind)
+    terminating = await kubernetes.get_as(kind, key.namespace, name, type_)
+    known = world.store(kind)
     if terminating is None:
         known.discard(key.namespace, name)
     else:

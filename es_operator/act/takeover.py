@@ -35,7 +35,8 @@ from es_operator.rules.takeover import commit_blocker
 async def adopt_nodes(kubernetes: Kubernetes, key: Key, world: World, call: AdoptNodes) -> None:
     """Label the pods and then the PVCs, so that the operator's StatefulSets select them."""
     observed = observe_cached(key, require_resource(key, world), world)
-    claims, pods = dict(call.claims), dict(call.pods)
+    claims = dict(call.claims)
+    pods = dict(call.pods)
     for group in observed.layout.groups:
         node_labels = pod_labels(observed, group)
         for name in (name for name in group.nodes if name in pods):

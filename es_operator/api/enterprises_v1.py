@@ -33,7 +33,9 @@ DEFAULT_SCHEDULE = "@daily"
 DEFAULT_IMAGE = "docker.elastic.co/elasticsearch/elasticsearch:6.8.23"
 """The original default was 6.1, and 6.8 is the newest version that can start on its data."""
 DEFAULT_SIZE = "10Gi"
-CLIENT, MASTER, DATA = "client", "master", "data"
+CLIENT = "client"
+MASTER = "master"
+DATA = "data"
 _PULL_POLICIES: dict[str, PullPolicy] = {"Always": "Always", "IfNotPresent": "IfNotPresent", "Never": "Never"}
 _WITHOUT_ROLLOUT = frozenset(
     {f"{role}-node-replicas" for role in (CLIENT, MASTER, DATA)}

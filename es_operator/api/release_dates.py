@@ -95,7 +95,8 @@ def is_in_release_order(running: Version, desired: Version) -> bool | None:
     """
     if running[:2] == desired[:2] or running < min(RELEASE_DATES):
         return True
-    before, after = RELEASE_DATES.get(running), RELEASE_DATES.get(desired)
+    before = RELEASE_DATES.get(running)
+    after = RELEASE_DATES.get(desired)
     if after is None:
         return True if before is not None or running.patch == 0 else None  # minor versions begin in order
     return before is not None and before <= (after + TAGGING_SPREAD if desired.major >= 9 else after)

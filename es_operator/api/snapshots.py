@@ -23,7 +23,8 @@ Indices = Annotated[
     doc("Index and data stream names or patterns, such as logs-*. A leading - excludes matches. Defaults to all."),
     Meta(max_length=256),
 ]
-NO_FEATURE_STATES, ALL_FEATURE_STATES = "none", "all"
+NO_FEATURE_STATES = "none"
+ALL_FEATURE_STATES = "all"
 FeatureName = Annotated[str, matching("[A-Za-z][-A-Za-z0-9_.]*", "a feature such as security"), Meta(max_length=63)]
 FeatureStates = Annotated[
     list[FeatureName],

@@ -127,7 +127,8 @@ MIN_UPGRADE_SOURCE = (
 
 Sources: Elasticsearch, "Upgrade your deployment"; OpenSearch, "Rolling upgrade" and Version.java.
 """
-NEWEST_MAJOR, NEWEST_OPENSEARCH = 9, 3
+NEWEST_MAJOR = 9
+NEWEST_OPENSEARCH = 3
 FIRST_WITH_READ_ONLY_INDICES = Version(9, 0, 0)
 """The first version that opens indices from two majors earlier, if they were made read-only on 8.18 or later."""
 RECOMMENDED_PATCH = {(2, 19): 6}

@@ -55,7 +55,8 @@ class ElasticsearchBackups(Backup):
 
     def restore_fields(self, request: RestoreRequest) -> Object:
         """Select the snapshot by the exact path of its repository and its name."""
-        subject, (snapshot,) = request.subject, request.snapshots
+        subject = request.subject
+        (snapshot,) = request.snapshots
         if snapshot.prefix:
             return super().restore_fields(request)
         if subject.live is None or not request.place.schedule:
@@ -67,7 +68,8 @@ class ElasticsearchBackups(Backup):
 
     def restore_effects(self, api: Api, request: RestoreRequest) -> list[Row]:
         """Describe which indices are restored, and what that overwrites."""
-        options, (snapshot,) = request.options, request.snapshots
+        options = request.options
+        (snapshot,) = request.snapshots
         rows = [
             (
                 "Contains",

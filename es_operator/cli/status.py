@@ -48,7 +48,8 @@ def facts(cluster: Cluster, pods: Sequence[Object]) -> Facts:
     eligible = (pod for pod in pods if pod["metadata"]["labels"].get(label_keys.MASTER_ELIGIBLE) == "true")
     members: dict[str, dict[str, object]] = {pod["metadata"]["name"]: {"role": "master-eligible"} for pod in eligible}
     for node in mappings(cluster.object, "status", "pendingNodes"):
-        change, rule = value(node, str, "change"), value(node, str, "heldBy")
+        change = value(node, str, "change")
+        rule = value(node, str, "heldBy")
         members.setdefault(value(node, str, "name"), {})["pending"] = f"{change} ({rule})" if rule else change
     return Facts({"health": value(cluster.object, str, "status", "health")}, members)
 
@@ -76,7 +77,8 @@ def read_answers(health: object, nodes: object, allocation: object) -> Facts:
     }
     found = {"health": value(health, str, "status"), "shards": counts}
     for node in mappings(nodes):
-        name, letters = value(node, str, "name"), set(value(node, str, "node.role"))
+        name = value(node, str, "name")
+        letters = set(value(node, str, "node.role"))
         master = "master" if node.get("master") == "*" else "master-eligible" if "m" in letters else ""
         roles = (master, "data" if letters & set("cdfhsw") else "", "ingest" if "i" in letters else "")
         members[name] = {

@@ -45,7 +45,8 @@ def analyze(observed: SnapshotObservation) -> Plan:
         if isinstance(client, Plan):
             return client
         repository = repository_for(access.target.key, access.target.uid, destination)
-        name, indices = observed.key.name, observed.spec.indices
+        name = observed.key.name
+        indices = observed.spec.indices
         job_spec = SnapshotJobSpec(repository=repository, client=client, indices=indices, on_demand=name)
         return snapshot_task(access.target, job_spec)
 

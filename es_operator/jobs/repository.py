@@ -159,7 +159,9 @@ async def connect_when_ready(
                 uuid = (await client.state()).uuid
                 versions = parse_versions(n.version for n in await client.nodes())
             except (Unreachable, RequestFailed) as error:
-                uuid, versions, why = "", [], str(error)
+                uuid = ""
+                versions = []
+                why = str(error)
             else:
                 why = "no master is elected"
             if uuid and versions:

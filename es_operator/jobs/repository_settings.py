@@ -17,7 +17,8 @@ from es_operator.observation.repositories import (
 )
 from es_operator.observation.settings import flatten_settings
 
-ENCRYPTION, KMS_KEY = "server_side_encryption_type", "server_side_encryption_kms_key_id"
+ENCRYPTION = "server_side_encryption_type"
+KMS_KEY = "server_side_encryption_kms_key_id"
 _NODE_FIELDS = f"nodes.*.attributes.{ROLE_ATTRIBUTE},nodes.*.settings.s3.client"
 _DESTINATION_SETTINGS = ("endpoint", "protocol", "region", "path_style_access", "identity_token_file")
 """The settings of the default client that are not copied to a repository with another: they decide where data goes."""
@@ -25,7 +26,8 @@ _DESTINATION_SETTINGS = ("endpoint", "protocol", "region", "path_style_access", 
 
 async def settings_for_nodes(snapshots: SnapshotClient, settings: Mapping[str, str]) -> dict[str, str]:
     """Return the settings to register. Raises Failure if the version cannot do what they ask for."""
-    version, adapted = snapshots.version, _with_encryption(settings, snapshots.version)
+    version = snapshots.version
+    adapted = _with_encryption(settings, snapshots.version)
     keyless = adapted.get("client", DEFAULT_CLIENT) == DEFAULT_CLIENT
     regional = (
         "region" in adapted and "endpoint" not in adapted and not s3_support.derives_endpoint_from_region(version)

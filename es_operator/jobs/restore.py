@@ -170,7 +170,8 @@ async def restore_from_path(snapshots: SnapshotClient, request: RestoreRequest, 
         chosen, elsewhere = _choose(await snapshots.list_(request.repository, request.key or "*"), request, base)
         log.info("Selected the snapshot to restore", extra={"snapshot": chosen.snapshot, "state": chosen.state})
         overwrites = bool(request.global_state or request.replaces_features)
-        saved, selection = safety.snapshot_name(request.repository), None
+        saved = safety.snapshot_name(request.repository)
+        selection = None
         if not await restore_has_started(snapshots, request.repository):
             live = await read_inventory(snapshots)
             selection = select_contents(chosen, live, snapshots.version, request)

@@ -27,9 +27,12 @@ from es_operator.observation.restrictions import BLOCK_SETTINGS
 from es_operator.rules.restore_selection import select
 
 log = logging.getLogger(__name__)
-SNAPSHOT_MISSING, INDEX_EXISTS = "SnapshotMissing", "IndexExists"
-FEATURE_STATES_UNSUPPORTED, GLOBAL_STATE_UNSUPPORTED = "FeatureStatesUnsupported", "GlobalStateUnsupported"
-INDEX_PROTECTED, NOTHING_TO_RESTORE = "IndexProtected", "NothingToRestore"
+SNAPSHOT_MISSING = "SnapshotMissing"
+INDEX_EXISTS = "IndexExists"
+FEATURE_STATES_UNSUPPORTED = "FeatureStatesUnsupported"
+GLOBAL_STATE_UNSUPPORTED = "GlobalStateUnsupported"
+INDEX_PROTECTED = "IndexProtected"
+NOTHING_TO_RESTORE = "NothingToRestore"
 TWO_WRITE_INDICES = "more than one write index"
 NODE_FILTER_SETTINGS = [
     f"index.routing.allocation.{kind}.{by}"
@@ -87,7 +90,9 @@ def select_contents(
     """Return what the request takes from the snapshot. A disposable target may lose its own system indices."""
     if request.is_disposable:
         live = replace(live, features=dict.fromkeys(live.features, frozenset()))
-    patterns, features, renames = request.indices, request.feature_states, bool(request.rename_pattern)
+    patterns = request.indices
+    features = request.feature_states
+    renames = bool(request.rename_pattern)
     return select(
         chosen.contents,
         live,
@@ -115,7 +120,8 @@ async def start_restore(
     The indices that an earlier attempt has `restored` are not the cluster's own.
     """
     tried: list[Selection] = []
-    refusal, forbidden = None, False
+    refusal = None
+    forbidden = False
     while True:
         live = (await read_inventory(snapshots)).without(restored)
         selection = select_contents(chosen, live, snapshots.version, request, parts, protect_plugins=forbidden)
@@ -132,7 +138,8 @@ async def start_restore(
         except Failure as refused:
             if refused.reason != REQUEST_REJECTED:
                 raise
-            refusal, forbidden = refused, forbidden or _is_forbidden(refused, snapshots.version)
+            refusal = refused
+            forbidden = forbidden or _is_forbidden(refused, snapshots.version)
         else:
             return selection
 

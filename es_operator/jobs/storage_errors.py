@@ -9,7 +9,8 @@ from common.snapshot import failure
 from common.snapshot.transfer.s3_errors import FULL, FULL_REMEDY
 from es_operator.client.snapshots import PLUGIN_MISSING, REQUEST_REJECTED
 
-SNAPSHOT_FAILED, SNAPSHOT_PARTIAL = "SnapshotFailed", "SnapshotPartial"
+SNAPSHOT_FAILED = "SnapshotFailed"
+SNAPSHOT_PARTIAL = "SnapshotPartial"
 _FROM_NODES = frozenset(
     {
         REQUEST_REJECTED,

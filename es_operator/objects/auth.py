@@ -22,7 +22,9 @@ OPERATOR_ROLE: Mapping[str, object] = {
 EXPORTER_ROLE = ElasticsearchRole(
     name=EXPORTER_USER, cluster=["monitor"], indices=[IndexPrivileges(names=["*"], privileges=["monitor"])]
 )
-USERS_FILE, USERS_ROLES_FILE, ROLES_FILE = "users", "users_roles", "roles.yml"
+USERS_FILE = "users"
+USERS_ROLES_FILE = "users_roles"
+ROLES_FILE = "roles.yml"
 
 
 class RealmUser(Struct, frozen=True, kw_only=True):
@@ -43,7 +45,8 @@ class FileRealm(Struct, frozen=True, kw_only=True):
 
 def desired_realm(layout: Layout, auth: Auth | None) -> FileRealm:
     """Return the users and roles in the spec, plus those that the operator always creates."""
-    auth, secrets = auth or Auth(), layout.secrets
+    auth = auth or Auth()
+    secrets = layout.secrets
     users = {user.name: RealmUser(roles=tuple(user.roles), password=user.password_secret) for user in auth.users}
     users[OPERATOR_USER] = RealmUser(
         roles=(OPERATOR_USER,), password=PasswordSource(name=secrets.operator_user), made=True

@@ -81,7 +81,8 @@ def job_template(
     target: JobTarget, program: str, options: Mapping[str, object], labels: Mapping[str, str], destination: Destination
 ) -> JobTemplate:
     """Return the template of a Job that connects to the cluster. It never mounts the nodes' private key."""
-    key, secrets = target.key, s3_mounts(destination)
+    key = target.key
+    secrets = s3_mounts(destination)
     if target.access is not None:
         secrets[USER_MOUNT] = SecretMount(target.access.user)
     if target.access is not None and target.access.http_certificate:
@@ -189,7 +190,9 @@ def _scheduled_job_spec(observed: Observation, schedule: IndexSchedule, client: 
 
 def job_target(observed: Observation) -> JobTarget:
     """Return the target of the Jobs that the cluster owns."""
-    key, secrets, tls = observed.key, observed.layout.secrets, observed.tls.config
+    key = observed.key
+    secrets = observed.layout.secrets
+    tls = observed.tls.config
     return JobTarget(
         key=key,
         owner=owner_reference(observed.resource, observed.meta),

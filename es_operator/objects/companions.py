@@ -24,7 +24,9 @@ from es_operator.observation.tls import HTTP
 
 PORTS = {"kibana": 5601, "cerebro": 9000, "exporter": 9114}
 PULL_POLICIES = ("Always", "IfNotPresent", "Never")
-RUN_AS_USER, RUN_AS_GROUP = 1000, 0  # as in both images
+# As in both images.
+RUN_AS_USER = 1000
+RUN_AS_GROUP = 0
 PASSWORD_ANNOTATION = es_keys.PASSWORD
 _KIBANA_HOSTS_SINCE = Version(6, 6, 0)  # older Kibana versions accept only one URL
 
@@ -132,7 +134,8 @@ def _application_values(observed: Observation, companion: Companion) -> Mapping[
         }
     if companion.kind == "exporter":
         return exporter.template_values(observed)
-    version, prefix = parse_version(image_tag(companion.image)), observed.hub.distribution.upper()
+    version = parse_version(image_tag(companion.image))
+    prefix = observed.hub.distribution.upper()
     single_url = prefix == "ELASTICSEARCH" and version and version < _KIBANA_HOSTS_SINCE
     return {
         "prefix": prefix,

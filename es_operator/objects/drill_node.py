@@ -68,7 +68,8 @@ def with_pod_templates(pod: JsonMapping, observed: Observation, node_sets: Seque
 
 
 def _patch(spec: object, observed: Observation, own_volumes: set[str], *, whole: bool) -> dict[str, object]:
-    distribution, layout = DISTRIBUTIONS[observed.hub.distribution], observed.layout
+    distribution = DISTRIBUTIONS[observed.hub.distribution]
+    layout = observed.layout
     home = distribution.home
     node = next((container for container in _items(spec, "containers") if container["name"] == CONTAINER), {})
     taken = (f"{home}/config", f"{home}/config/{distribution.program}.yml")

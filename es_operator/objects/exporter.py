@@ -16,7 +16,8 @@ DEFAULT_RESOURCES = Resources(requests={"memory": "32Mi"}, limits={"memory": "25
 
 def template_values(observed: Observation) -> dict[str, object]:
     """Return the values for the template. The exporter cannot verify a certificate without its host name."""
-    spec, config = observed.hub.exporter or Exporter(), observed.tls.config
+    spec = observed.hub.exporter or Exporter()
+    config = observed.tls.config
     flags = [f"--es.uri={client_url(observed)}", "--es.all"]
     if config.https:
         flags.append("--es.ca=/etc/exporter/tls/ca.crt" if verifiable_host(observed) else "--es.ssl-skip-verify")

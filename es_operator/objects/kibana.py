@@ -64,7 +64,8 @@ def must_wait(observed: Observation, name: str) -> bool:
 
 def customized(observed: Observation, spec: Kibana, deployment: JsonDict, service: JsonDict) -> list[Manifest]:
     """Apply the user's settings to the generated objects. Return them, and the ConfigMap if there is a kibana.yml."""
-    metadata, config = deployment["metadata"], flatten_settings(spec.config)
+    metadata = deployment["metadata"]
+    config = flatten_settings(spec.config)
     if config and observed.hub.distribution == "opensearch" and "opensearch.requestHeadersWhitelist" not in config:
         config = DASHBOARDS_HEADERS | config
     settings = render_settings(config)
@@ -86,8 +87,10 @@ def _with_defaults(
     observed: Observation, spec: Kibana, name: str, generated: Manifest
 ) -> tuple[Manifest, dict[str, str]]:
     """Return the pod template and the Deployment's annotations. An older one gets today's variables at a rollout."""
-    existing, version = observed.companion(name), kibana_version(observed, name)
-    recorded, annotations = existing.annotations if existing else {}, {VERSION_ANNOTATION: str(version)}
+    existing = observed.companion(name)
+    version = kibana_version(observed, name)
+    recorded = existing.annotations if existing else {}
+    annotations = {VERSION_ANNOTATION: str(version)}
     if existing is not None and DEFAULTS_ANNOTATION not in recorded and not spec.service.requests_ipv6:
         old = merge_pod_template(generated, spec.pod_template)
         if recorded.get(TEMPLATE_HASH_ANNOTATION, "") in ("", json_digest(old)):
@@ -104,7 +107,8 @@ def _with_defaults(
 
 def _connection_variables(observed: Observation, spec: Kibana, host: str) -> list[Manifest]:
     """A user's certificate may name no Service of the cluster, and is then verified by its CA alone."""
-    distribution, config = observed.hub.distribution, observed.tls.config
+    distribution = observed.hub.distribution
+    config = observed.tls.config
     values = {"SERVER_HOST": host, f"{distribution.upper()}_HOSTS": client_url(observed)}
     if config.https and f"{distribution}.ssl.verificationMode" not in flatten_settings(spec.config):
         values[f"{distribution.upper()}_SSL_VERIFICATIONMODE"] = "full" if verifiable_host(observed) else "certificate"
@@ -115,7 +119,8 @@ def _connection_variables(observed: Observation, spec: Kibana, host: str) -> lis
 
 def _key_variables(observed: Observation, spec: Kibana, version: Version | None) -> list[Manifest]:
     """A variable would override the same setting in kibana.yml. OSS images reject these settings."""
-    secret, config = observed.layout.secrets.kibana_keys, flatten_settings(spec.config)
+    secret = observed.layout.secrets.kibana_keys
+    config = flatten_settings(spec.config)
     if not secret or version is None or "-oss" in (spec.image or ""):
         return []
     return [

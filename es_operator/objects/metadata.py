@@ -15,7 +15,8 @@ TEMPLATES = Templates("es_operator.objects")
 
 def metadata(observed: Observation, name: str, annotations: Mapping[str, str] | None = None) -> dict[str, object]:
     """The metadata of an owned object."""
-    labels, owner = cluster_labels(observed.key, observed.layout), owner_reference(observed.resource, observed.meta)
+    labels = cluster_labels(observed.key, observed.layout)
+    owner = owner_reference(observed.resource, observed.meta)
     return object_metadata(observed.key.namespace, name, labels, owner, dict(annotations) if annotations else None)
 
 

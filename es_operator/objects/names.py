@@ -28,7 +28,9 @@ CLOSED_LABEL = label_keys.AWAITS_INITIAL_RESTORE
 AUXILIARY_LABEL = label_keys.BESIDE
 """Marks optional objects, which are deleted when the spec no longer requests them."""
 CONTAINER = "elasticsearch"
-RUN_AS_USER, RUN_AS_GROUP = 1000, 0  # as in the official images: user elasticsearch, group root
+# As in the official images: user elasticsearch, group root.
+RUN_AS_USER = 1000
+RUN_AS_GROUP = 0
 FILES_ANNOTATION = es_keys.FILES
 """Records on a pod which certificates and users its kubelet was last prompted to sync."""
 ADOPTED_ANNOTATION = es_keys.ADOPTED
@@ -71,7 +73,8 @@ def _v1_layout(name: str, hub: ElasticsearchClusterSpec) -> Layout:
     for node_set in hub.node_sets:
         base = (node_set.stateful_set and node_set.stateful_set.name) or f"{name}-es-{node_set.name}"
         groups += _groups_by_zone(base, node_set, list(node_set.zones), node_set.storage.storage_class_name)
-    kibana, exporter = _v1_companion(name, "kibana", hub.kibana), _v1_companion(name, "exporter", hub.exporter)
+    kibana = _v1_companion(name, "kibana", hub.kibana)
+    exporter = _v1_companion(name, "exporter", hub.exporter)
     return Layout(
         groups=tuple(groups),
         http_service=f"{name}-es",
@@ -152,7 +155,8 @@ def _legacy_layout(name: str, legacy: ClusterSpec, hub: ElasticsearchClusterSpec
 
 
 def _companions(name: str, legacy: ClusterSpec) -> Iterator[Companion]:
-    kibana, cerebro = legacy.kibana, legacy.cerebro
+    kibana = legacy.kibana
+    cerebro = legacy.cerebro
     if kibana is not None and kibana.image:
         yield Companion(
             kind="kibana", name=f"kibana-{name}", image=kibana.image, pull_policy=kibana.image_pull_policy,

@@ -93,7 +93,8 @@ def with_repository_access(
         return dict(pod)
     record = msgspec.json.encode(access, order="sorted").decode()
     annotated = merge_pod_template(pod, {"metadata": {"annotations": {repositories.ACCESS_ANNOTATION: record}}})
-    distribution, before = DISTRIBUTIONS[observed.hub.distribution], pod["spec"]["initContainers"]
+    distribution = DISTRIBUTIONS[observed.hub.distribution]
+    before = pod["spec"]["initContainers"]
     sidecar = next((index for index, found in enumerate(before) if found["name"] == CONTAINER), None)
     field = "containers" if sidecar is None else "initContainers"
     if access.volumes or access.azure_identity:
@@ -160,7 +161,8 @@ def with_repository_paths(settings: JsonMapping, observed: Observation) -> dict[
 
 def volume_probe_job(observed: Observation, destination: Destination) -> Manifest:
     """Build a Job that mounts and lists a PVC as the nodes would. That also binds one that waits for a consumer."""
-    key, target = observed.key, job_target(observed)
+    key = observed.key
+    target = job_target(observed)
     labels = names.labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
     at = Location("", destination, "", labels, with_node_user(target.pod_template, destination), target.settings)
     template = listing_template(at, "es_operator", key.namespace, target.image, {"probe": True}, PROBE_SECONDS)

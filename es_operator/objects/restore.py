@@ -57,7 +57,8 @@ def restore_task(
     recovery: Recovery | None = None,
 ) -> JobTemplate:
     """Return the restore Job's template. The repository name contains the UID, so a replacement pod can resume."""
-    rename, to = spec.rename, place.destination
+    rename = spec.rename
+    to = place.destination
     options = {
         **bucket_options(to),
         "below" if place.below else "base-path": place.below or place.base_path,

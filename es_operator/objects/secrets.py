@@ -15,7 +15,8 @@ from es_operator.observation.layout import Layout
 
 LEGACY_CERTIFICATE_KEYS = {"ca.pem": "ca.crt", "node.pem": "tls.crt", "node-key.pem": "tls.key"}
 """Maps the Secret keys that the legacy operator used to the standard ones."""
-TLS_SECRET_TYPE, OPAQUE_SECRET_TYPE = "kubernetes.io/tls", "Opaque"
+TLS_SECRET_TYPE = "kubernetes.io/tls"  # noqa: S105
+OPAQUE_SECRET_TYPE = "Opaque"  # noqa: S105
 
 
 def secret_manifest(

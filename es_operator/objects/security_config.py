@@ -15,7 +15,9 @@ from es_operator.api import security_plugin
 from es_operator.api.security import ElasticsearchRole
 from es_operator.api.security_plugin import CLUSTER_EQUIVALENTS, INDEX_EQUIVALENTS, META_KEY, permissions
 
-USERS, ROLES, ROLE_MAPPINGS = "internalusers", "roles", "rolesmapping"
+USERS = "internalusers"
+ROLES = "roles"
+ROLE_MAPPINGS = "rolesmapping"
 FILES = {USERS: "internal_users.yml", ROLES: "roles.yml", ROLE_MAPPINGS: "roles_mapping.yml"}
 """The keys of the users Secret, by document."""
 MANAGED = {"reserved": True, "description": "Managed by the triad operator"}

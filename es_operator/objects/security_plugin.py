@@ -71,7 +71,8 @@ def enable_security_plugin(template: JsonDict, observed: Observation, version: V
 
     The two files replace those with the image's demo users. Nodes read them only to create the security index.
     """
-    secrets, (container,) = observed.layout.secrets, template["spec"]["containers"]
+    secrets = observed.layout.secrets
+    (container,) = template["spec"]["containers"]
     container["env"] = [variable for variable in container["env"] if variable["name"] != DISABLE_SECURITY_PLUGIN]
     # The nodes never get the admin's key.
     admin_ca = {"secretName": secrets.admin, "defaultMode": 0o440, "items": [{"key": CA_BUNDLE, "path": CA_BUNDLE}]}
@@ -96,7 +97,8 @@ def _certificates_digest(observed: Observation) -> str:
 
     A new cluster's pods are planned together with its first certificates, so issuing those does not change it.
     """
-    tls, ca = observed.tls, observed.tls.authority
+    tls = observed.tls
+    ca = observed.tls.authority
     desired = desired_certificates(observed.key, observed.layout, observed.hub.tls, tls.config)
     state: dict[str, object] = {}
     for part in (TRANSPORT, HTTP, ADMIN):

@@ -34,7 +34,8 @@ from es_operator.observation.tls import HTTP, LEGACY, TRANSPORT
 
 ADMIN = "admin"
 """The purpose of the client certificate with which the operator administers OpenSearch."""
-ADMIN_COMMON_NAME, NODE_COMMON_NAME = "triad-admin", "elasticsearch-node"
+ADMIN_COMMON_NAME = "triad-admin"
+NODE_COMMON_NAME = "elasticsearch-node"
 CONFIG_DIRECTORY = "/usr/share/elasticsearch/config"
 REALM_VOLUME = "file-realm"
 """The volume with the realm files. They are symlinked into place, because a subPath mount is never updated."""

@@ -69,7 +69,8 @@ VOLUME_ANNOTATION = es_keys.CREATED_FOR_VOLUME
 def workload_manifest(observed: Observation, group: NodeGroup, release: Release, replicas: int) -> Manifest:
     """The StatefulSet or Deployment of a node group."""
     group = with_retained_master_role(observed, group)
-    labels, effective = pod_labels(observed, group), group_release(observed, group, release)
+    labels = pod_labels(observed, group)
+    effective = group_release(observed, group, release)
     annotations = {VERSION_ANNOTATION: str(effective.version), **encode_tls_config(observed.tls.config, TLS_ANNOTATION)}
     if observed.environment.registry.image(effective.image) != effective.image:
         annotations[IMAGE_ANNOTATION] = effective.image
@@ -146,7 +147,10 @@ def pod_template(
     observed: Observation, group: NodeGroup, release: Release, labels: dict[str, str], *, old_defaults: bool = False
 ) -> JsonDict:
     """Build a group's pod template, with the user's podTemplate merged over it."""
-    hub, node_set, layout, version = observed.hub, group.node_set, observed.layout, release.version
+    hub = observed.hub
+    node_set = group.node_set
+    layout = observed.layout
+    version = release.version
     config = settings_hash(node_settings(observed, group, version, old_defaults=old_defaults))
     security = container_security(read_only_root=False)  # nodes write to their config directory
     generated = TEMPLATES.render(
@@ -207,7 +211,8 @@ def defers_settings(observed: Observation, group: NodeGroup) -> bool:
 
 def _volume_values(observed: Observation, group: NodeGroup) -> dict[str, object]:
     """Return the volume values of the template. Immutable fields keep the values of an existing StatefulSet."""
-    existing, storage = observed.workload_for(group), group.node_set.storage
+    existing = observed.workload_for(group)
+    storage = group.node_set.storage
     serves_data = observed.layout.data_service and group.node_set.data
     service = observed.layout.data_service if serves_data else observed.layout.discovery_service
     return {

@@ -11,8 +11,9 @@ from common.snapshot.schedules import observation
 from es_operator.api.snapshots import SnapshotSummary
 
 BackupObservation = observation.ObservedSnapshots[SnapshotSummary]
-USER_MOUNT, TRUST_MOUNT = "user", "trust"
-"""The directories in which a Job mounts the Secrets."""
+# The directories in which a Job mounts the Secrets.
+USER_MOUNT = "user"
+TRUST_MOUNT = "trust"
 
 
 class Repository(Struct, frozen=True, kw_only=True):

@@ -223,7 +223,8 @@ class ClusterState(Struct, frozen=True, kw_only=True, dict=True):
 
     def may_hold_missing_shard(self, name: str) -> bool:
         """Whether the cluster is red and this node may hold a shard copy that the master has not found yet."""
-        node, healthy = self.node(name), self.health is not None and self.health.status != "red"
+        node = self.node(name)
+        healthy = self.health is not None and self.health.status != "red"
         return not healthy and (node is None or node.data)
 
     def is_complete_without(self, name: str) -> bool:

@@ -31,7 +31,8 @@ def with_retained_master_role(observed: Observation, group: NodeGroup) -> NodeGr
     A pod that is deleted or evicted starts from the current template. If most voters came back without the role, no
     master could be elected. Source: Elasticsearch, "Add and remove nodes", removing master-eligible nodes.
     """
-    existing, pods = observed.workload_for(group), [pod for pod in observed.pods if pod.group == group.name]
+    existing = observed.workload_for(group)
+    pods = [pod for pod in observed.pods if pod.group == group.name]
     has_role = existing.master if existing is not None else any(pod.master for pod in pods)
     if group.node_set.master or not has_role or not observed.has_voting_configuration:
         return group

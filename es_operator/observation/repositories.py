@@ -21,8 +21,11 @@ CA_KEY = "ca.crt"
 DEFAULT_REGION = "us-east-1"
 DEFAULT_CLIENT = "default"
 """The S3 client that every node has. Without keys, it uses the node's own identity."""
-WEB_IDENTITY_CLIENT, ROLE_ATTRIBUTE, NO_ROLE = "web_identity", "aws_role", "none"
-"""OpenSearch needs a separate client for a token. The node attribute tells a Job whether the node has a role for it."""
+WEB_IDENTITY_CLIENT = "web_identity"
+"""OpenSearch needs a separate client for a token."""
+ROLE_ATTRIBUTE = "aws_role"
+"""The node attribute that tells a Job whether the node has a role for that client."""
+NO_ROLE = "none"
 CLOUD_PLUGINS = {"azure": "repository-azure", "gcs": "repository-gcs"}
 
 

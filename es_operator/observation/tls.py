@@ -11,8 +11,10 @@ from common.certificates.spec import is_ip_address
 from common.sdk import Call, ObservedCertificates
 from es_operator.observation.state import TLS_OFF, TlsConfig
 
-HTTP, TRANSPORT, LEGACY = "http", "transport", "known"
-"""The purposes of certificates: clients, other nodes, and the companions of a legacy cluster."""
+# The purposes of certificates: clients, other nodes, and the companions of a legacy cluster.
+HTTP = "http"
+TRANSPORT = "transport"
+LEGACY = "known"
 PUBLIC_TRUST_PREFIX = "public-"
 """Marks the `trust` of a certificate whose CAs come from the system's trust store."""
 

@@ -36,7 +36,8 @@ async def observe_auth(key: Key, resource: CustomResource, layout: Layout, world
     files = store.get(key.namespace, layout.secrets.users)
     current_digest = "" if files is None else files.metadata.annotations.get(USERS_ANNOTATION, "")
     states: dict[str, str] = {}
-    missing_passwords, problems = [], []
+    missing_passwords = []
+    problems = []
     for name, user in sorted(realm.users.items()):
         found = store.get(key.namespace, user.password.name)
         if found is not None:
@@ -104,7 +105,8 @@ async def read_credentials(observed: Observation, config: TlsConfig, world: Worl
     """Return the operator's credentials, or None if their Secrets cannot be read yet."""
     if any(pod.adopted for pod in observed.pods):
         return await _read_source_credentials(observed, config, world)
-    key, layout = observed.key, observed.layout
+    key = observed.key
+    layout = observed.layout
     http_secret = await world.secret(key.namespace, layout.secrets.http)
     user_secret = await world.secret(key.namespace, layout.secrets.admin or layout.secrets.operator_user)
     if http_secret is None or user_secret is None:
@@ -119,7 +121,8 @@ async def _read_source_credentials(observed: Observation, config: TlsConfig, wor
 
     Bitnami's chart has one certificate for each role, and localhost is the only name that they share.
     """
-    namespace, user = observed.key.namespace, desired_realm(observed.layout, observed.hub.auth).users[ELASTIC_USER]
+    namespace = observed.key.namespace
+    user = desired_realm(observed.layout, observed.hub.auth).users[ELASTIC_USER]
     password = await world.secret(namespace, user.password.name)
     served = None
     if config.https:

@@ -61,7 +61,8 @@ def observe_drills(key: Key, resource: CustomResource, world: World) -> Observed
 
 
 def _finished_drill(job: Job, pods: Sequence[Pod]) -> ObservedDrill:
-    end, result = job.end, read_result(pods, RestoreResult)
+    end = job.end
+    result = read_result(pods, RestoreResult)
     assert end is not None  # noqa: S101 - observe_drills passes only finished Jobs
     return ObservedDrill(
         name=job.metadata.name,

@@ -154,7 +154,8 @@ def _parse_record(found: kube.RawObject | None) -> state.ClusterRecord | None:
 
 def parse_pvc(found: kube.PersistentVolumeClaim, template: str) -> Pvc:
     """Convert a PVC. `template` is the usual name of the volume claim template."""
-    name, group = found.metadata.name, found.metadata.labels.get(names.GROUP_LABEL, "")
+    name = found.metadata.name
+    group = found.metadata.labels.get(names.GROUP_LABEL, "")
     node = f"{group}-{name.rpartition('-')[2]}"
     if not group or not name.endswith(f"-{node}"):
         node = name.removeprefix(f"{template}-")
@@ -294,7 +295,8 @@ def effective_spec(key: Key, resource: CustomResource, world: World) -> Elastics
     """Return the hub spec with the defaults that depend on the platform, or on how the cluster was created."""
     hub: ElasticsearchClusterSpec = resource.hub
     node_sets = hub.node_sets
-    stateful_sets, pods = world.owned(key, kinds.STATEFUL_SET), world.owned(key, kinds.POD)
+    stateful_sets = world.owned(key, kinds.STATEFUL_SET)
+    pods = world.owned(key, kinds.POD)
     # The files of the official OpenSearch image are readable only by UID 1000. Source: opensearch-build#3625.
     any_uid = hub.distribution != "opensearch" or hub.image is not None
     if uses_assigned_uids(resource.metadata, stateful_sets, pods, platform=world.assigns_uids and any_uid):

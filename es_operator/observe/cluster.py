@@ -65,7 +65,8 @@ async def observe_s3_keys_blocker(key: Key, resource: CustomResource, world: Wor
 
 async def with_cluster_state(observed: Observation, world: World, *, needs_s3: bool = False) -> Observation:
     """Add the state that Elasticsearch reports."""
-    key, observed = observed.key, await with_repositories(observed, world)
+    key = observed.key
+    observed = await with_repositories(observed, world)
     if legacy_workload := await _legacy_operator_workload(observed, world):
         environment = replace(observed.environment, legacy_workload=legacy_workload)
         return replace(observed, environment=environment)
@@ -178,7 +179,9 @@ async def observe_security(key: Key, resource: CustomResource, world: World) -> 
 
 async def with_security(observed: Observation, resource: CustomResource, world: World) -> Observation:
     """Add the certificates and users if the cluster uses TLS."""
-    key, layout, hub = observed.key, observed.layout, observed.hub
+    key = observed.key
+    layout = observed.layout
+    hub = observed.hub
     current = current_tls_config(observed, world)
     if not current.secured:
         return observed

@@ -24,7 +24,8 @@ from es_operator.observe.cache import find_cluster, observe_cached
 from es_operator.observe.cluster import current_credentials, ready_addresses
 from es_operator.rules.config_ownership import recovered_ledger
 
-CLUSTER_NOT_READY, CLUSTER_UNREACHABLE = "ClusterNotReady", "ClusterUnreachable"
+CLUSTER_NOT_READY = "ClusterNotReady"
+CLUSTER_UNREACHABLE = "ClusterUnreachable"
 
 
 class _NotReady(Exception):
@@ -84,7 +85,8 @@ def _with_neighbors(
     claimed: dict[Item, str] = {}
     shared: set[Item] = set()
     for other in world.custom[observed.key.kind].of(observed.key.namespace):
-        meta, own = other.metadata, resource.metadata
+        meta = other.metadata
+        own = resource.metadata
         if meta.name == own.name:
             continue
         if other.spec is not None and other.spec.cluster_name == resource.spec.cluster_name:

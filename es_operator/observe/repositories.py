@@ -64,7 +64,8 @@ def _digest(certificates: bytes | None) -> str:
 
 
 def _requested(observed: Observation, world: World) -> Iterator[Destination | None]:
-    namespace, name = observed.key.namespace, observed.key.name
+    namespace = observed.key.namespace
+    name = observed.key.name
     if observed.hub.restore_from is not None and (not observed.cluster_uuid or is_closed(observed)):
         yield _source_destination(observed.hub.restore_from, namespace, name, world)
     if is_closed(observed):
@@ -82,11 +83,13 @@ def _unfinished(kind: Kind[SpecT], namespace: str, cluster: str, world: World) -
 
 
 def _source_destination(source: RestoreSource, namespace: str, target: str, world: World) -> Destination | None:
-    named, cluster = source.destination, source.cluster_name or target
+    named = source.destination
+    cluster = source.cluster_name or target
     if source.snapshot_name is not None:
         snapshot = world.custom[v1_snapshot.KIND.key].get(namespace, source.snapshot_name)
         if snapshot is None or snapshot.spec is None:
             return None
-        named, cluster = snapshot.spec.destination, snapshot.spec.cluster_name
+        named = snapshot.spec.destination
+        cluster = snapshot.spec.cluster_name
     found = find_cluster(world, namespace, cluster) if named is None else None
     return default_destination(found[1].hub.snapshots) if found is not None and found[1].spec is not None else named

@@ -77,7 +77,8 @@ async def _source_set(observed: Observation, group: NodeGroup, lookup: Lookup) -
     found = await lookup.live(STATEFUL_SET, observed.key.namespace, group.name, kube.StatefulSet)
     if found is None or KIND in found.metadata.labels:
         return None
-    spec, workload = decode_spec(found, JsonDict), parse_stateful_set(found)
+    spec = decode_spec(found, JsonDict)
+    workload = parse_stateful_set(found)
     pod = spec["template"]["spec"]
     mounts = (mount for container in pod["containers"] for mount in container.get("volumeMounts", ()))
     roots = (m for m in mounts if m["name"] in (workload.claims or ()) and not {"subPath", "subPathExpr"} & m.keys())
@@ -101,7 +102,8 @@ async def _unlabeled_pods(observed: Observation, source: Source, lookup: Lookup)
             found = await lookup.live(POD, observed.key.namespace, name, kube.Pod)
             if found is None or KIND in found.metadata.labels:
                 continue
-            labels, selector = found.metadata.labels, selectors.get(group.name)
+            labels = found.metadata.labels
+            selector = selectors.get(group.name)
             if selector.items() <= labels.items() if selector else kept.items() & labels.items():
                 pods.append(replace(parse_pod(found), group=group.name, adopted=True, started=True, old_defaults=False))
     return pods
@@ -142,7 +144,9 @@ async def _with_client_objects(
     observed: Observation, source: Source, record: TakeoverRecord, world: World, lookup: Lookup
 ) -> Source:
     """Find what the commit changes. A Service that does not select the cluster's pods is not the source's."""
-    namespace, services, secrets = observed.key.namespace, {}, {}
+    namespace = observed.key.namespace
+    services = {}
+    secrets = {}
     templates = (s.pod_template.get("metadata", {}).get("labels") or {} for s in observed.hub.node_sets)
     pod_labels = [*(found.labels for found in source.stateful_sets), *templates]
     pod_labels += [pod.metadata.labels for pod in world.owned(observed.key, POD)]

@@ -57,7 +57,8 @@ async def observe_tls(
     issuer = tls.issuer_secret if tls.issuer_secret and tls.http_secret and not taking_over else ""
     if issuer:
         sources.pop(HTTP, None)
-    states, problems = {}, []
+    states = {}
+    problems = []
     for part, source in sources.items():
         copied = found.leaves.get(part, ObservedCertificate())
         try:

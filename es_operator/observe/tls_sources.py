@@ -104,7 +104,8 @@ def validate_certificate(secret: Secret, now: float, part: str = HTTP) -> None:
         raise InvalidCertificate(f"cannot be used: {error}") from None
     if leaf.not_after <= now:
         raise InvalidCertificate("contains an expired certificate: renew it")
-    chain, bundle = secret.data[keys.certificate], secret.data[keys.authorities]
+    chain = secret.data[keys.certificate]
+    bundle = secret.data[keys.authorities]
     _check_java_can_load(chain, bundle)
     if issuer := untrusted_issuer(chain, bundle):
         raise InvalidCertificate(

@@ -14,7 +14,8 @@ from es_operator.observation.upgrade import FeatureMigrationStatus, UpgradeObser
 
 CHECK_TIMEOUT_SECONDS = 30.0  # the deprecation check queries every node
 OPENSEARCH_VERSION_BIT = 1 << 27
-VERSION_CREATED_SETTING, VERIFIED_READ_ONLY_SETTING = "index.version.created", "index.verified_read_only"
+VERSION_CREATED_SETTING = "index.version.created"
+VERIFIED_READ_ONLY_SETTING = "index.verified_read_only"
 COMPATIBILITY_SETTING = "index.version.compatibility"
 """Set on an archive index, which is restored from a much older snapshot. It then counts instead of the creation."""
 NO_SUCH_API = (400, 404, 405)  # depending on which other route the path matches

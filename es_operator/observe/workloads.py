@@ -117,7 +117,8 @@ def parse_deployment(found: kube.Deployment) -> Workload:
 
 def parse_companion(found: kube.Deployment) -> AuxiliaryObject:
     """Convert the Deployment of a companion. No pod counts as ready until its controller has seen the latest spec."""
-    meta, status = found.metadata, found.status
+    meta = found.metadata
+    status = found.status
     version = parse_version(meta.annotations.get(workloads.VERSION_ANNOTATION, ""))
     ready = status.ready_replicas if status.observed_generation >= meta.generation else 0
     replicas = parse_deployment(found).replicas

@@ -48,7 +48,8 @@ def load_users(observed: Observation) -> Plan | None:
     Nodes read the index only at startup and on request, so one that was cut off would keep accepting an old password.
     A starting node gets the first chance to create the index, because it adds the predefined roles of its image.
     """
-    auth, index = observed.auth, observed.auth.index
+    auth = observed.auth
+    index = observed.auth.index
     if index is None or observed.cluster is None or auth.desired_digest != auth.current_digest:
         return None
     complete = index.versions.keys() >= REQUIRED_DOCUMENTS.keys()

@@ -65,7 +65,8 @@ def bootstrap_state(observed: Observation) -> BootstrapState:
     record = observed.record
     if record is None or observed.cluster_uuid or initial_masters(observed) != record.initial_masters:
         return BootstrapState()
-    overdue, unknown = masters_to_query_for_uuid(observed), _unaccounted_masters(observed)
+    overdue = masters_to_query_for_uuid(observed)
+    unknown = _unaccounted_masters(observed)
     if any(pod.name in unknown for pod in overdue):
         return BootstrapState(suspended=True)
     if not record.bootstrap.suspended:

@@ -127,7 +127,8 @@ def retry_failed_allocations(observed: Observation) -> Plan | None:
 
 def _retry_is_due(copy: ShardCopy, now: float) -> bool:
     """Whether a retry is due. It recurs at each interval, even if the last one did not update the failure time."""
-    seconds, every = now - copy.since, PRIMARY_RETRY_SECONDS if copy.primary else REPLICA_RETRY_SECONDS
+    seconds = now - copy.since
+    every = PRIMARY_RETRY_SECONDS if copy.primary else REPLICA_RETRY_SECONDS
     return seconds > every and seconds % every < RETRY_WINDOW_SECONDS
 
 

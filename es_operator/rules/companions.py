@@ -37,7 +37,8 @@ def companion_conditions(observed: Observation) -> Iterator[Condition]:
 
 def kibana_status(observed: Observation) -> dict[str, object]:
     """Return status.kibana, if there is a Kibana."""
-    spec, name = observed.hub.kibana, next((c.name for c in observed.layout.companions if c.kind == "kibana"), "")
+    spec = observed.hub.kibana
+    name = next((c.name for c in observed.layout.companions if c.kind == "kibana"), "")
     if spec is None:
         return {}
     found = observed.companion(name)

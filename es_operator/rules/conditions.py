@@ -268,9 +268,11 @@ def user_problems(observed: Observation) -> Condition | None:
     if observed.auth.problems:
         message = f"{format_names(observed.auth.problems)}. Users that already have a password keep it."
         return failing("UsersAsAsked", [SpecFinding("PasswordMissing", message, "spec.auth")])
-    find, effect = unknown_privileges, "Elasticsearch returns 400 unless it knows the name"
+    find = unknown_privileges
+    effect = "Elasticsearch returns 400 unless it knows the name"
     if observed.hub.distribution == "opensearch":
-        find, effect = unknown_action_groups, "It grants nothing unless an action group has that name"
+        find = unknown_action_groups
+        effect = "It grants nothing unless an action group has that name"
     if observed.hub.auth and (unknown := find(observed.hub.auth)):
         message = f"Unknown privilege: {format_names(unknown)}. {effect}."
         return Condition("UsersAsAsked", "False", "PrivilegeUnknown", message)

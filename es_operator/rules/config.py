@@ -19,7 +19,8 @@ from es_operator.rules.restriction_warnings import restrictive_items
 
 DRIFT_POLL_SECONDS = 60.0  # no watch reports a change inside the cluster
 CLUSTER_POLL_SECONDS = 10.0
-APPLYING, CONDITION = "Applying", "Synced"
+APPLYING = "Applying"
+CONDITION = "Synced"
 _REFERRING_PATHS = {
     config.POLICY: (".lifecycle.name", ".policy_id"),
     config.PIPELINE: (".default_pipeline", ".final_pipeline", ".pipeline.name"),
@@ -164,7 +165,8 @@ def _obstacle(observed: ConfigObservation, item: Item) -> Reason | None:
 
 def is_synced(observed: ConfigObservation, item: Item) -> bool:
     """Whether neither the spec nor the cluster's copy has changed since the last successful write."""
-    entry, stored = observed.ledger.get(item, Entry()), observed.stored.get(item)
+    entry = observed.ledger.get(item, Entry())
+    stored = observed.stored.get(item)
     return stored is not None and (entry.desired, entry.stored) == (desired_digest(observed, item), stored.digest)
 
 

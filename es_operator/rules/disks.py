@@ -22,7 +22,8 @@ def volume_full(observed: Observation) -> Reason | None:
 
 def flood_stage(observed: Observation) -> Reason | None:
     """Report read-only indices, and the disks that make them so as soon as the master next checks them."""
-    indices, nodes = observed.cluster.full if observed.cluster else (), observed.full_disks.flooded
+    indices = observed.cluster.full if observed.cluster else ()
+    nodes = observed.full_disks.flooded
     if not indices and not nodes:
         return None
     disk = f"PVC {format_names(_pvcs(observed, nodes))} is" if nodes else "a disk was"

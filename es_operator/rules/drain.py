@@ -93,7 +93,8 @@ def drain_blocker(observed: Observation) -> Reason | None:
             f"{format_names(closed)}. Open the indices that you need (from 7.2 you can close them again), and "
             "delete the rest.",
         )
-    present, pending = _available_targets(observed), _pending_targets(observed)
+    present = _available_targets(observed)
+    pending = _pending_targets(observed)
     if observed.drains_for_move:
         return _await_targets(observed, pending) if pending else None
     shortfall = _replica_shortfall(observed, cluster, len(present) + len(pending))
@@ -121,7 +122,8 @@ def _available_targets(observed: Observation) -> set[str]:
     """Return the nodes that can take shards now."""
     if observed.cluster is None:
         return set()
-    excluded, removed = observed.cluster.exclusions.is_manual, observed.cluster.is_removed_manually
+    excluded = observed.cluster.exclusions.is_manual
+    removed = observed.cluster.is_removed_manually
     data = {n.name for n in observed.cluster.nodes if n.data} - set(observed.draining)
     return {name for name in data if not excluded(name) and not removed(name)}
 
@@ -147,7 +149,8 @@ def _disk_shortfall(observed: Observation, staying: set[str]) -> str | None:
     """Describe a lack of disk space before the drain starts. Later, a moving shard would count on both nodes."""
     if observed.cluster is None:
         return None
-    disks, watermark = observed.cluster.disks, observed.cluster.watermark
+    disks = observed.cluster.disks
+    watermark = observed.cluster.watermark
     going = [d for d in disks if d.node in observed.draining and d.used_by_shards]
     moving = sum(d.used_by_shards for d in going)
     room = sum(watermark.free_bytes(d.used, d.total) for d in disks if d.node in staying)
@@ -203,7 +206,8 @@ def role_pending(observed: Observation, role: Literal["data", "master"]) -> bool
     Otherwise no node could take the shards, or only one master would be left.
     """
     for pod in observed.outdated:
-        group, node = observed.layout.group(pod.group), observed.node(pod.name)
+        group = observed.layout.group(pod.group)
+        node = observed.node(pod.name)
         if group is not None and node is not None and getattr(group.node_set, role) and not getattr(node, role):
             return True
     return False
@@ -214,7 +218,8 @@ def _drain_needs_upgrade(observed: Observation) -> bool:
 
     Shards never move to an older node, so the upgrade goes first. Source: Elasticsearch, NodeVersionAllocationDecider.
     """
-    cluster, behind = observed.cluster, {p.name for p in observed.outdated}
+    cluster = observed.cluster
+    behind = {p.name for p in observed.outdated}
     if cluster is None:
         return False
     holding = [
@@ -291,7 +296,8 @@ def _blocks_restarts(observed: Observation, workload: Workload, first: str) -> b
 
 
 def _remove_nodes(observed: Observation, workload: Workload, names: tuple[str, ...]) -> Plan:
-    fewer, volumes_go = workload.replicas - len(names), workload.volumes_go or observed.drains_for_move
+    fewer = workload.replicas - len(names)
+    volumes_go = workload.volumes_go or observed.drains_for_move
     call = LowerReplicas(workload.name, workload.uid, workload.resource_version, fewer, names, volumes_go)
     remove = step(call, why=f"Removing {format_names(names)}: no shards are left there")
     return release_vote(observed, names[0]) or with_admission(observed, remove, removal_operation(observed))

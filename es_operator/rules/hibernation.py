@@ -128,7 +128,8 @@ def _preparation_steps(observed: Observation) -> tuple[Step, ...]:
     """
     if not observed.operations.hibernation.requested or all(w.stopped for w in observed.workloads):
         return ()
-    cluster, calls = observed.cluster, list[Call]()
+    cluster = observed.cluster
+    calls = list[Call]()
     if cluster is not None and cluster.formed and not observed.operations.hibernation.stopped:
         limits = cluster.allocation == "all" and not cluster.read_only
         calls += [EnableAllocation("primaries"), Flush()] if limits else [Flush()]

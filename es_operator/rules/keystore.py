@@ -50,7 +50,8 @@ def keystore_step(observed: Observation) -> Step | None:
 
     It is created even without keys, because a node that starts without one writes its own and never reads ours.
     """
-    call, known = _keystore_call(observed), observed.keystore
+    call = _keystore_call(observed)
+    known = observed.keystore
     if known is not None:
         origins = known.origins
         if call.remove_s3_keys and has_keys(observed, "s3"):

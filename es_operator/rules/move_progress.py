@@ -88,7 +88,8 @@ def stuck_pvcs(observed: Observation, group: NodeGroup) -> list[Pvc]:
 
 def has_current_template(observed: Observation, group: NodeGroup) -> bool:
     """Whether the record matches the spec, and a new PVC of the group would too."""
-    existing, move = observed.workload_for(group), desired_move(observed, group)
+    existing = observed.workload_for(group)
+    move = desired_move(observed, group)
     if existing is None or existing.leaving:
         return False
     recorded = observed.moves.get(group.name)

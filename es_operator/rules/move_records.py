@@ -19,7 +19,8 @@ def desired_move(observed: Observation, group: NodeGroup) -> Move | None:
     """
     if observed.layout.role_label or group.ephemeral:
         return None
-    existing, recorded = observed.workload_for(group), observed.moves.get(group.name)
+    existing = observed.workload_for(group)
+    recorded = observed.moves.get(group.name)
     if recorded is None and (existing is None or not (existing.created_for or observed.edited)):
         return None
     template = None if existing is None or existing.leaving else existing.volume

@@ -25,8 +25,10 @@ from es_operator.observation.cluster import Observation
 from es_operator.observation.repositories import CLOUD_PLUGINS, S3_PLUGIN, NodeAccess, key_source
 from es_operator.observation.workloads import Pod
 
-AWAITING_RESTART, AWAITING_VOLUME = "AwaitingNodeRestart", "AwaitingVolume"
-PLUGIN_MISSING, PLUGIN_UNCONFIRMED = "PluginMissing", "PluginUnconfirmed"
+AWAITING_RESTART = "AwaitingNodeRestart"
+AWAITING_VOLUME = "AwaitingVolume"
+PLUGIN_MISSING = "PluginMissing"
+PLUGIN_UNCONFIRMED = "PluginUnconfirmed"
 VOLUME_SHARERS = "the nodes and the Jobs"
 CLOUD_SINCE = Version(7, 10, 0)
 STARTUP_SECONDS = 300.0
@@ -35,7 +37,8 @@ STARTUP_SECONDS = 300.0
 
 def unsupported_destination(observed: Observation, destination: Destination, *, writes: bool = True) -> Reason | None:
     """Return why the nodes can never use the destination as it is, if that is so."""
-    version, errors = observed.version, list(destination_errors(observed, destination))
+    version = observed.version
+    errors = list(destination_errors(observed, destination))
     if version is not None and writes and destination.encryption is not None:
         errors.append(s3_support.encryption_error(version, destination.encryption.algorithm))
     if version is not None and destination.web_identity is not None:
@@ -96,7 +99,8 @@ def _is_starting(observed: Observation, pod: Pod) -> bool:
 
 def plugin_advice(observed: Observation, node: str = "") -> str:
     """Say how this node, or every node, gets repository-s3."""
-    legacy, pod = observed.layout.role_label, observed.pod(node)
+    legacy = observed.layout.role_label
+    pod = observed.pod(node)
     image = "elastic-search-image" if legacy else "spec.image"
     if pod is None or pod in observed.stale_pods:
         return "Each pod installs it when it starts, unless its image contains it."

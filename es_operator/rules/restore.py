@@ -39,7 +39,8 @@ def initial_restore_steps(observed: Observation) -> tuple[Step, ...]:
     It is never created for a cluster that has been open to clients, because it would overwrite newer data. Raises
     Refused if the source is unknown, since the cluster would otherwise stay empty.
     """
-    requested, found = observed.hub.restore_from, observed.backup_search.newest
+    requested = observed.hub.restore_from
+    found = observed.backup_search.newest
     if requested is None or (exists(observed) and not needs_another_attempt(observed)):
         return ()
     _require_support(observed, requested)
@@ -56,7 +57,8 @@ def initial_restore_steps(observed: Observation) -> tuple[Step, ...]:
     if _restores_everything(observed, requested):
         # A new node creates system indices, from 8.18 also the security index. None of them holds anything to save.
         contents |= {"featureStates": [ALL_FEATURE_STATES], "skipSafetySnapshot": True}
-    name, spec = initial_restore_name(observed.meta), {"clusterName": observed.key.name, "source": source, **contents}
+    name = initial_restore_name(observed.meta)
+    spec = {"clusterName": observed.key.name, "source": source, **contents}
     manifest = initial_restore_manifest(KIND.resource, observed.resource, observed.meta, spec, annotations)
     call = AskForRestore(name, manifest)
     return (Step(call, f"Creating ElasticsearchRestore {name} for spec.restoreFrom"),)
@@ -152,7 +154,8 @@ def _resolve_source(observed: Observation, requested: RestoreFrom) -> RestoreFro
 
 def drill_steps(observed: Observation, release: Release) -> Iterator[Step]:
     """Apply a drill CronJob for each usable schedule that requests one, and delete the other drill CronJobs."""
-    key, schedules = observed.key, observed.hub.snapshots
+    key = observed.key
+    schedules = observed.hub.snapshots
     for schedule, client in usable_schedules(observed):
         if schedule in schedules_with_drills(schedules):
             awaits_first_snapshot = not (schedule.suspend or observed.snapshots.catalogue)

@@ -53,7 +53,8 @@ def select(
     excluded = [name for name in sorted(snapshot.data_streams) if (_deciding_term(terms, name) or "").startswith("-")]
     for index in snapshot.indices:
         stream = data_stream_of(index) if data_stream_of(index) in snapshot.data_streams else None
-        name, term = stream or index, _deciding_term(terms, index, stream)
+        name = stream or index
+        term = _deciding_term(terms, index, stream)
         if term is None:
             continue
         named = "*" not in term or (term.startswith(".") and index != SECURITY_INDEX)

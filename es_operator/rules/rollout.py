@@ -54,7 +54,8 @@ def rolling_restart(observed: Observation) -> Plan | None:
 
 def next_to_restart(observed: Observation) -> Pod | Reason:
     """Return the first outdated pod that is not blocked, or else the reason that blocks the first one."""
-    blockers, waiting = restart_blockers(observed), restart_order(observed)
+    blockers = restart_blockers(observed)
+    waiting = restart_order(observed)
     return next((pod for pod in waiting if pod.name not in blockers), None) or blockers[waiting[0].name]
 
 
@@ -94,16 +95,19 @@ def restart_batch(observed: Observation, first: str) -> tuple[Pod, ...]:
     nodes that share a shard never restart together, and one node with those roles stays up. Source: ECK, "Update
     strategy", do_not_delete_pods_with_same_shards and do_not_delete_all_members_of_a_tier.
     """
-    cluster, node = observed.cluster, observed.node(first)
+    cluster = observed.cluster
+    node = observed.node(first)
     if cluster is None or node is None or node.master:
         return ()
     if any(pod.adopted for pod in observed.pods):
         return ()  # a takeover verifies each node before it restarts the next
     if observed.hub.max_unavailable == 1 or not _is_green_and_idle(cluster):
         return ()
-    blockers, peers = restart_blockers(observed), _ready_peers(observed, cluster, node)
+    blockers = restart_blockers(observed)
+    peers = _ready_peers(observed, cluster, node)
     room = min(observed.hub.max_unavailable - 1 - (len(observed.pods) - observed.ready), len(peers) - 1)
-    away, others = _shards(cluster, first), list[Pod]()
+    away = _shards(cluster, first)
+    others = list[Pod]()
     for pod in restart_order(observed):
         its = _shards(cluster, pod.name)
         if len(others) < room and pod.name in peers and pod.name not in blockers and away.isdisjoint(its):

@@ -169,7 +169,8 @@ def pending_nodes(observed: Observation, plan: Plan) -> list[dict[str, str]]:
     """Return the nodes that are due to be removed or restarted, and what blocks each of them."""
     code = plan.reasons[0].code if plan.reasons else ""
     going = [{"name": name, "change": "Removal", "heldBy": code} for name in observed.leaving]
-    blockers, queue = restart_blockers(observed), restart_order(observed)
+    blockers = restart_blockers(observed)
+    queue = restart_order(observed)
     turn = next((pod for pod in queue if pod.name not in blockers), None)
     rules = {p.name: blockers[p.name].code if p.name in blockers else "" if p is turn else "OneAtATime" for p in queue}
     if turn is not None and (unprepared := restart_not_prepared(observed, turn)) is not None:
@@ -178,7 +179,8 @@ def pending_nodes(observed: Observation, plan: Plan) -> list[dict[str, str]]:
 
 
 def _pending_change(observed: Observation, pod: Pod) -> str:
-    node, workload = observed.node(pod.name), observed.workload(pod.group)
+    node = observed.node(pod.name)
+    workload = observed.workload(pod.group)
     same = node is None or workload is None or node.version == str(workload.version)
     return "Restart" if same else "Upgrade"
 
@@ -190,7 +192,8 @@ def cluster_conditions(observed: Observation, plan: Plan) -> Iterator[Condition]
     yield _degraded(observed, plan)
     paused = _paused(observed) if observed.hub.paused else None
     yield from filter(None, (_at_risk(observed), paused, skipped_rules_condition(observed)))
-    schedules, drill = schedules_condition(observed), drill_condition(observed.drills, observed.hub.snapshots)
+    schedules = schedules_condition(observed)
+    drill = drill_condition(observed.drills, observed.hub.snapshots)
     yield from filter(None, (schedules, drill, takeover_condition(observed)))
     if not observed.operations.hibernation.stopped:
         yield from companion_conditions(observed)

@@ -92,7 +92,8 @@ def recreate_stateful_set(observed: Observation) -> Plan | None:
     progress, because no pod is recreated in the meantime. Source: Kubernetes, "Delete a StatefulSet", --cascade=orphan.
     """
     for group in observed.layout.groups if may_recreate(observed) else ():
-        existing, desired = observed.workload_for(group), volume_bytes(group)
+        existing = observed.workload_for(group)
+        desired = volume_bytes(group)
         if existing is None or existing.leaving or not existing.storage_size or not existing.update_revision:
             continue
         if existing.volume.size >= desired or desired_move(observed, group) is not None:

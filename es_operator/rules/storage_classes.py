@@ -85,7 +85,8 @@ def _classes_not_created(observed: Observation) -> Condition | None:
 def _changed_class(observed: Observation) -> Condition | None:
     """Report a changed StorageClass that starts no move, and so would silently have no effect."""
     for group in observed.layout.groups:
-        existing, desired = observed.workload_for(group), desired_storage_class(observed, group)
+        existing = observed.workload_for(group)
+        desired = desired_storage_class(observed, group)
         if existing is None or existing.leaving or not existing.storage_size:
             continue
         used = existing.volume.storage_class

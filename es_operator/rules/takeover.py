@@ -32,7 +32,8 @@ SOURCE_POLL_SECONDS = 10.0  # no watch reports a change to the source
 
 def check_takeover(observed: Observation) -> None:
     """Reject a takeover that is added to a cluster of the operator's, or removed or disturbed before its commit."""
-    record, requested = observed.takeover_record, observed.hub.takeover is not None
+    record = observed.takeover_record
+    requested = observed.hub.takeover is not None
     if not observed.taking_over:
         return
     if not requested:
@@ -155,12 +156,14 @@ def commit_blocker(observed: Observation) -> Reason | None:
 
 def commit(observed: Observation, release: Release) -> Plan | None:
     """Adopt what clients use, and then record that the takeover is final."""
-    record, source = observed.takeover_record, observed.source
+    record = observed.takeover_record
+    source = observed.source
     if record is None or record.committed or not (observed.hub.takeover and observed.hub.takeover.commit):
         return None
     if observed.tls.untrusting_pods or commit_blocker(observed) is not None:
         return None
-    kind, namespace = DISRUPTION_BUDGET, observed.key.namespace
+    kind = DISRUPTION_BUDGET
+    namespace = observed.key.namespace
     actions: list[Action] = [Delete(kind.api_version, kind.kind, namespace, *found) for found in source.budgets.items()]
     if source.services or source.secrets:
         actions.append(AdoptClientObjects(tuple(source.services.items()), tuple(source.secrets.items())))
@@ -184,7 +187,8 @@ def takeover_condition(observed: Observation) -> Condition | None:
     """Report how far the takeover has come, and what the user has to do next."""
     if (condition := release_condition(observed, CONDITION)) is not None:
         return condition
-    requested, record = observed.hub.takeover, observed.takeover_record
+    requested = observed.hub.takeover
+    record = observed.takeover_record
     if requested is None:
         return None
     if observed.environment.offline:

@@ -20,7 +20,8 @@ MISMATCH = "SourceMismatch"
 
 def spec_problems(observed: Observation) -> Iterator[Reason]:
     """Yield what makes a takeover impossible, whatever the source looks like."""
-    hub, config = observed.hub, observed.tls.config
+    hub = observed.hub
+    config = observed.tls.config
     if hub.distribution != "elasticsearch" or (observed.version or OLDEST_SOURCE) < OLDEST_SOURCE:
         yield Reason("InvalidSpec", "spec.takeover needs Elasticsearch 7 or later. Restore a snapshot instead.")
     if hub.restore_from is not None:
@@ -84,7 +85,8 @@ def _identity_problems(observed: Observation, group: NodeGroup, found: SourceSet
 def _label_problems(observed: Observation, group: NodeGroup, found: SourceSet, release: Release) -> Iterator[str]:
     """The source has to be able to take its pods back, and every Service has to keep its endpoints."""
     template = pod_template(observed, group, release, pod_labels(observed, group))
-    labels, containers = template["metadata"]["labels"], as_mappings(template["spec"].get("containers"))
+    labels = template["metadata"]["labels"]
+    containers = as_mappings(template["spec"].get("containers"))
     ports = {port.get("name") for container in containers for port in as_mappings(container.get("ports"))}
     services = [service for service in observed.source.neighbors if service.selects(found.labels)]
     selectors = {f"StatefulSet {group.name}": found.selector, **{f"Service {s.name}": s.selector for s in services}}

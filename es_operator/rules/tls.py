@@ -34,13 +34,15 @@ def certificate_steps(observed: Observation) -> tuple[Step, ...]:
     if not observed.tls.config.secured:
         return ()
     needed = desired_certificates(observed.key, observed.layout, observed.hub.tls, observed.tls.config)
-    tls, source = observed.tls, observed.hub.takeover.transport_secret if observed.hub.takeover else None
+    tls = observed.tls
+    source = observed.hub.takeover.transport_secret if observed.hub.takeover else None
     if observed.taking_over and source and TRANSPORT in needed.secrets:
         # A new CA also trusts those of the existing certificates, and replacing them is then an ordinary rotation.
         if (leaf := tls.leaves.get(TRANSPORT)) is None:
             call = CopyCertificate(TRANSPORT, source, needed.secrets[TRANSPORT], "")
             return (Step(call, f"Copying the source's transport certificate from Secret {source}"),)
-        issuer, subject = tls.authority.key_id if tls.authority else "", needed.subjects[TRANSPORT].digest
+        issuer = tls.authority.key_id if tls.authority else ""
+        subject = needed.subjects[TRANSPORT].digest
         # Until the commit, the source's certificate has to appear current.
         current = replace(
             leaf, issuer=issuer, subject=subject, not_before=observed.now, not_after=observed.now + needed.life

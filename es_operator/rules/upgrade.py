@@ -18,7 +18,8 @@ from es_operator.rules.overrides import is_skipped, unless_skipped, with_hint
 from es_operator.rules.remediation import is_stuck_pending
 from es_operator.rules.upgrade_checks import UPGRADE_CHECKS, UPGRADE_WAITS, UpgradeBlocker
 
-UPGRADE_REFUSED, DOWNGRADE_REFUSED = "UpgradeRefused", "DowngradeRefused"
+UPGRADE_REFUSED = "UpgradeRefused"
+DOWNGRADE_REFUSED = "DowngradeRefused"
 UPGRADE_POLL_SECONDS = 30.0  # the pre-upgrade checks ask every node for its settings
 _PRE_UPGRADE_SNAPSHOT = Operation(OperationType.SNAPSHOT, "the snapshot before the upgrade", identity="upgrade")
 

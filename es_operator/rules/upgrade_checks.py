@@ -14,7 +14,8 @@ from es_operator.observation.settings import flatten_settings
 from es_operator.observation.upgrade import UpgradePrerequisite
 from es_operator.rules.backup import pre_upgrade_job_name, pre_upgrade_snapshot
 
-UPGRADE_WAITS, MIGRATION_CHECKS = "UpgradeWaits", "MigrationChecks"
+UPGRADE_WAITS = "UpgradeWaits"
+MIGRATION_CHECKS = "MigrationChecks"
 BACKING_INDEX_PREFIX = ".ds-"
 REALM_DEPRECATION = "Security realm settings structure changed"
 """What 6.8 reports for any realm, including the two that the operator declares and rewrites for 7."""
@@ -156,7 +157,8 @@ UPGRADE_CHECKS: tuple[UpgradeCheck, ...] = (
 
 def upgrade_pending(observed: Observation) -> bool:
     """Whether a minor or major upgrade is requested that no template has yet."""
-    newest, desired = observed.newest_started_version, observed.version
+    newest = observed.newest_started_version
+    desired = observed.version
     if newest is None or desired is None or desired[:2] <= newest[:2]:
         return False
     return not any(w.version == desired for w in observed.workloads)
@@ -164,7 +166,8 @@ def upgrade_pending(observed: Observation) -> bool:
 
 def pending_major_upgrade(observed: Observation) -> tuple[Version, Version] | None:
     """Return the current and requested versions while a major upgrade is waiting for its checks."""
-    newest, desired = observed.newest_started_version, observed.version
+    newest = observed.newest_started_version
+    desired = observed.version
     if newest is None or desired is None or desired.major <= newest.major or not upgrade_pending(observed):
         return None
     return newest, desired

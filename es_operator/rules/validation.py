@@ -23,7 +23,8 @@ from es_operator.rules.node_attributes import check_node_attributes
 from es_operator.rules.validation_names import NAME_CHECKS
 from es_operator.rules.validation_security import SECURITY_CHECKS, check_security_plugin
 
-_OBJECT_NAME, _IMAGE = re.compile(SUBDOMAIN_PATTERN), re.compile(IMAGE_PATTERN)
+_OBJECT_NAME = re.compile(SUBDOMAIN_PATTERN)
+_IMAGE = re.compile(IMAGE_PATTERN)
 _ZONE = re.compile(r"[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?")
 _XMX = re.compile(r"(?:^|\s)-Xmx(\d+)([kKmMgG]?)(?=\s|$)")
 _UNITS = {"": 1, "k": 1024, "m": 1024**2, "g": 1024**3}

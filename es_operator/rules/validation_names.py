@@ -10,7 +10,8 @@ from es_operator.observation.cluster import Observation
 def check_stateful_set_options(observed: Observation) -> None:
     """Reject options that a node set cannot have, and changes that would separate nodes from their volumes."""
     for group in observed.layout.groups:
-        node_set, existing = group.node_set, observed.workload_for(group)
+        node_set = group.node_set
+        existing = observed.workload_for(group)
         field = f"spec.nodeSets[{observed.hub.node_sets.index(node_set)}].statefulSet"
         if node_set.stateful_set is not None and node_set.zones:
             raise Refused("InvalidSpec", f"{field} conflicts with zones. Use one node set for each zone.", field=field)

@@ -36,7 +36,8 @@ def check_security_plugin(observed: Observation) -> None:
     The operator learns from the transport port that the nodes trust its new CA. Without that, it could lock itself out
     of nodes that load the CA only when it restarts them.
     """
-    version, auth = observed.version, observed.hub.auth
+    version = observed.version
+    auth = observed.hub.auth
     if version is None or not version.is_opensearch or not observed.tls.config.secured:
         return
     if observed.tls.config.transport and version < OLDEST_WITH_HOT_RELOAD and not observed.workloads:

@@ -27,7 +27,8 @@ from es_operator.rules.voting import release_vote
 def recreate_for_move(observed: Observation) -> Plan | None:
     """Recreate a StatefulSet, keeping its pods, once its move is recorded and the data is known to fit."""
     for group in observed.layout.groups:
-        existing, move = observed.workload_for(group), observed.moves.get(group.name)
+        existing = observed.workload_for(group)
+        move = observed.moves.get(group.name)
         if existing is None or existing.leaving or not existing.update_revision or move is None:
             continue
         if existing.volume != move.target and move == desired_move(observed, group) and _may_recreate(observed, group):
@@ -107,7 +108,8 @@ def _replace_in_turn(observed: Observation, pvc: Pvc) -> Plan:
 
 def await_replacement(observed: Observation, pvc: Pvc) -> Plan | None:
     """Return what has to happen before a node's volume can be deleted, or None if the cluster does not need it."""
-    cluster, absent = observed.cluster, tuple(name for name in observed.missing if name != pvc.node)
+    cluster = observed.cluster
+    absent = tuple(name for name in observed.missing if name != pvc.node)
     if cluster is None or cluster.health is None:
         return wait("NoMaster", "No master is elected", DRAIN_POLL_SECONDS)
     if (blocker := drain_blocker(observed) or (not_joined_reason(observed, absent) if absent else None)) is not None:

@@ -20,7 +20,8 @@ async def act_maintenance(
     call: calls.MaintenanceCall | GrowClaim, observed: Observation, client: Client, pvcs: Store[PersistentVolumeClaim]
 ) -> None:
     """Execute one call. Raises EtcdError if the member that it concerns has no running pod."""
-    credentials, leader_pod = observed.credentials, observed.leader.pod if observed.leader is not None else ""
+    credentials = observed.credentials
+    leader_pod = observed.leader.pod if observed.leader is not None else ""
     match call:
         case calls.Compact(revision=revision):
             async with session(_pod_address(observed, leader_pod), credentials=credentials) as leader:

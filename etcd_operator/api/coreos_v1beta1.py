@@ -243,7 +243,8 @@ def _job_settings(pod: PodPolicy | None) -> JobSettings:
 
 def _restore(resource: CustomResource, spec: ClusterSpec) -> tuple[InitialRestore | None, str]:
     """Return the snapshot source for the restore policy, or the field that is ignored."""
-    policy, backup = spec.restore, spec.backup
+    policy = spec.restore
+    backup = spec.backup
     if policy is None or policy.backup_cluster_name is None:
         return None, "" if policy is None else "spec.restore (backupClusterName is not set)"
     s3 = backup.s3 if backup is not None else None

@@ -47,7 +47,8 @@ class EtcdBackups(Backup):
         places = super().own_places(api, subject)
         kind = coreos_v1beta2_backup.KIND
         for backup in live_and_manifests(api, subject, kind.resource):
-            spec, name = decode_spec(kind, backup["spec"])[0], backup["metadata"]["name"]
+            spec = decode_spec(kind, backup["spec"])[0]
+            name = backup["metadata"]["name"]
             if spec is None or spec.s3 is None or local_cluster_name(spec, subject.namespace) != subject.name:
                 continue
             bucket, _, path = spec.s3.path.partition("/")
@@ -105,10 +106,13 @@ class EtcdBackups(Backup):
             saved += "; NONE if the source's destination refuses it, because the cluster has no schedule"
         revision = _revision(api, subject.live)
         current = f" (now at revision {revision})" if revision else ""
-        replaced, lost, work = "including users and roles", "since the snapshot", "downloaded the snapshot"
+        replaced = "including users and roles"
+        lost = "since the snapshot"
+        work = "downloaded the snapshot"
         if request.point is not None:
             lost = f"after revision {request.point.revision}"
-            replaced, work = "and users and roles with those of the snapshot", "replayed the backup"
+            replaced = "and users and roles with those of the snapshot"
+            work = "replayed the backup"
         return [
             ("Replaces", f"all data{current}, {replaced}; every write {lost} is lost"),
             ("Downtime", f"all members stop until they have {work}, and later restart one at a time"),

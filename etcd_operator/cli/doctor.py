@@ -31,7 +31,8 @@ def check_continuous_backups(namespace: Namespace) -> Iterator[Finding]:
     for cluster in namespace.clusters:
         if (found := conditions(cluster).get(STREAM_CONDITION)) is None:
             continue
-        message, remedy = f"{cluster.name}: {found.message}", explain("etcd_operator", found.reason, of_run=True).remedy
+        message = f"{cluster.name}: {found.message}"
+        remedy = explain("etcd_operator", found.reason, of_run=True).remedy
         if found.status == "False":
             yield STREAMS.failed(message, remedy or "Read the log of the streamer's pod.")
         elif found.reason == "Streaming":

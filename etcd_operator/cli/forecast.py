@@ -132,7 +132,8 @@ async def _baseline(edit: Edit, accepted: CustomResource | None) -> Observation 
     if accepted is None or spec_of(accepted) is None:
         return None
     world = copy.copy(edit.before)
-    world.offline, world.lookup = True, None  # the members were already queried
+    world.offline = True  # the members were already queried
+    world.lookup = None
     return await observe(edit.key, accepted, world)
 
 
@@ -153,7 +154,8 @@ def _hibernation(observed: Observation, blocker: Reason | None, earlier: Forecas
 
 def _standby(observed: Observation, before: Observation | None) -> Forecast:
     """No etcd runs, so only a promotion is more than a change of the followers."""
-    names, running = [observed.pod_name(i) for i in range(observed.spec.size)], [pod.name for pod in observed.pods]
+    names = [observed.pod_name(i) for i in range(observed.spec.size)]
+    running = [pod.name for pod in observed.pods]
     changes = Forecast(
         added=tuple(name for name in names if name not in running),
         removed=tuple(name for name in reversed(running) if name not in names),

@@ -43,8 +43,9 @@ WRITE_TIMEOUT_SECONDS = 5.0
 _LOG_BATCH_SIZE = 50
 _MAX_LOGIN_ATTEMPTS = 3
 _MAX_READ_ATTEMPTS = 2
-_STORAGE_VERSION, _DOWNGRADE_INFO = 11, 13
-"""Field numbers that 3.6 added to StatusResponse (rpc.proto)."""
+# Field numbers that 3.6 added to StatusResponse (rpc.proto).
+_STORAGE_VERSION = 11
+_DOWNGRADE_INFO = 13
 MAINTENANCE_TIMEOUT_SECONDS = 240.0
 """For compaction, defragmentation and hashing, which process the whole database. Below the reconcile timeout."""
 

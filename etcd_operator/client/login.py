@@ -87,11 +87,13 @@ class LoginChannel:
             self._token.doubted = False
             return True
         if self._credentials.passwords:
-            self._token.value, self._token.doubted = "", False  # so that calls are denied instead of hanging
+            self._token.value = ""  # so that calls are denied instead of hanging
+            self._token.doubted = False
         return False
 
     async def _call(self, call: Callable[..., Awaitable[object]], request: object, **options: object) -> object:
-        token, send = self._token, partial(call, request, **options)
+        token = self._token
+        send = partial(call, request, **options)
         if token.doubted:
             with suppress(self._rpc.AioRpcError):  # without a quorum, the old token is still the best there is
                 await self.log_in()

@@ -123,7 +123,8 @@ async def _query_quorum(
                 if any(a.name == CORRUPT for a in alarms):
                     hashes = await fetch_kv_hashes(statuses, port, credentials)
                     voters = sum(not m.learner for m in listed)
-                    diverged, majority = diverged_members(hashes, voters), majority_members(hashes, voters)
+                    diverged = diverged_members(hashes, voters)
+                    majority = majority_members(hashes, voters)
                 protocol = await query_protocol(member, member_status, may_authenticate=may_authenticate)
                 return ClusterReport(listed=listed, alarms=alarms, outvoted=diverged, alike=majority, protocol=protocol)
         except EtcdError:

@@ -105,7 +105,8 @@ def _without_rejection(status: dict[str, object]) -> dict[str, object]:
 def analyze(observed: EtcdBackupObservation) -> Plan:
     """Plan the Job or CronJob and the status. Raises Refused if the spec cannot be carried out."""
     policy = observed.spec.backup_policy or BackupPolicy()
-    source, options = _source(observed), _options(observed, policy)
+    source = _source(observed)
+    options = _options(observed, policy)
     if observed.snapshots.missing_secrets:
         raise Refused("SecretMissing", missing_secret_message(observed.snapshots.missing_secrets[0]))
     stale = tuple(

@@ -335,7 +335,8 @@ def _final_condition(status: Mapping[str, object]) -> Condition:
 
 
 def _blocker(key: Key, cluster: CustomResource, spec: EtcdClusterSpec, record: ClusterRecord, world: World) -> str:
-    accepted, progressing = cluster.condition("Accepted"), cluster.condition("Progressing")
+    accepted = cluster.condition("Accepted")
+    progressing = cluster.condition("Progressing")
     continues = cluster.submitted is not None and progressing.get("reason") != accepted.get("reason")
     # A running cluster can be restored although a user's object has the name of its Service or disruption budget.
     lacks_object = accepted.get("reason") == failures.NAME_TAKEN and accepted_spec.stored_spec(cluster)

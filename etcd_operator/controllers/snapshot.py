@@ -45,7 +45,8 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdSnaps
         return replace(observed, cluster_invalid=True)
     spec = effective_spec(cluster_key, cluster, spec, world)
     tls = await _observe_cluster_tls(cluster_key, cluster, spec, world)
-    owner, uid = owner_reference(KIND.resource, resource.metadata), cluster.metadata.uid
+    owner = owner_reference(KIND.resource, resource.metadata)
+    uid = cluster.metadata.uid
     source = cluster_source(cluster_key, uid, spec, tls.certificates, tls.credentials, job_image(), owner)
     lineage = history_options(observe_objects(cluster_key, cluster, world, cached_objects(cluster_key, world)))
     source = replace(source, password=root_login(cluster_key, spec, tls.certificates, world), lineage=lineage)

@@ -132,7 +132,8 @@ def take_snapshot(
     request: SnapshotRequest, clock: Callable[[], float] = time.time, timeout: float = CONNECT_TIMEOUT_SECONDS
 ) -> tuple[SnapshotResult, list[Manifest]]:
     """Take a snapshot and apply retention. Raises Failure, in which case no usable snapshot was added."""
-    etcd, bucket = snapshot_client(request), open_storage(request.place)
+    etcd = snapshot_client(request)
+    bucket = open_storage(request.place)
 
     def make_room() -> tuple[int, list[Manifest], str]:
         cluster_id = next((f"{member.cluster_id:x}" for member in etcd.candidates()), "")
@@ -258,7 +259,8 @@ def _existing_manifest(bucket: Storage, key: str, owner: Owner) -> Manifest | No
 
 def throttled(chunks: Iterable[bytes]) -> Iterator[bytes]:
     """Pause between chunks while this process averages more than THROTTLED_CORES, so a slow bucket causes no pause."""
-    began, cpu_before = time.monotonic(), time.process_time()
+    began = time.monotonic()
+    cpu_before = time.process_time()
     for chunk in chunks:
         yield chunk
         ahead = (time.process_time() - cpu_before) / THROTTLED_CORES - (time.monotonic() - began)

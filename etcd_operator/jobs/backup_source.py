@@ -144,7 +144,8 @@ class SnapshotClient:
         )
 
     def _record_handshake_error(self, url: str, details: str) -> None:
-        parts, (_, key, certificate) = urlsplit(url), self._tls
+        parts = urlsplit(url)
+        (_, key, certificate) = self._tls
         if parts.scheme == "https" and (
             failed := diagnose(details, parts.hostname or "", parts.port or 443, certificate or b"", key or b"")
         ):

@@ -27,14 +27,16 @@ def verify(storage: Storage, request: ListRequest, snapshots: Sequence[StoredSna
     yield from check_snapshots(storage, snapshots, VerifiedStream)
     if whole:
         yield from check_manifests(storage, storage.scan(f"{request.prefix}/", recursive=False), snapshots)
-    store, keys = StreamStore(storage, request.prefix), {snapshot.key for snapshot in snapshots}
+    store = StreamStore(storage, request.prefix)
+    keys = {snapshot.key for snapshot in snapshots}
     timelines = [] if request.select else store.timeline_ids()
     online = store.online_timeline_ids() if timelines else []
     for timeline in timelines:
         if timeline not in online:
             yield Check(f"timeline {timeline}", "Skipped", "Its record is archived")
             continue
-        name, bases = f"timeline {timeline}", store.bases(timeline)
+        name = f"timeline {timeline}"
+        bases = store.bases(timeline)
         if store.timeline(timeline) is None:
             yield Check(name, "Failed", "Its record is unreadable")
         elif selected := [base for base in bases if whole or base.manifest.key in keys]:

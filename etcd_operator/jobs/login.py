@@ -39,7 +39,8 @@ class Login:
 
     def forget(self) -> None:
         """Discard the token."""
-        self.token, self.worked_at = "", float("-inf")
+        self.token = ""
+        self.worked_at = float("-inf")
 
     def renew(self, channel: grpc.Channel) -> None:
         """Log in. Raises Failure for a wrong password, and RpcError on a learner or without a quorum."""

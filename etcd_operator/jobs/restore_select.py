@@ -124,10 +124,12 @@ def version_conflict(taken_from: str, query: str) -> tuple[str, str] | None:
     An older minor cannot read a newer storage format: 3.6 exits on 3.7 data, and 3.5 silently accepts 3.6 data without
     understanding all of it. A newer etcd may be one minor ahead, as in an upgrade.
     """
-    before, now = parse_version(taken_from), parse_version(query)
+    before = parse_version(taken_from)
+    now = parse_version(query)
     if before is None or now is None or before.line == now.line:
         return None
-    taken, advice = f"The snapshot was taken with etcd {before}", f"restore it with {before.major}.{before.minor}"
+    taken = f"The snapshot was taken with etcd {before}"
+    advice = f"restore it with {before.major}.{before.minor}"
     if before.line > now.line:
         return SNAPSHOT_TOO_NEW, f"{taken}, which is too new for {now}; {advice}"
     if before.major != now.major or now.minor - before.minor > 1:

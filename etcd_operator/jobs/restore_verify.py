@@ -112,7 +112,8 @@ class LocalEtcd:
         """
         self._read("/health")
         metrics = self._read("/metrics")
-        member, revision = _MEMBER_ID_METRIC.search(metrics), _REVISION_METRIC.search(metrics)
+        member = _MEMBER_ID_METRIC.search(metrics)
+        revision = _REVISION_METRIC.search(metrics)
         if member is None or revision is None:
             raise ConnectionError("/metrics does not report the member ID and revision")
         return LocalStatus(member=int(member[1], 16), revision=int(float(revision[1])), members=1)
@@ -157,7 +158,8 @@ def verify_revision(local_etcd: LocalEtcd, selected: SelectedSnapshot) -> int:
 
     No client keeps the restored leases alive, so etcd may already have deleted their keys in later revisions.
     """
-    found, expected = local_etcd.status().revision, selected.restored_revision
+    found = local_etcd.status().revision
+    expected = selected.restored_revision
     if found < expected or (found > expected and not local_etcd.has_revoked_leases()):
         raise Failure(DRILL_DIFFERS, f"{selected.key}: restored revision {found}, expected {expected}")
     return expected

@@ -24,7 +24,8 @@ from common.snapshot.runtime.volume_errors import fsync_path, remove
 from common.snapshot.transfer.storage import Storage
 from etcd_operator.jobs.background_hash import BackgroundSha256
 
-DATA_FOLDER, STANDBY_FOLDER = "data", "standby"
+DATA_FOLDER = "data"
+STANDBY_FOLDER = "standby"
 SPARE_BYTES = 192 << 20
 """Headroom beyond the copy and the data's growth: 64 MB for each WAL file, and room for writes."""
 

@@ -181,7 +181,9 @@ def snapshot_options(
 
 def observed_source(observed: Observation) -> SnapshotSource:
     """Return how a Job reaches the observed cluster."""
-    key, uid, image = observed.key, observed.meta.uid, observed.snapshots.image
+    key = observed.key
+    uid = observed.meta.uid
+    image = observed.snapshots.image
     source = cluster_source(key, uid, observed.spec, observed.tls, observed.credentials, image, observed.owner)
     return replace(source, password=observed.auth.login, lineage=history_options(observed))
 

@@ -50,7 +50,8 @@ def members_config_map(observed: Observation, record: ClusterRecord) -> names.Ma
 
     It has the TLS configuration from the start of a switch until the StatefulSet shows its end.
     """
-    config, live = observed.tls.config, observed.stateful_set
+    config = observed.tls.config
+    live = observed.stateful_set
     switching = config.switch is not None or (live is not None and live.terms.switch is not None)
     deployed = live.terms if live is not None else (observed.record or record).deployed_tls
     record = replace(record, tls=config if switching else None, deployed_tls=deployed if record.existing else None)
@@ -88,7 +89,8 @@ class ClusterObjects:
         self._image = image
         self._name = observed.key.name
         self._guard = None if record.recovery.standby else learner_guard.desired_guard(observed, version)
-        self._labels, self._selector = names.object_labels(observed.key), names.pod_selector(observed)
+        self._labels = names.object_labels(observed.key)
+        self._selector = names.pod_selector(observed)
 
     def __iter__(self) -> Iterator[names.Manifest]:
         yield members_config_map(self._observed, self._record)
@@ -258,7 +260,8 @@ class ClusterObjects:
 
     def _restore_user(self) -> Mapping[str, object]:
         """Release 0.1.0 set no user. Adding one to its finished restore would replace the ephemeral members."""
-        live, user = self._observed.stateful_set, self._member_user
+        live = self._observed.stateful_set
+        user = self._member_user
         if self._record.recovery.restoring is None and live is not None and live.restore_image:
             return user if is_superset(live.restore_security, user) else {}
         return user

@@ -17,7 +17,8 @@ _PORT = re.compile(r":([0-9]+)/?\Z")
 def variable_conflict(pod_template: JsonMapping) -> str:
     """Return why the user's variables cannot be combined with the operator's flags, or "" if they can."""
     for variable in as_mappings(find_container(pod_template, CONTAINER).get("env")):
-        name, source = variable.get("name"), as_mapping(as_mapping(variable.get("valueFrom")).get("fieldRef"))
+        name = variable.get("name")
+        source = as_mapping(as_mapping(variable.get("valueFrom")).get("fieldRef"))
         redefined = name == "POD_NAME" and source.get("fieldPath") != "metadata.name"
         if redefined or (isinstance(name, str) and name in RESERVED_VARIABLES):
             return f"Environment variable {name} is reserved by the operator; remove it"

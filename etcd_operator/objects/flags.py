@@ -154,7 +154,8 @@ def _compaction_flags(version: Version, options: EtcdOptions, env: frozenset[str
     """Return the auto-compaction flags. A number without a unit means hours; before 3.3 only whole hours are valid."""
     if options.auto_compaction_retention == "0":
         return {}
-    text, mode = go_duration(options.auto_compaction_retention), options.auto_compaction_mode
+    text = go_duration(options.auto_compaction_retention)
+    mode = options.auto_compaction_mode
     if not text.isdecimal() and env_var_name("auto-compaction-retention") not in env:
         mode = "periodic"  # etcd would read an hour as 3,600,000,000,000 revisions, and never compact
     if version < _COMPACTION_MODE_SINCE:

@@ -25,7 +25,8 @@ class ImportObjects(ClusterObjects):
 
     def client_service(self) -> Manifest:
         """Return the client Service. Where a learner counts as ready, it selects one voter, since it cannot exclude."""
-        service, observed = super().client_service(), self._observed
+        service = super().client_service()
+        observed = self._observed
         oldest = min([self._version, *(m.version for m in observed.own_members if m.version is not None)])
         if oldest >= UNREADY_LEARNERS_SINCE:
             return service

@@ -88,7 +88,10 @@ class JobContext(Struct, frozen=True):
 
 def job_context(observed: Observation) -> JobContext:
     """Return the context for Jobs that the cluster owns."""
-    key, spec, restores, owner = observed.key, observed.spec, observed.restores, observed.owner
+    key = observed.key
+    spec = observed.spec
+    restores = observed.restores
+    owner = observed.owner
     return JobContext(
         key.kind, key.namespace, key.name, restores.image, owner, spec.pod_template, restores.registry, spec.jobs,
         job_etcd_resources(spec),
@@ -102,7 +105,8 @@ def member_version(observed: Observation) -> str:
 
 def selection_job(context: JobContext, request: RestoreRequest, source: RestoreSource, version: str) -> Manifest:
     """Return the Job that selects and verifies a snapshot."""
-    name, arguments = request.resource_name, choose_args(source, version)
+    name = request.resource_name
+    arguments = choose_args(source, version)
     job = _job(context, request.id, "choose", resource_name=name, location=source.destination, arguments=arguments)
     labels = {**job["metadata"]["labels"], RESTORE_SOURCE_LABEL: destination_digest(source.destination)}
     return {**job, "metadata": {**job["metadata"], "labels": labels}}
@@ -204,7 +208,8 @@ def drill_cron_job(observed: Observation, schedule: EtcdSchedule, *, suspend: bo
 
 def member_image(observed: Observation) -> str:
     """Return the image that the members run."""
-    stateful_set, version = observed.stateful_set, parse_version(observed.spec.version)
+    stateful_set = observed.stateful_set
+    version = parse_version(observed.spec.version)
     assert version is not None  # noqa: S101 - validated by an earlier rule
     if stateful_set is not None and stateful_set.image:
         return stateful_set.image

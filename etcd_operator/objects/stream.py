@@ -46,7 +46,8 @@ def stream_deployment(observed: Observation, schedule: EtcdSchedule) -> Manifest
             memory_variable=MEMORY_LIMIT_VARIABLE,
         ),
     )
-    pod, name = build_job_pod(task), stream_name(observed.key.name, schedule.name)
+    pod = build_job_pod(task)
+    name = stream_name(observed.key.name, schedule.name)
     metadata = object_metadata(task.namespace, name, task.labels, task.owner)
     template = with_pod_metadata({**pod, "spec": _long_running(pod["spec"], task.settings)}, observed.spec)
     return TEMPLATES.render("stream_deployment", metadata=metadata, selector=selector, template=template)

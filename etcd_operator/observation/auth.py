@@ -19,8 +19,12 @@ Access = Literal["READ", "WRITE", "READWRITE"]
 _ACCESS: Mapping[str, Access] = {"Read": "READ", "Write": "WRITE", "ReadWrite": "READWRITE"}
 ALL_KEYS = b"\0"
 """As a key, the lowest key. As a range end, no upper bound."""
-USERS_KEY, ROLES_KEY, PASSWORDS_KEY, ENABLED_KEY = "users", "roles", "passwords", "enabled"
-FORMER_USERS_KEY, WAS_ENABLED_KEY = "former-users", "was-enabled"
+USERS_KEY = "users"
+ROLES_KEY = "roles"
+PASSWORDS_KEY = "passwords"
+ENABLED_KEY = "enabled"
+FORMER_USERS_KEY = "former-users"
+WAS_ENABLED_KEY = "was-enabled"
 UNKNOWN_USERS_KEY = "unknown-users"
 UNKNOWN_ROLES_KEY = "unknown-roles"
 ACCOUNT_GRANTS_KEY = "account-grants"
@@ -98,7 +102,8 @@ def password_history_name(cluster: str) -> str:
 
 def to_grant(permission: Permission) -> Grant:
     """Convert a permission to etcd's form, in which a prefix is a key range."""
-    key, end = permission.key.encode(), (permission.range_end or "").encode()
+    key = permission.key.encode()
+    end = (permission.range_end or "").encode()
     if permission.prefix:
         end = _prefix_range_end(key)
         key = key or ALL_KEYS

@@ -64,7 +64,8 @@ def annotation_prefix(meta: ObjectMeta) -> str:
 
 def annotated_import_state(meta: ObjectMeta) -> ImportState | None:
     """Return the copy of the progress that a resource carries."""
-    text, prefix = meta.annotations.get(IMPORT_ANNOTATION, ""), annotation_prefix(meta)
+    text = meta.annotations.get(IMPORT_ANNOTATION, "")
+    prefix = annotation_prefix(meta)
     return decode_import_state(text.removeprefix(prefix)) if text.startswith(prefix) else None
 
 

@@ -36,14 +36,17 @@ INITIAL_STATE = "ETCD_INITIAL_CLUSTER_STATE"
 CLUSTER_ID_KEY = "cluster-id"
 CLUSTER_VERSION_KEY = "cluster-version"
 MEMBERS_KEY = "members"
-VOTER, PROMISED, LEARNER = "voter", "promised", "learner"
+VOTER = "voter"
+PROMISED = "promised"
+LEARNER = "learner"
 V2_LOG_KEY = "v2-log-until"
 V2_LOG_STILL_WRITTEN = 0
 RECOVERY_KEY = "recovery"
 RESTORE_PENDING_KEY = "restore-pending"
 TEMPLATE_KEY = "template"
 QUOTA_KEY = "default-quota"
-TLS_KEY, DEPLOYED_TLS_KEY = "tls", "deployed-tls"
+TLS_KEY = "tls"
+DEPLOYED_TLS_KEY = "deployed-tls"
 IMPORT_KEY = "import"
 SOURCE_MEMBER_PREFIX = "source."
 """Names a member of an import's source in the initial cluster. Its pod may be named like one of ours."""
@@ -119,7 +122,8 @@ class ClusterRecord(Struct, frozen=True):
         """Return the IDs of the members that have joined, by pod name."""
         found = {}
         for name, url in self.initial_cluster:
-            pod, id_ = pod_of_url(url), _JOINED_MEMBER_NAME.fullmatch(name)
+            pod = pod_of_url(url)
+            id_ = _JOINED_MEMBER_NAME.fullmatch(name)
             if id_ is not None and pod != name:
                 found[pod] = int(id_[1], 16)
         return found
@@ -144,7 +148,8 @@ def decode_record(data: Mapping[str, str]) -> ClusterRecord:
     cluster_minor = parse_version(data.get(CLUSTER_VERSION_KEY, "") + ".0")
     minor = None if cluster_minor is None else cluster_minor.line
     # Only the exact value `new` allows bootstrapping, so that a damaged record cannot endanger the data.
-    initial, existing = tuple((n, u) for n, _, u in pairs), data.get(INITIAL_STATE) != "new"
+    initial = tuple((n, u) for n, _, u in pairs)
+    existing = data.get(INITIAL_STATE) != "new"
     version, _, image = data.get(TEMPLATE_KEY, "").partition(" ")
     recovery = decode_recovery_state(data.get(RECOVERY_KEY, ""))
     v2_log = parse_count(data.get(V2_LOG_KEY, ""))

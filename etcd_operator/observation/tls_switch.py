@@ -45,7 +45,8 @@ def current_tls_config(
     Only `plaintextClients` starts one: release 0.1.0 ignored a changed mode, and an upgrade must not act on it.
     `by_tls` is as for `effective_tls_config`. `only_volumes` means that nothing but PVCs is left of the cluster.
     """
-    desired, requested = desired_tls_config(name, tls), tls.plaintext_clients is not None
+    desired = desired_tls_config(name, tls)
+    requested = tls.plaintext_clients is not None
     if deployed is None:
         if requested and only_volumes and desired.peer and not by_tls:
             return _at_stage(replace(desired, peer=""), "Advertising", desired)  # all members start with certificates

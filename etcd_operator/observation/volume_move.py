@@ -36,13 +36,16 @@ def deployed_volume(observed: Observation, desired: VolumeSpec) -> VolumeSpec | 
 
 def desired_move(observed: Observation) -> Move | None:
     """Return the move that this reconcile records."""
-    recorded, before = _recorded_move(observed), observed.storage_before_edit
+    recorded = _recorded_move(observed)
+    before = observed.storage_before_edit
     if (recorded is None and before is None) or not can_move(observed):
         return None
     try:
-        desired, template = VolumeSpec.of(v1.pvc_spec(observed.spec.storage)), template_volume(observed)
+        desired = VolumeSpec.of(v1.pvc_spec(observed.spec.storage))
+        template = template_volume(observed)
         if recorded is None and before is not None:  # the template may be missing, or lag behind an expansion
-            deployed, previous = deployed_volume(observed, desired), VolumeSpec.of(v1.pvc_spec(before))
+            deployed = deployed_volume(observed, desired)
+            previous = VolumeSpec.of(v1.pvc_spec(before))
             template = replace(deployed or previous, size=max(previous.size, deployed.size if deployed else 0))
     except QuantityError:
         return recorded  # a validation rejects the size
@@ -51,7 +54,8 @@ def desired_move(observed: Observation) -> Move | None:
 
 def active_move(observed: Observation) -> Move | None:
     """Return the move that may be carried out, which requires the resource to have its record."""
-    move, recorded = desired_move(observed), _recorded_move(observed)
+    move = desired_move(observed)
+    recorded = _recorded_move(observed)
     if move is None or recorded is None:
         return None
     return move if move.target == recorded.target and set(move.pvcs) <= set(recorded.pvcs) else None

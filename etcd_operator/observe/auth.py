@@ -142,7 +142,8 @@ async def _password_versions(
 ) -> tuple[dict[str, str], tuple[str, ...], tuple[str, ...]]:
     """Return the Secret version of each password, and the missing and unusable Secrets. Reads only changed Secrets."""
     states: dict[str, str] = {}
-    missing, unusable = [], []
+    missing = []
+    unusable = []
     for name, user in desired.users.items():
         if user.password is None:
             continue

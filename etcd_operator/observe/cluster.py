@@ -90,7 +90,8 @@ class OwnedObjects(Struct, metaclass=RenamedFields):
 
 def cached_objects(key: Key, world: World) -> OwnedObjects:
     """Return the objects of a cluster from the caches."""
-    namespace, name = key.namespace, key.name
+    namespace = key.namespace
+    name = key.name
     pvcs = (world.store(PVC).get(namespace, f"{DATA_VOLUME}-{name}-{i}") for i in range(MAX_MEMBERS))
     return OwnedObjects(
         world.store(STATEFUL_SET).get(namespace, name),
@@ -122,7 +123,8 @@ async def observe(key: Key, resource: CustomResource, world: World) -> Observati
 
 async def observe_live(key: Key, resource: CustomResource, world: World, client: Client) -> Observation:
     """Observe the cluster without the caches, immediately before a disruptive step."""
-    namespace, name = key.namespace, key.name
+    namespace = key.namespace
+    name = key.name
     owned = ",".join(f"{k}={v}" for k, v in selector(APPLICATION, key.kind, name).items())
     pods, _ = await client.list_(POD, namespace, Pod, label_selector=owned)
     pvcs, _ = await client.list_(PVC, namespace, PersistentVolumeClaim)
@@ -206,10 +208,12 @@ async def _build_observation(
         for p in objects.pods
         if p.metadata.name in ours and p.status.pod_ip and p.status.phase == "Running"
     }
-    version, report = parse_version(spec.version), ClusterReport()
+    version = parse_version(spec.version)
+    report = ClusterReport()
     effective = _effective_tls(key, spec, stateful_set, record, observed.claims)
     tls = await observe_tls(key, resource, spec, effective, stateful_set.trust if stateful_set else "", world)
-    login, credentials = root_login(key, spec, tls.certificates, world), tls.credentials
+    login = root_login(key, spec, tls.certificates, world)
+    credentials = tls.credentials
     if tls.can_connect:
         credentials = await observe_credentials(key, resource.metadata.uid, login, credentials, world)
     if running and tls.can_connect and not world.offline:
@@ -373,7 +377,8 @@ def _observe_members(
             pod_seconds=ages.get(pod, 0.0),
         )
         if member_status is not None:  # which may be that of another member in the same pod
-            member, storage = with_status(member, member_status), parse_version(member_status.storage_version)
+            member = with_status(member, member_status)
+            storage = parse_version(member_status.storage_version)
             member = replace(member, storage=storage)
             if not alive:
                 member = replace(member, alive=False, leader=False, cut_off=False)

@@ -30,7 +30,8 @@ async def source_access(
     observed: Observation, requested: ImportFrom, world: World
 ) -> tuple[Credentials | None, SourceObservation]:
     """Return the credentials for the source, and what is wrong with the Secrets that hold them."""
-    namespace, auth = observed.key.namespace, observed.spec.auth
+    namespace = observed.key.namespace
+    auth = observed.spec.auth
     source = SourceObservation(
         missing_secrets=find_missing_secrets(observed.key, world, import_secrets(observed.spec, requested))
     )
@@ -56,7 +57,9 @@ async def source_access(
 def _client_certificate(data: Mapping[str, bytes]) -> tuple[Credentials | None, tuple[str, ...]]:
     """Return a CA with or without a client certificate, and the keys that hold them."""
     if (keys := find_secret_keys("client", data)) is not None:
-        authorities, certificate, key = data[keys.authorities], data[keys.certificate], data[keys.key]
+        authorities = data[keys.authorities]
+        certificate = data[keys.certificate]
+        key = data[keys.key]
         return Credentials(authorities=authorities, server_name="", certificate=certificate, key=key), tuple(keys.all)
     ca = next((keys.authorities for keys in ACCEPTED_SECRET_KEYS["client"] if data.get(keys.authorities)), None)
     return (None, ()) if ca is None else (Credentials(authorities=data[ca], server_name=""), (ca,))
@@ -70,7 +73,8 @@ async def find_conflicts(observed: Observation, requested: ImportFrom, lookup: L
     """Return messages about objects that this cluster would adopt, and Services that would adopt its pods."""
     if lookup is None:
         return ()
-    name, namespace = observed.key.name, observed.key.namespace
+    name = observed.key.name
+    namespace = observed.key.namespace
     pods = [observed.pod_name(i) for i in range(observed.spec.size)]
     needed = [
         (STATEFUL_SET, name), (SERVICE, name), (SERVICE, f"{name}-client"), (DISRUPTION_BUDGET, name),

@@ -193,7 +193,8 @@ def _endpoint_problem(endpoints: Sequence[str], answers: Sequence[tuple[str, Ans
 
 
 async def _read_cluster(answer: Answer, *, check_auth: bool) -> SourceReport:
-    address, status = answer.address, answer.status
+    address = answer.address
+    status = answer.status
     async with session(address.host, address.port, address.credentials) as member:
         tokens = ""
         if check_auth and await member.auth_enabled():

@@ -50,7 +50,8 @@ async def with_leaderless_members(
     results = await asyncio.gather(*(read_leaderless(running[pod], credentials) for pod in silent))
     clusters = {found[0].cluster_id for found in results if found is not None}
     cluster = known_cluster or report.cluster_id or (clusters.pop() if len(clusters) == 1 else 0)
-    answers, lists = dict(report.answers), dict(report.local_lists)
+    answers = dict(report.answers)
+    lists = dict(report.local_lists)
     for pod, found in zip(silent, results, strict=True):
         if found is not None and found[0].cluster_id == cluster:
             answers[pod], lists[pod] = found

@@ -54,7 +54,8 @@ async def with_source(
     lookup: Lookup | None,
 ) -> Observation:
     """Return the observation with the source's members. `report` has the answers of the `running` pods."""
-    state, requested = observed.import_state, observed.spec.import_from
+    state = observed.import_state
+    requested = observed.spec.import_from
     if state is None or requested is None or state.stage in ("Completed", "Aborted"):
         return observed
     credentials, source = await source_access(observed, requested, world)

@@ -70,8 +70,10 @@ def observe_restores(
         spec.restore_from,
         *(found.spec.source for found in world.runs(v1_restore.KIND, key.namespace, key.name)),
     )
-    named, schedules = (source.snapshot_name for source in sources if source is not None), spec.snapshots
-    taken, runs = restorable_snapshots(world, key.namespace, named, schedules), observe_restore_jobs(key, world)
+    named = (source.snapshot_name for source in sources if source is not None)
+    schedules = spec.snapshots
+    taken = restorable_snapshots(world, key.namespace, named, schedules)
+    runs = observe_restore_jobs(key, world)
     return RestoreObservation(
         requests=tuple(pending_requests(key, resource, world, schedules, taken)),
         runs=runs,
@@ -183,7 +185,8 @@ def legacy_final_status(status: Mapping[str, object]) -> dict[str, object] | Non
 
     Running such a restore again would overwrite current data with an old snapshot.
     """
-    succeeded, reason = bool(status.get("succeeded")), str(status.get("reason") or status.get("Reason") or "")
+    succeeded = bool(status.get("succeeded"))
+    reason = str(status.get("reason") or status.get("Reason") or "")
     if "phase" in status or not (succeeded or reason):
         return None
     return {**status, "phase": "Succeeded" if succeeded else "Failed", "message": reason}
@@ -213,7 +216,8 @@ def restorable_snapshots(
     """
     found = {}
     for resource in filter(None, (world.custom[v1_snapshot.KIND.key].get(namespace, name or "") for name in names)):
-        status, meta = resource.status, resource.metadata
+        status = resource.status
+        meta = resource.metadata
         if status.get("phase") == "Succeeded" and resource.spec is not None:
             destination = resource.spec.destination or default_destination(
                 _cluster_schedules(world, meta.namespace, resource.spec.cluster_name) or schedules
@@ -235,7 +239,9 @@ def observe_restore_jobs(key: Key, world: World) -> tuple[ObservedRestoreJob, ..
 
 
 def _observe_job(job: Job, pods: Sequence[Pod], now: float) -> ObservedRestoreJob:
-    labels, end, outcome = job.metadata.labels, job.end, read_result(pods, RestoreResult)
+    labels = job.metadata.labels
+    end = job.end
+    outcome = read_result(pods, RestoreResult)
     ending = job.metadata.deletion_timestamp is not None
     succeeded = end is not None and end.type == "Complete"
     if end is not None and not succeeded and not outcome.reason:

@@ -42,7 +42,8 @@ class StreamerPoller:
 
     async def report(self, pod_uid: str, address: str) -> PollResult:
         """Return the newest report, or None if the last request failed. Waits briefly, and not after a failure."""
-        now, last = time.monotonic(), self._polls.get(pod_uid)
+        now = time.monotonic()
+        last = self._polls.get(pod_uid)
         if last is None:
             self._polls = {uid: p for uid, p in self._polls.items() if now - p.started < FORGET_AFTER_SECONDS}
         elif not last.task.done() or now - last.started < MIN_INTERVAL_SECONDS:

@@ -145,7 +145,8 @@ async def _observe_provided(
     requested = tls_config.target.mode == "CertManager"
     for role, name in tls_config.target.secrets_by_role.items():
         secret = await world.secret(key.namespace, name)
-        unusable, misnamed = [], []
+        unusable = []
+        misnamed = []
         if secret is None:
             unusable.append(f"Secret {name} for the {role} certificate does not exist; create it")
         elif (under := find_secret_keys(role, secret.data)) is None:
@@ -215,7 +216,8 @@ def _name_problems(key: Key, spec: EtcdClusterSpec, role: CertRole, name: str, l
 def _server_name(key: Key, spec: EtcdClusterSpec, leaf: ObservedCertificate) -> str:
     """Return a name in the server certificate that is specific to this cluster, or an empty string."""
     member = f"{key.name}-0.{headless_service_host(key)}"
-    service, domain = client_service_host(key), dns_domain(spec)
+    service = client_service_host(key)
+    domain = dns_domain(spec)
     candidates = (service, f"{service}.{domain}", member, f"{member}.{domain}")
     return next((name for name in candidates if matches_hostname(name, leaf.names)), "")
 

@@ -33,8 +33,10 @@ def trust_problems(provided: Mapping[CertRole, ProvidedCertificate], config: Tls
     The operator never sees a failed handshake between members, so only this check can report one.
     """
     for role, verifier_role in _verifiers(config, size):
-        own, verifier = provided[role], provided[verifier_role]
-        chain, name = own.secret.data[own.keys.certificate], own.secret.metadata.name
+        own = provided[role]
+        verifier = provided[verifier_role]
+        chain = own.secret.data[own.keys.certificate]
+        name = own.secret.metadata.name
         if issuer := untrusted_issuer(chain, verifier.secret.data[verifier.keys.authorities]):
             remedy = (
                 f"Set spec.tls.issuerRef to an issuer that signs all certificates with one CA, such as a CA issuer. "

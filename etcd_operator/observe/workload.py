@@ -43,8 +43,10 @@ def observe_stateful_set(found: StatefulSet | None) -> ObservedStatefulSet | Non
     if found is None:
         return None
     spec = decode_spec(found, JsonDict)
-    templates, pod = spec.get("volumeClaimTemplates") or [], spec.get("template", {})
-    containers, restoring = pod.get("spec", {}).get("containers") or (), operator_container(pod)
+    templates = spec.get("volumeClaimTemplates") or []
+    pod = spec.get("template", {})
+    containers = pod.get("spec", {}).get("containers") or ()
+    restoring = operator_container(pod)
     annotations = found.metadata.annotations
     pod_annotations = pod.get("metadata", {}).get("annotations") or {}
     guard = decode_guard(pod_annotations)

@@ -250,7 +250,8 @@ def _immutable_field_changes(observed: Observation) -> list[str]:
 
 def _ignored_restore_from(observed: Observation) -> str:
     """Report an ignored `restoreFrom`: a recreated cluster uses its old PVCs unless they were deleted too."""
-    requested, known = observed.spec.restore_from, observed.recovery_state
+    requested = observed.spec.restore_from
+    known = observed.recovery_state
     if requested is None or not observed.has_quorum or known.in_progress or len(known.finished) >= MAX_HISTORY:
         return ""
     if requested.optional or known.is_finished(restore_from_id(observed.meta.uid, requested)):
@@ -327,7 +328,8 @@ def _member_status(member: Member) -> EtcdMember:
     if member.alive:
         role = "Leader" if member.leader else "Learner" if member.learner else "Follower"
     version = "" if member.version is None else str(member.version)
-    size, in_use = _round_size(member.db_size), _round_size(member.db_size_in_use)
+    size = _round_size(member.db_size)
+    in_use = _round_size(member.db_size_in_use)
     return EtcdMember(member.pod or member.url, f"{member.id:x}", role, version, db_size=size, db_size_in_use=in_use)
 
 

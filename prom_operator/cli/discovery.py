@@ -39,10 +39,8 @@ def discovery_permissions(configs: Iterable[object], own: str) -> dict[str | Non
             for discovery in as_mappings(job.get("kubernetes_sd_configs")):
                 if discovery.get("api_server") or discovery.get("kubeconfig_file"):
                     continue  # it has its own credentials
-                selector, attached = (
-                    as_mapping(discovery.get("namespaces")),
-                    as_mapping(discovery.get("attach_metadata")),
-                )
+                selector = as_mapping(discovery.get("namespaces"))
+                attached = as_mapping(discovery.get("attach_metadata"))
                 listed = selector.get("names")
                 names = [name for name in listed if isinstance(name, str)] if isinstance(listed, list) else []
                 names += [own] if selector.get("own_namespace") else []

@@ -51,7 +51,8 @@ def _check_server(namespace: Namespace, cluster: Cluster) -> Iterator[Finding]:
     if not (configs := configurations(namespace.survey, cluster, stateful_sets)):
         yield DISCOVERY.not_checked(f"{cluster} has no valid configuration yet", f"Run `triad why {cluster.argument}`.")
         return
-    needs, findings = discovery_permissions(configs, namespace.name), []
+    needs = discovery_permissions(configs, namespace.name)
+    findings = []
     for scope, needed in needs.items():
         try:
             missing = _missing(namespace, account, scope, needed)

@@ -127,13 +127,15 @@ async def forecast(edit: Edit) -> Forecast:
     restarting = restarting_edit(observed, BUILDERS[key.kind].apply)
     if observed.previous is not None and restarting is not None and restarting.blocker == CLOSED_WINDOW:
         observed = observed.previous
-    before, after = await _baseline(edit), build_desired(observed)
+    before = await _baseline(edit)
+    after = build_desired(observed)
     running = Running(*(edit.before.owned(key, kind) for kind in (STATEFUL_SET, POD, PVC)))
     result = _predict_effects(running, before, after)
     outside_window = await _edit_outside_window(edit, resource)
     if any(found is not None and found.blocker is not None for found in (restarting, outside_window)):
         result = with_restarts_of_added_pods(result)
-    messages, losses = [*result.messages, *storage_messages(before, after)], list(result.data_loss)
+    messages = [*result.messages, *storage_messages(before, after)]
+    losses = list(result.data_loss)
     messages += configuration_messages(before, after, restarts=bool(result.restarts))
     messages += (*growth_messages(before, after), *budget_messages(observed), *_window_messages(outside_window))
     if isinstance(observed, Observation) and data_origin(observed) == "optional":
@@ -235,7 +237,8 @@ def _unknown(edit: Edit, before: Desired | None, after: Desired) -> Iterator[str
         if after.observed.names in (SERVER, RULER):
             yield "The spec under which the existing data was written is not known, so the retention may shrink."
         return
-    selectors, previous = _selectors(after.observed.spec), _selectors(before.observed.spec)
+    selectors = _selectors(after.observed.spec)
+    previous = _selectors(before.observed.spec)
     crosses = any(name.endswith("namespace_selector") for name in (*selectors, *previous))
     hidden = any(edit.after.store(resource).unknown for resource in (NAMESPACE, SECRET))
     if crosses and hidden and (selectors != previous or _selected(before) != _selected(after)):

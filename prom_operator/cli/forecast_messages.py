@@ -42,7 +42,8 @@ def configuration_messages(before: Desired | None, after: Desired, *, restarts: 
 
 def storage_messages(before: Desired | None, after: Desired) -> Iterator[str]:
     """Yield what happens to the PVCs that stay."""
-    observed, template = after.observed, after.observed.pvc_template
+    observed = after.observed
+    template = after.observed.pvc_template
     name = None if template is None else template["metadata"]["name"]
     for old in sorted(
         {claim["metadata"]["name"] for shard in observed.shards for claim in shard.claim_templates} - {name}
@@ -50,7 +51,8 @@ def storage_messages(before: Desired | None, after: Desired) -> Iterator[str]:
         yield f"The pods start with empty volumes. The PVCs {old}-* are kept, but no longer used."
     if template is None or before is None or before.observed.pvc_template in (None, template):
         return
-    requested, replaced = requested_bytes(template) or 0, replaced_pvcs(observed)
+    requested = requested_bytes(template) or 0
+    replaced = replaced_pvcs(observed)
     if small := [pvc.name for pvc in observed.claims if pvc.may_grow(requested) and pvc.uid not in replaced]:
         expansion = expand_pvcs(observed)
         if observed.expandable is False and expansion is not None:
@@ -64,7 +66,8 @@ def storage_messages(before: Desired | None, after: Desired) -> Iterator[str]:
 
 def growth_messages(before: Desired | None, after: Desired) -> Iterator[str]:
     """Yield a new limit of automatic growth. The forecast does not read how full the volumes are."""
-    observed, limit = after.observed, after.observed.operations.max_size
+    observed = after.observed
+    limit = after.observed.operations.max_size
     changed = limit != (0 if before is None else before.observed.operations.max_size)
     if limit and changed and isinstance(observed, Observation) and observed.pvc_template is not None:
         yield f"A PVC that is over {NEARLY_FULL:.0%} full is expanded, up to {size(limit)}."
@@ -98,7 +101,9 @@ def _limits(observed: Workload) -> dict[str, tuple[float, str]]:
         section = observed.retention or {"time": time, "size": spec.retention_size}
     else:
         return {}
-    time, space, percentage = section.get("time", ""), section.get("size", ""), section.get("percentage", 0)
+    time = section.get("time", "")
+    space = section.get("size", "")
+    percentage = section.get("percentage", 0)
     if not (duration_ms(time) or size_bytes(space) or percentage or observed.names is names.RULER):
         time = _BINARY_DEFAULT_RETENTION
     limits: dict[str, tuple[float, str]] = {

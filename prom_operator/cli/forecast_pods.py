@@ -58,7 +58,8 @@ class Running:
 
 def predict_pods(running: Running, before: Desired | None, after: Desired) -> Forecast:
     """Predict the effects on pods and volumes. Without `before`, the live StatefulSets are the baseline."""
-    observed, prediction = after.observed, _Prediction(running, before, after)
+    observed = after.observed
+    prediction = _Prediction(running, before, after)
     for shard in sorted(observed.shards, key=rollout_order):
         if shard.name in after.stateful_sets:
             prediction.update(shard, after.stateful_sets[shard.name])
@@ -149,12 +150,15 @@ class _Prediction:
 
     def update(self, shard: Shard, desired: Manifest) -> None:
         """Add the effects of applying, and perhaps first recreating, the StatefulSet of a shard."""
-        observed, pods = self.after.observed, self.running.pods_of(shard.name)
+        observed = self.after.observed
+        pods = self.running.pods_of(shard.name)
         kept = {ordinal: pod for ordinal, pod in pods.items() if ordinal < observed.spec.replicas}
-        why, immutable = self._template_change(shard, desired), immutable_changes(observed).get(shard.name)
+        why = self._template_change(shard, desired)
+        immutable = immutable_changes(observed).get(shard.name)
         new_volume = immutable is not None and not has_desired_volume(observed, shard)
         if new_volume:
-            waves, why = [list(kept.values())] if kept else [], "The pods need a new volume, and restart together"
+            waves = [list(kept.values())] if kept else []
+            why = "The pods need a new volume, and restart together"
         else:
             waves = self._rolling_update(shard, desired, kept, changed=bool(why))
             if immutable:
@@ -179,8 +183,10 @@ class _Prediction:
 
     def retire(self, shard: Shard) -> None:
         """Add the effects on a shard beyond spec.shards."""
-        observed, pods = self.after.observed, list(self.running.pods_of(shard.name).values())
-        period, when = retention_seconds(observed), ""
+        observed = self.after.observed
+        pods = list(self.running.pods_of(shard.name).values())
+        period = retention_seconds(observed)
+        when = ""
         if observed.retains_shards:
             old = None if self.before is None else self.before.observed
             if old is not None and shard.number >= old.shard_count and retention_seconds(old) == period:
@@ -248,7 +254,8 @@ class _Prediction:
         observed = (self.before or self.after).observed
         default = observed.names.database_volume(observed.name)
         data_volumes = (default, data_volume_name(observed.spec.storage, default))
-        name, contents = pod.metadata.name, _CONTENTS[observed.key.kind]
+        name = pod.metadata.name
+        contents = _CONTENTS[observed.key.kind]
         pod_spec = as_mapping(as_mapping(self._spec(shard).get("template")).get("spec"))
         for volume in () if shard.claim_templates else pod_spec.get("volumes", ()):
             if volume["name"] in data_volumes and "emptyDir" in volume:

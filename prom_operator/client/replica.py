@@ -17,7 +17,9 @@ from common.certificates.handshake_error import Cause, find_handshake_error
 from common.kube.tls import unverified_context
 from common.sdk import Failure
 
-UNREACHABLE, ADMIN_API_OFF, REFUSED = "PrometheusUnreachable", "AdminAPIOff", "SnapshotRefused"
+UNREACHABLE = "PrometheusUnreachable"
+ADMIN_API_OFF = "AdminAPIOff"
+REFUSED = "SnapshotRefused"
 TIMEOUT_SECONDS = 10.0
 _UNLABELED_SAMPLE = re.compile(rb"^(\w+) (-?\d+(?:\.\d+)?(?:e[+-]\d+)?)$", re.MULTILINE)
 _NO_CLIENT_CERTIFICATE = "Snapshot Jobs have none; set spec.web.tlsConfig.clientAuthType to VerifyClientCertIfGiven"
@@ -30,7 +32,9 @@ class PrometheusClient:
         parts = urlsplit(url)
         self.url = url
         self._tls = unverified_context() if parts.scheme == "https" else None
-        self._host, self._port, self._route = parts.hostname or "", parts.port or 9090, parts.path.rstrip("/")
+        self._host = parts.hostname or ""
+        self._port = parts.port or 9090
+        self._route = parts.path.rstrip("/")
 
     def version(self) -> str:
         """Return the Prometheus version. Raise Failure if the server is unavailable."""

@@ -183,7 +183,8 @@ def _compose(parser: Any, path: str) -> yaml.Node | None:
 def _node(parser: Any, event: Any, path: str) -> yaml.Node:
     if event.tag in _UNSUPPORTED_TAGS:
         raise _invalid(path, event.start_mark, "unsupported YAML tag")
-    tag, mark = None if event.tag == "!" else event.tag, event.start_mark
+    tag = None if event.tag == "!" else event.tag
+    mark = event.start_mark
     if isinstance(event, yaml.ScalarEvent):
         tag = tag or parser.resolve(yaml.ScalarNode, event.value, event.implicit)
         return yaml.ScalarNode(tag, event.value, mark, None, event.style)

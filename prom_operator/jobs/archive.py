@@ -24,7 +24,8 @@ BLOCK_NAME = re.compile(r"[0-9A-HJKMNP-TV-Z]{26}")
 """A block's directory is named with a ULID."""
 BLOCK_FILE = re.compile(BLOCK_NAME.pattern + r"/(meta\.json|index|tombstones|chunks/\d{6})")
 """The files of a block. Source: Prometheus, tsdb/docs/format."""
-NOT_BLOCKS, CHANGED = "NotBlocks", "SnapshotChanged"
+NOT_BLOCKS = "NotBlocks"
+CHANGED = "SnapshotChanged"
 
 
 class TimeSpan(Struct, frozen=True, rename="camel"):
@@ -151,5 +152,6 @@ class _Reader(io.RawIOBase):
             if chunk is None:
                 return b""
             self._rest = chunk
-        data, self._rest = self._rest[:size], self._rest[size:]
+        data = self._rest[:size]
+        self._rest = self._rest[size:]
         return data

@@ -45,7 +45,8 @@ from prom_operator.server.observation.job_results import SnapshotResult, summari
 log = logging.getLogger(__name__)
 
 STARTUP_TIMEOUT_SECONDS = 60.0
-NO_SAMPLES, VOLUME_RELEASED = "NoSamplesYet", "GaveWay"
+NO_SAMPLES = "NoSamplesYet"
+VOLUME_RELEASED = "GaveWay"
 HEALTH_INTERVAL_SECONDS = 10.0
 MAX_DOWN_SECONDS = 60.0
 """How long the server may be unreachable before the Job releases its volume."""

@@ -19,7 +19,8 @@ from prom_operator.jobs.check_room import segment_sizes
 
 MARKER_FILE = ".triad-move"
 """Identifies the move that writes to a volume. A volume with other files and without it is never cleared."""
-NOT_EMPTY, SOURCE_CHANGED = "VolumeNotEmpty", "SourceChanged"
+NOT_EMPTY = "VolumeNotEmpty"
+SOURCE_CHANGED = "SourceChanged"
 CHUNK_BYTES = 1 << 20
 _SKIPPED = frozenset({"lost+found", MARKER_FILE})
 
@@ -52,7 +53,8 @@ def list_entries(root: Path, directory: Path = Path()) -> Iterator[Entry]:
 
 def prepare_target(target: Path, move: str) -> None:
     """Mark an empty volume as that of this move, and delete what an earlier attempt wrote to it."""
-    marker, paths = target / MARKER_FILE, [path for path in target.iterdir() if path.name not in _SKIPPED]
+    marker = target / MARKER_FILE
+    paths = [path for path in target.iterdir() if path.name not in _SKIPPED]
     if paths and not (marker.exists() and marker.read_text() == move):
         raise Failure(NOT_EMPTY, f"The new volume already contains {paths[0].name}; provide an empty one")
     for path in paths:
@@ -83,7 +85,8 @@ def copy_entries(entries: Sequence[Entry], source: Path, target: Path) -> None:
     """Copy the entries, and return once they are on disk and verified. Hard links, as in TSDB snapshots, stay links."""
     copied: dict[int, Path] = {}
     for entry in entries:
-        old, new = source / entry.path, target / entry.path
+        old = source / entry.path
+        new = target / entry.path
         if stat.S_ISDIR(entry.mode):
             new.mkdir()
         elif stat.S_ISLNK(entry.mode):

@@ -21,7 +21,8 @@ _MOUNT = f'mount -t tmpfs none /run && mkdir -p {SERVICE_ACCOUNT} && cp "$0"/* {
 def as_in_a_pod(kubeconfig: str, namespace: str) -> Iterator[list[str]]:
     """Yield the words to put before a command. The account is a cluster administrator until the block ends."""
     with config.new_client_from_config(kubeconfig) as api, tempfile.TemporaryDirectory() as folder:
-        core, rbac = client.CoreV1Api(api), client.RbacAuthorizationV1Api(api)
+        core = client.CoreV1Api(api)
+        rbac = client.RbacAuthorizationV1Api(api)
         core.create_namespaced_service_account(namespace, {"metadata": {"name": NAME}})
         request = core.create_namespaced_service_account_token(NAME, namespace, {"spec": {"audiences": []}})
         ca = Path(api.configuration.ssl_ca_cert).read_text()

@@ -13,7 +13,8 @@ from tests.e2e.etcd.conftest import Etcd
 from tests.e2e.etcd.unmanaged_cluster import unmanaged_manifests
 from tests.support.clients.load import Mix
 
-OLD, NEW = "3.5.35", "3.6.16"
+OLD = "3.5.35"
+NEW = "3.6.16"
 IMAGES = f"operators versitygw etcd-{OLD} etcd-{NEW}"
 STORAGE = {"size": "1Gi"}
 ROUNDS = 3
@@ -65,7 +66,8 @@ def resize(etcd):
 
 
 def startup(etcd):
-    plain, managed = [], []
+    plain = []
+    managed = []
     for number in range(ROUNDS):
         plain.append(_seconds_until_ready(etcd, unmanaged_manifests(f"plain{number}", NEW, STORAGE["size"])))
         spec = {"size": 3, "version": NEW, "storage": STORAGE, "tls": {"mode": "Off"}}  # as in the baseline
@@ -76,7 +78,8 @@ def startup(etcd):
             "spec": spec,
         }
         managed.append(_seconds_until_ready(etcd, [manifest]))
-    by_hand, by_operator = statistics.median(plain), statistics.median(managed)
+    by_hand = statistics.median(plain)
+    by_operator = statistics.median(managed)
     return {
         "by_hand_s": round(by_hand, 1),
         "by_operator_s": round(by_operator, 1),
@@ -86,7 +89,9 @@ def startup(etcd):
 
 def _seconds_until_ready(etcd, manifests):
     """Return the seconds from the first apply until three pods are ready, then delete everything."""
-    cluster, namespace, name = etcd.cluster, etcd.namespace, manifests[-1]["metadata"]["name"]
+    cluster = etcd.cluster
+    namespace = etcd.namespace
+    name = manifests[-1]["metadata"]["name"]
 
     def ready():
         count = (cluster.get("apps/v1", "StatefulSet", namespace, name) or {}).get("status", {}).get("readyReplicas", 0)

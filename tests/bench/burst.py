@@ -30,7 +30,8 @@ async def seconds_until_created(
     `objects` are those of one cluster.
     """
     metadata = objects[0]["metadata"]
-    namespace, selector = metadata["namespace"], f"{MANAGED_BY}={metadata['labels'][MANAGED_BY]}"
+    namespace = metadata["namespace"]
+    selector = f"{MANAGED_BY}={metadata['labels'][MANAGED_BY]}"
     namespace = None if all_namespaces else namespace
     missing = Counter(resource for resource in map(resource_of, objects) for _ in range(clusters))
     versions = {r: (await client.list_(r, namespace, Object, selector, only_metadata=True))[1] for r in missing}

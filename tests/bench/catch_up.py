@@ -66,7 +66,8 @@ def _latencies_ms(running: Servers, action: Callable[[], None]) -> tuple[list[fl
             calls[-1].add_done_callback(lambda _, sent=sent: latencies.append(1000 * (time.monotonic() - sent)))
 
     with grpc.insecure_channel(running.etcd.url.removeprefix("http://")) as channel:
-        writer, began = threading.Thread(target=write, args=(rpc.KVStub(channel).Put,)), time.monotonic()
+        writer = threading.Thread(target=write, args=(rpc.KVStub(channel).Put,))
+        began = time.monotonic()
         writer.start()
         try:
             action()

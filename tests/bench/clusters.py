@@ -122,7 +122,8 @@ async def one_by_one(sets: StatefulSets, subject: Subject, create, clusters: int
 
 async def many_at_once(sets: StatefulSets, subject: Subject, create, clusters: int) -> dict[str, Any]:
     """Time the other clusters."""
-    names, began = [f"c{i}" for i in range(SEQUENTIAL_CLUSTERS, clusters)], time.perf_counter()
+    names = [f"c{i}" for i in range(SEQUENTIAL_CLUSTERS, clusters)]
+    began = time.perf_counter()
     await asyncio.gather(*map(create, names))
     if not await sets.until(lambda: all(sets.count(n) >= subject.stateful_sets for n in names), TOTAL_TIMEOUT_SECONDS):
         raise RuntimeError(f"not all of {len(names)} clusters have their StatefulSets after {TOTAL_TIMEOUT_SECONDS} s")

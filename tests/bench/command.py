@@ -64,7 +64,8 @@ async def _populate(client: Client, namespace: str, clusters: int) -> None:
 
     async def create(number: int) -> int:
         kind = KINDS[number % len(KINDS)]
-        resource, name = APPLICATIONS[kind].clusters[0].resource, f"cluster-{number}"
+        resource = APPLICATIONS[kind].clusters[0].resource
+        name = f"cluster-{number}"
         manifest = samples.manifest(kind, *([FAULT] if number % 10 == 0 else []), name=name, **_backups(kind, name))
         manifest["metadata"]["namespace"] = namespace
         owner = msgspec.json.decode(await client.create(manifest, resource), type=Object).metadata

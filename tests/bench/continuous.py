@@ -35,7 +35,9 @@ class Servers:
     """One etcd member that syncs to disk, an S3 server, and a streamer with its default options."""
 
     def __init__(self, folder: Path, s3_folder: Path) -> None:
-        self.folder, self.etcd, self.s3 = folder, Etcd(folder), S3(s3_folder)
+        self.folder = folder
+        self.etcd = Etcd(folder)
+        self.s3 = S3(s3_folder)
         self.streamer = Streamer(folder, self.etcd.url, self.s3)
 
     def revision(self) -> int:
@@ -127,7 +129,8 @@ def _throughput() -> dict[str, float]:
                     time.sleep(THROUGHPUT_SECONDS)
                 rates[streaming].append(writers.per_second)
                 running.streamer.stop()
-    alone, streamed = statistics.mean(rates[False]), statistics.mean(rates[True])
+    alone = statistics.mean(rates[False])
+    streamed = statistics.mean(rates[True])
     return {
         "alone_writes_per_s": round(alone),
         "streamed_writes_per_s": round(streamed),

@@ -20,7 +20,8 @@ POLL_SECONDS = 2
 async def idle(operator: OperatorProcess, cluster: Cluster, namespace: str) -> dict[str, Any]:
     """Return the CPU time and write requests during IDLE_SECONDS, and the memory usage at the end."""
     await until_quiet(cluster)
-    cpu, writes = operator.cpu_seconds(), await asyncio.to_thread(_writes, cluster, namespace)
+    cpu = operator.cpu_seconds()
+    writes = await asyncio.to_thread(_writes, cluster, namespace)
     await asyncio.sleep(IDLE_SECONDS)
     cpu = operator.cpu_seconds() - cpu
     written = await asyncio.to_thread(_writes, cluster, namespace) - writes
@@ -45,7 +46,8 @@ async def until_quiet(cluster: Cluster) -> None:
         counts = await asyncio.to_thread(write_requests, cluster)
         written = sum(count for (_, resource), count in counts.items() if resource != "events")
         if written != before:
-            before, changed_at = written, time.monotonic()
+            before = written
+            changed_at = time.monotonic()
         await asyncio.sleep(POLL_SECONDS)
 
 

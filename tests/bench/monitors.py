@@ -42,7 +42,8 @@ class MonitorsRun:
     async def measure(self) -> dict[str, Any]:
         """Run the benchmark and return its results."""
         throttled = await self.operator.throttled_seconds()
-        cpu, began = self.operator.cpu_seconds(), time.perf_counter()
+        cpu = self.operator.cpu_seconds()
+        began = time.perf_counter()
         await self.create()
         created = time.perf_counter() - began
         while not await self._all_configured():
@@ -104,7 +105,8 @@ class MonitorsRun:
         )  # fmt: skip
 
     async def _edits(self) -> dict[str, Any]:
-        latencies, throttled = [], await self.operator.throttled_seconds()
+        latencies = []
+        throttled = await self.operator.throttled_seconds()
         for i in range(EDITS):
             latencies.append(await self.edit(i % self.prometheuses, f"{31 + i}s", EDIT_TIMEOUT_SECONDS))
         return {

@@ -28,7 +28,9 @@ PREFIX = "default/db"
 
 class Bench:
     def __init__(self, folder: Path, etcd: Etcd) -> None:
-        self.folder, self.etcd, self.peak_mb = folder, etcd, 0
+        self.folder = folder
+        self.etcd = etcd
+        self.peak_mb = 0
 
     def timed(self, *command: object, measured: bool = False) -> float:
         """Run a program and return its seconds, starting with a disk that has nothing left to write."""
@@ -78,7 +80,8 @@ class Bench:
             "encrypted": lambda: self.triad(storages.encrypted(config, keys)),
         }
         runs: dict[str, list[dict[str, float]]] = {name: [] for name in variants}
-        self.peak_mb, storage = 0, open_storage(config)
+        self.peak_mb = 0
+        storage = open_storage(config)
         for name in list(variants) * rounds:
             self.work = self.folder / "work"
             self.work.mkdir()

@@ -16,7 +16,9 @@ from tests.bench.monitors import EDITS, PROMETHEUS, TOTAL_TIMEOUT_SECONDS, Monit
 from tests.bench.process import OperatorProcess
 from tests.bench.rules import manifest
 
-RESOURCES, EXPRESSIONS_EACH, TERMS = 20, 50, 100
+RESOURCES = 20
+EXPRESSIONS_EACH = 50
+TERMS = 100
 POLL_SECONDS = 0.1
 
 
@@ -39,7 +41,8 @@ class StallRun:
             await self.client.create(manifest(PROMETHEUS_RULE, f"r{number}", self.namespace, spec), PROMETHEUS_RULE)
         intervals = (f"{seconds}s" for seconds in itertools.count(31))
         quiet = [await other.edit(0, next(intervals), TOTAL_TIMEOUT_SECONDS) for _ in range(EDITS)]
-        selecting, busy = asyncio.create_task(self._select_rules()), []
+        selecting = asyncio.create_task(self._select_rules())
+        busy = []
         while not selecting.done():
             busy.append(await other.edit(0, next(intervals), TOTAL_TIMEOUT_SECONDS))
         return {

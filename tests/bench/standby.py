@@ -18,7 +18,8 @@ from tests.e2e.bucket import Bucket
 from tests.e2e.etcd.conftest import CLIENT_PORT, Etcd
 
 SPEC = {"version": "3.6.16", "tls": {"mode": "Off"}, "storage": {"size": "8Gi"}}
-VALUE_BYTES, VALUES_PER_WRITE = 4000, 100
+VALUE_BYTES = 4000
+VALUES_PER_WRITE = 100
 WRITES_PER_SECOND, WRITING_SECONDS = 500, 180
 """Long enough for every member to compact its copy once."""
 TIMEOUT_SECONDS = 1200
@@ -93,7 +94,8 @@ def _fill(etcd, megabytes):
 
 def _lag(primary, standby):
     """The lag is the age of the oldest acknowledged write that the slowest member lacks."""
-    addresses, samples = [pod["status"]["podIP"] for pod in standby.pods().values()], []
+    addresses = [pod["status"]["podIP"] for pod in standby.pods().values()]
+    samples = []
 
     def reports():
         for address in addresses:
@@ -103,12 +105,14 @@ def _lag(primary, standby):
     def slowest():
         return min(report["data"]["replay"]["revision"] for report in reports())
 
-    floor, end = max(report["floor"] for report in reports()), time.monotonic() + WRITING_SECONDS
+    floor = max(report["floor"] for report in reports())
+    end = time.monotonic() + WRITING_SECONDS
     with Writers(f"{primary.address()}:{CLIENT_PORT}", WRITES_PER_SECOND, VALUE_BYTES) as writers:
         while time.monotonic() < end:
             samples.append((slowest(), time.monotonic()))
             time.sleep(0.3)
-    compacted, written = sum(report["floor"] > floor for report in reports()), writers.acknowledged
+    compacted = sum(report["floor"] > floor for report in reports())
+    written = writers.acknowledged
     eventually(lambda: State(slowest() >= written[-1].revision, ""), TIMEOUT_SECONDS, "the last write")
     missing = (
         (bisect.bisect_right(written, revision, key=lambda write: write.revision), at) for revision, at in samples

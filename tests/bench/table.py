@@ -126,14 +126,17 @@ ROWS = {
 
 def row(name: str, figures: Mapping[str, Any]) -> str:
     """One line of a table."""
-    place, judged = ROWS[name], verdicts(name, figures)
+    place = ROWS[name]
+    judged = verdicts(name, figures)
     cells = (_with_unit(c, figures[c]) + " (missed)" * judged.get(c, "").startswith("missed") for c in place.columns)
     return f"| {place.title} | {' | '.join(cells)} |"
 
 
 def verdicts(name: str, figures: Mapping[str, Any]) -> dict[str, str]:
     """Say for each goal in the goal row of the result's table whether it is met or missed."""
-    place, lines, found = ROWS[name], PAGE.read_text().splitlines(), {}
+    place = ROWS[name]
+    lines = PAGE.read_text().splitlines()
+    found = {}
     cells = lines[_goal_line(lines, place)].split("|")[2:-1]
     for column, cell in zip(place.columns, map(str.strip, cells), strict=True):
         if cell and place.judged:

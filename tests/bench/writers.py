@@ -55,7 +55,8 @@ class Writers:
         return len(self.acknowledged) / self.seconds
 
     def _write(self) -> None:
-        put, due = rpc.KVStub(self._channel).Put, time.monotonic()
+        put = rpc.KVStub(self._channel).Put
+        due = time.monotonic()
         while not self._stopped.wait(max(0.0, due - time.monotonic())):
             due += self._interval
             self._slots.acquire()

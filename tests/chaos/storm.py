@@ -73,11 +73,13 @@ def rounds(faults: Sequence[Fault], seed: int) -> Iterator[Round]:
         return fault, Draw(chance.random(), chance.random(), chance.random())
 
     while True:
-        first, second = one(), one()
+        first = one()
+        second = one()
         together = (
             chance.random() < TWO_AT_ONCE and not first[0].alone and not second[0].alone and first[0] != second[0]
         )
-        rest, pause = chance.random() >= BACK_TO_BACK, chance.uniform(*PAUSE_SECONDS)
+        rest = chance.random() >= BACK_TO_BACK
+        pause = chance.uniform(*PAUSE_SECONDS)
         yield Round((first, second) if together else (first,), rest, pause)
 
 
@@ -159,7 +161,8 @@ class Storm:
     def _wait_until_healthy(self, records: Sequence[Record]) -> None:
         if not records:
             return
-        since, polls = time.monotonic(), 0
+        since = time.monotonic()
+        polls = 0
         first_well = since
         while True:
             state = self._health()
@@ -181,7 +184,8 @@ class Storm:
             self.say(record.line().lstrip())
 
     def _health(self) -> State:
-        etcd, operator = run_check(self.target.healthy), run_check(self.target.operator.state)
+        etcd = run_check(self.target.healthy)
+        operator = run_check(self.target.operator.state)
         return State(etcd.ready and operator.ready, f"{etcd.text}; {self.target.operator.name}: {operator.text}")
 
     def _note_clients(self, records: Sequence[Record]) -> None:

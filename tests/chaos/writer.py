@@ -60,7 +60,8 @@ class Writer(ABC):
 
     async def run(self, stop: asyncio.Event) -> None:
         """Write until `stop`."""
-        number, last = 0, time.monotonic()
+        number = 0
+        last = time.monotonic()
         began = last
         while not stop.is_set():
             try:
@@ -76,7 +77,8 @@ class Writer(ABC):
             self.record.longest_gap = max(self.record.longest_gap, now - last)
             self.record.acknowledged.append(number)
             self.record.times.append(now)
-            number, last = number + 1, now
+            number = number + 1
+            last = now
             await asyncio.sleep(max(self.pause, began + number * self.period - now))
         self.record.longest_gap = max(self.record.longest_gap, time.monotonic() - last)
 

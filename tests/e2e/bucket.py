@@ -13,7 +13,8 @@ from deploy.install.cluster import Cluster
 from deploy.install.waiting import State, eventually
 
 ENDPOINT = "http://s3.kube-system.svc:7070"
-SECRET, AWS_SECRET = "s3", "aws"
+SECRET = "s3"
+AWS_SECRET = "aws"
 DELETION_TIMEOUT_SECONDS = 60.0
 
 

@@ -172,7 +172,8 @@ def _written_while_idle(cluster: Cluster) -> dict[tuple[str, str], int]:
     A minute with such activity is retried. If an operator causes the activity, no minute is idle and the test fails.
     """
     for _ in range(IDLE_TRIES):
-        before, events = write_requests(cluster), _operator_events(cluster)
+        before = write_requests(cluster)
+        events = _operator_events(cluster)
         time.sleep(IDLE_SECONDS)
         during = write_requests(cluster) - before
         if _operator_events(cluster) == events:

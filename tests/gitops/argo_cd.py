@@ -15,7 +15,8 @@ from tests.gitops.repository import documented
 from tests.support.controllers import Controllers
 from tests.support.ports import free_port
 
-API, NAMESPACE = "argoproj.io/v1alpha1", "argocd"
+API = "argoproj.io/v1alpha1"
+NAMESPACE = "argocd"
 KINDS = ("Application", "AppProject", "ApplicationSet")
 IMAGE = mirrored(DEFAULT_REFERENCE).rpartition(":")[0]
 
@@ -26,7 +27,9 @@ class ArgoCD(Controllers):
 
     def run(self):
         self.install(_installation())
-        redis, repo_server, metrics = free_port(), free_port(), free_port()
+        redis = free_port()
+        repo_server = free_port()
+        metrics = free_port()
         self.start("redis", [tool("redis-server"), "--bind", "127.0.0.1", "--port", redis, "--save", ""], redis)
         command = [tool("argocd"), f"--redis=127.0.0.1:{redis}"]
         listeners = ["--address=127.0.0.1", f"--port={repo_server}", "--metrics-address=127.0.0.1", "--metrics-port=0"]
@@ -80,7 +83,8 @@ class ArgoCD(Controllers):
 
 def _installation():
     for kind in KINDS:
-        plural, schema = f"{kind.lower()}s", {"type": "object", "x-kubernetes-preserve-unknown-fields": True}
+        plural = f"{kind.lower()}s"
+        schema = {"type": "object", "x-kubernetes-preserve-unknown-fields": True}
         version = {"name": "v1alpha1", "served": True, "storage": True, "schema": {"openAPIV3Schema": schema}}
         yield {
             "apiVersion": "apiextensions.k8s.io/v1",

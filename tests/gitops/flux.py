@@ -11,7 +11,8 @@ from tests.support.controllers import Controllers
 from tests.support.ports import free_port
 from tests.support.servers import program
 
-API, NAMESPACE = "kustomize.toolkit.fluxcd.io/v1", "flux-system"
+API = "kustomize.toolkit.fluxcd.io/v1"
+NAMESPACE = "flux-system"
 INTERVAL = "20s"
 
 

@@ -27,7 +27,8 @@ class Repository:
     """Starts with triad's manifests and chart in `triad/`."""
 
     def __init__(self, folder, url):
-        self.folder, self.url = folder, url
+        self.folder = folder
+        self.url = url
         for name in ("etcd", "elasticsearch", "prometheus", "helm", "monitoring"):
             shutil.copytree(TREE / "deploy" / name, folder / "triad" / name, symlinks=True)
         self._git("init", f"--initial-branch={BRANCH}")

@@ -63,7 +63,9 @@ def stay_quiet(cluster, tool, commit):
         return {(event["metadata"]["resourceVersion"], event.get("reason")) for event in found}
 
     time.sleep(SETTLE_SECONDS)
-    before, reported, end = write_requests(cluster, dry_runs=False), events(), time.monotonic() + QUIET_SECONDS
+    before = write_requests(cluster, dry_runs=False)
+    reported = events()
+    end = time.monotonic() + QUIET_SECONDS
     while time.monotonic() < end:
         eventually(lambda: tool.state(commit), 10, "no drift")
         time.sleep(2)

@@ -111,7 +111,8 @@ def test_retention_and_targets_survive_a_handover_and_back(
         server.create(retention="1y", storage=STORAGE, securityContext={"fsGroup": 2000}, **spec)
         server.wait()
         eventually(lambda: reconciled(server), READY_WITHIN)
-        before, started = reported(server), processes(server)
+        before = reported(server)
+        started = processes(server)
     assert (before["version"], before["retention"]) == (PROMETHEUS_VERSION, "1y")
     assert (before["retention seconds"], len(before["targets"])) == (365 * 86400, 2)
 

@@ -16,7 +16,8 @@ from tests.e2e.bucket import ENDPOINT
 
 pytestmark = pytest.mark.timeout(1700)
 
-TEAM, OPERATORS = "team-a", "triad-system"
+TEAM = "team-a"
+OPERATORS = "triad-system"
 
 
 def commands_by_section():

@@ -46,7 +46,8 @@ def cluster():
     cluster.patch("v1", "Namespace", None, "default", {"metadata": {"labels": RESTRICTED}})
 
     def enforced():
-        fixed, omitted = rejection(cluster, probe_pod(runAsUser=65532)), rejection(cluster, probe_pod())
+        fixed = rejection(cluster, probe_pod(runAsUser=65532))
+        omitted = rejection(cluster, probe_pod())
         return State("runAsUser must be in the range" in fixed and not omitted, omitted or fixed)
 
     eventually(enforced, 60, "the admission policies")

@@ -23,7 +23,8 @@ def schedule(destination):
 
 
 def run_drill(application):
-    cluster, namespace = application.cluster, application.namespace
+    cluster = application.cluster
+    namespace = application.namespace
     cron_job = next(c for c in cluster.list_("batch/v1", "CronJob", namespace) if "-drill-" in c["metadata"]["name"])
     template = cron_job["spec"]["jobTemplate"]
     metadata = {**template["metadata"], "name": "drill"}

@@ -93,7 +93,8 @@ def _read(path: Path) -> Iterator[Case]:
 def _case(subject: str, title: str, result: Manifest) -> Case:
     namespace = _slug(f"{subject}-{title}")
     kind = "PrometheusAgent" if "PrometheusAgent" in result else "Prometheus"
-    desired, versions = result.pop(kind, {}), result.pop("versions", [LATEST])
+    desired = result.pop(kind, {})
+    versions = result.pop("versions", [LATEST])
     manifests = [_manifest(kind, _slug(v), namespace, {"version": v, **desired}) for v in versions]
     prometheuses = tuple((kind, item["metadata"]["name"]) for item in manifests)
     manifests += [_placed(item, namespace) for item in result.pop("objects", [])]

@@ -144,7 +144,8 @@ def _get(site: Site) -> Any:
 def _with(node: Any, at: Location, value: Any) -> Any:
     if not at:
         return value
-    step, rest = at[0], at[1:]
+    step = at[0]
+    rest = at[1:]
     if isinstance(step, int):
         return [_with(item, rest, value) if index == step else item for index, item in enumerate(node)]
     return {**node, step: _with(node.get(step), rest, value)}

@@ -13,7 +13,8 @@ ABSENT = "-"
 
 def differences(theirs: Manifest, ours: Manifest) -> Iterator[str]:
     """Yield `<fact>: <their value> -> <our value>` for each fact that differs."""
-    left, right = _facts(theirs), _facts(ours)
+    left = _facts(theirs)
+    right = _facts(ours)
     for name in sorted(left.keys() | right.keys()):
         if left.get(name) != right.get(name):
             yield f"{name}: {left.get(name, ABSENT)} -> {right.get(name, ABSENT)}"

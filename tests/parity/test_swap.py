@@ -199,7 +199,9 @@ def test_swap_and_swap_back_restart_nothing(server: Server, theirs: Theirs, stac
         files = stack.secrets("-web-config") | stack.secrets("-tls-assets-0")
         return {name: stack.settings(name) for name in RETENTION} | {"a": stack.notifies(), "files": files}
 
-    pods, uids, before = stack.pods(), stack.uids(), in_effect()
+    pods = stack.pods()
+    uids = stack.uids()
+    before = in_effect()
     assert {name: before[name]["storage"]["tsdb"]["retention"] for name in RETENTION} == RETENTION
 
     with our_operator(server.kubeconfig, tmp_path / "ours.log"):
@@ -228,7 +230,8 @@ def test_swap_and_swap_back_restart_nothing(server: Server, theirs: Theirs, stac
 def test_rules_grow_into_an_optional_mount_without_a_restart(
     server: Server, theirs: Theirs, stack: Stack, tmp_path: Path
 ) -> None:
-    pods, all_rules = stack.pods(), ["first", "large0", "large1"]
+    pods = stack.pods()
+    all_rules = ["first", "large0", "large1"]
     large = {"groups": [{"name": "g", "rules": [{"record": "a", "expr": "up", "labels": {"a": "x" * 400_000}}]}]}
     with our_operator(server.kubeconfig, tmp_path / "ours.log"):
         stack.until_kept()
@@ -260,7 +263,10 @@ def test_their_finalizer_does_not_block_deletion(server: Server, theirs: Theirs,
 def test_edit_rolls_out_our_pods_and_swapping_back_restores_theirs(
     server: Server, theirs: Theirs, stack: Stack, tmp_path: Path
 ) -> None:
-    original, uids, volumes, images = stack.reloaders(), stack.uids(), stack.volumes(), stack.images()
+    original = stack.reloaders()
+    uids = stack.uids()
+    volumes = stack.volumes()
+    images = stack.images()
     with our_operator(server.kubeconfig, tmp_path / "ours.log"):
         stack.until_kept()
         for kind, name in (("Prometheus", "p"), ("Alertmanager", "a"), ("ThanosRuler", "t")):

@@ -87,7 +87,8 @@ def _shared(sections: dict[str, Schema]) -> dict[str, Schema]:
     shared: dict[str, Schema] = {}
     for shape, uses in names.items():
         if len(uses) > 1:
-            heading, number = uses[0], 1
+            heading = uses[0]
+            number = 1
             while heading.lower() in map(str.lower, shared):
                 number += 1
                 heading = f"{uses[0]} ({number})"

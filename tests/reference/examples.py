@@ -180,7 +180,8 @@ def _plan(package: str, manifests: list[Manifest]) -> list[str]:
 
 def _check_patch(command: str) -> list[str]:
     words = iter(shlex.split(command.replace("\\\n", " "), comments=True))
-    flags, positional = {}, []
+    flags = {}
+    positional = []
     for word in words:
         flag, equals, value = word.partition("=")
         if flag in _VALUE_FLAGS:

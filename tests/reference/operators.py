@@ -44,7 +44,9 @@ class Resource(NamedTuple):
 
 def run(package: str, *arguments: str) -> Result:
     """The equivalent of `python -m package arguments`."""
-    stdout, stderr, code = io.StringIO(), io.StringIO(), None
+    stdout = io.StringIO()
+    stderr = io.StringIO()
+    code = None
     with patch.object(sys, "argv", [package, *arguments]), redirect_stdout(stdout), redirect_stderr(stderr):
         try:
             runpy.run_path(str(ROOT / package / "__main__.py"), run_name="__main__")

@@ -37,7 +37,9 @@ EDIT = {"spec": {"size": 5, "etcd": {"logLevel": "warn"}}}
 ARGUMENTS = ("plan", "-f", "etcd.yaml")
 LEADER = "config-1"
 
-CHARACTER_PIXELS, LINE_PIXELS, MARGIN_PIXELS = 8.4, 21, 20
+CHARACTER_PIXELS = 8.4
+LINE_PIXELS = 21
+MARGIN_PIXELS = 20
 COLORS = {1: "#ff7b72", 2: "#7ee787", 3: "#e3b341"}
 """By ANSI number."""
 
@@ -96,7 +98,8 @@ def _running_cluster() -> Iterator[dict]:
     steps = json.loads(_run("etcd_operator", "plan", "-f", "-", "-o", "json", stdin=json.dumps(MANIFEST)))["steps"]
     objects = {step["object"]["kind"]: step["object"] for step in steps if step["action"] == "apply"}
     stateful_set = objects["StatefulSet"]
-    spec, owner = stateful_set["spec"], stateful_set["metadata"]["ownerReferences"][0]
+    spec = stateful_set["spec"]
+    owner = stateful_set["metadata"]["ownerReferences"][0]
     pods = [f"{owner['name']}-{ordinal}" for ordinal in range(spec["replicas"])]
     status = {
         "phase": "Running",

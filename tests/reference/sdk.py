@@ -14,7 +14,8 @@ def page():
     *groups, supporting = (ROOT / "common/sdk/__init__.pyi").read_text().split("# isort: split\n")
     for group in groups:
         yield heading(group)
-        values, sections = [], []
+        values = []
+        sections = []
         for name, (node, text) in exports(group).items():
             if isinstance(node, ast.Assign):
                 values.append((f"`{name}`", summary(node, text)))

@@ -17,7 +17,9 @@ def excerpt(path, names):
     source = (ROOT / path).read_text()
     if not names:
         return source
-    found, lines, text = dict(definitions(ast.parse(source))), source.splitlines(keepends=True), ""
+    found = dict(definitions(ast.parse(source)))
+    lines = source.splitlines(keepends=True)
+    text = ""
     previous = None
     for node, _ in (found[name] for name in names.split()):
         first = min(part.lineno for part in (node, *getattr(node, "decorator_list", ())))

@@ -36,7 +36,10 @@ def _blocks(text: str) -> Iterator[tuple[str, bool]]:
     line before a list or table, and one after an item that has several blocks.
     """
     margins: list[int] = []  # where the text of each open list item starts
-    fence, fence_indent, previous, has_blocks = "", 0, "", False
+    fence = ""
+    fence_indent = 0
+    previous = ""
+    has_blocks = False
     for line in text.splitlines():
         content = line.lstrip()
         indent = len(line) - len(content)
@@ -46,7 +49,9 @@ def _blocks(text: str) -> Iterator[tuple[str, bool]]:
             yield "    " * len(margins) + line[min(indent, fence_indent) :], True
             fence = "" if content.startswith(fence) and not content.strip("` ") else fence
         else:
-            item, opening, depth = ITEM.match(content), FENCE.match(content), len(margins)
+            item = ITEM.match(content)
+            opening = FENCE.match(content)
+            depth = len(margins)
             if item and previous and not margins and item[1] not in ("-", "*", "+", "1."):
                 item = None  # a wrapped sentence that ends with a number
             if item or opening or not previous:
@@ -57,5 +62,6 @@ def _blocks(text: str) -> Iterator[tuple[str, bool]]:
             yield "    " * len(margins) + content, bool(opening)
             has_blocks = not item and (has_blocks or bool(opening) or starts_table or not previous)
             margins += [indent + item.end()] if item else []
-            fence, fence_indent = opening[0] if opening else "", indent
+            fence = opening[0] if opening else ""
+            fence_indent = indent
         previous = content

@@ -30,7 +30,8 @@ def _e2e(name: str, folder: str, subjects: str, builds: tuple[str, ...] = ()) ->
 
 
 def _production(release: str) -> Stage:
-    command, tests = f"make production-test KUBERNETES={release}", ("tests/production", "tests/smoke")
+    command = f"make production-test KUBERNETES={release}"
+    tests = ("tests/production", "tests/smoke")
     return Stage(f"production-{release}", command, tests, builds=(ENFORCER, f"kubernetes-{release}"))
 
 

@@ -9,7 +9,11 @@ from pathlib import Path
 import pytest
 
 VARIABLE = "TEST_REPORT"
-PASSED, FAILED, SKIPPED, NOT_RUN, UNFINISHED = "passed", "failed", "skipped", "did not run", "did not finish"
+PASSED = "passed"
+FAILED = "failed"
+SKIPPED = "skipped"
+NOT_RUN = "did not run"
+UNFINISHED = "did not finish"
 PRECEDENCE = (NOT_RUN, UNFINISHED, PASSED, SKIPPED, FAILED)
 """A test has the last of these that was recorded for it, so no later pass clears a failure."""
 

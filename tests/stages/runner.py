@@ -80,7 +80,8 @@ def started(stage: Stage, root: Path, environment: Mapping[str, str]) -> Iterato
 
     def finish() -> Result:
         problems = _wait(process, stage.timeout_seconds)
-        outcomes, output = report.outcomes(record), log.read_text(errors="replace")
+        outcomes = report.outcomes(record)
+        output = log.read_text(errors="replace")
         if stage.background:
             print(output, end="", flush=True)
         problems += _test_problems(outcomes, stage.test_files(root))

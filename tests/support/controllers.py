@@ -17,7 +17,8 @@ class Controllers(ExitStack):
 
     def __init__(self, cluster, folder):
         super().__init__()
-        self.cluster, self.folder = cluster, folder
+        self.cluster = cluster
+        self.folder = folder
         self._logs = LOGS / self.namespace
         self._logs.mkdir(parents=True, exist_ok=True)
         self._environment = {

@@ -75,7 +75,8 @@ class Denials:
 @contextmanager
 def denying_each_write(cluster, namespace):
     """Yield the Denials. A write is allowed once the stored status of a resource has named its object."""
-    denials, stop = Denials(), threading.Event()
+    denials = Denials()
+    stop = threading.Event()
 
     def poll():
         while not stop.wait(0.1):

@@ -29,7 +29,10 @@ class Jobs:
     """A result has the fields of the termination message, `exit`, and the `report` of a `backups` command."""
 
     def __init__(self, package: str, folder: Path, config: BucketConfig, prefix: str = "default/db") -> None:
-        self.package, self.folder, self.config, self.prefix = package, folder, config, prefix
+        self.package = package
+        self.folder = folder
+        self.config = config
+        self.prefix = prefix
 
     def at(self, config: BucketConfig, prefix: str = "") -> Jobs:
         return Jobs(self.package, self.folder, config, prefix or self.prefix)

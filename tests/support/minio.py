@@ -61,13 +61,16 @@ class MinIO:
         tls: bool = False,
         names: Sequence[str] = (),
     ) -> None:
-        self.address, self.port = address, free_port()
+        self.address = address
+        self.port = free_port()
         self.url = f"{'https' if tls else 'http'}://{address}:{self.port}"
         self.role_arn = role_arn(audience)
         self.ca = folder / "ca.crt" if tls else None
         self.keys = folder / "minio-keys"
         """A directory like the mounted Secret, with the root user's keys and the CA."""
-        self._folder, self._jwks, self._discovery_url = folder, jwks, discovery_url
+        self._folder = folder
+        self._jwks = jwks
+        self._discovery_url = discovery_url
         self._roles = {audience: "readwrite", **(roles or {})}
         self._exit = ExitStack()
         self.keys.mkdir(parents=True)

@@ -22,7 +22,9 @@ def mutated(random, original, values, fields=lambda path: ()):
     """Return a copy with one change. `values` are replacements, and `fields` gives names to add at a path."""
     value = copy.deepcopy(original)
     parent, key, path = random.choice(list(places(value)))
-    old, roll, other = parent[key], random.random(), copy.deepcopy(random.choice(values))
+    old = parent[key]
+    roll = random.random()
+    other = copy.deepcopy(random.choice(values))
     if (alike := [item for item in values if type(item) is type(old)]) and roll >= 0.8:
         other = copy.deepcopy(random.choice(alike))
     if roll < 0.15:

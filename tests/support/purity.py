@@ -45,7 +45,8 @@ def must_be_pure(module):
 def violations(modules, allowed=frozenset()):
     """One line for each impurity, with the imports that lead to it. `allowed` holds (module, library) pairs."""
     queue = [(name,) for name in modules if must_be_pure(name)]
-    visited, found = {chain[0] for chain in queue}, []
+    visited = {chain[0] for chain in queue}
+    found = []
     for chain in queue:
         module = chain[-1]
         for node in _relevant(modules[module]):

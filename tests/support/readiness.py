@@ -117,7 +117,9 @@ def cases():
 
 
 def _etcd_clusters():
-    new, healthy, paused = Stored(etcd_v1.KIND, ETCD_SPEC), etcd.cluster(), etcd.cluster(paused=True)
+    new = Stored(etcd_v1.KIND, ETCD_SPEC)
+    healthy = etcd.cluster()
+    paused = etcd.cluster(paused=True)
     ready = new.seeing(healthy)
     edited = ready.edited(size=5)
     rolling = edited.seeing(etcd.cluster(outdated="ab", down="c"))
@@ -125,7 +127,8 @@ def _etcd_clusters():
     rejected = edited.reported(invalid)
     unknown = ready._replace(status=unobserved_status(ready.resource, "Reconciliation keeps failing", NOW))
     waiting = new.reported(refused_plan(Reason("SecretMissing", "Secret tls does not exist")))
-    pause, down = ready.edited(paused=True), etcd.cluster(paused=True, down="c")
+    pause = ready.edited(paused=True)
+    down = etcd.cluster(paused=True, down="c")
     pending = "False Paused Reconciling", "InProgress", "Suspended"
     yield "new", new, "unobserved", "InProgress", "Progressing"
     yield "creating", new.seeing(etcd.new()), "False Creating Reconciling", "InProgress", "Progressing"
@@ -164,7 +167,8 @@ def _etcd_clusters():
 
 
 def _elasticsearch_clusters():
-    new, healthy = Stored(es_v1.KIND, es.spec_of()), es.running()
+    new = Stored(es_v1.KIND, es.spec_of())
+    healthy = es.running()
     ready = new.seeing(healthy)
     edited = ready.edited(allowMmap=True)
     unseen = es.replaced(healthy, workloads=(msgspec.structs.replace(healthy.workloads[0], update_revision=""),))
@@ -188,7 +192,8 @@ def _elasticsearch_clusters():
 
 
 def _configs():
-    config, item = Stored(es_config.KIND, {"clusterName": "db"}), Item(PIPELINE, "logs")
+    config = Stored(es_config.KIND, {"clusterName": "db"})
+    item = Item(PIPELINE, "logs")
     empty = ConfigObservation(key=Key(config.kind.key, "default", "db"), desired={})
     new = msgspec.structs.replace(empty, desired={item: {}}, stored={item: StoredItem()})
     taken = msgspec.structs.replace(new, stored={item: StoredItem({})})

@@ -20,7 +20,8 @@ class Relay:
     """Forwards a local port to `host` and `port`, in threads. A round trip takes `round_trip` seconds longer."""
 
     def __init__(self, host, port, round_trip=0.0):
-        self._target, self._delay = (host, port), round_trip / 2
+        self._target = (host, port)
+        self._delay = round_trip / 2
         self._sockets = set()
         self._lock = threading.Lock()
         self._listener = socket.create_server(("127.0.0.1", 0))
@@ -36,7 +37,8 @@ class Relay:
         self._outage_start = math.inf
         self._outage_seconds = 0.0
         self._allowance = math.inf
-        self._accepting, self._discarding = True, False
+        self._accepting = True
+        self._discarding = False
         threading.Thread(target=self._accept, daemon=True).start()
 
     def cut(self):
@@ -58,7 +60,8 @@ class Relay:
 
     def disconnect(self, *, silently=False):
         """Until `reconnect`, drop every connection; or, silently, keep them open and discard their traffic."""
-        self._accepting, self._discarding = silently, silently
+        self._accepting = silently
+        self._discarding = silently
         if not silently:
             self.cut()
 
@@ -66,7 +69,8 @@ class Relay:
         """Forward again. Connections that lost data are dropped, as they are after a lost route."""
         if self._discarding:
             self.cut()
-        self._accepting, self._discarding = True, False
+        self._accepting = True
+        self._discarding = False
 
     def close(self):
         self.disconnect()

@@ -24,7 +24,9 @@ class MinIOBucket:
     """A new bucket in MinIO, with the methods by which tests inspect versitygw's."""
 
     def __init__(self, server: MinIO, **options: Any) -> None:
-        self.server, self.url, self.keys = server, server.url, server.keys
+        self.server = server
+        self.url = server.url
+        self.keys = server.keys
         self.bucket = f"snaps-{uuid.uuid4().hex[:8]}"
         server.create_bucket(self.bucket, **options)
 

@@ -16,7 +16,8 @@ from deploy.local.builds import BUILDS, build_all
 from deploy.local.releases import OLD_ETCD
 from tests.support.ports import free_port
 
-ACCESS, SECRET = "loopback", "loopback-secret"
+ACCESS = "loopback"
+SECRET = "loopback-secret"
 READY_TIMEOUT_SECONDS = 30
 
 
@@ -72,7 +73,8 @@ class Etcd(Process):
     """A single-member etcd cluster."""
 
     def __init__(self, folder: Path, module: str = "etcd-3.6.16") -> None:
-        port, peer = free_port(), free_port()
+        port = free_port()
+        peer = free_port()
         self.url = f"http://127.0.0.1:{port}"
         self.folder = folder
         self._etcdctl = program(module, "etcdctl")

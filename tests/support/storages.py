@@ -31,8 +31,10 @@ from tests.support.ports import free_port
 from tests.support.servers import ACCESS, SECRET, Process, program
 from tests.support.waiting import eventually
 
-ACCOUNT, ACCOUNT_KEY = "triadtests", base64.b64encode(b"the key of the account in tests").decode()
-SAS_VERSION, NEVER = "2020-04-08", "2099-01-01T00:00:00Z"
+ACCOUNT = "triadtests"
+ACCOUNT_KEY = base64.b64encode(b"the key of the account in tests").decode()
+SAS_VERSION = "2020-04-08"
+NEVER = "2099-01-01T00:00:00Z"
 
 
 def secret_folder(folder: Path, **files: str) -> str:

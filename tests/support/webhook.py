@@ -15,7 +15,8 @@ from tests.support.certificates import SERVER, ca, certificate
 from tests.support.tls_server import server_context
 from tests.support.waiting import eventually
 
-API_VERSION, KIND = "admissionregistration.k8s.io/v1", "MutatingWebhookConfiguration"
+API_VERSION = "admissionregistration.k8s.io/v1"
+KIND = "MutatingWebhookConfiguration"
 PROBE = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "webhook-probe"}}
 
 
@@ -61,7 +62,8 @@ def webhook(cluster, namespace, review):
         def log_message(self, *_):
             """Log nothing."""
 
-    address, issuer = _address_towards(cluster), ca("webhook CA")
+    address = _address_towards(cluster)
+    issuer = ca("webhook CA")
     with ThreadingHTTPServer((address, 0), Handler) as server:
         context = server_context(certificate("webhook", issuer, names=[IPv4Address(address)], usages=[SERVER]))
         server.socket = context.wrap_socket(server.socket, server_side=True)

@@ -72,7 +72,9 @@ async def observe(key: Key, resource: CustomResource, world: World) -> Seen:
 
 
 def analyze(seen: Seen) -> Plan:
-    spec, meta, kind = seen.resource.spec, seen.resource.metadata, seen.resource.kind
+    spec = seen.resource.spec
+    meta = seen.resource.metadata
+    kind = seen.resource.kind
     if spec.label == "fragile":
         raise Refused("Fragile", "a fragile box is not filled; write something else on it")
     steps = [Step(Apply(_contents(seen)), "the box is to hold what its spec says")]
@@ -84,7 +86,8 @@ def analyze(seen: Seen) -> Plan:
 
 
 def _contents(seen: Seen) -> dict[str, Any]:
-    meta, kind = seen.resource.metadata, seen.resource.kind
+    meta = seen.resource.metadata
+    kind = seen.resource.kind
     return {
         "apiVersion": "v1",
         "kind": "ConfigMap",

@@ -54,11 +54,14 @@ def reconciled(stored, config=None):
 
 
 def test_configured_follows_the_secret_of_an_alertmanager():
-    stored, states = Stored(alertmanager.KIND, {}), []
+    stored = Stored(alertmanager.KIND, {})
+    states = []
     for config in (None, "route: [", None, BASE_CONFIG, "route: [", None, None, BASE_CONFIG):
         stored = reconciled(stored, config)
         states.append(state(stored.status, "Configured"))
-    missing, used, kept = "False SecretMissing", "True AsWritten", "True PreviousKept"
+    missing = "False SecretMissing"
+    used = "True AsWritten"
+    kept = "True PreviousKept"
     assert states == [missing, "False NotApplied", missing, used, kept, kept, kept, used]
 
 

@@ -51,7 +51,8 @@ async def informed(api, operator, watch):
 
 
 def retained(root):
-    found, pending = {}, [root]
+    found = {}
+    pending = [root]
     while pending:
         item = pending.pop()
         if id(item) not in found and not isinstance(item, type | ModuleType | FunctionType | MethodType):
@@ -62,7 +63,8 @@ def retained(root):
 
 @pytest.mark.parametrize(("operator", "watch"), USERS_OBJECTS)
 async def test_only_the_identity_of_an_unrelated_object_is_retained(operator, watch):
-    api, plural = ApiServer(), watch.resource.plural
+    api = ApiServer()
+    plural = watch.resource.plural
     await api.put(plural, unrelated("listed"))
     async with informed(api, operator, watch) as store:
         written = (await api.put(plural, unrelated("watched")))["metadata"]
@@ -87,7 +89,9 @@ async def test_a_list_is_read_in_small_pages_even_after_its_token_expires(operat
 
 @pytest.mark.parametrize(("operator", "watch"), USERS_OBJECTS)
 async def test_changes_to_a_users_object_are_reported_also_across_a_relist(operator, watch):
-    api, plural, changes = ApiServer(), watch.resource.plural, []
+    api = ApiServer()
+    plural = watch.resource.plural
+    changes = []
     for name in ("edited", "deleted", "unchanged"):
         await api.put(plural, unrelated(name))
     async with informed(api, operator, watch) as store:

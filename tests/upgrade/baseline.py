@@ -45,7 +45,8 @@ def workloads(plan):
     """The parts of a plan that decide what pods run and whether they are replaced, by kind and name."""
     found = {}
     for manifest in (step["object"] for step in plan["steps"] if step["action"] == "apply"):
-        kind, metadata = manifest["kind"], manifest["metadata"]
+        kind = manifest["kind"]
+        metadata = manifest["metadata"]
         key = f"{kind}/{metadata['name']}"
         annotations = metadata["annotations"]
         applied_hash = annotations.pop("triad.dev/applied-hash")

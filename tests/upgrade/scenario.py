@@ -21,7 +21,8 @@ from deploy.local import settings
 from tests.upgrade.release import ROOT
 
 # Neither is the default tag, under which the cluster already has an image of the working tree.
-OLD_IMAGE, NEW_IMAGE = "localhost/triad:previous-release", "localhost/triad:working-tree"
+OLD_IMAGE = "localhost/triad:previous-release"
+NEW_IMAGE = "localhost/triad:working-tree"
 NEVER_DUE = f"0 0 1 {(datetime.now(UTC).month + 5) % 12 + 1} *"  # in half a year; the tests start the Jobs
 ALERTMANAGER = {  # without a version, so that it runs the release's default
     "apiVersion": "monitoring.coreos.com/v1",
@@ -68,7 +69,10 @@ class Scenario:
     """The three applications in one namespace, and a record of their state before the upgrade."""
 
     def __init__(self, cluster, namespace, bucket, release):
-        self.cluster, self.namespace, self.bucket, self.release = cluster, namespace, bucket, release
+        self.cluster = cluster
+        self.namespace = namespace
+        self.bucket = bucket
+        self.release = release
         self.tours = {tour.application.label: tour for tour in tours(cluster, namespace)}
         self.applications = {name: tour.application for name, tour in self.tours.items()}
         # Its pods keep the init containers of the restore, which run the operator's image.
@@ -166,7 +170,8 @@ class Scenario:
 
     def cron_job(self, name, image=OLD_IMAGE):
         """Wait for the CronJob of an application, or of its drill, to exist with this image."""
-        prefix, drill = f"scheduled/{name.removesuffix('-drill')}", name.endswith("-drill")
+        prefix = f"scheduled/{name.removesuffix('-drill')}"
+        drill = name.endswith("-drill")
 
         def matching():
             return [

@@ -19,7 +19,8 @@ def test_the_stream_continues_without_a_gap(upgraded, stream):
         return State(healthy == ["True"] and status["continuousBackup"][0]["lastRevision"] >= last, str(status))
 
     wait(f"revision {last} in the status", reported)
-    (before,), (after,) = stream.old_report["windows"], stream.report()["windows"]
+    (before,) = stream.old_report["windows"]
+    (after,) = stream.report()["windows"]
     assert (after["timeline"], after["firstRevision"]) == (before["timeline"], before["firstRevision"])
     assert after["lastRevision"] >= last
     assert "lastGap" not in stream.etcd.resource()["status"]["continuousBackup"][0]

@@ -56,7 +56,8 @@ def test_a_drill_as_the_release_stored_it_succeeds(upgraded, image):
 
 @pytest.mark.parametrize("name", [*APPLICATIONS, "etcd-drill"])
 def test_cron_jobs_get_the_new_image_and_keep_their_schedule(upgraded, name):
-    old, new = upgraded.old_cron_jobs[name], upgraded.cron_job(name, NEW_IMAGE)
+    old = upgraded.old_cron_jobs[name]
+    new = upgraded.cron_job(name, NEW_IMAGE)
     assert new["metadata"]["uid"] == old["metadata"]["uid"]
     assert (new["spec"]["schedule"], new["spec"]["suspend"]) == (old["spec"]["schedule"], False)
 

@@ -47,7 +47,8 @@ def _replay(scenario: Scenario[Any], seed: int, steps: int) -> int:
 
 
 def _run_seeds(scenario: Scenario[Any], seeds: range, steps: int) -> int:
-    began, processes = time.perf_counter(), os.cpu_count() or 1
+    began = time.perf_counter()
+    processes = os.cpu_count() or 1
     with ProcessPoolExecutor(processes) as pool:
         shares = [seeds[i::processes] for i in range(processes)]
         broken = {

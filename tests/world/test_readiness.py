@@ -10,7 +10,8 @@ from tests.support.simulation.etcd.scenario import ETCD
 from tests.support.simulation.etcd.world import EtcdWorld
 from tests.support.simulation.scenario import converge
 
-MASTERS, DATA = node_set("m", 3, "master"), node_set("d", 3, "data")
+MASTERS = node_set("m", 3, "master")
+DATA = node_set("d", 3, "data")
 WORLDS = {
     "etcd": (ETCD, EtcdWorld, {"size": 3, "version": "3.5.35", "storage": {"size": "1Gi"}}),
     "es": (ES, EsWorld, {"version": "8.19.4", "nodeSets": [MASTERS, DATA]}),
@@ -33,8 +34,11 @@ EDITS = [
 
 def record_ready(scenario, world):
     """Return a list that receives, for each status, how the cluster diverges if it is Ready and otherwise None."""
-    process, seen, applied = world.operator, [], []
-    take, report = process._take, process._report
+    process = world.operator
+    seen = []
+    applied = []
+    take = process._take
+    report = process._report
 
     async def noting(step):
         applied.extend([step] if isinstance(step.action, Apply) else [])
@@ -48,7 +52,8 @@ def record_ready(scenario, world):
         await report(resource, plan)
         seen.append(scenario.divergence(world) if world.conditions["Ready"]["status"] == "True" else None)
 
-    process._take, process._report = noting, reporting
+    process._take = noting
+    process._report = reporting
     return seen
 
 

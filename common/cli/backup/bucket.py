@@ -131,7 +131,8 @@ def listing_job(
     The Job itself has none of them, and the operators ignore pods whose Job they do not see.
     """
     writes = replace(place, destination=target) if target is not None and target.volume is not None else place
-    to, pod = place.destination, subject.feature.job_pod(subject, writes, defaults.assigned_uids)
+    to = place.destination
+    pod = subject.feature.job_pod(subject, writes, defaults.assigned_uids)
     at = Location(place.schedule, to, subject.feature.prefix(subject, to), pod.labels, pod.inherited, pod.settings)
     template = listing_template(
         at, subject.application.package, subject.namespace, defaults.image, query, timeout, program
@@ -155,9 +156,13 @@ class BucketJob:
     """A Job that has been created. Its methods raise BucketError."""
 
     def __init__(self, api: Api, job: Object, program: str, image: str, timeout: float) -> None:
-        self._api, self._program, self._image, self._timeout = api, program, image, timeout
+        self._api = api
+        self._program = program
+        self._image = image
+        self._timeout = timeout
         self.namespace, self._name, self._uid = (str(job["metadata"][f]) for f in ("namespace", "name", "uid"))
-        self._started, self._limit = time.monotonic(), min(timeout, START_SECONDS)
+        self._started = time.monotonic()
+        self._limit = min(timeout, START_SECONDS)
 
     def read(self, request: Callable[[], T]) -> T:
         """Make a request that is repeated during an outage of the API server. Raises ApiError."""
@@ -187,7 +192,10 @@ class BucketJob:
         raise BucketError(f"The Job with image {self._image} ended without a result ({how}): {last}")
 
     def _await(self, reached: Callable[[Object], bool]) -> Object:
-        api, namespace, name, problem = self._api, self.namespace, self._name, ""
+        api = self._api
+        namespace = self.namespace
+        name = self._name
+        problem = ""
         while time.monotonic() < self._started + self._limit:
             time.sleep(POLL_SECONDS if time.monotonic() < self._started + 60 else 6 * POLL_SECONDS)
             current = self.read(partial(api.get, JOB, namespace, name))  # first, so that the pods are not older

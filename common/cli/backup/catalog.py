@@ -47,7 +47,8 @@ def list_snapshots(
     url = url_of(subject, place)
     terminal.note(f"Reading {url} (from {place.origin})")
     listing = read_bucket(api, subject, place, image=image, timeout=timeout or DEFAULT_TIMEOUT_SECONDS)
-    snapshots, windows = listing.snapshots, listing.windows
+    snapshots = listing.snapshots
+    windows = listing.windows
     if output:
         data = {"destination": destination_fields(place.destination), "snapshots": msgspec.to_builtins(snapshots)}
         optional = {"windows": windows, "recovery": listing.recovery, "leftOut": listing.left_out}

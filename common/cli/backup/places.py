@@ -42,12 +42,14 @@ def find_places(api: Api, subject: Subject) -> list[Place]:
 
 def place_of(subject: Subject, resource: Object) -> Place | None:
     """Return the destination of a snapshot resource, unless it uses that of the cluster's first schedule."""
-    kind, name = subject.feature.SNAPSHOT_KIND, resource["metadata"]["name"]
+    kind = subject.feature.SNAPSHOT_KIND
+    name = resource["metadata"]["name"]
     spec = decode_spec(kind, resource["spec"])[0]
     if spec is None or spec.destination is None:
         return None
     schedule = name if getattr(spec, "schedule", None) else ""
-    jobs, created = getattr(spec, "jobs", JobSettings()), str(resource["metadata"].get("creationTimestamp") or "")
+    jobs = getattr(spec, "jobs", JobSettings())
+    created = str(resource["metadata"].get("creationTimestamp") or "")
     copy = getattr(spec, "copy", None)
     return Place(spec.destination, f"{kind.resource.kind} {name}", schedule, name, jobs, created=created, copy=copy)
 

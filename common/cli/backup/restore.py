@@ -105,7 +105,8 @@ def _resolve_point(api: Api, subject: Subject, flags: RestoreFlags, to: Recovery
 
 def _resolve(api: Api, subject: Subject, flags: RestoreFlags) -> tuple[Place, Listing]:
     """Find the snapshot in the bucket. The name of a snapshot resource stands for its key and its destination."""
-    wanted, places = flags.snapshot, find_places(api, subject)
+    wanted = flags.snapshot
+    places = find_places(api, subject)
     named = next((r for r in snapshot_resources(api, subject) if r["metadata"]["name"] == wanted != LATEST), None)
     if named is not None:
         status = named.get("status") or {}

@@ -45,7 +45,8 @@ def choose_target(subject: Subject, into: str | None) -> Target:
     except InvalidResource:
         limit = f"at most {names.MAX_NAME_LENGTH} characters"
         raise CommandError(f"--into: Expected a name such as db-copy, with {limit}", USAGE) from None
-    own, original = manifest_of(subject, name), manifest_of(subject, subject.name)
+    own = manifest_of(subject, name)
+    original = manifest_of(subject, subject.name)
     source = own or original or subject.resource
     if source is None:
         raise CommandError(f"{subject} no longer exists. Give its manifest with -f, to create the cluster from.")

@@ -92,10 +92,12 @@ def verify_backups(transfer: Transfer, snapshot: str) -> int:
 
 def copy_backups(transfer: Transfer, fields: dict[str, Any]) -> int:
     """Copy what the target lacks, verify the copy, and return the exit code."""
-    subject, place = transfer.subject, transfer.source()
+    subject = transfer.subject
+    place = transfer.source()
     to = parse_destination(fields, "--to")
     _require_separate(transfer, place, to)
-    prefix, target = subject.feature.prefix(subject, to), replace(place, destination=to)
+    prefix = subject.feature.prefix(subject, to)
+    target = replace(place, destination=to)
     url = url_of(subject, target)
     terminal.note(f"Copying {url_of(subject, place)} (from {place.origin}) to {url}")
     with transfer.job(place, copy_options(to, prefix), to) as job:
@@ -106,7 +108,8 @@ def copy_backups(transfer: Transfer, fields: dict[str, Any]) -> int:
 
 
 def _require_separate(transfer: Transfer, source: Place, to: Destination) -> None:
-    subject, origin = transfer.subject, source.destination
+    subject = transfer.subject
+    origin = source.destination
     address = to.address(subject.feature.prefix(subject, to))
     for place in (source, *(place for place in find_places(transfer.api, subject) if place.schedule)):
         if place.destination.address(subject.feature.prefix(subject, place.destination)) == address:
@@ -122,7 +125,8 @@ def download_backup(transfer: Transfer, snapshot: str, file: Path) -> int:
     exists = CommandError(f"{file} exists. Delete it, or choose another name.")
     if os.path.lexists(file):
         raise exists
-    place, token = transfer.source(), secrets.token_bytes(32)
+    place = transfer.source()
+    token = secrets.token_bytes(32)
     url = url_of(transfer.subject, place)
     query = {"action": "download", "select": snapshot or LATEST, "token-sha256": hashlib.sha256(token).hexdigest()}
     with tempfile.NamedTemporaryFile(dir=file.parent, prefix=f".{file.name}.") as partial:

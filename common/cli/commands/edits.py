@@ -89,7 +89,8 @@ def resume(
     from common.cli.clusters import find_cluster
 
     cluster = find_cluster(session.api, session.namespace, name)
-    unpause, patch = editing.pause_patch(cluster, paused=False), dict[str, dict[str, object]]()
+    unpause = editing.pause_patch(cluster, paused=False)
+    patch = dict[str, dict[str, object]]()
     if editing.is_hibernated(cluster):
         _warn_if_reapplied(cluster, "hibernated")
         patch = editing.hibernation_patch(cluster, hibernated=False)
@@ -169,7 +170,8 @@ def hibernate(session: Session, name: str, wait: bool, timeout: float, dry_run: 
     result = "is already hibernated"
     if not editing.is_hibernated(cluster):
         _warn_if_reapplied(cluster, "hibernated")
-        cluster, result = _preview_and_edit(session, cluster, patch, dry_run=dry_run, yes=False), "hibernating"
+        cluster = _preview_and_edit(session, cluster, patch, dry_run=dry_run, yes=False)
+        result = "hibernating"
     if wait and not dry_run:
         editing.wait_for_state(session.api, cluster, lambda state: state.name == "Hibernated", timeout)
         result = "hibernated"
@@ -206,7 +208,8 @@ def maintain(session: Session, name: str, seconds: float, dry_run: bool, yes: bo
     until = timestamp(session.api.now() + seconds) if seconds else None
     patch = {"metadata": {"annotations": {OPEN_UNTIL_ANNOTATION: until}}}
     if until is None:
-        edited, result = editing.edit(session.api, cluster, patch, dry_run=dry_run), "follows its windows again"
+        edited = editing.edit(session.api, cluster, patch, dry_run=dry_run)
+        result = "follows its windows again"
     else:
         editing.require_active(cluster)
         edited = _preview_and_edit(session, cluster, patch, dry_run=dry_run, yes=yes)

@@ -21,7 +21,9 @@ from common.cli.terminal import note, say, warn, write_data
 from common.cli.tunnel import Tunnel, open_stream
 
 URL_PLACEHOLDER = "{url}"
-NOT_EXECUTABLE, NOT_FOUND = 126, 127  # as in a shell
+# Exit codes, as in a shell.
+NOT_EXECUTABLE = 126
+NOT_FOUND = 127
 _STOP_SIGNALS = [getattr(signal, name) for name in ("SIGTERM", "SIGHUP") if hasattr(signal, name)]
 
 
@@ -36,7 +38,8 @@ def forwarded(
 
     def next_pod() -> str:
         nonlocal current
-        previous, current = current, pod or choose_pod(api, cluster, endpoint, current)
+        previous = current
+        current = pod or choose_pod(api, cluster, endpoint, current)
         if current != previous:
             note(f"Pod {previous} is not ready; forwarding to {current}")
         return current

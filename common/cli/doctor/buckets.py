@@ -21,7 +21,8 @@ TIMEOUT_SECONDS = 120.0
 
 def check_buckets(namespace: Namespace, images: set[str], *, jobs: bool) -> Iterator[Finding]:
     """Check the destinations of all clusters, and add the images of the Jobs that ran to `images`."""
-    api, checked = namespace.survey.api, 0
+    api = namespace.survey.api
+    checked = 0
     for cluster in namespace.clusters:
         try:
             subject = subject_of(cluster)
@@ -45,7 +46,8 @@ def check_buckets(namespace: Namespace, images: set[str], *, jobs: bool) -> Iter
 
 
 def _probe(namespace: Namespace, subject: Subject, place: Place, images: set[str]) -> Finding:
-    api, url = namespace.survey.api, url_of(subject, place)
+    api = namespace.survey.api
+    url = url_of(subject, place)
     note(f"Checking {url} with a Job in namespace {namespace.name}")
     remedy = f"Correct the destination of {place.origin}, its Secret or the bucket's policy."
     try:

@@ -51,11 +51,14 @@ def judge_images(
     specs: Sequence[tuple[Object, Object]], events: Sequence[Object], probed: Collection[str]
 ) -> Iterator[Finding]:
     """Judge each image by the containers that use it."""
-    users, failing, pulled = defaultdict(list), defaultdict(list), set(probed)
+    users = defaultdict(list)
+    failing = defaultdict(list)
+    pulled = set(probed)
     for found, spec in specs:
         statuses = container_statuses(found)
         for container in containers(spec):
-            image, status = container.get("image", ""), statuses.get(container["name"], {})
+            image = container.get("image", "")
+            status = statuses.get(container["name"], {})
             users[image].append(_label(found))
             if (waiting := status.get("state", {}).get("waiting", {})).get("reason") in PULL_FAILURES:
                 failing[image].append((_label(found), waiting.get("message") or waiting["reason"]))

@@ -23,7 +23,9 @@ from common.workload.pod_template import as_mappings
 if TYPE_CHECKING:
     from common.cli.api import Object
 
-KUBERNETES, KINDS, OPERATORS = Check("Kubernetes"), Check("Kinds"), Check("Operators")
+KUBERNETES = Check("Kubernetes")
+KINDS = Check("Kinds")
+OPERATORS = Check("Operators")
 OLDEST_KUBERNETES = (1, 30)
 RECONCILE_SECONDS = 60
 """How long an operator may take to acknowledge an edit. This covers the election of a new leader."""
@@ -119,7 +121,8 @@ def judge_version(version: str) -> Finding:
 
 def check_kinds(survey: Survey) -> Iterator[Finding]:
     """Check which kinds of each operator are served. Operators are optional, as long as there is one."""
-    present, complete = installed(survey), []
+    present = installed(survey)
+    complete = []
     for application in survey.applications:
         if application not in present:
             report = KINDS.warning if present else KINDS.failed
@@ -158,7 +161,8 @@ def check_operators(survey: Survey) -> Iterator[Finding]:
 
 
 def _check_installations(survey: Survey, application: Application) -> Iterator[Finding]:
-    found, name = installations(survey, application), deployment_name(application)
+    found = installations(survey, application)
+    name = deployment_name(application)
     responsible = [installation for installation in found if installation.watches(survey.scope)]
     if not found:  # it may run outside the cluster or with other labels, so the statuses decide
         yield OPERATORS.warning(f"No Deployment has the label {APPLICATION}={name}", INSTALL)
@@ -174,13 +178,15 @@ def _check_installations(survey: Survey, application: Application) -> Iterator[F
 
 def _pod_causes(survey: Survey, installation: Installation) -> list[Cause]:
     """Return why pods of the operator are not ready, as far as the user may see."""
-    deployment, namespace = installation.deployment, installation.namespace
+    deployment = installation.deployment
+    namespace = installation.namespace
     if deployment.get("status", {}).get("availableReplicas", 0) >= deployment["spec"]["replicas"]:
         return []
     labels = ",".join(
         f"{name}={value}" for name, value in deployment["spec"]["selector"].get("matchLabels", {}).items()
     )
-    pods, events = [], []
+    pods = []
+    events = []
     with suppress(Unreadable):
         pods = survey.by_namespace(POD, namespace, labels).get(namespace, [])
         events = survey.by_namespace(CORE_EVENT, namespace).get(namespace, [])
@@ -192,7 +198,8 @@ def judge_installation(
 ) -> Finding:
     """Judge an operator by its Deployment, its Lease, and why its pods are not ready."""
     deployment = installation.deployment
-    available, desired = deployment.get("status", {}).get("availableReplicas", 0), deployment["spec"]["replicas"]
+    available = deployment.get("status", {}).get("availableReplicas", 0)
+    desired = deployment["spec"]["replicas"]
     logs = f"Run `kubectl -n {installation.namespace} logs deployment/{name_of(deployment)}`."
     detail, remedy = _diagnosis(installation, causes)
     if not available:

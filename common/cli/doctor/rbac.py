@@ -28,7 +28,8 @@ from common.kube.resource import (
     STATEFUL_SET,
 )
 
-USER, OPERATOR = Check("Your RBAC"), Check("Operator RBAC")
+USER = Check("Your RBAC")
+OPERATOR = Check("Operator RBAC")
 Grant = tuple[Account, str | None, list[Permission]]
 """What an account needs in a namespace, or in all."""
 
@@ -112,7 +113,8 @@ def _is_optional(application: Application, permission: Permission) -> bool:
 
 def check_operator_accounts(survey: Survey) -> Iterator[Finding]:
     """Check the ServiceAccount of each operator, if the user can find and review it."""
-    sufficient, hidden = [], defaultdict(list)
+    sufficient = []
+    hidden = defaultdict(list)
     for application in installed(survey):
         name = deployment_name(application)
         try:

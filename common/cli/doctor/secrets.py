@@ -17,7 +17,8 @@ SECRETS = Check("Secrets")
 
 def check_secrets(namespace: Namespace) -> Iterator[Finding]:
     """Check the Secrets of each cluster."""
-    present, findings = set(), []
+    present = set()
+    findings = []
     for cluster in namespace.clusters:
         try:
             references = secret_references(cluster)
@@ -25,7 +26,8 @@ def check_secrets(namespace: Namespace) -> Iterator[Finding]:
             findings.append(SECRETS.not_checked(str(error), f"Correct the spec of {cluster}."))
             continue
         for name, keys in references.items():
-            secret, remedy = namespace.secret(name), f"Create it in namespace {namespace.name}, or correct the spec."
+            secret = namespace.secret(name)
+            remedy = f"Create it in namespace {namespace.name}, or correct the spec."
             if secret is None:
                 findings.append(SECRETS.failed(f"Secret {name} of {cluster} does not exist", remedy))
             elif missing := sorted(keys - secret.get("data", {}).keys()):
@@ -56,6 +58,7 @@ def selected_keys(spec: object) -> Iterator[tuple[str, str]]:
     for field, value in fields(spec):
         for selector in value if isinstance(value, list) else [value]:
             if isinstance(selector, dict) and not field.startswith("configMap") and not selector.get("optional"):
-                name, key = selector.get("name"), selector.get("key")
+                name = selector.get("name")
+                key = selector.get("key")
                 if name and isinstance(name, str) and isinstance(key, str):
                     yield name, key

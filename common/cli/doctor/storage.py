@@ -20,7 +20,8 @@ from common.kube.resource import JOB, PVC, RESOURCE_QUOTA, STATEFUL_SET, STORAGE
 if TYPE_CHECKING:
     from common.cli.api import Object
 
-STORAGE, QUOTAS = Check("Storage"), Check("Quotas")
+STORAGE = Check("Storage")
+QUOTAS = Check("Quotas")
 PROVISIONING_SECONDS = 300
 DEFAULT_ANNOTATIONS = (
     "storageclass.kubernetes.io/is-default-class",
@@ -113,7 +114,8 @@ def _probe_class(namespace: Namespace, name: str, claims: Sequence[Object], reas
 
 def judge_claims(claims: Sequence[tuple[Object, Sequence[Object]]], now: float) -> Iterator[Finding]:
     """Judge PVCs by their status and events. Those with the same problem share a finding."""
-    problems, bound = defaultdict(list), 0
+    problems = defaultdict(list)
+    bound = 0
     for claim, events in claims:
         if problem := _problem(claim, events, now):
             problems[problem].append(name_of(claim))
@@ -158,7 +160,8 @@ def _requested(claim: Object) -> int:
 def check_quotas(namespace: Namespace) -> Iterator[Finding]:
     """Report quotas that are used up, and workloads that one keeps from creating a pod or a PVC."""
     remedy = "Free resources in the namespace, or ask an administrator to raise the quota."
-    quotas, findings = namespace.all(RESOURCE_QUOTA), []
+    quotas = namespace.all(RESOURCE_QUOTA)
+    findings = []
     for quota in quotas:
         hard, used = (quota.get("status", {}).get(field, {}) for field in ("hard", "used"))
         if not hard and quota["spec"].get("hard"):

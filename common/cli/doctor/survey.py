@@ -46,7 +46,9 @@ class Survey:
     """The clusters that a command is about, and cached reads of their surroundings."""
 
     def __init__(self, api: Api, scope: str | None, reference: str = "") -> None:
-        self.api, self.scope, self.reference = api, scope, reference
+        self.api = api
+        self.scope = scope
+        self.reference = reference
         self.unlisted: list[str] = []
         """The kinds of clusters that the user may not list."""
         self._lists: dict[tuple[Resource, str | None, str], dict[str, list[Object]] | str] = {}

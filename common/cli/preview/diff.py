@@ -33,9 +33,11 @@ def changes(before: Any, after: Any, path: str = "", *, hide: bool = False) -> I
     """Yield the scalars and lists of scalars that differ. With `hide`, no value is shown."""
     if before == after and type(before) is type(after):
         return
-    old, new = _children(before, path), _children(after, path)
+    old = _children(before, path)
+    new = _children(after, path)
     if (old or new) and (old is not None or before is None) and (new is not None or after is None):
-        old, new = old or {}, new or {}
+        old = old or {}
+        new = new or {}
         if old == new:
             yield Change(f"{path} (order)", *([_name(item) for item in items] for items in (before, after)))
         for field in {**old, **new}:

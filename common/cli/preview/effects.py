@@ -108,7 +108,8 @@ async def _across_windows(forecast: Callable[[Edit], Awaitable[Forecast]], edit:
     window = read_operations(resource, (), edit.after.now).window
     if not window.is_closed:
         return immediate
-    before, after = copy.copy(edit.before), copy.copy(edit.after)
+    before = copy.copy(edit.before)
+    after = copy.copy(edit.after)
     before.ignores_windows = after.ignores_windows = True
     plan = await compute_plan(edit.operator, edit.key, submitted(after, edit.key), after)
     eventual = await forecast(dataclasses.replace(edit, before=before, after=after, plan=plan))
@@ -154,7 +155,8 @@ def _rejection(resource: CustomResource, plan: Plan) -> SpecFinding | None:
 
 async def _validate_objects(client: Client, plan: Plan, edit: Edit, resource: CustomResource) -> tuple[str, ...]:
     """Raise Refused if the API server rejects an object of the plan, or return a note if it could not be asked."""
-    operator, is_new = edit.operator, edit.before.resource(edit.key) is None
+    operator = edit.operator
+    is_new = edit.before.resource(edit.key) is None
     steps = [_without_owner(step) for step in plan.steps] if is_new else plan.steps
     checks: list[tuple[str, Callable[[], Awaitable[Any]]]] = [
         (STATEFUL_SET.kind, partial(dry_run_stateful_sets, client, steps, operator.name))

@@ -153,7 +153,8 @@ async def _offline(application: Application, documents: Sequence[Document], name
     after, sources = build_world(application.operator(), documents, namespace)
     if not sources:
         return []
-    operator, previews = await prepared_operator(application, after, sources), []
+    operator = await prepared_operator(application, after, sources)
+    previews = []
     before, _ = build_world(operator, documents, namespace)
     before.namespaces = after.namespaces = frozenset(key.namespace for key in sources)
     new = {key for key in sources if not after.owned(key, STATEFUL_SET)}

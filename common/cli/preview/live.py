@@ -127,14 +127,16 @@ class _Planner:
         """Add messages and unknown effects to the forecast of an object."""
         preview = self._previews[key]
         forecast = preview.forecast
-        messages, unknown = (*forecast.messages, *more.messages), (*forecast.unknown, *more.unknown)
+        messages = (*forecast.messages, *more.messages)
+        unknown = (*forecast.unknown, *more.unknown)
         forecast = replace(forecast, messages=tuple(dict.fromkeys(messages)), unknown=tuple(dict.fromkeys(unknown)))
         self._previews[key] = replace(preview, forecast=forecast)
 
 
 async def _current_findings(application: Application, key: Key, world: World) -> list[SpecFinding]:
     """Return what the operator already reports about a resource, which is not the fault of the edit."""
-    operator, resource = await prepared_operator(application, world, [key]), submitted(world, key)
+    operator = await prepared_operator(application, world, [key])
+    resource = submitted(world, key)
     return await all_findings(resource, await compute_plan(operator, key, resource, world), world)
 
 
@@ -161,7 +163,9 @@ def _preview(resource: Resource, key: Key, action: Action) -> Preview:
 
 def _describe(outcome: Outcome) -> Preview:
     """Return what is known of an object without asking an operator."""
-    before, after, document = outcome.before, outcome.after, outcome.document
+    before = outcome.before
+    after = outcome.after
+    document = outcome.document
     preview = replace(_preview(outcome.resource, _key(outcome), "unchanged"), document=document)
     if outcome.rejection and document is not None:
         return replace(

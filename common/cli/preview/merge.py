@@ -93,7 +93,8 @@ def _with_defaults(value: object, schema: JsonDict) -> Any:
         return [_with_defaults(item, schema.get("items", {})) for item in value]
     if not isinstance(value, dict):
         return value
-    properties, other = schema.get("properties", {}), schema.get("additionalProperties")
+    properties = schema.get("properties", {})
+    other = schema.get("additionalProperties")
     defaults = {name: inner["default"] for name, inner in properties.items() if "default" in inner}
     return {
         name: _with_defaults(item, properties.get(name, other if isinstance(other, dict) else {}))

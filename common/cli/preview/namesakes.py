@@ -31,10 +31,12 @@ def with_namesakes(
     unconfirmed = not allow_new and all(preview.action in ("create", "rejected") for preview in own)
 
     def checked(preview: Preview) -> Preview:
-        kind, forecast = (preview.api_version, preview.kind), preview.forecast
+        kind = (preview.api_version, preview.kind)
+        forecast = preview.forecast
         if kind not in new or preview.action != "create" or preview.document is None:
             return preview
-        doubtful, found = unconfirmed and not preview.document.namespace, existing[kind]
+        doubtful = unconfirmed and not preview.document.namespace
+        found = existing[kind]
         if found is not None and (others := found.get(preview.name)):
             text = f"{preview.kind} {preview.name} exists in namespace {format_names(sorted(others))}."
         elif found is None and doubtful and not session.flags.get("namespace"):

@@ -39,7 +39,8 @@ def with_pod_references(session: Session, previews: Sequence[Preview], documents
     def checked(preview: Preview) -> Preview:
         if preview.document is None or preview.action not in ("create", "update"):
             return preview
-        findings, messages = list(preview.forecast.findings), list(preview.forecast.messages)
+        findings = list(preview.forecast.findings)
+        messages = list(preview.forecast.messages)
         for path, resource, name in _references(preview.document.object.get("spec"), ("spec",)):
             if (found := exists(resource, preview.namespace, name)) is None:
                 messages.append(f"You may not read {resource.kind} {name}, so it was not checked.")

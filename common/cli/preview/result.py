@@ -145,7 +145,8 @@ def gates_of(unchecked: Unchecked, gates: Iterable[str]) -> list[str]:
 
 def summary(previews: Sequence[Preview]) -> dict[str, int]:
     """Count the objects by action, and their effects."""
-    actions, forecasts = Counter(p.action for p in previews), [p.forecast for p in previews]
+    actions = Counter(p.action for p in previews)
+    forecasts = [p.forecast for p in previews]
     return {
         **{action: actions[action] for action in ("create", "update", "affected", "unchanged", "rejected")},
         "restarts": sum(len({restart.pod for restart in f.restarts}) for f in forecasts),

@@ -123,7 +123,8 @@ def workflow_commands(report: Report) -> Iterator[str]:
         found += ((_level(finding), str(preview), finding) for finding in _findings(preview))
         if effects := [plain(line).strip() for line in render.forecast_lines(preview.forecast)]:
             gated = preview.action == "unknown" or matched_gates([preview], report.gates)
-            text, field = "\n".join(effects), preview.changes[0].field if preview.changes else ""
+            text = "\n".join(effects)
+            field = preview.changes[0].field if preview.changes else ""
             place = preview.document.finding(field, "", "", error=False) if preview.document else Finding("", 0, "", "")
             found.append(("error" if gated else "notice", str(preview), Finding(place.file, place.line, "", text)))
     for unchecked in report.coverage.unchecked:

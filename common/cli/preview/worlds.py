@@ -67,7 +67,8 @@ async def load_worlds(operator: Operator, client: Client, overlay: Overlay, name
         codec = Codec(watch.view, watch.decode)
         items, complete = await _list(client, watch, codec, namespaces, bool(operator.dependents), worlds.forbidden)
         for store in stores:
-            store.decode, store.unknown = codec.decode, not complete
+            store.decode = codec.decode
+            store.unknown = not complete
             for item in items:
                 store.put(item)
         worlds.changes += ((watch.resource, *change) for change in _apply(overlay, watch, codec, stores[1]))
@@ -80,7 +81,8 @@ async def load_worlds(operator: Operator, client: Client, overlay: Overlay, name
     worlds.changes = [change for change in worlds.changes if change[0] in before.stores]
     assigns_uids = await platform_assigns_uids(client)
     for world, reader in ((before, client), (after, overlay)):
-        world.assigns_uids, world.lookup = assigns_uids, Lookup(reader)
+        world.assigns_uids = assigns_uids
+        world.lookup = Lookup(reader)
         world.namespaces = None if operator.dependents else frozenset(namespaces)
         for key, watch in custom.items():
             world.custom[key].forbidden |= {name for name, kinds in worlds.forbidden.items() if watch.resource in kinds}
@@ -121,7 +123,8 @@ async def _list(
             if watch.fallback is not None and (found := await watch.fallback(client, namespaces)) is not None:
                 return list(found), not everywhere
         return [], False
-    items, complete = [], not everywhere
+    items = []
+    complete = not everywhere
     for namespace in namespaces:
         try:
             items += await read(namespace)
@@ -139,7 +142,8 @@ def _apply(overlay: Overlay, watch: Watch[T], codec: Codec[T], store: Store[T]) 
         if type_ != _type(watch.resource):
             continue
         try:
-            old, decoded = store.get(namespace, name), codec.decode(stored)
+            old = store.get(namespace, name)
+            decoded = codec.decode(stored)
         except ValueError as error:  # only after a local merge
             raise CommandError(f"{watch.resource.plural}/{name} is not valid: {error}") from None
         new = decoded if _selects(watch.label_selector, decoded.metadata.labels) else None
@@ -162,6 +166,7 @@ def _type(resource: Resource) -> tuple[str, str]:
 
 def _stored(outcome: Outcome) -> bytes:
     """Return the changed object with a new resourceVersion, which a dry run does not assign."""
-    after, before = outcome.after or {}, outcome.before or {"metadata": {}}
+    after = outcome.after or {}
+    before = outcome.before or {"metadata": {}}
     version = parse_resource_version(before["metadata"].get("resourceVersion", "")) + 1
     return msgspec.json.encode({**after, "metadata": {**after["metadata"], "resourceVersion": str(version)}})

@@ -40,7 +40,8 @@ def adapt(name: str, module: str, target: object) -> Application:
     registered: dict[str, object] = {"operator": operator, "status": features, "doctor": features}
     registered["forecast"] = Forecaster(app)
     if app is None:
-        package, unused = module.partition(".")[0], operator.kinds[0].resource
+        package = module.partition(".")[0]
+        unused = operator.kinds[0].resource
         return Application(name, package, operator.name, clusters, unused, unused, False, registered)
     registered["backup"] = features
     snapshot, restore = (kind.resource for kind in app.run_kinds)
@@ -89,7 +90,9 @@ class _Features:
 class _ReplicatedBackups(Backup):
     def __init__(self, app: ReplicatedApplication) -> None:
         self._app = app
-        self.CLUSTER_KINDS, self.SNAPSHOT_KIND, self.APPLICATION = (app.kind,), app.run_kinds[0], app.kind.singular
+        self.CLUSTER_KINDS = (app.kind,)
+        self.SNAPSHOT_KIND = app.run_kinds[0]
+        self.APPLICATION = app.kind.singular
 
     def job_pod(self, subject: Subject, place: Place, assigned_uids: bool) -> JobPod:
         spec = subject.resource.spec if subject.resource else ClusterSpec(version="")

@@ -27,7 +27,8 @@ class Archive:
     """The members of a tar file, all in FOLDER."""
 
     def __init__(self, tar: tarfile.TarFile, scrubber: Scrubber) -> None:
-        self._tar, self._scrubber = tar, scrubber
+        self._tar = tar
+        self._scrubber = scrubber
         self.files: dict[str, int] = {}
         """The size of each member."""
 
@@ -46,7 +47,9 @@ class Archive:
         name = f"{stem}_{len(self.files)}.{extension}" if f"{stem}.{extension}" in self.files else f"{stem}.{extension}"
         content = text.encode()
         member = tarfile.TarInfo(f"{FOLDER}/{name}")
-        member.size, member.mode, member.mtime = len(content), 0o600, int(time.time())
+        member.size = len(content)
+        member.mode = 0o600
+        member.mtime = int(time.time())
         self._tar.addfile(member, io.BytesIO(content))
         self.files[name] = len(content)
 

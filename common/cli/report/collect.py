@@ -51,7 +51,8 @@ class Report:
     """The contents of one archive. All objects are redacted before anything is written, to learn their secrets."""
 
     def __init__(self, survey: Survey, *, with_logs: bool) -> None:
-        self._survey, self._with_logs = survey, with_logs
+        self._survey = survey
+        self._with_logs = with_logs
         self._redactor = Redactor()
         self._documents: dict[tuple[str, ...], Any] = {}
         self._logs: dict[logs.Log, bool] = {}
@@ -129,7 +130,8 @@ class Report:
 
     def _custom_resources(self, namespace: Namespace, kind: Kind, *, dependent: bool) -> set[str]:
         """Add the resources of a kind and return their names. With NAME, those are the cluster and what names it."""
-        clusters, added = namespace.clusters, set()
+        clusters = namespace.clusters
+        added = set()
         for found in namespace.all(kind.resource):
             redacted = self._redactor.object(found, _spec_schema(kind))  # other clusters' passwords are secrets too
             if kind.family == "cluster" and not dependent:
@@ -150,7 +152,8 @@ class Report:
 
     def _operators(self) -> dict[str, list[str]]:
         """Add the Deployments, pods and logs of the operators, and return their images."""
-        survey, images = self._survey, dict[str, list[str]]()
+        survey = self._survey
+        images = dict[str, list[str]]()
         for application in installed(survey):
             name = deployment_name(application)
             with self._optional(name):

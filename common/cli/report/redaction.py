@@ -107,7 +107,8 @@ class Redactor:
 
     def _earlier_specs(self, found: JsonMapping, schema: Schema, result: JsonDict) -> None:
         """Learn the credentials of the stored copies of a spec, and show the one in effect if it differs."""
-        annotations, status = found["metadata"].get("annotations", {}), found.get("status")
+        annotations = found["metadata"].get("annotations", {})
+        status = found.get("status")
         if isinstance(applied := _parse(annotations.get(LAST_APPLIED, "")), dict):
             self._walk("spec", applied.get("spec"), schema)
         stored = status.get(accepted_spec.FIELD) if isinstance(status, dict) else None
@@ -184,7 +185,8 @@ class Redactor:
         return self._hide(value)
 
     def _arguments(self, arguments: Iterable[_Value]) -> list[str]:
-        result, previous = [], ""
+        result = []
+        previous = ""
         for argument in map(str, arguments):
             if flag := _FLAG.fullmatch(argument):
                 result.append(f"{flag['name']}={self._setting(flag['name'], flag['value'])}")

@@ -125,7 +125,8 @@ def connection_causes(name: str, reason: str, members: Sequence[Object]) -> Iter
 
 def claim_causes(claim: Object, events: Events) -> Iterator[Cause]:
     """Yield why a PVC is not bound, or does not grow."""
-    name, phase = f"pvc/{claim['metadata']['name']}", value(claim, str, "status", "phase")
+    name = f"pvc/{claim['metadata']['name']}"
+    phase = value(claim, str, "status", "phase")
     recent = events.about(claim)
     if phase == "Lost":
         yield Cause(name, "ClaimLost", "Its PersistentVolume no longer exists")
@@ -174,7 +175,8 @@ def _containers(pod: Object) -> Sequence[Object]:
 
 
 def _container_causes(pod: Object, container: Object) -> Iterator[Cause]:
-    name, waiting = pod["metadata"]["name"], value(container, dict, "state", "waiting")
+    name = pod["metadata"]["name"]
+    waiting = value(container, dict, "state", "waiting")
     if container.get("ready") or waiting.get("reason") in _STARTING:
         return
     if waiting and waiting.get("reason") != "CrashLoopBackOff":

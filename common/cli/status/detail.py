@@ -44,7 +44,8 @@ def ask_pods(api: Api, cluster: Cluster, running: Sequence[Object]) -> Live:
 
 def describe(api: Api, cluster: Cluster, ask: Callable[[Api, Cluster, Sequence[Object]], Live] = ask_pods) -> Data:
     """Return what `triad status NAME` shows, as plain data."""
-    reader, module = Reader(api, cluster.namespace), status_module(cluster)
+    reader = Reader(api, cluster.namespace)
+    module = status_module(cluster)
 
     def runs(resource: Resource) -> list[Object]:
         found = reader.list_(resource) if cluster.kind.resource.kind in module.BACKUP_KINDS else None
@@ -61,7 +62,8 @@ def describe(api: Api, cluster: Cluster, ask: Callable[[Api, Cluster, Sequence[O
         listed = reader.members(cluster)
     pods = listed or []
     running = [pod for pod in pods if pod["status"].get("phase") == "Running"]
-    facts, live = module.facts(cluster, pods), ask(api, cluster, running) if running else Live(Facts())
+    facts = module.facts(cluster, pods)
+    live = ask(api, cluster, running) if running else Live(Facts())
     by_name = {pod["metadata"]["name"]: pod for pod in pods}
     capacities = {c["metadata"]["name"]: value(c, str, "status", "capacity", "storage") for c in claims.result() or ()}
     members = [

@@ -47,7 +47,8 @@ def find_resource(api: Api, namespace: str, reference: str) -> Cluster:
     if not kinds:
         return find_cluster(api, namespace, reference)
     parse_reference(name)
-    found, forbidden = [], []
+    found = []
+    forbidden = []
     for application, kind in kinds:
         try:
             if run := api.get(kind.resource, namespace, name):
@@ -65,7 +66,8 @@ def explain(api: Api, resource: Cluster) -> Data:
     """Return what `triad why` shows, as plain data."""
     if resource.kind == resource.application.user:
         return _verdict(resource, user_state(resource), Events(()))
-    reader, is_run = Reader(api, resource.namespace), _is_run(resource)
+    reader = Reader(api, resource.namespace)
+    is_run = _is_run(resource)
     members = reader.members(resource)
     ready_pods = None if members is None else sum(map(is_ready, members))
     crashes = find_crashes(members or (), api.now())

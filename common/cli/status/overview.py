@@ -38,7 +38,8 @@ class Reader:
     """Lists what the user may list, and remembers the rest."""
 
     def __init__(self, api: Api, namespace: str | None) -> None:
-        self._api, self._namespace = api, namespace
+        self._api = api
+        self._namespace = namespace
         self.forbidden: list[str] = []
 
     def list_(self, resource: Resource, labels: str = "") -> list[Object] | None:

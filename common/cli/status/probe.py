@@ -76,5 +76,6 @@ def _connection(endpoint: Endpoint, port: int) -> HTTPConnection:
         return HTTPConnection(LOOPBACK, port, timeout=TIMEOUT_SECONDS)
     # The API server has authenticated the pod, and no certificate names a forwarded port.
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-    context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+    context.check_hostname = False
+    context.verify_mode = ssl.CERT_NONE
     return HTTPSConnection(LOOPBACK, port, timeout=TIMEOUT_SECONDS, context=context)

@@ -183,7 +183,8 @@ def _summary_rows(data: Data, now: float) -> Iterator[tuple[str, Part]]:
 
 def _backup_rows(data: Data, now: float) -> Iterator[tuple[str, Part]]:
     if "lastBackup" in data:
-        point, snapshot = data.get("recoveryPoint", {}), _when(data["lastBackup"] or "none", now)
+        point = data.get("recoveryPoint", {})
+        snapshot = _when(data["lastBackup"] or "none", now)
         if "lagSeconds" in point:
             yield "Last backup:", f"continuous, {_last_backup(data, now)}"
         elif point:

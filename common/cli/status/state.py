@@ -19,7 +19,9 @@ StateName = Literal[
     "Scheduled", "Succeeded", "Failed", "Hibernated", "Standby",
 ]  # fmt: skip
 
-NOT_RECONCILED, EDIT_PENDING, PODS_DISAGREE = "NeverReconciled", "EditNotReconciled", "PodsContradictStatus"
+NOT_RECONCILED = "NeverReconciled"
+EDIT_PENDING = "EditNotReconciled"
+PODS_DISAGREE = "PodsContradictStatus"
 _AT_REST = frozenset({"Settled", "Running", MAINTENANCE_PENDING})
 """The reasons of Progressing=False with nothing to do now."""
 _USER_WAITS = frozenset({"Provisioning", "ClusterNotFound", "ClusterStopped"})
@@ -160,7 +162,8 @@ def _not_current(resource: Cluster, by_type: dict[str, Finding]) -> State | None
 
 def _problems(cluster: Cluster, by_type: dict[str, Finding]) -> Iterator[tuple[StateName, Finding]]:
     """Yield what keeps a cluster from being Ready, in order of importance."""
-    available, accepted = by_type.get("Available"), by_type.get("Accepted", _TRUE)
+    available = by_type.get("Available")
+    accepted = by_type.get("Accepted", _TRUE)
     found = list(_server_problems(cluster, by_type) if "Reconciled" in by_type else _store_problems(by_type))
     yield from (problem for problem in found if problem[0] == "Unavailable")
     if accepted.status == "False":
@@ -201,7 +204,8 @@ def _is_restart(progress: Finding, degraded: Finding) -> bool:
 
 def _server_problems(cluster: Cluster, by_type: dict[str, Finding]) -> Iterator[tuple[StateName, Finding]]:
     """Read the conditions of the monitoring.coreos.com kinds."""
-    available, reconciled = by_type.get("Available", _TRUE), by_type["Reconciled"]
+    available = by_type.get("Available", _TRUE)
+    reconciled = by_type["Reconciled"]
     pods, updated = (value(cluster.object, int, "status", name) for name in ("replicas", "updatedReplicas"))
     if available.reason == "NoPodReady":
         yield "Unavailable", available

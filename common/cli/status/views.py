@@ -124,7 +124,8 @@ def print_once(view: View, api: Api, output: str | None) -> None:
 
 def print_changes(view: View, api: Api, output: str | None) -> None:
     """Print the current state, and then each change until the user interrupts."""
-    before, printed = None, list[str]()
+    before = None
+    printed = list[str]()
     for data, now, remarks in _updates(view, api):
         if output:
             for item in view.changes(before, data):
@@ -138,7 +139,8 @@ def print_changes(view: View, api: Api, output: str | None) -> None:
                 terminal.note(text)
         if _DISCONNECTED in printed and _DISCONNECTED not in remarks:
             terminal.note("Reconnected.")
-        before, printed = data, remarks
+        before = data
+        printed = remarks
 
 
 def redraw(view: View, api: Api) -> None:
@@ -148,12 +150,14 @@ def redraw(view: View, api: Api) -> None:
     console = terminal.console()
     with Display(console=console, auto_refresh=False, redirect_stdout=False, redirect_stderr=False) as display:
         for data, now, remarks in _updates(view, api):
-            lines, banner = view.lines(data, now), [[Styled(text, "yellow")] for text in remarks]
+            lines = view.lines(data, now)
+            banner = [[Styled(text, "yellow")] for text in remarks]
             room = max(1, console.height - len(banner) - 2)
             if len(lines) > room + 1:
                 lines = [*lines[:room], [f"... and {len(lines) - room} more lines"]]
             text = terminal.rich_text([*banner, *lines])  # first, so that they are never cut off
-            text.no_wrap, text.overflow = isinstance(view, ListView), "fold"
+            text.no_wrap = isinstance(view, ListView)
+            text.overflow = "fold"
             display.update(text, refresh=True)
 
 

@@ -56,7 +56,9 @@ class _Mirror:
     """One collection. The constructor lists it, and raises ApiError if the server is not available."""
 
     def __init__(self, api: WatchingApi, path: str, selectors: dict[str, str]) -> None:
-        self._api, self._path, self._selectors = api, path, selectors
+        self._api = api
+        self._path = path
+        self._selectors = selectors
         self._objects: dict[tuple[str, str], Object] = {}
         self._forbidden: Forbidden | None = None
         self.failing = False
@@ -72,9 +74,11 @@ class _Mirror:
         try:
             listed = self._api.json("GET", self._path, query=self._selectors)
         except (NotFound, Forbidden) as error:
-            self._objects, self._forbidden = {}, error if isinstance(error, Forbidden) else None
+            self._objects = {}
+            self._forbidden = error if isinstance(error, Forbidden) else None
             return ""
-        self._objects, self._forbidden = {_key(item): item for item in listed["items"] or ()}, None
+        self._objects = {_key(item): item for item in listed["items"] or ()}
+        self._forbidden = None
         return str(listed["metadata"]["resourceVersion"])
 
     def _follow(self, version: str | None) -> None:

@@ -14,7 +14,8 @@ from common.kube.resource import POD, PVC, STATEFUL_SET
 from common.resources.kind import CustomResource
 from common.resources.plausibility import Mistake, mistakes
 
-CONDITION, REASON = "ValuesPlausible", "ImplausibleValue"
+CONDITION = "ValuesPlausible"
+REASON = "ImplausibleValue"
 
 
 def refuse_new_mistakes(key: Key, resource: CustomResource, world: World) -> None:

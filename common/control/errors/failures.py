@@ -11,11 +11,17 @@ from common.control.plan import Call, Condition, Plan, Reason, Step, Tolerated, 
 from common.kube.errors import NOT_YET_KNOWN, ApiError, Conflict, Forbidden, Invalid, NameTaken
 from common.limits.errors import RESPONSE_TOO_LARGE, ResponseTooLarge
 
-FAILED, INCOMPLETE = "ReconcileFailed", "RecordsIncomplete"
+FAILED = "ReconcileFailed"
+INCOMPLETE = "RecordsIncomplete"
 CONDITIONS = frozenset({FAILED, INCOMPLETE})
 """These exist only while they are True."""
-NAME_TAKEN, FORBIDDEN, INVALID, FAILED_CREATE = "NameTaken", "Forbidden", "Invalid", "FailedCreate"
-REQUEST_FAILED, STEP_FAILED, RECONCILE_ERROR = "RequestFailed", "StepFailed", "ReconcileError"
+NAME_TAKEN = "NameTaken"
+FORBIDDEN = "Forbidden"
+INVALID = "Invalid"
+FAILED_CREATE = "FailedCreate"
+REQUEST_FAILED = "RequestFailed"
+STEP_FAILED = "StepFailed"
+RECONCILE_ERROR = "ReconcileError"
 DENIALS = frozenset({FORBIDDEN, INVALID, FAILED_CREATE})
 """Reasons of Accepted=False under which the submitted spec stays in effect."""
 MAX_LISTED_FAILURES = 4

@@ -64,7 +64,8 @@ def was_imported(resource: CustomResource) -> bool:
 
 def missing(resource: CustomResource, world: World) -> list[str]:
     """Return the objects, as kind/name, that an imported resource had before its export and that are still missing."""
-    meta, inventory = resource.metadata, _exported(resource)
+    meta = resource.metadata
+    inventory = _exported(resource)
     if inventory is None:
         return []
     return [

@@ -23,7 +23,8 @@ log = logging.getLogger(__name__)
 
 async def write_object(manifest: Manifest, field_manager: str, world: World, client: Client) -> None:
     """Create or apply an object during a call, and cache it. Raises NameTaken if it belongs to something else."""
-    resource, meta = resource_of(manifest), manifest["metadata"]
+    resource = resource_of(manifest)
+    meta = manifest["metadata"]
     known = world.store(resource).get(meta["namespace"], meta["name"])
     world.remember(resource, await write_owned(client, manifest, field_manager, known.metadata if known else None))
 
@@ -32,7 +33,8 @@ async def set_secret_owner(
     name: str, resource_version: str, resource: CustomResource, world: World, client: Client, *, owned: bool
 ) -> None:
     """Add or remove the resource as an owner, and keep other owners. Raises Conflict or Tolerated."""
-    meta, store = resource.metadata, world.store(SECRET)
+    meta = resource.metadata
+    store = world.store(SECRET)
     found = store.get(meta.namespace, name)
     if found is None or found.metadata.resource_version != resource_version:
         raise Conflict(409, "Changed", f"Secret {name} has changed")

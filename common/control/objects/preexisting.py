@@ -138,7 +138,8 @@ class Releaser:
         return self._suspects[kind, namespace]
 
     async def _release(self, kind: Resource, name: str, resource: CustomResource) -> None:
-        owner, store = resource.metadata, self._world.stores.get(kind)
+        owner = resource.metadata
+        store = self._world.stores.get(kind)
         cached = None if store is None else store.get(owner.namespace, name)
         if cached is not None and all(o.uid != owner.uid for o in cached.metadata.owner_references):
             return

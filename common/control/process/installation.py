@@ -149,7 +149,9 @@ class Installation:
             self._examine(new)
 
     def _examine(self, resource: CustomResource) -> None:
-        holder, timers, now = holder_of(resource), self._timers[resource.metadata.uid], self._clock()
+        holder = holder_of(resource)
+        timers = self._timers[resource.metadata.uid]
+        now = self._clock()
         if holder:
             timers.unheld_since = timers.denied_at = None
             self._failures.resolve(resource_key(resource), _SUBJECT)
@@ -175,13 +177,16 @@ class Installation:
     def _probe(self, held: Sequence[CustomResource]) -> None:
         """Probe the holder of these resources through the oldest, and take them all over if it does not answer."""
         oldest = held[0]
-        probe, timers = oldest.metadata.annotations.get(PROBE, ""), self._timers[oldest.metadata.uid]
+        probe = oldest.metadata.annotations.get(PROBE, "")
+        timers = self._timers[oldest.metadata.uid]
         if probe and probe != timers.probe:
-            timers.probe, timers.probe_observed_at = probe, self._clock()
+            timers.probe = probe
+            timers.probe_observed_at = self._clock()
         if probe and self._elapsed(timers.probe_observed_at, TAKEOVER_SECONDS):
             self._start(oldest, self._as_holder(oldest), then_acquire=held[1:])
         elif not probe and self._elapsed(timers.probe_observed_at, PROBE_SECONDS):
-            timers.probe, timers.probe_observed_at = "", self._clock()
+            timers.probe = ""
+            timers.probe_observed_at = self._clock()
             self._start(oldest, {PROBE: f"{self._namespace} {timestamp(self._world.now)}"})
 
     def _report(self, resource: CustomResource, holder: str, timers: _Timers) -> None:
@@ -228,7 +233,9 @@ class Installation:
 
     async def _annotate(self, resource: CustomResource, annotations: Mapping[str, str | None]) -> bool:
         """Write annotations unless the resource has changed, and return whether they were stored."""
-        meta, kind, key = resource.metadata, resource.kind, resource_key(resource)
+        meta = resource.metadata
+        kind = resource.kind
+        key = resource_key(resource)
         patch = {"metadata": {"resourceVersion": meta.resource_version, "annotations": annotations}}
         denial: ApiError | None = None
         try:

@@ -167,7 +167,8 @@ class _Manager:
 
     async def _call_on_shutdown(self) -> None:
         """Run the hook once, and only in a signalled leader: after a failure, another replica may be active."""
-        on_shutdown, reconciles = self._operator.on_shutdown, self._reconciles
+        on_shutdown = self._operator.on_shutdown
+        reconciles = self._reconciles
         if on_shutdown is None or reconciles is None or reconciles.done():
             return
         if self._failed or not self._stop.is_set() or not self._is_leader.is_set():

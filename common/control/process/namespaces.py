@@ -32,8 +32,13 @@ class WatchedNamespaces:
         informers: Sequence[Informer[HasMeta]], enqueue: Callable[[Key], None], on_synced: Callable[[], None],
     ) -> None:  # fmt: skip
         """`on_synced` is called once the caches of at least one namespace are filled."""
-        self._names, self._world, self._client, self._source = names, world, client, source
-        self._informers, self._enqueue, self._on_synced = informers, enqueue, on_synced
+        self._names = names
+        self._world = world
+        self._client = client
+        self._source = source
+        self._informers = informers
+        self._enqueue = enqueue
+        self._on_synced = on_synced
         self.changed = asyncio.Event()
         """Set when `accessible` changes."""
         source.on_denied = self._skip

@@ -64,7 +64,8 @@ class ResourceSource:
         except Malformed as error:
             log.warning("Ignoring a resource with invalid metadata", extra={"kind": kind.key, "error": str(error)})
             return
-        meta, store = resource.metadata, self._world.custom[kind.key]
+        meta = resource.metadata
+        store = self._world.custom[kind.key]
         deleted = type_ == "DELETED"
         if store.discard(meta.namespace, meta.name, meta.resource_version) if deleted else store.put(resource):
             self._enqueue_affected(kind, meta.namespace, meta.name)
@@ -256,7 +257,8 @@ def _hide_packages(*packages: str) -> Iterator[None]:
 def live_world(operator: Operator, client: Client) -> World:
     """Return a World with empty caches and live readers for what is not cached. Raises ConfigError."""
     world = World(operator.kinds, operator.watches, clock=client.now, hold=operator.hold)
-    world.secrets, world.lookup = SecretCache(client), Lookup(client)
+    world.secrets = SecretCache(client)
+    world.lookup = Lookup(client)
     try:
         world.registry = Registry.from_environment(os.environ)
         world.monitor_labels = configured_monitor_labels(os.environ)

@@ -38,7 +38,8 @@ REJECTION_TTL_SECONDS = 30.0  # an admission policy may change
 
 def same_input(one: CustomResource, other: CustomResource, written: Collection[str] = ()) -> bool:
     """Whether two states of a resource differ only in what the operator writes, such as the annotations `written`."""
-    before, after = one.metadata, other.metadata
+    before = one.metadata
+    after = other.metadata
     return (
         before.generation == after.generation
         and before.labels == after.labels
@@ -166,7 +167,8 @@ class Bookkeeper:
     async def _add_to_history(self, resource: CustomResource, completed: str) -> None:
         if self._world.is_disposable(resource_key(resource)):
             return  # the entry would outlive the rehearsal, and evict one that protects data
-        entries, identity = one_shot.history(resource, self._world), one_shot.identity(resource)
+        entries = one_shot.history(resource, self._world)
+        identity = one_shot.identity(resource)
         # If the history is full, an old restore that still exists and a newer one would keep evicting each other.
         if identity in entries or (len(entries) >= one_shot.HISTORY_ENTRIES and completed <= min(entries.values())):
             return
@@ -174,7 +176,8 @@ class Bookkeeper:
         if not entries and completed < created and self._world.now < epoch(created) + inventory.IMPORT_TIMEOUT_SECONDS:
             return  # an imported result: its history may still arrive, and an import skips objects that exist
         expired = sorted(entries, key=entries.__getitem__, reverse=True)[one_shot.HISTORY_ENTRIES - 1 :]
-        namespace, name = resource.metadata.namespace, one_shot.history_name(resource.kind)
+        namespace = resource.metadata.namespace
+        name = one_shot.history_name(resource.kind)
         metadata = {"namespace": namespace, "name": name, "labels": {MANAGED_BY: self._operator.name}}
         manifest = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": {identity: completed}}
         try:
@@ -207,7 +210,8 @@ class Bookkeeper:
 
     async def _patch(self, resource: CustomResource, patch: JsonDict, subresource: str | None = None) -> CustomResource:
         """Patch the resource. Raises Conflict if its spec has changed, because the plan is then stale."""
-        meta, kind = resource.metadata, resource.kind
+        meta = resource.metadata
+        kind = resource.kind
         patch = {**patch, "metadata": {**patch.get("metadata", {}), "uid": meta.uid}}
         try:
             response = await self._client.merge_patch(kind.resource, meta.namespace, meta.name, patch, subresource)

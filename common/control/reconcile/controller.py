@@ -109,7 +109,8 @@ class Controller:
             backoff = self.queue.add_rate_limited(key)
             log.info("Requeuing after a conflict", extra={"key": str(key), "error": str(conflict), "backoff": backoff})
         except Exception as failure:
-            result, error = "error", failure.__cause__ if isinstance(failure, _StepFailed) else failure
+            result = "error"
+            error = failure.__cause__ if isinstance(failure, _StepFailed) else failure
             backoff = self.queue.add_rate_limited(key)
             metrics.RECONCILE_ERRORS.labels(self._operator.name).inc()
             log.warning(
@@ -239,7 +240,8 @@ class Controller:
         also misses deletions in that gap, so the objects of a deleted owner would be recreated and garbage collected
         repeatedly until the next resync.
         """
-        meta, kind = resource.metadata, resource.kind
+        meta = resource.metadata
+        kind = resource.kind
         raw = await self._client.get(kind.resource, meta.namespace, meta.name)
         if raw is None:
             self._world.evict(resource)
@@ -262,7 +264,9 @@ class Controller:
         `slot` is released before the first call outside a lane, which may take minutes. If the API server rejects an
         Apply, the remediation steps still run before the error is raised.
         """
-        applied, unreported, refused = False, list[Step](), None
+        applied = False
+        unreported = list[Step]()
+        refused = None
         workload_changed = False
         try:
             for group in step_batches(steps):

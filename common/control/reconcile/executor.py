@@ -119,7 +119,8 @@ class Executor:
         A plan that assumed it was missing may bootstrap a new cluster, with fewer pods than the running one has voters.
         An object without the operator's label is not watched, so it is left to the apply.
         """
-        resource, meta = resource_of(manifest), manifest["metadata"]
+        resource = resource_of(manifest)
+        meta = manifest["metadata"]
         store = self._world.store(resource)
         raw = await self._client.get(resource, meta.get("namespace"), meta["name"])
         if raw is None or store.decode is None:
@@ -177,7 +178,9 @@ async def execute_delete(client: Client, delete: Delete, field_manager: str) -> 
     if delete.successor is not None:
         await dry_run_create(client, delete.successor, field_manager)
     resource = resource_of({"apiVersion": delete.api_version, "kind": delete.kind})
-    namespace, name, version = delete.namespace, delete.name, delete.resource_version
+    namespace = delete.namespace
+    name = delete.name
+    version = delete.resource_version
     return await client.delete(
         resource, namespace, name, uid=delete.uid, resource_version=version, propagation=delete.propagation
     )

@@ -177,7 +177,8 @@ def _with_claim_templates(plan: Plan, world: World) -> Plan:
     """Give each StatefulSet that the plan updates the volumeClaimTemplates that the API server has stored."""
     if STATEFUL_SET not in world.stores:
         return plan
-    steps, deleted = [], set()
+    steps = []
+    deleted = set()
     for step in plan.steps:
         match step.action:
             case Delete(kind=STATEFUL_SET.kind, name=name):

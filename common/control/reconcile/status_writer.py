@@ -45,7 +45,8 @@ class StatusWriter:
 
     async def report(self, key: Key, resource: CustomResource, plan: Plan, *, completed: bool) -> Plan:
         """Write the status of a plan, and return the plan as reported. `completed` means that no step raised."""
-        failures, now = self._failures.reported(key, without=RECONCILE), self._world.now
+        failures = self._failures.reported(key, without=RECONCILE)
+        now = self._world.now
         finished = one_shot.is_final(resource.kind, resource.status)  # no failure changes a result
         in_effect = completed or finished or bool(accepted_spec.stored_spec(resource))
         started = in_effect or bool(resource.condition("Available"))
@@ -68,7 +69,8 @@ class StatusWriter:
 
     async def report_failures(self, key: Key, *, stale: bool) -> None:
         """Add the failures to the previous status, for a reconcile that ended without reporting a plan."""
-        resource, failures = self._world.custom[key.kind].get(key.namespace, key.name), self._failures.reported(key)
+        resource = self._world.custom[key.kind].get(key.namespace, key.name)
+        failures = self._failures.reported(key)
         if resource is not None and (stale or any(not failure.tolerated for failure in failures)):
             status = unplanned_status(self._operator, resource, failures, self._world.now, stale=stale)
             await self._write(key, resource, status)
@@ -77,7 +79,8 @@ class StatusWriter:
         patch = merge_patch(resource.status, status)
         if not patch:
             return
-        meta, kind = resource.metadata, resource.kind
+        meta = resource.metadata
+        kind = resource.kind
         body = {"metadata": {"uid": meta.uid}, "status": patch}
         try:
             with self._operator.instrumentation.status_update(key):
@@ -96,7 +99,8 @@ class StatusWriter:
 
         In the second case the status is kept in the cache, so that its events are not repeated.
         """
-        meta, kind = resource.metadata, resource.kind
+        meta = resource.metadata
+        kind = resource.kind
         if await self._client.get(kind.resource, meta.namespace, meta.name) is None:
             self._world.evict(resource)
             return

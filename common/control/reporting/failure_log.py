@@ -21,7 +21,9 @@ class Subject(NamedTuple):
     name: str = ""
 
 
-STEP, POD, RECORD = "step", "pod", "record"
+STEP = "step"
+POD = "pod"
+RECORD = "record"
 RETENTION = "retention"
 RECONCILE = Subject("reconcile")
 """Whatever a reconcile does besides its steps, such as observing."""
@@ -53,7 +55,8 @@ class FailureLog:
         """Record a failure that took `seconds`. It is reported at once unless it is transient."""
         if (resource := self._world.resource(key)) is None:
             return
-        now, restarted = self._world.now, key not in self and bool(resource.condition(FAILED))
+        now = self._world.now
+        restarted = key not in self and bool(resource.condition(FAILED))
         before = self._entries.setdefault(key, {}).get(subject, _Entry("", now, None))
         since = before.since if before.reason == failure.reason else now - seconds
         if restarted:  # the status must not clear while the new process waits for the failure to last

@@ -65,7 +65,8 @@ def is_tool_managed(resource: CustomResource) -> bool:
 
 def blocked(resource: CustomResource, world: World) -> Plan | None:
     """Return the recorded result or the blocking reason of a resource that must not run, or None if it may run."""
-    one_shot, meta = resource.kind.one_shot, resource.metadata
+    one_shot = resource.kind.one_shot
+    meta = resource.metadata
     if one_shot is None or resource.spec is None or is_final(resource.kind, resource.status):
         return None
     record = _record(resource)
@@ -105,7 +106,8 @@ def is_final(kind: Kind, status: Mapping[str, object]) -> bool:
 
 def annotation(resource: CustomResource, status: Mapping[str, object]) -> str | None:
     """Return the record to write for a resource that is running or has run, or None if it is up to date."""
-    meta, before = resource.metadata, _record(resource)
+    meta = resource.metadata
+    before = _record(resource)
     final = is_final(resource.kind, status)
     digest = identity(resource)
     if before is not None and (before.uid, before.identity, before.status is not None) == (meta.uid, digest, final):

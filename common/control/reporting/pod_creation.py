@@ -75,7 +75,8 @@ class PodCreation:
 
     async def check(self, key: Key, resource: CustomResource) -> float | None:
         """Update the resource's failures, and return the seconds until the next check is due."""
-        before, now = self._shortages.pop(key, {}), self._world.now
+        before = self._shortages.pop(key, {})
+        now = self._world.now
         short = {_subject(kind, workload): (kind, workload) for kind, workload in self._lacking_pods(key)}
         if short and accepted_spec.is_paused(resource):
             short = {}
@@ -89,7 +90,8 @@ class PodCreation:
         for subject, shortage in shortages.items():
             # After a restart, the status must not clear during the grace period.
             if now >= shortage.due or (not before and _reports(resource, *short[subject])):
-                shortage.due, shortage.checks = now + RETRY_SECONDS, shortage.checks + 1
+                shortage.due = now + RETRY_SECONDS
+                shortage.checks += 1
                 try:
                     await self._investigate(key, resource, *short[subject], shortage)
                 except ApiError as error:
@@ -117,14 +119,16 @@ class PodCreation:
 
     def _inputs(self, resource: CustomResource) -> tuple[int, ...]:
         """The Job of a snapshot or restore also depends on a cluster in its namespace."""
-        meta, stores = resource.metadata, self._world.custom.values()
+        meta = resource.metadata
+        stores = self._world.custom.values()
         neighbors = (found for store in stores for found in store.of(meta.namespace)) if resource.kind.one_shot else ()
         return (meta.generation, *(found.metadata.generation for found in neighbors if found.kind.accepted_spec))
 
     async def _investigate(
         self, key: Key, resource: CustomResource, kind: Resource, workload: Workload, shortage: _Shortage
     ) -> None:
-        meta, subject = workload.metadata, _subject(kind, workload)
+        meta = workload.metadata
+        subject = _subject(kind, workload)
         try:
             cause = await self._cause(workload)
         except Forbidden:

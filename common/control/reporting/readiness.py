@@ -18,7 +18,9 @@ from common.control.verdict import HIBERNATED, HIBERNATION_REFUSED, MAINTENANCE_
 from common.kube.json_types import JsonDict
 from common.resources.kind import CustomResource, Readiness
 
-READY, RECONCILING, STALLED = "Ready", "Reconciling", "Stalled"
+READY = "Ready"
+RECONCILING = "Reconciling"
+STALLED = "Stalled"
 DERIVED_CONDITIONS = frozenset({READY, RECONCILING, STALLED})
 _TRANSIENT_REJECTIONS = frozenset({"SecretMissing", "ConfigMapMissing", "CertManagerMissing"})
 """Another resource of the same release may be about to provide what is missing."""
@@ -148,5 +150,6 @@ def _find(conditions: _Conditions, type_: str, *statuses: str) -> Mapping[str, s
 
 def _not_ready(cause: Mapping[str, str], *also: str) -> list[Condition]:
     """Return Ready=False, and the conditions `also` as True, with the reason and message of `cause`."""
-    reason, message = cause["reason"], cause["message"]
+    reason = cause["reason"]
+    message = cause["message"]
     return [Condition(READY, "False", reason, message), *(Condition(t, "True", reason, message) for t in also)]

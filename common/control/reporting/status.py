@@ -61,7 +61,8 @@ def with_failure_conditions(
 ) -> JsonDict:
     """Return the status with the conditions of these failures, and without those of earlier ones."""
     others = [c for c in status.get("conditions") or () if c.get("type") not in FAILURE_CONDITIONS]
-    before, generation = resource.status.get("conditions") or (), resource.metadata.generation
+    before = resource.status.get("conditions") or ()
+    generation = resource.metadata.generation
     return {**status, "conditions": others + merge_conditions(before, failure_conditions(failures), now, generation)}
 
 
@@ -97,7 +98,9 @@ def unobserved_status(resource: CustomResource, why: str, now: float) -> JsonDic
 
 def _unobserved(before: JsonMapping, why: str) -> Condition | None:
     """Return the condition as Unknown, or None to keep it. Those of the legacy operators have no observedGeneration."""
-    type_, status, reason = before.get("type", ""), before.get("status"), before.get("reason")
+    type_ = before.get("type", "")
+    status = before.get("status")
+    reason = before.get("reason")
     if type_ in HEALTH_CONDITIONS:
         return Condition(type_, "Unknown", NOT_OBSERVED, why)
     if "observedGeneration" not in before or reason == NOT_OBSERVED or status in _RECORDS.get(type_, ()):

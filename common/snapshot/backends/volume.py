@@ -14,8 +14,9 @@ from common.snapshot import failure
 from common.snapshot.failure import Failure
 from common.snapshot.transfer.storage import PART_BYTES, BucketConfig, Storage, StoredObject
 
-FILE_MODE, FOLDER_MODE = 0o660, 0o2770
-"""Backups are secret, and the pods that share them have a group in common."""
+# Backups are secret, and the pods that share them have a group in common.
+FILE_MODE = 0o660
+FOLDER_MODE = 0o2770
 SYNC_BYTES = 64 << 20
 """Dirty pages count towards the pod's memory limit."""
 _TEMPORARY = re.compile(r"\.(.+)\.([0-9a-f]{16})\.part")
@@ -133,7 +134,8 @@ class Volume(Storage):
             with file:
                 for chunk in chunks:
                     with self._translate_errors(key):
-                        rest, size = memoryview(chunk), size + len(chunk)
+                        rest = memoryview(chunk)
+                        size += len(chunk)
                         while rest:
                             rest = rest[file.write(rest) :]
                         if size - synced >= SYNC_BYTES:

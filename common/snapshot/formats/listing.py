@@ -17,7 +17,10 @@ from common.snapshot.formats.manifest import Manifest, Owner
 
 PROGRAM = "list-snapshots"
 LATEST = "latest"
-COMPLETE, PARTIAL, FAILED, CORRUPT = "Complete", "Partial", "Failed", "Corrupt"
+COMPLETE = "Complete"
+PARTIAL = "Partial"
+FAILED = "Failed"
+CORRUPT = "Corrupt"
 ARCHIVED = "Archived"
 """The state of a snapshot whose manifest is in an offline tier, so that only its key and its time are known."""
 _MAX_LISTING_BYTES = 256 << 20

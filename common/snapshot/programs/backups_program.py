@@ -43,7 +43,8 @@ from common.snapshot.programs.list_program import ListRequest
 from common.snapshot.programs.verification import check_manifests, check_snapshots, checked_contents
 from common.snapshot.transfer.storage import BucketConfig, HashingStream, Storage
 
-SNAPSHOT_MISSING, DOWNLOAD_INTERRUPTED = "SnapshotMissing", "DownloadInterrupted"
+SNAPSHOT_MISSING = "SnapshotMissing"
+DOWNLOAD_INTERRUPTED = "DownloadInterrupted"
 COPY_INCOMPLETE = "CopyIncomplete"
 CLIENT_SECONDS = 300.0
 """How long a download waits for the `triad` command to connect, or to take more data."""

@@ -285,7 +285,8 @@ def upload_object(
     bucket: Storage, request: UploadRequest, name: str, chunks: Iterable[bytes], moment: float, expected_bytes: int = 0
 ) -> Manifest:
     """Hash, encrypt and upload a snapshot as `<time>-<name>`. Its manifest is returned, but not yet written."""
-    recipients, stream = bucket.keyring.recipients(), HashingStream(_require_contents(chunks))
+    recipients = bucket.keyring.recipients()
+    stream = HashingStream(_require_contents(chunks))
     key = f"{request.prefix}/{datetime.fromtimestamp(moment, UTC):%Y%m%dT%H%M%SZ}-{name}{key_suffix(recipients)}"
     log.info("Uploading snapshot", extra={"key": key})
     size = bucket.upload(key, encrypt(stream, recipients), part_bytes_for(expected_bytes))

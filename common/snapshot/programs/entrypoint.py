@@ -49,13 +49,15 @@ def run_job(
     with ignore_sigterm():  # after the work, only its result is left to report
         try:
             with raise_on_sigterm():
-                message, code = work(), 0
+                message = work()
+                code = 0
         except Failure as failure:
             log.error("Job failed", extra={"reason": failure.reason, "error": failure.message})
             message = failed(failure.reason, shorten(failure.message, MAX_MESSAGE_LENGTH))
             code = EXIT_PERMANENT if failure.reason in permanent_reasons else EXIT_RETRYABLE
         except Terminated:
-            message, code = failed("Interrupted", "The pod was terminated"), EXIT_RETRYABLE
+            message = failed("Interrupted", "The pod was terminated")
+            code = EXIT_RETRYABLE
         except Exception as error:
             log.exception("Job failed with an unexpected error")
             message = failed("Unexpected", shorten(f"{type(error).__name__}: {error}", MAX_MESSAGE_LENGTH))

@@ -38,13 +38,16 @@ IGNORED_METRIC = "earlier_backups_ignored"
 DISMISS_ANNOTATION = user_keys.IGNORE_EARLIER_BACKUPS
 APPLICATION = "backup-search"
 """The label of the Jobs. Their pods have the labels of a snapshot Job's, so that the same NetworkPolicies apply."""
-SEARCHING, SEARCH_FAILED, SELECTED = "SearchingBackups", "BackupSearchFailed", "BackupSelected"
+SEARCHING = "SearchingBackups"
+SEARCH_FAILED = "BackupSearchFailed"
+SELECTED = "BackupSelected"
 DIVERGED = "BackupsDiverged"
 PROMOTED = "StandbyPromoted"
 LEFT_OUT = "BackupsLeftOut"
 OPTIONAL_RESTORE_NOTE = "It starts from the newest backup of its schedules, or empty if they have none."
 DEADLINE_SECONDS = 600.0
-RETRY_SECONDS, AWAITED_RETRY_SECONDS = 300.0, 30.0
+RETRY_SECONDS = 300.0
+AWAITED_RETRY_SECONDS = 30.0
 _LATER_FIELDS = ("azure", "gcs", "volume", "clientEncryption")
 """Unless they are set, the names of the Jobs stay those of the release before them."""
 

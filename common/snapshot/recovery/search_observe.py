@@ -99,7 +99,8 @@ def _reported(resource: CustomResource) -> Condition | None:
 
 
 def _observe_job(job: Job, location: Location | None, world: World) -> SearchJob:
-    meta, end = job.metadata, job.end
+    meta = job.metadata
+    end = job.end
     pods = _pods(job, location, world) if location is not None else []
     if end is None:
         late = world.now - epoch(meta.creation_timestamp) > GRACE_SECONDS
@@ -117,14 +118,16 @@ def _observe_job(job: Job, location: Location | None, world: World) -> SearchJob
 
 def _pods(job: Job, location: Location, world: World) -> list[Pod]:
     """Return the pods of this Job, and not those of an earlier attempt with the same name."""
-    labels, meta = location.pod_labels, job.metadata
+    labels = location.pod_labels
+    meta = job.metadata
     pods: list[Pod] = world.owned(Key(labels[names.KIND], meta.namespace, labels[names.INSTANCE]), POD)
     return [pod for pod in pods if any(owner.uid == meta.uid for owner in pod.metadata.owner_references)]
 
 
 def _start_problem(job: Job, location: Location | None, pods: list[Pod]) -> str:
     """The kubelet reports a missing Secret only in an event."""
-    name, secret = job.metadata.name, " and ".join(location.destination.secret_names if location is not None else ())
+    name = job.metadata.name
+    secret = " and ".join(location.destination.secret_names if location is not None else ())
     if error := job_start_error(job, pods):
         return f"Job {name} cannot start: {error}"
     if secret and pods and all(pod.status.phase == "Pending" for pod in pods):

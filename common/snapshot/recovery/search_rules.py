@@ -179,7 +179,8 @@ def _progress(search: BackupSearch) -> Condition:
             CONDITION, "Unknown", SEARCH_FAILED, message, (SpecFinding(SEARCH_FAILED, message, "spec.restoreFrom"),)
         )
     for name, location in search.locations.items():
-        job, unreadable = search.jobs.get(name), f"Cannot tell whether {location.url} has earlier backups: "
+        job = search.jobs.get(name)
+        unreadable = f"Cannot tell whether {location.url} has earlier backups: "
         if job is not None and job.problem:
             return Condition(CONDITION, "Unknown", SEARCH_FAILED, unreadable + job.problem)
         retrying = job is None or job.result is None
@@ -212,7 +213,8 @@ def _warning(key: Key, found: Found, application: Application) -> str:
 
 def _search_steps(search: BackupSearch, application: Application, *, awaited: bool) -> tuple[tuple[Step, ...], float]:
     """Return the steps and the requeue delay. No watch reports that a bucket has become readable."""
-    steps, delay = [], AWAITED_RETRY_SECONDS if awaited else RETRY_SECONDS
+    steps = []
+    delay = AWAITED_RETRY_SECONDS if awaited else RETRY_SECONDS
     for name, location in search.locations.items():
         job = search.jobs.get(name)
         if job is None:

@@ -10,12 +10,14 @@ from common.snapshot.api import StorageLocation
 
 ClaimState = Literal["missing", "exclusive", "shared"]
 """A PVC that is being deleted counts as missing, because no new pod can mount it."""
-VOLUME_MISSING, VOLUME_NOT_SHARED = "VolumeMissing", "VolumeNotShared"
+VOLUME_MISSING = "VolumeMissing"
+VOLUME_NOT_SHARED = "VolumeNotShared"
 
 
 def volume_problem(volumes: Mapping[str, ClaimState], destination: StorageLocation, sharers: str = "") -> Reason | None:
     """Return why the destination's PVC is unusable. `sharers` names the pods that mount it at once, if several do."""
-    state, name = volumes.get(destination.name) if destination.volume else None, destination.name
+    state = volumes.get(destination.name) if destination.volume else None
+    name = destination.name
     if state == "missing":
         return Reason(VOLUME_MISSING, f"PVC {name} does not exist or is being deleted; create it")
     if state == "exclusive" and sharers:

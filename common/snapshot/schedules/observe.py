@@ -90,7 +90,8 @@ def snapshot_outcome(result: _SnapshotResult[S_co] | None, to_status: Callable[[
 
 def observe_snapshot_request(key: Key, resource: CustomResource, job_suffix: str) -> OnDemandSnapshot[T, C]:
     """Return what is known of an on-demand snapshot before its cluster is found."""
-    meta, job_name = resource.metadata, on_demand_job_name(resource.metadata, job_suffix)
+    meta = resource.metadata
+    job_name = on_demand_job_name(resource.metadata, job_suffix)
     return OnDemandSnapshot(key=key, meta=meta, spec=resource.spec, status=resource.status, job_name=job_name)
 
 
@@ -243,7 +244,8 @@ def _observe_run(job: Job, pods: Sequence[Pod], job_format: SnapshotJobFormat[T]
     if end is None:
         return run
     succeeded = end.type == "Complete"
-    reason, message = "", ""
+    reason = ""
+    message = ""
     if not succeeded:
         reason = outcome.reason if outcome is not None and outcome.reason else end.reason or RESULT_LOST
         message = outcome.message if outcome is not None and outcome.message else end.message

@@ -236,7 +236,8 @@ def require_snapshot(
         if run.running:
             detail = f": {run.complaint}" if run.complaint else ""
             return PendingSnapshot(f"Job {run.name} is taking a snapshot{detail}")
-        failed, ended = f"Snapshot Job {run.name} failed: {run.reason}: {run.message}", run.ended
+        failed = f"Snapshot Job {run.name} failed: {run.reason}: {run.message}"
+        ended = run.ended
     return None
 
 

@@ -29,7 +29,8 @@ class RangeReader:
     """One age file. Raises LookupError if none of the identities decrypts it."""
 
     def __init__(self, name: str, read: Callable[[int, int], bytes], identities: Sequence[str]) -> None:
-        self._read, self._damaged = read, Failure(CHECKSUM_MISMATCH, f"{name} is truncated or altered")
+        self._read = read
+        self._damaged = Failure(CHECKSUM_MISMATCH, f"{name} is truncated or altered")
         head = read(0, _CHUNK_BYTES)
         if (end := _HEADER_END.search(head)) is None:
             raise self._damaged

@@ -95,7 +95,8 @@ class _Pipe(io.RawIOBase):
                 raise BrokenPipeError
             self._rest = memoryview(batch)
         size = min(len(buffer), len(self._rest))
-        buffer[:size], self._rest = self._rest[:size], self._rest[size:]
+        buffer[:size] = self._rest[:size]
+        self._rest = self._rest[size:]
         return size
 
     def write(self, data: Any, /) -> int:

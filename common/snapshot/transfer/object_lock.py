@@ -35,7 +35,8 @@ class LockReader:
     """Reads the locks in one bucket. It raises boto3's exceptions."""
 
     def __init__(self, client: Any, bucket: str) -> None:
-        self._client, self._bucket = client, bucket
+        self._client = client
+        self._bucket = bucket
 
     def read(self, key: str, now: float) -> Lock | None:
         """Return the lock on an object's current version, or None if it has none at this time."""
@@ -45,7 +46,8 @@ class LockReader:
         if lock is not None or not head.get("VersionId") or not self._may_have_locks:
             return lock
         # HeadObject silently omits the locks that the credentials may not read. These calls fail instead.
-        retained, held = self._ask("get_object_retention", Key=key), self._ask("get_object_legal_hold", Key=key)
+        retained = self._ask("get_object_retention", Key=key)
+        held = self._ask("get_object_legal_hold", Key=key)
         if retained is None or held is None:
             return Lock("unreadable")
         return _active_lock(retained.get("Retention", {}), held.get("LegalHold", {}).get("Status"), now)

@@ -46,7 +46,8 @@ class ServerError:
     """An error response of S3 or STS."""
 
     def __init__(self, response: JsonMapping) -> None:
-        error, metadata = response.get("Error", {}), response.get("ResponseMetadata", {})
+        error = response.get("Error", {})
+        metadata = response.get("ResponseMetadata", {})
         self.code = str(error.get("Code", ""))
         self.status = int(metadata.get("HTTPStatusCode", 0))
         self.headers = metadata.get("HTTPHeaders", {})

@@ -15,10 +15,12 @@ Manifest = JsonDict
 TOKEN_DIRECTORY = "/var/run/triad/web-identity"  # noqa: S105 - a path
 TOKEN_SECONDS = 3600  # the kubelet renews the file before then
 _TOKEN_VOLUME = "web-identity-token"  # noqa: S105 - a volume name
-KEYS_DIRECTORY, _KEYS_VOLUME = "/var/run/triad/encryption-keys", "encryption-keys"
+KEYS_DIRECTORY = "/var/run/triad/encryption-keys"
+_KEYS_VOLUME = "encryption-keys"
 AZURE_IDENTITY_LABEL = {"azure.workload.identity/use": "true"}
 """Makes the webhook of AKS inject the token and the variables of the ServiceAccount's identity."""
-_GROUP_READABLE, _WORLD_READABLE = 0o440, 0o444
+_GROUP_READABLE = 0o440
+_WORLD_READABLE = 0o444
 
 _NATIVE_SIDECARS = {
     "sidecar.istio.io/nativeSidecar": "true",
@@ -99,7 +101,8 @@ def inherited_patch(application: JsonMapping) -> Manifest:
     Other labels and annotations would put the Job's pod behind Services, or inject agents that never exit. Pod affinity
     and spread constraints describe how the replicas relate to each other.
     """
-    metadata, spec = as_mapping(application.get("metadata")), as_mapping(application.get("spec"))
+    metadata = as_mapping(application.get("metadata"))
+    spec = as_mapping(application.get("spec"))
     inherited = _without_empty({field: spec.get(field) for field in _INHERITED_FIELDS})
     if node_affinity := as_mapping(spec.get("affinity")).get("nodeAffinity"):
         inherited["affinity"] = {"nodeAffinity": node_affinity}

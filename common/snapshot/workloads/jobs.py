@@ -22,7 +22,9 @@ SECRETS_DIRECTORY = "/var/run/triad"
 """Each Secret is mounted in its own subdirectory."""
 MAX_CRON_JOB_NAME_LENGTH = 52
 MAX_JOB_NAME_LENGTH = 63
-_SNAPSHOT, _STREAM, _DRILL = "-snapshot-", "-stream-", "-drill"
+_SNAPSHOT = "-snapshot-"
+_STREAM = "-stream-"
+_DRILL = "-drill"
 _COPY = "-copy-"
 _TEMPLATES = Templates("common.snapshot.workloads")
 

@@ -91,7 +91,8 @@ def bitnami_image() -> Image:
 
 def image_with_modules(version: str) -> Image:
     """Return the image with the modules that only some tests need."""
-    official, layer = image(version)(), _server_layer(version, MORE_MODULES[version])
+    official = image(version)()
+    layer = _server_layer(version, MORE_MODULES[version])
     return replace(official, references=(f"{official.references[0]}-modules",), layers=(official.layers[0], layer))
 
 

@@ -11,7 +11,9 @@ def mirrored(reference: str) -> str:
         return reference
     registry, _, rest = reference.partition("/")
     if not rest:
-        registry, rest = "docker.io", f"library/{reference}"
+        registry = "docker.io"
+        rest = f"library/{reference}"
     elif registry != "localhost" and {".", ":"}.isdisjoint(registry):
-        registry, rest = "docker.io", reference
+        registry = "docker.io"
+        rest = reference
     return f"{MIRROR}{registry.replace(':', '-')}/{rest}"

@@ -36,9 +36,13 @@ class Entry:
     def header(self) -> tarfile.TarInfo:
         """Return the tar header. Owners are numeric, because the image defines its own user names."""
         info = tarfile.TarInfo(self.name.strip("/"))
-        info.mode, info.uid, info.gid = self.mode, self.uid, self.gid
+        info.mode = self.mode
+        info.uid = self.uid
+        info.gid = self.gid
         if self.link is not None:
-            info.type, info.linkname, info.mode = tarfile.SYMTYPE, self.link, 0o777
+            info.type = tarfile.SYMTYPE
+            info.linkname = self.link
+            info.mode = 0o777
         elif self.content is None:
             info.type = tarfile.DIRTYPE
         else:

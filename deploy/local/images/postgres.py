@@ -51,7 +51,8 @@ def postgres(version: str) -> Image:
 
 def operator() -> Image:
     """Add the example, its driver and PostgreSQL's programs to the image of the three operators."""
-    base, files = operators.make(), sorted(path for path in PACKAGE.iterdir() if path.is_file())
+    base = operators.make()
+    files = sorted(path for path in PACKAGE.iterdir() if path.is_file())
 
     def driver(scratch: Path) -> Iterator[Entry]:
         python = f"--python-version={operators.python_version(base.layers[0])}"

@@ -47,7 +47,8 @@ def cached_layer(name: str, key: Iterable[str], entries: Callable[[Path], Iterab
     """
     hashed = hashlib.sha256("\0".join((sources_key(), *key)).encode()).hexdigest()[:16]
     folder = cache_folder() / "layers"
-    path, record = folder / f"{name}-{hashed}.tar", folder / f"{name}-{hashed}.json"
+    path = folder / f"{name}-{hashed}.tar"
+    record = folder / f"{name}-{hashed}.json"
     with locked(f"layer-{name}", cache_folder() / "locks"):
         if not record.exists():
             folder.mkdir(parents=True, exist_ok=True)

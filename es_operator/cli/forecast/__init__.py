@@ -45,7 +45,8 @@ async def forecast(edit: Edit) -> Forecast:
         return (
             Forecast(added=created) if new and (created := edit.created_pods()) else predict(await observe_edit(edit))
         )
-    spec, restores = resource.spec, resource.kind.key == v1_restore.KIND.key
+    spec = resource.spec
+    restores = resource.kind.key == v1_restore.KIND.key
     found = find_cluster(edit.before, edit.key.namespace, spec.cluster_name)
     if found is None or found[1].spec is None:
         creates = restores and spec.template is not None

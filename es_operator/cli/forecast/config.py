@@ -43,7 +43,8 @@ def _describe_removal(observed: ConfigObservation, item: Item) -> str:
 def _describe_write(observed: ConfigObservation, item: Item) -> str:
     if observed.stored[item].body is None:
         return f"{item} is created."
-    stored, desired = dict(_leaves(observed.stored[item].body)), dict(_leaves(observed.desired[item]))
+    stored = dict(_leaves(observed.stored[item].body))
+    desired = dict(_leaves(observed.desired[item]))
     found = [
         f"{path or 'value'}: {_shown(change.before)} -> {_shown(change.after)}"
         for path, value in desired.items()

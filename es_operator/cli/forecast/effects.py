@@ -16,14 +16,17 @@ from es_operator.observation.workloads import Pod
 from es_operator.rules.rollout_predicates import role_rank
 from es_operator.rules.upgrade_checks import pending_major_upgrade
 
-_MASTERS, _BATCH, _DRAINED = "masters", "batch", "drained"
+_MASTERS = "masters"
+_BATCH = "batch"
+_DRAINED = "drained"
 
 
 class Effects:
     """What has happened to the model so far."""
 
     def __init__(self, start: Start, settled: Observation) -> None:
-        self._start, self._settled = start, settled
+        self._start = start
+        self._settled = settled
         self._restarts: list[Restart] = []
         self._together = ""
         self._added: list[str] = []
@@ -76,8 +79,10 @@ class Effects:
 
     def restart_node(self, observed: Observation, pod: Pod, loses_data: str) -> None:
         """Record the restart of a StatefulSet's pod, and what it means for availability."""
-        cluster, workload = observed.cluster or ClusterState(uuid=""), observed.workload(pod.group)
-        node, version = cluster.node(pod.name), str(workload.version) if workload else ""
+        cluster = observed.cluster or ClusterState(uuid="")
+        workload = observed.workload(pod.group)
+        node = cluster.node(pod.name)
+        version = str(workload.version) if workload else ""
         why = self.changes.get(pod.group, "rollout already under way")
         if pod not in observed.stale_pods and pod in observed.outdated:
             why = f"rebalancing off Kubernetes node {pod.machine}"
@@ -142,7 +147,8 @@ class Effects:
         return sorted({copy.index for copy in held if sum(bool(c.node) for c in cluster.copies_of(copy)) == 1})
 
     def _availability_messages(self) -> Iterator[str]:
-        first, restarted = self._start.observed, {restart.pod for restart in self._restarts}
+        first = self._start.observed
+        restarted = {restart.pod for restart in self._restarts}
         data = {node.name for node in first.cluster.nodes if node.data} if first.cluster else set()
         drained = [name for name in (*self.removed, *sorted(self._emptied)) if name in data]
         interrupted = (restarted & data) - self._emptied

@@ -33,7 +33,8 @@ ROLE_LETTERS = {
 
 def joined_node(observed: Observation, pod: Pod) -> Node:
     """Return the node that a pod runs. One whose node set is no longer in the spec is given the default roles."""
-    group, workload = observed.layout.group(pod.group), observed.workload(pod.group)
+    group = observed.layout.group(pod.group)
+    workload = observed.workload(pod.group)
     names = {*(group.node_set.roles if group else ALL_ROLES), *(["master"] if pod.master else [])}
     roles = "".join(sorted(ROLE_LETTERS[role] for role in names))
     fallback = workload.version if workload is not None else observed.version
@@ -125,7 +126,8 @@ def with_pods(observed: Observation) -> Observation:
     observed = _with_stopped_pods(observed)
     sets = [workload for workload in observed.workloads if workload.kind == "StatefulSet" and not workload.stopped]
     surplus = [p.name for w in sets for p in observed.pods if p.group == w.name and p.ordinal >= w.replicas]
-    present, volumes = {pod.name for pod in observed.pods}, {pvc.node for pvc in observed.claims}
+    present = {pod.name for pod in observed.pods}
+    volumes = {pvc.node for pvc in observed.claims}
     new = [(w, w.node(i)) for w in sets for i in range(w.replicas) if w.node(i) not in present]
     pvcs = tuple(_new_pvc(observed, workload, name) for workload, name in new if name not in volumes)
     observed = without_pods(observed, surplus)
@@ -153,7 +155,8 @@ def _with_stopped_pods(observed: Observation) -> Observation:
 
 
 def _new_pvc(observed: Observation, workload: Workload, node: str) -> Pvc:
-    name, size = f"{observed.layout.claim}-{node}", to_bytes(workload.storage_size or "0")
+    name = f"{observed.layout.claim}-{node}"
+    size = to_bytes(workload.storage_size or "0")
     return Pvc(
         name=name,
         uid=name,
@@ -229,7 +232,8 @@ def _after_object_call(observed: Observation, call: ObjectCall) -> Observation:
             claims = (replace(pvc, drained=False) if pvc.name == claim else pvc for pvc in observed.claims)
             return replace(observed, claims=tuple(claims))
         case calls.RenewStatefulSet(name) if group := observed.layout.group(name):
-            size, volume = str(group.node_set.storage.size), desired_volume(group)
+            size = str(group.node_set.storage.size)
+            volume = desired_volume(group)
             renewed = partial(replace, storage_size=size, storage_class=group.storage_class, created_for=volume)
             workloads = (renewed(w) if w.name == name else w for w in observed.workloads)
             return replace(observed, workloads=tuple(workloads))

@@ -56,7 +56,8 @@ class Projection:
         """Reconcile until nothing is left to do. After a blocker, go on to show what follows once it is resolved."""
         blocked = None
         for _ in range(RECONCILES_PER_NODE * (len(self._observed.pods) + self._observed.layout.size + 1)):
-            before, plan = self._observed, analyze(self._observed)
+            before = self._observed
+            plan = analyze(self._observed)
             self._reconcile(plan)
             if self._observed != before or self._take_pre_upgrade_snapshot():
                 continue
@@ -65,7 +66,8 @@ class Projection:
                 break
             if reason is None or blocked is not None:
                 return self._effects.forecast(self._observed, blocked)
-            blocked, self._observed = reason, model.without_obstacles(self._observed)
+            blocked = reason
+            self._observed = model.without_obstacles(self._observed)
         unknown = "The remaining restarts and removals: the operator's next step cannot be predicted."
         return self._effects.forecast(self._observed, blocked, unknown)
 
@@ -109,7 +111,8 @@ class Projection:
         self._observed = model.with_annotations(self._observed, plan.annotations)
 
     def _take(self, step: Step) -> None:
-        observed, action = self._observed, step.action
+        observed = self._observed
+        action = step.action
         if not isinstance(action, Apply | Delete | KnownCall):
             self._effects.unknown.append(unknown_effect(step))
             return
@@ -144,8 +147,10 @@ class Projection:
                 self._observed = model.after_call(observed, action)
 
     def _apply(self, manifest: Manifest) -> None:
-        name, template = manifest["metadata"]["name"], manifest["spec"]["template"]
-        previous, templates = self._applied.get(name), self._start.templates
+        name = manifest["metadata"]["name"]
+        template = manifest["spec"]["template"]
+        previous = self._applied.get(name)
+        templates = self._start.templates
         if previous is not None:
             changed = not is_equivalent(previous, template)
         else:
@@ -181,7 +186,8 @@ class Projection:
         self._put(replace(new, uid=existing.uid if existing else new.name, update_revision=revision))
 
     def _apply_deployment(self, new: Workload, changed: bool) -> None:
-        observed, existing = self._observed, self._observed.workload(new.name)
+        observed = self._observed
+        existing = self._observed.workload(new.name)
         self._effects.scale_deployment(new.name, existing.replicas if existing else 0, new.replicas)
         pods = [pod.name for pod in observed.pods if pod.group == new.name]
         if changed and observed.cluster is not None:
@@ -193,7 +199,8 @@ class Projection:
 
     def _apply_companion(self, name: str, encoded: bytes, changed: bool) -> None:
         observed = self._observed
-        existing, new = observed.companion(name), parse_companion(msgspec.json.decode(encoded, type=Deployment))
+        existing = observed.companion(name)
+        new = parse_companion(msgspec.json.decode(encoded, type=Deployment))
         others = tuple(found for found in observed.auxiliary_objects if found is not existing)
         self._effects.scale_deployment(name, existing.replicas if existing else 0, new.replicas)
         if existing is not None and changed and name in self._start.templates.live:
@@ -210,8 +217,10 @@ class Projection:
 
     def _turn(self, first: str) -> Iterator[Pod]:
         """Yield the next pod, and those of its rank that the operator would take next, to keep large clusters fast."""
-        observed, cluster = self._observed, self._observed.cluster
-        queue, blockers = restart_order(observed), restart_blockers(observed)
+        observed = self._observed
+        cluster = self._observed.cluster
+        queue = restart_order(observed)
+        blockers = restart_blockers(observed)
         ranks = {node.name: role_rank(node) for node in cluster.nodes if not node.elected} if cluster else {}
         if observed.draining or queue[0].name != first or first not in ranks:
             return (pod for pod in queue if pod.name == first)
@@ -233,7 +242,8 @@ class Projection:
         self._put(next(replace(w, replicas=call.replicas) for w in observed.workloads if w.name == call.workload))
 
     def _delete_workload(self, name: str) -> None:
-        observed, workload = self._observed, self._observed.workload(name)
+        observed = self._observed
+        workload = self._observed.workload(name)
         pods = [pod.name for pod in observed.pods if pod.group == name]
         if (companion := observed.companion(name)) is not None:
             self._effects.scale_deployment(name, companion.replicas, 0)

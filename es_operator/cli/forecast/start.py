@@ -61,7 +61,8 @@ class Start(Struct, frozen=True, kw_only=True):
 
 async def observe_edit(edit: Edit) -> Start:
     """Observe the cluster under the edited spec, and find the pod templates of the spec that is in effect."""
-    key, world = edit.key, edit.after
+    key = edit.key
+    world = edit.after
     resource = world.resource(key)
     assert resource is not None  # noqa: S101 - the manifests contain it
     live = await _observe(await observe_security(key, resource, world), world)
@@ -108,7 +109,8 @@ async def _observe(observed: Observation, world: World) -> Observation:
 
 async def _observe_before(edit: Edit) -> Observation | None:
     """Observe the cluster under its last accepted spec, which an edit during a pause has not replaced."""
-    key, world = edit.key, edit.before
+    key = edit.key
+    world = edit.before
     found = world.custom[key.kind].get(key.namespace, key.name)
     if found is None:
         return None
@@ -127,7 +129,8 @@ def _is_reconciled(resource: CustomResource) -> bool:
 
 async def _with_secure_settings(observed: Observation, before: Observation | None, world: World) -> Observation:
     """Return the cluster once the keystore has the secure settings, whose digest is part of the pod templates."""
-    namespace, names = observed.key.namespace, observed.hub.secure_settings
+    namespace = observed.key.namespace
+    names = observed.hub.secure_settings
     keystore = observed.keystore or KeystoreState()
     digest = keystore.settings.digest
     if world.secrets is None:
@@ -142,7 +145,8 @@ async def _with_secure_settings(observed: Observation, before: Observation | Non
 
 def _reported_state(observed: Observation, resource: CustomResource) -> ClusterState | None:
     """Return what the status and the pods say about the nodes; None if the operator gets no answer from them either."""
-    health, ready = resource.status.get("health"), [pod for pod in observed.pods if pod.ready]
+    health = resource.status.get("health")
+    ready = [pod for pod in observed.pods if pod.ready]
     if health not in ("green", "yellow", "red") or not ready or not observed.cluster_uuid:
         return None
     nodes = tuple(joined_node(observed, pod) for pod in ready)

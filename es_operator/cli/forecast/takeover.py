@@ -52,7 +52,8 @@ def with_stop(observed: Observation, effects: Forecast) -> Forecast:
 
 def commit_messages(observed: Observation) -> Iterator[str]:
     """Yield what the commit does, or that it is still to come."""
-    requested, source = observed.hub.takeover, observed.source
+    requested = observed.hub.takeover
+    source = observed.source
     if requested is None or not observed.taking_over:
         return
     if not requested.commit:

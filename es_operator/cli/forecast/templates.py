@@ -95,7 +95,8 @@ def describe_change(old: Template, new: Template) -> str:
 
 def data_loss_cause(old: Template, new: Template, layout: Layout) -> str:
     """Say why a node does not find its data after a restart, which only a podTemplate can cause; empty if it does."""
-    before, after = _data_volume(old, layout), _data_volume(new, layout)
+    before = _data_volume(old, layout)
+    after = _data_volume(new, layout)
     if "emptyDir" in before or "ephemeral" in before:
         return f"its data is in the volume {before['name']}, which is deleted with the pod"
     return "" if before["name"] == after["name"] else f"it restarts on the volume {after['name']}, without its data"

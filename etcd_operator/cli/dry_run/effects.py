@@ -75,9 +75,11 @@ class Effects:
         observed = model.observed
         why = _restart_cause(pod, model) or step.why
         if self._former_leader == pod.name:
-            why, self._former_leader = why + self._handover, ""
+            why += self._handover
+            self._former_leader = ""
         self._restarts.append(Restart(pod.name, why, len(self._restarts) + 1))
-        member, pvc = observed.member_of(pod.name), observed.pvc_of(pod.name)
+        member = observed.member_of(pod.name)
+        pvc = observed.pvc_of(pod.name)
         if observed.ephemeral and observed.bootstrapped:
             why = "Its emptyDir goes with the pod, which rejoins as a new member"
             self._losses.append(DataLoss(POD.kind, pod.name, why, replicated=True))

@@ -21,7 +21,8 @@ _OTHER_EDITS = "An import is in progress. Members may restart for other changes 
 
 def forecast_import(observed: Observation, accepted: EtcdClusterSpec | None) -> Forecast:
     """Return the effects of the edit up to the point where the import waits for the user, or ends."""
-    state, requested = observed.import_state, observed.spec.import_from
+    state = observed.import_state
+    requested = observed.spec.import_from
     if state is None or requested is None:
         return Forecast()  # the operator rejects the removal of spec.importFrom
     cuts_over = state.stage in ("Promoting", "Removing")

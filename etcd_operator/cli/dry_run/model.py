@@ -161,7 +161,8 @@ class Model:
         assert applied is not None  # noqa: S101 - only a missing StatefulSet gives None
         self._template = template = manifest["spec"]["template"]
         pods = tuple(replace(p, outdated=not self._is_current(p.name, template)) for p in self.observed.pods)
-        operations, stopped = self.observed.operations, HIBERNATED_REPLICAS in manifest["metadata"]["annotations"]
+        operations = self.observed.operations
+        stopped = HIBERNATED_REPLICAS in manifest["metadata"]["annotations"]
         operations = replace(operations, hibernation=replace(operations.hibernation, stopped=stopped))
         self._set(stateful_set=replace(applied, settled=True), pods=pods, operations=operations)
 
@@ -172,7 +173,8 @@ class Model:
         return is_equivalent(without_guard(own), without_guard(template))
 
     def _remove_objects(self) -> None:
-        observed, stateful_set = self.observed, self.observed.stateful_set
+        observed = self.observed
+        stateful_set = self.observed.stateful_set
         surplus = {p.name for p in observed.pods if stateful_set is not None and p.ordinal >= stateful_set.replicas}
         pods = {p.name: p for p in observed.pods if p.overdue or not (p.terminating or p.name in surplus)}
         released = {c.pod for c in observed.claims if c.terminating and c.pod not in pods}
@@ -197,7 +199,8 @@ class Model:
         for ordinal, name in self._missing_pods(stateful_set.replicas):
             pod = ObservedPod(name=name, ordinal=ordinal, uid=str(next(self._ids)), trust=stateful_set.trust)
             self._set(pods=(*self.observed.pods, pod))
-            self.pod_templates[name], self.versions[name] = self._template, stateful_set.version
+            self.pod_templates[name] = self._template
+            self.versions[name] = stateful_set.version
             self._starting.add(name)
             if stateful_set.claim_spec is not None and self.observed.pvc_of(name) is None:
                 volume = VolumeSpec.of(stateful_set.claim_spec)
@@ -215,7 +218,8 @@ class Model:
 
     def _start_members(self) -> None:
         observed = self.observed
-        members, started = [], set()
+        members = []
+        started = set()
         for member in observed.members:
             has_data = member.volume not in (VolumeState.GONE, VolumeState.STRANDED)
             if member.pod in self._starting and has_data and observed.pod(member.pod) is not None:
@@ -242,7 +246,8 @@ class Model:
             else m
             for m in observed.members
         )
-        protocol, lines = observed.protocol, {version.line for version in observed.versions()}
+        protocol = observed.protocol
+        lines = {version.line for version in observed.versions()}
         if lines and all(m.alive for m in members) and (protocol.downgrade_to is None or lines == {protocol.line}):
             line = min(lines) if min(lines) >= AUTH_LOG_CHANGED_IN else None
             protocol = replace(protocol, line=line, downgrade_to=None)
@@ -251,7 +256,8 @@ class Model:
 
 def _version_of(observed: Observation, pod: ObservedPod) -> Version | None:
     """Return the version that a pod runs. For a member that does not respond, this is inferred from the others."""
-    member, release = observed.member_of(pod.name), observed.template_release
+    member = observed.member_of(pod.name)
+    release = observed.template_release
     if member is not None and member.version is not None:
         return member.version
     deployed = None if release is None else release[0]

@@ -62,7 +62,8 @@ def recorded_members(observed: Observation) -> tuple[Member, ...]:
     for number, name in enumerate(dict(record.initial_cluster), 1):
         url, *other_urls = (url for listed, url in record.initial_cluster if listed == name)
         pod = pod_of_url(url)
-        ordinal, volume = pod_ordinal(observed.key.name, pod), record.volumes.get(pod)
+        ordinal = pod_ordinal(observed.key.name, pod)
+        volume = record.volumes.get(pod)
         members.append(
             Member(
                 id=record.joined_members().get(pod) or (volume.id if volume is not None else number),
@@ -89,7 +90,8 @@ def with_reported_members(observed: Observation, report: Report) -> Observation:
     deployed = observed.deployed_version
     members = []
     for member in recorded_members(observed):
-        entry, pod = report.member(member.pod), observed.pod(member.pod)
+        entry = report.member(member.pod)
+        pod = observed.pod(member.pod)
         if pod is None or not _is_healthy(observed, report, pod.name):
             members.append(member)
             continue

@@ -42,7 +42,8 @@ def dry_run(observed: Observation, templates: Templates) -> Forecast:
     if waiting is None or final is None:
         effects.unknown.append("The operation does not come to an end in the preview.")
         return effects.forecast()
-    blocked, temporary = _obstacle(final), _obstacle(waiting) if observed.pods else None
+    blocked = _obstacle(final)
+    temporary = _obstacle(waiting) if observed.pods else None
     if temporary is not None and blocked is None and len(effects) > immediate:
         blocked = temporary
     elif temporary is not None and temporary != blocked:

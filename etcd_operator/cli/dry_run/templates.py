@@ -37,7 +37,8 @@ class Templates(Struct, frozen=True):
 
 def deployed_template(baseline: Observation) -> Template | None:
     """Build the pod template in effect from the spec that it came from."""
-    release, stateful_set = baseline.template_release, baseline.stateful_set
+    release = baseline.template_release
+    stateful_set = baseline.stateful_set
     if release is None or baseline.record is None:
         return None
     template: Template = ClusterObjects(baseline, baseline.record, 0, *release).stateful_set()["spec"]["template"]
@@ -51,7 +52,8 @@ def deployed_template(baseline: Observation) -> Template | None:
 
 async def read_templates(baseline: Observation, world: World) -> Templates:
     """Read the stored templates only during a rollout, which an edit may revert."""
-    key, outdated = baseline.key, {pod.name for pod in baseline.pods if pod.outdated}
+    key = baseline.key
+    outdated = {pod.name for pod in baseline.pods if pod.outdated}
     if not outdated:
         return Templates(deployed_template(baseline))
     names = {pod.metadata.name: pod.revision for pod in world.owned(key, POD) if pod.metadata.name in outdated}

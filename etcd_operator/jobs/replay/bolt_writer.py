@@ -116,13 +116,16 @@ class TreeWriter:
             if size > unused and large and unused <= (used + unused) * MAX_UNUSED_SHARE:
                 if full:
                     yield full
-                full, node, used = node, [], PAGE.size
+                full = node
+                node = []
+                used = PAGE.size
             node.append(element)
             used += size
         yield from (full, node) if full and len(node) >= _MIN_ELEMENTS else (full + node,)
 
     def _append(self, node: list[Element], kind: int, element_flags: int) -> bytes:
-        table, data = bytearray(), bytearray()
+        table = bytearray()
+        data = bytearray()
         for index, (key, value) in enumerate(node):
             position = (len(node) - index) * LEAF_ELEMENT.size + len(data)  # relative to the element
             data += key
@@ -132,7 +135,8 @@ class TreeWriter:
             else:
                 table += BRANCH_ELEMENT.pack(position, len(key), *_PAGE_NUMBER.unpack(value))
         used = PAGE.size + len(table) + len(data)
-        number, overflow = self.pages, (used - 1) // self._page_bytes
+        number = self.pages
+        overflow = (used - 1) // self._page_bytes
         self._out.writelines((PAGE.pack(number, kind, len(node), overflow), table, data))
         self._out.write(bytes(-used % self._page_bytes))
         self.pages += 1 + overflow

@@ -196,8 +196,11 @@ class ContinuousBackup:
 
         Only `growth` takes memory for each key. Without it, the size in the description is 0.
         """
-        reached, digest, observed = base.revision, base.digest, base.observed
-        warning, past_end = "", False
+        reached = base.revision
+        digest = base.digest
+        observed = base.observed
+        warning = ""
+        past_end = False
         try:
             for revision in read_revisions(self._store, base, target.revision, with_events=growth is not None):
                 if target.time is not None and revision.observed > target.time:
@@ -205,7 +208,9 @@ class ContinuousBackup:
                         recorded = f"Revision {revision.number} was only recorded at {format_time(revision.observed)}"
                         warning = f"{recorded} and is not restored, but may be older; use toRevision to include it"
                     break
-                reached, digest, observed = revision.number, revision.digest, revision.observed
+                reached = revision.number
+                digest = revision.digest
+                observed = revision.observed
                 if growth is not None:
                     growth.add(revision)
             else:

@@ -111,7 +111,9 @@ def apply_revisions(file: Path, revisions: Callable[[], Iterable[Revision]], tar
 
 class _Database:
     def __init__(self, base: BoltReader, revisions: Callable[[], Iterable[Revision]], target: int) -> None:
-        self._base, self._revisions, self._target = base, revisions, target
+        self._base = base
+        self._revisions = revisions
+        self._target = target
         self._ttls = lease_ttls(base)
         self._attached: set[int] = set()
         self.digest = KeyspaceDigest()

@@ -52,7 +52,8 @@ def read_timelines(store: StreamStore) -> list[StoredTimeline]:
     """Return the timelines, oldest first."""
     found = []
     for record in filter(None, map(store.timeline, store.online_timeline_ids())):
-        bases, runs = store.bases(record.id), contiguous_runs(store.segments(record.id))
+        bases = store.bases(record.id)
+        runs = contiguous_runs(store.segments(record.id))
         last = max([record.start_revision, *(base.revision for base in bases), *(run.last for run in runs)])
         windows = recoverable_windows(bases, runs)
         found.append(StoredTimeline(record=record, bases=bases, windows=windows, last_revision=last))

@@ -79,7 +79,10 @@ class Follower:
         self, volume: Path, place: BucketConfig, prefix: str, version: str, clock: Callable[[], float] = time.monotonic
     ) -> None:
         self._clock = clock
-        self._volume, self._place, self._prefix, self._version = volume, place, prefix, version
+        self._volume = volume
+        self._place = place
+        self._prefix = prefix
+        self._version = version
         self._copy = LocalCopy(volume)
         self._store: StreamStore | None = None
         self._listed: object = None
@@ -100,7 +103,8 @@ class Follower:
         self._intervals = ACTIVE
         self._surveyed = self._polled = self._complete = self._fresh = -float("inf")
         """When the last survey and the last poll began, the last poll that reached the end, and the last fresh one."""
-        self._asked, self._answered = threading.Event(), threading.Condition()
+        self._asked = threading.Event()
+        self._answered = threading.Condition()
 
     def run_forever(self) -> None:
         """Follow the backup. Failures are reported and retried."""
@@ -133,7 +137,8 @@ class Follower:
         if _has_member_data(self._volume / DATA_FOLDER):
             remedy = "To start etcd on that data, delete the resource and create it without spec.standby"
             raise Failure("VolumeHasData", f"The volume holds the data of a member. {remedy}")
-        began, broken = self._clock(), None
+        began = self._clock()
+        broken = None
         store = self._store = self._store or StreamStore(open_storage(self._place, PROMPT_SECONDS), self._prefix)
         survey = asked or began - self._surveyed >= self._intervals.survey_seconds
         if survey:
@@ -158,8 +163,11 @@ class Follower:
         if asked:
             self._left_out = _later_writes(store, generation.base, head.revision)
         with self._answered:
-            self._failure, self._loading, self._progressed = None, False, self._clock()
-            self._complete, self._fresh = began, began if asked else self._fresh
+            self._failure = None
+            self._loading = False
+            self._progressed = self._clock()
+            self._complete = began
+            self._fresh = began if asked else self._fresh
             self._answered.notify_all()
         self._compact(store)
 
@@ -212,7 +220,8 @@ class Follower:
 
     def _load(self, store: StreamStore, base: Base, cluster_id: str) -> None:
         self._check_version(base)
-        key, failed = base.manifest.key, self._failed_load
+        key = base.manifest.key
+        failed = self._failed_load
         attempt = key, MountedSecret(self._place.encryption_keys).digest()
         if failed is not None and failed[0] == attempt and self._clock() - failed[1] < RELOAD_BACKOFF_SECONDS:
             raise Failure(failed[2].reason, failed[2].message)
@@ -231,14 +240,16 @@ class Follower:
             with translate_volume_errors(self._volume):
                 self._copy.load(store.bucket, base, cluster_id, tick)
         except Failure as failure:
-            self._failed_load, self._listed = (attempt, self._clock(), failure), None
+            self._failed_load = (attempt, self._clock(), failure)
+            self._listed = None
             raise
 
     def _compact(self, store: StreamStore) -> None:
         if self._floor is None and self._copy.needs_compaction:
             self._floor = self._clock(), self._copy.current()[1]
         if self._floor is not None and self._clock() - self._floor[0] >= FLOOR_AGE_SECONDS:
-            floor, self._floor = self._floor[1], None
+            floor = self._floor[1]
+            self._floor = None
             self._copy.compact(floor, lambda: self._keep_up(store, complete=True))
             log.info("Compacted the copy", extra={"revision": floor.revision})
 
@@ -264,7 +275,8 @@ class Follower:
             extra = {"reason": failure.reason, "error": failure.message}
             log.error("Following failed", extra=extra, exc_info=None if failure is error else error)
         with self._answered:
-            self._failure, self._loading = failure, False
+            self._failure = failure
+            self._loading = False
             self._answered.notify_all()
 
     def report(self, *, fresh: bool = False) -> FollowerReport:
@@ -274,7 +286,9 @@ class Follower:
             with self._answered:
                 self._asked.set()
                 self._answered.wait_for(lambda: self._fresh > asked, FRESH_TIMEOUT_SECONDS)
-        is_fresh, now, failure = self._fresh > asked, self._clock(), self._failure
+        is_fresh = self._fresh > asked
+        now = self._clock()
+        failure = self._failure
         newest = self._newest
         report = FollowerReport(
             snapshot_bytes=0 if isinstance(newest, Failure) else newest[0].manifest.size,
@@ -288,7 +302,8 @@ class Follower:
         )
         if (state := self._copy.state) is None or version_conflict(state[0].base.manifest.version, self._version):
             return report
-        (generation, head), manifest = state, state[0].base.manifest
+        (generation, head) = state
+        manifest = state[0].base.manifest
         replay = Replay(
             prefix=self._prefix,
             timeline=generation.base.timeline,

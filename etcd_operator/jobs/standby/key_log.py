@@ -48,10 +48,14 @@ class KeyLog(NamedTuple):
 
     def append(self, elements: Iterable[Element]) -> KeyLog:
         """Return the log with these entries after its own. It syncs often, so that no sync holds up the source."""
-        log, batch, size = self, list[Element](), 0
+        log = self
+        batch = list[Element]()
+        size = 0
         for element in elements:
             if size >= SYNC_BYTES:
-                log, batch, size = log._append_batch(batch), [], 0
+                log = log._append_batch(batch)
+                batch = []
+                size = 0
             batch.append(element)
             size += len(element[1])
         return log._append_batch(batch)
@@ -80,5 +84,6 @@ class KeyLog(NamedTuple):
         """Yield the entries from a page on."""
         with self.file.open("rb") as opened:
             for _, first, end in self.leaves(start):
-                size, offset = (end - first) * self.page_bytes, first * self.page_bytes
+                size = (end - first) * self.page_bytes
+                offset = first * self.page_bytes
                 yield from leaf_elements(os.pread(opened.fileno(), size, offset))

@@ -109,13 +109,16 @@ class LocalCopy:
     def extend(self, store: StreamStore, until: int | None = None, on_progress: Tick = lambda: None) -> None:
         """Append the stored revisions up to `until`, or to the end. After a failure, those before it are kept."""
         generation, head = self.current()
-        batch, size = list[Revision](), 0
+        batch = list[Revision]()
+        size = 0
         try:
             for revision in read_revisions(store, Start(generation.base.timeline, head.revision, head.digest), until):
                 batch.append(revision)
                 size += sum(len(event.kv) for event in revision.events)
                 if size >= BATCH_BYTES:
-                    full, batch, size = batch, [], 0
+                    full = batch
+                    batch = []
+                    size = 0
                     self._append(full)
                     on_progress()
         finally:
@@ -124,14 +127,16 @@ class LocalCopy:
     def _append(self, revisions: list[Revision]) -> None:
         if revisions:
             generation, head = self.current()
-            ttls, last = dict(head.ttls), revisions[-1]
+            ttls = dict(head.ttls)
+            last = revisions[-1]
             pages = self.log.append(history_of(revisions, ttls)).pages
             position = {"revision": last.number, "digest": last.digest, "observed": last.observed}
             self._commit(generation, replace(head, pages=pages, ttls=ttls, **position))
 
     def load(self, bucket: Storage, base: Base, cluster_id: str, tick: Tick = lambda: None) -> None:
         """Replace the copy with a snapshot. Until that has succeeded, the copy stays, and `tick` may extend it."""
-        number, file = self._next_generation(), self._folder / "snapshot.db"
+        number = self._next_generation()
+        file = self._folder / "snapshot.db"
         try:
             download_verified(bucket, base.manifest.key, base.manifest.sha256, file, tick)
             with file.open("rb") as opened, translate_format_errors():
@@ -158,14 +163,18 @@ class LocalCopy:
 
     def compact(self, floor: Head, tick: Tick = lambda: None) -> None:
         """Drop the history before an earlier head of this generation. `tick` may extend the copy meanwhile."""
-        number, old = self._next_generation(), self.log._replace(pages=floor.pages)
+        number = self._next_generation()
+        old = self.log._replace(pages=floor.pages)
         empty = KeyLog(self._file(number, "keys"), old.page_bytes)
         log, leased = _write_compacted(old.elements, floor.revision, empty, tick)
-        floor_pages, copied, leases = log.pages, floor.pages, set(leased.values())
+        floor_pages = log.pages
+        copied = floor.pages
+        leases = set(leased.values())
         # The second pass copies what arrived during the first, and nothing may arrive during it.
         for during in (tick, lambda: None):
             source = self.log
-            log, copied = log.append(_collecting_leases(source.elements(copied), leases, during)), source.pages
+            log = log.append(_collecting_leases(source.elements(copied), leases, during))
+            copied = source.pages
         generation, head = self.current()
         ttls = {lease: head.ttls[lease] for lease in leases if lease in head.ttls}
         self._switch(

@@ -73,7 +73,8 @@ def _leases_at(copy: LocalCopy, open_bucket: Callable[[], Storage], target: Repl
     if copy.current()[1].revision < target.revision:
         copy.extend(StreamStore(open_bucket(), target.prefix), target.revision)
     generation, head = copy.current()
-    leased, digest = dict(generation.leased), target.digest
+    leased = dict(generation.leased)
+    digest = target.digest
     for revision, encoded in copy.log.elements(generation.floor_pages):
         if main_revision(revision) <= target.revision:
             track_lease(leased, revision, encoded)

@@ -50,7 +50,8 @@ def read_revisions(
     chain = _Chain(base, with_events)
     failed_at = None
     while until is None or chain.reached < until:
-        newest, skipped = chain.reached, 0
+        newest = chain.reached
+        skipped = 0
         for segment, chunks in _prefetch(store, store.segments(base.timeline, chain.reached)):
             newest = segment.last
             skipped = skipped + 1 if segment.first > chain.reached + 1 else 0
@@ -71,7 +72,8 @@ def read_revisions(
 class _Chain:
     def __init__(self, base: Base | Start, with_events: bool) -> None:
         self._with_events = with_events
-        self.reached, self._digest = base.revision, base.digest
+        self.reached = base.revision
+        self._digest = base.digest
         self.problem = ""
         """Why a segment did not provide the next revision."""
 
@@ -81,7 +83,9 @@ class _Chain:
                 if digest != revision.digest:
                     self.problem = f"{key} belongs to a different history"
                     continue
-                self.reached, self._digest, self.problem = revision.number, revision.digest, ""
+                self.reached = revision.number
+                self._digest = revision.digest
+                self.problem = ""
                 yield revision
         except CorruptSegment as corrupt:
             self.problem = f"{key} {corrupt}"

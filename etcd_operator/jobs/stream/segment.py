@@ -61,7 +61,8 @@ class _RevisionView(Revision):
     events: list[_EventView]  # type: ignore[assignment]
 
 
-_DECODER, _VIEW_DECODER = msgspec.msgpack.Decoder(list[Revision]), msgspec.msgpack.Decoder(list[_RevisionView])
+_DECODER = msgspec.msgpack.Decoder(list[Revision])
+_VIEW_DECODER = msgspec.msgpack.Decoder(list[_RevisionView])
 
 
 def next_digest(digest: int, events: Iterable[Event]) -> int:
@@ -90,7 +91,8 @@ def verified_blocks(segment: bytes) -> list[memoryview]:
     rest = memoryview(segment)
     while rest or not bodies:
         length, checksum = _parse_header(bytes(rest[: _HEADER.size]))
-        body, rest = rest[_HEADER.size : _HEADER.size + length], rest[_HEADER.size + length :]
+        body = rest[_HEADER.size : _HEADER.size + length]
+        rest = rest[_HEADER.size + length :]
         if len(body) != length or hashlib.sha256(body).digest() != checksum:
             raise CorruptSegment("does not match its checksum")
         bodies.append(body)
@@ -108,7 +110,8 @@ def decode_chunks(chunks: Iterable[bytes], *, views: bool = False) -> Iterator[R
 
     With `views`, the events point into the block, which saves a copy of a large value.
     """
-    reader, decoder = _Reader(chunks), _VIEW_DECODER if views else _DECODER
+    reader = _Reader(chunks)
+    decoder = _VIEW_DECODER if views else _DECODER
     while True:
         try:
             yield from decoder.decode(_read_block(reader))
@@ -120,7 +123,8 @@ def decode_chunks(chunks: Iterable[bytes], *, views: bool = False) -> Iterator[R
 
 class _Reader:
     def __init__(self, chunks: Iterable[bytes]) -> None:
-        self._chunks, self._rest = iter(chunks), memoryview(b"")
+        self._chunks = iter(chunks)
+        self._rest = memoryview(b"")
 
     def at_end(self) -> bool:
         self._rest = self._rest or memoryview(next(self._chunks, b""))
@@ -130,13 +134,16 @@ class _Reader:
         """Yield the next bytes in pieces; fewer if the segment ends."""
         while length and not self.at_end():
             piece = self._rest[: min(length, PIECE_BYTES)]
-            self._rest, length = self._rest[len(piece) :], length - len(piece)
+            self._rest = self._rest[len(piece) :]
+            length -= len(piece)
             yield piece
 
 
 def _read_block(reader: _Reader) -> bytearray:
     length, checksum = _parse_header(b"".join(reader.take(_HEADER.size)))
-    packed, actual, inflater = bytearray(), hashlib.sha256(), zlib.decompressobj()
+    packed = bytearray()
+    actual = hashlib.sha256()
+    inflater = zlib.decompressobj()
     with suppress(zlib.error):  # reported below
         for piece in reader.take(length):
             length -= len(piece)

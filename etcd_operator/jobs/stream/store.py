@@ -89,7 +89,8 @@ class Segment(Struct, frozen=True):
     """When the last revision was observed, in milliseconds since the epoch."""
 
 
-_TIMELINE_DECODER, _BASE_DECODER = msgspec.json.Decoder(Timeline), msgspec.json.Decoder(Base)
+_TIMELINE_DECODER = msgspec.json.Decoder(Timeline)
+_BASE_DECODER = msgspec.json.Decoder(Base)
 _PROMOTION_DECODER = msgspec.json.Decoder(Promotion)
 
 
@@ -102,7 +103,8 @@ class StreamStore:
     """Reads and writes the continuous backup under a schedule's prefix. Its methods raise Failure."""
 
     def __init__(self, bucket: Storage, prefix: str) -> None:
-        self.bucket, self.prefix = bucket, prefix
+        self.bucket = bucket
+        self.prefix = prefix
         self._root = f"{prefix}/{STREAM_FOLDER}"
 
     def timeline_ids(self) -> list[str]:
@@ -267,10 +269,12 @@ def contiguous_runs(segments: Iterable[Segment]) -> list[Segment]:
     """Join segments, ordered by their last revision, wherever no revision is missing. The results have no key."""
     runs: list[Segment] = []
     for segment in segments:
-        first, size = segment.first, segment.size
+        first = segment.first
+        size = segment.size
         while runs and first <= runs[-1].last + 1:
             joined = runs.pop()
-            first, size = min(first, joined.first), size + joined.size
+            first = min(first, joined.first)
+            size += joined.size
         runs.append(Segment("", size, first, segment.last, segment.observed))
     return runs
 

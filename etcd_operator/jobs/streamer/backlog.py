@@ -15,7 +15,8 @@ REVISIONS_PER_PASS = 1000
 MAX_COST_BYTES = 96 << 20
 """The limit of a backlog's size times its number of passes."""
 EVENT_OVERHEAD_BYTES = 200  # etcd's structures
-FIRST_STEP_REVISIONS, MAX_STEP_REVISIONS = 8, 500
+FIRST_STEP_REVISIONS = 8
+MAX_STEP_REVISIONS = 500
 LATE_SECONDS = 2.0
 """How long revisions of unknown size may accumulate behind a watch."""
 
@@ -29,9 +30,11 @@ class Backlog:
     """The sizes of the revisions that a connection has yet to read. `probe_interval` is that of the connection."""
 
     def __init__(self, etcd: Connection, probe_interval: float) -> None:
-        self._etcd, self._late_seconds = etcd, LATE_SECONDS + probe_interval
+        self._etcd = etcd
+        self._late_seconds = LATE_SECONDS + probe_interval
         self._sizes: dict[int, int] = {}
-        self._measured_until, self._measured_at = 0, 0.0
+        self._measured_until = 0
+        self._measured_at = 0.0
 
     def needs_measuring(self, received: int) -> bool:
         """Whether an unknown amount may have accumulated, as when S3 is slow or this process did not run."""
@@ -46,17 +49,21 @@ class Backlog:
         """
         self._etcd.probe()
         newest = self._etcd.revision
-        count, limit = newest - received, size_limit(newest - received)
+        count = newest - received
+        limit = size_limit(newest - received)
         if count <= 1:  # costs no more than its write did, and a new timeline starts with it
-            self._measured_until, self._measured_at = newest, time.time()
+            self._measured_until = newest
+            self._measured_at = time.time()
             return True
         sizes = self._sizes = {number: size for number, size in self._sizes.items() if number > received}
-        last, step = newest, FIRST_STEP_REVISIONS
+        last = newest
+        step = FIRST_STEP_REVISIONS
         while (room := limit - sum(sizes.values()) - (count - len(sizes)) * EVENT_OVERHEAD_BYTES) >= 0:
             while last in sizes:
                 last -= 1
             if last <= received:
-                self._measured_until, self._measured_at = newest, time.time()
+                self._measured_until = newest
+                self._measured_at = time.time()
                 return True
             if last < newest:
                 step = min(4 * step, MAX_STEP_REVISIONS, room * len(sizes) // sum(sizes.values()) + 1)

@@ -24,7 +24,10 @@ from etcd_operator.jobs.streamer.source import WINDOW_BYTES
 from etcd_operator.jobs.streamer.transfer import Session
 
 log = logging.getLogger(__name__)
-NO_BASE, AUTH_CHANGED, KEY_CHANGED, LONG_REPLAY = "NoBase", "AuthChanged", "KeyChanged", "LongReplay"
+NO_BASE = "NoBase"
+AUTH_CHANGED = "AuthChanged"
+KEY_CHANGED = "KeyChanged"
+LONG_REPLAY = "LongReplay"
 MAX_REPLAY_BYTES = 1 << 30
 """Segments beyond this size, and beyond that of the snapshot, call for a new base."""
 MAX_BACKOFF_FACTOR = 64
@@ -81,13 +84,15 @@ class BaseKeeper:
     """Adopts and takes the snapshots of one schedule. On-demand ones never expire, so they would pin every segment."""
 
     def __init__(self, request: SnapshotRequest, store: StreamStore, backoff: float) -> None:
-        self._request, self._store = request, store
+        self._request = request
+        self._store = store
         self._series = stream_series(request.schedule)
         self._backoffs = {reason: Backoff(backoff) for reason in (NO_BASE, AUTH_CHANGED, KEY_CHANGED, LONG_REPLAY)}
         self._examined: set[str] = set()
         self._pending: dict[str, tuple[Manifest, str]] = {}
         """The snapshots that the stream has not reached yet, each with the auth state that it has at least."""
-        self._auth, self._auth_since = "", math.inf
+        self._auth = ""
+        self._auth_since = math.inf
 
     @property
     def waiting(self) -> bool:
@@ -97,7 +102,8 @@ class BaseKeeper:
     def record_auth(self, auth: str) -> None:
         """Note the cluster's current auth state."""
         if auth != self._auth:
-            self._auth, self._auth_since = auth, time.time()
+            self._auth = auth
+            self._auth_since = time.time()
 
     def find(self, keys: Collection[str], since: float) -> None:
         """Consider the snapshots among the prefix's objects that were started after a time."""
@@ -154,7 +160,8 @@ class BaseKeeper:
 
     def _base(self, session: Session, manifest: Manifest, auth: str) -> Base:
         timeline = session.timeline
-        digest, observed = 0, int(session.etcd.clock.bounds(manifest.revision, time.time())[1] * 1000) + 1
+        digest = 0
+        observed = int(session.etcd.clock.bounds(manifest.revision, time.time())[1] * 1000) + 1
         if manifest.revision > timeline.start_revision:
             digest, observed = self._stored_revision(timeline.id, manifest.revision)
         observed = max(observed, int(manifest.taken * 1000))

@@ -36,7 +36,10 @@ class Maintenance:
         progress: Progress,
         options: argparse.Namespace,
     ) -> None:
-        self._request, self._store, self._streamer, self._progress = request, store, streamer, progress
+        self._request = request
+        self._store = store
+        self._streamer = streamer
+        self._progress = progress
         self._options = options
         self._keeper = BaseKeeper(request, store, options.snapshot_backoff)
         self._promotions = PromotionWatch(store)
@@ -66,7 +69,8 @@ class Maintenance:
 
     def _survey(self) -> float:
         """Return the seconds until the next survey is needed."""
-        session, timelines = self._streamer.session, self._store.timeline_ids()
+        session = self._streamer.session
+        timelines = self._store.timeline_ids()
         snapshots = self._store.snapshot_sizes()
         if session is None:
             if self._surveyed is None:  # what can be restored matters most while etcd is down
@@ -129,7 +133,8 @@ class Maintenance:
         merge = time.monotonic() >= self._next_merge
         if not merge and contents == self._pruned:
             return
-        store, now = self._store, time.time()
+        store = self._store
+        now = time.time()
         with self._reporting("retention"):
             try:
                 claim(store.bucket, self._request, session.owner)

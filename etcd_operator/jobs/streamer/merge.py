@@ -27,7 +27,8 @@ def merge_segments(store: StreamStore, timeline: str, merged_until: int, now: fl
     delete_segments(store, store.list_segments(timeline, merged=False), merged_until + 1, now)
     for group in _groups(store.list_segments(timeline, merged_until, merged=False)):
         for run, bodies in _intact_runs(store, timeline, group):
-            first, last = min(segment.first for segment in run), run[-1]
+            first = min(segment.first for segment in run)
+            last = run[-1]
             body = b"".join(bodies)
             bodies.clear()
             store.write_segment(timeline, body, first=first, last=last.last, observed=last.observed, merged=True)
@@ -41,7 +42,8 @@ def _groups(segments: Iterator[Segment]) -> Iterator[list[Segment]]:
     for segment in segments:
         if group and (size + segment.size > MERGED_BYTES or len(group) >= MERGED_SEGMENTS):
             yield group
-            group, size = [], 0
+            group = []
+            size = 0
         group.append(segment)
         size += segment.size
     if group:
@@ -68,7 +70,8 @@ def _intact_runs(
             continue
         if run and segment.first > run[-1].last + 1:
             yield run, bodies
-            run, bodies = [], []
+            run = []
+            bodies = []
         run.append(segment)
         bodies.append(body)
     if run:

@@ -48,7 +48,8 @@ class Outbox:
                 self._block_bytes += sum(map(len, earlier_parts))
             self._open.append(revision)
             self._open_bytes += size
-            self._last, self._observed = revision.number, revision.observed
+            self._last = revision.number
+            self._observed = revision.observed
             if self._open_bytes >= BLOCK_BYTES:
                 self._compress()
             if not self._first or self._is_full():
@@ -62,7 +63,10 @@ class Outbox:
             self._changed.wait_for(lambda: self._first)
             self._compress()
             batch = Batch(b"".join(self._blocks), self._first, self._last, self._observed)
-            self._blocks, self._block_bytes, self._first, self._uploading = [], 0, 0, True
+            self._blocks = []
+            self._block_bytes = 0
+            self._first = 0
+            self._uploading = True
             self._changed.notify_all()
             return batch
 
@@ -89,7 +93,8 @@ class Outbox:
         if self._open:
             self._blocks.append(encode_block(self._open))
             self._block_bytes += len(self._blocks[-1])
-            self._open, self._open_bytes = [], 0
+            self._open = []
+            self._open_bytes = 0
 
 
 class RevisionSkipped(Exception):
@@ -100,9 +105,11 @@ class Assembler:
     """Passes the revisions of one watch to the outbox. A revision that the watch leaves unfinished is never passed."""
 
     def __init__(self, connection: Connection, outbox: Outbox, revision: int, digest: int) -> None:
-        self.revision, self.digest = revision, digest
+        self.revision = revision
         """The last whole revision."""
-        self._connection, self._outbox = connection, outbox
+        self.digest = digest
+        self._connection = connection
+        self._outbox = outbox
         self._running_digest = digest
         self._events: list[Event] = []
         self._size = 0
@@ -129,10 +136,14 @@ class Assembler:
     def _finish(self, now: float) -> None:
         size = self._size
         self._outbox.add(self._part(now, partial=False), size, self._parts)
-        self.revision, self.digest, self._parts = self.revision + 1, self._running_digest, []
+        self.revision += 1
+        self.digest = self._running_digest
+        self._parts = []
 
     def _part(self, now: float, *, partial: bool) -> Revision:
-        events, self._events, self._size = self._events, [], 0
+        events = self._events
+        self._events = []
+        self._size = 0
         self._running_digest = next_digest(self._running_digest, events)
         before, after = self._connection.clock.bounds(self.revision + 1, now)
         return Revision(

@@ -32,7 +32,9 @@ from etcd_operator.observation.stream_report import STREAM_PORT
 
 log = logging.getLogger(__name__)
 FLUSH_TIMEOUT_SECONDS = 15.0
-_M_MMAP_THRESHOLD, _M_ARENA_MAX = -3, -8  # glibc's malloc.h
+# From glibc's malloc.h.
+_M_MMAP_THRESHOLD = -3
+_M_ARENA_MAX = -8
 
 
 def main(arguments: Sequence[str]) -> int:
@@ -90,7 +92,8 @@ def _return_freed_memory() -> None:
 def parser() -> argparse.ArgumentParser:
     """Return a parser with the options of `snapshot`, which apply to the streamer's full snapshots, and its own."""
     command = backup.parser()
-    command.prog, command.description = "etcd-operator stream", "Stream every revision to S3."
+    command.prog = "etcd-operator stream"
+    command.description = "Stream every revision to S3."
     add = command.add_argument
     add("--port", type=int, default=STREAM_PORT, help="port of /status, /metrics and /healthz (default: %(default)s)")
     add("--address", default="", help="address to listen on (default: all)")

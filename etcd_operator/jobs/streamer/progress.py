@@ -72,7 +72,8 @@ class Progress:
         self._timeline = ""
         self.stored_revision = 0
         self._observed = 0.0
-        self._started, self._recoverable_until = time.time(), 0.0
+        self._started = time.time()
+        self._recoverable_until = 0.0
         self._windows: Sequence[RecoverableWindow] = ()
         self._based = ""
         """The timeline whose last window grows with the stream."""
@@ -101,10 +102,13 @@ class Progress:
             self._advance()
             timeline = position.timeline
             if timeline.id != self._timeline:
-                self._windows, self._based = self._current_windows(), ""
+                self._windows = self._current_windows()
+                self._based = ""
                 GAPS.inc(timeline.reason in GAP_REASONS and epoch(timeline.time) >= int(etcd.opened))
-            self._etcd, self._timeline = etcd, timeline.id
-            self.stored_revision, self._observed = position.revision, position.observed / 1000
+            self._etcd = etcd
+            self._timeline = timeline.id
+            self.stored_revision = position.revision
+            self._observed = position.observed / 1000
             self._failures.pop("watch", None)
 
     def stored(self, segment: Segment) -> None:
@@ -112,7 +116,8 @@ class Progress:
         SEGMENTS.inc()
         UPLOADED.inc(segment.size)
         with self._lock:
-            self.stored_revision, self._observed = segment.last, segment.observed / 1000
+            self.stored_revision = segment.last
+            self._observed = segment.observed / 1000
             self._failures.pop("upload", None)
             if self._etcd is not None:
                 self._etcd.clock.forget_before(segment.last + 1)
@@ -122,7 +127,8 @@ class Progress:
         """Note what the bucket holds. `based` is the current timeline if a base reaches its end."""
         gaps = [StreamGap(time=t.time, message=t.message) for t in timelines if t.reason in GAP_REASONS]
         with self._lock:
-            self._windows, self._gap = windows[-MAX_REPORTED_WINDOWS:], gaps[-1] if gaps else None
+            self._windows = windows[-MAX_REPORTED_WINDOWS:]
+            self._gap = gaps[-1] if gaps else None
             self._based = based if based == self._timeline else ""
 
     def report(self) -> StreamReport:

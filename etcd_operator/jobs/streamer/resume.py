@@ -188,7 +188,8 @@ def _read_checksums(store: StreamStore, segments: Sequence[Segment]) -> tuple[di
                     checksums[part.number] = next_digest(running, part.events)
                     running = checksums[part.number] if part.partial else 0
                 if part.number == end:
-                    events, digest = part.events[:COMPARED_KEYS], part.digest
+                    events = part.events[:COMPARED_KEYS]
+                    digest = part.digest
         except CorruptSegment as corrupt:
             raise TimelineEnded(STREAM_DAMAGED, f"{segment.key} {corrupt}") from None
         except Failure as failure:

@@ -70,7 +70,9 @@ class Connection:
         """The cluster's revision at the last probe."""
         self.opened = self.confirmed = time.time()
         """`confirmed` is when the last successful probe was sent."""
-        self._kv, self._leases, self._auth = rpc.KVStub(channel), rpc.LeaseStub(channel), rpc.AuthStub(channel)
+        self._kv = rpc.KVStub(channel)
+        self._leases = rpc.LeaseStub(channel)
+        self._auth = rpc.AuthStub(channel)
         self._maintenance = rpc.MaintenanceStub(channel)
         # etcd keeps a watch open after the client's last request, and this spares gRPC a thread for the requests.
         self._watch = channel.unary_stream(
@@ -105,7 +107,8 @@ class Connection:
         header = self._range(key=FIRST_KEY, count_only=True).header
         self._check_unbroken(header)
         self.clock.record(header.revision, sent, time.time())
-        self.revision, self.confirmed = header.revision, sent
+        self.revision = header.revision
+        self.confirmed = sent
 
     def keep_probing(self, interval: float) -> None:
         """Probe until the connection is closed. A failed probe closes it, so a member that hangs is left quickly."""
@@ -161,7 +164,8 @@ class Connection:
     def add_lease_ttls(self, events: list[Event]) -> None:
         """Fill in the granted TTL of each event's lease, which a watch does not carry."""
         if time.monotonic() > self._ttls_expire:
-            self._ttls, self._ttls_expire = {}, time.monotonic() + LEASE_CACHE_SECONDS
+            self._ttls = {}
+            self._ttls_expire = time.monotonic() + LEASE_CACHE_SECONDS
         unknown = list({event.lease for event in events if event.lease not in self._ttls})
         self._ttls.update(zip(unknown, _LEASE_READERS.map(self._granted_ttl, unknown), strict=True))
         for event in events:
@@ -207,9 +211,11 @@ class Connection:
         When a watch reads history from exactly the compaction revision, older releases omit that revision's deletions
         (etcd issues 18089 and 19179). If it also has a put, no revision is missing to show it.
         """
-        newest, continued = 0, False
+        newest = 0
+        continued = False
         for response in call:
-            events, header = response.events, response.header
+            events = response.events
+            header = response.header
             if not events:
                 self._check_response(response)
             else:

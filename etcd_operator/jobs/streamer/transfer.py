@@ -70,7 +70,10 @@ class Streamer:
     """Streams revisions for as long as the process lives. Each failure is reported and retried."""
 
     def __init__(self, request: SnapshotRequest, store: StreamStore, progress: Progress, interval: float) -> None:
-        self._request, self._store, self._progress, self._interval = request, store, progress, interval
+        self._request = request
+        self._store = store
+        self._progress = progress
+        self._interval = interval
         self.outbox = Outbox()
         self.session: Session | None = None
         """None while it is not connected."""
@@ -112,7 +115,8 @@ class Streamer:
 
     def flush(self, timeout: float) -> bool:
         """Store what the cluster has by now if it is reachable, or else what was received. Return False on timeout."""
-        began, deadline = time.time(), time.monotonic() + timeout
+        began = time.time()
+        deadline = time.monotonic() + timeout
 
         def wait_while(behind: Callable[[Session], bool]) -> None:
             while (session := self.session) and behind(session) and time.monotonic() < deadline - timeout / 2:
@@ -201,7 +205,8 @@ class Streamer:
                         self._gap = Gap(assembler.revision, COMPACTED, missing)
                         raise Failure("RevisionSkipped", str(skipped)) from None
                     advanced = assembler.revision > session.received  # a slow, large revision must not start over
-                    session.received, digest = assembler.revision, assembler.digest
+                    session.received = assembler.revision
+                    digest = assembler.digest
                     caught_up = session.received >= response.header.revision
                     busy = caught_up and rate.is_busy(session.received, time.monotonic())
                     if busy or not self.outbox.wait_for_room(STALL_SECONDS):
@@ -226,7 +231,8 @@ class WriteRate:
             return False
         if revision - self._revision <= elapsed * BUSY_REVISIONS_PER_SECOND:
             self._last_calm = now
-        self._window_start, self._revision = now, revision
+        self._window_start = now
+        self._revision = revision
         return now - self._last_calm >= BUSY_AFTER_SECONDS
 
 

@@ -24,7 +24,8 @@ def validate_streams(observed: Observation) -> None:
     for index, schedule in enumerate(observed.spec.snapshots):
         if not schedule.continuous:
             continue
-        field, to = f"spec.snapshots[{index}].continuous", schedule.destination
+        field = f"spec.snapshots[{index}].continuous"
+        to = schedule.destination
         if version is not None and version < STREAMING_SINCE:
             raise Refused(
                 "InvalidSpec",

@@ -25,7 +25,9 @@ STALLED_SECONDS = 30
 STATUS_INTERVAL_SECONDS = 20.0
 """The minimum time between status writes that only move the end of a window."""
 STARTING_POLL_SECONDS = 5.0
-_DOES_NOT_START, _NOT_RESPONDING, _WARNING = "StreamerDoesNotStart", "StreamerNotResponding", "StreamCleanupFailed"
+_DOES_NOT_START = "StreamerDoesNotStart"
+_NOT_RESPONDING = "StreamerNotResponding"
+_WARNING = "StreamCleanupFailed"
 
 
 def with_stream_status(observed: Observation, plan: Plan, *, idle: bool = False) -> Plan:
@@ -60,7 +62,8 @@ def _condition(observed: Observation) -> Condition | None:
 
 
 def _state(observed: Observation, schedule: EtcdSchedule) -> Condition:
-    streams, secret = observed.streams, observed.snapshots.missing_secret(schedule.destination)
+    streams = observed.streams
+    secret = observed.snapshots.missing_secret(schedule.destination)
     if streams.forbidden:
         return _is(
             "False",
@@ -70,7 +73,8 @@ def _state(observed: Observation, schedule: EtcdSchedule) -> Condition:
         )
     if secret:
         return _is("False", "SecretMissing", f"Secret {secret} does not exist; create it")
-    name, streamer = stream_name(observed.key.name, schedule.name), streams.streamer(schedule.name)
+    name = stream_name(observed.key.name, schedule.name)
+    streamer = streams.streamer(schedule.name)
     if streamer is not None and streamer.report is not None:
         return _reported_state(streamer.report)
     if streamer is not None and streamer.size_error:
@@ -87,7 +91,8 @@ def _state(observed: Observation, schedule: EtcdSchedule) -> Condition:
 
 def _reported_state(report: StreamReport) -> Condition:
     """Messages have no figures that keep changing, because each change is a status write."""
-    gap, stalled = report.last_gap, report.lag_seconds >= STALLED_SECONDS
+    gap = report.last_gap
+    stalled = report.lag_seconds >= STALLED_SECONDS
     if report.reason in ("Starting", "TakingSnapshot"):
         unrepaired = gap is not None and all(epoch(w.last_time) <= epoch(gap.time) for w in report.windows)
         if gap is not None and unrepaired and report.reason == "TakingSnapshot":
@@ -111,13 +116,15 @@ def _is(status: Literal["True", "False", "Unknown"], reason: str, message: str) 
 
 def _status(observed: Observation, schedule: EtcdSchedule) -> ContinuousBackupStatus:
     """Keep the last known window while there is no report: it is needed most when everything is down."""
-    previous, streamer = observed.streams.previous_status(schedule.name), observed.streams.streamer(schedule.name)
+    previous = observed.streams.previous_status(schedule.name)
+    streamer = observed.streams.streamer(schedule.name)
     if streamer is None or (report := streamer.report) is None:
         return replace(previous, lag_seconds=None)
     entry = replace(previous, lag_seconds=_round_lag(report.lag_seconds))
     if not report.windows:
         return entry
-    window, gap = report.windows[-1], report.last_gap
+    window = report.windows[-1]
+    gap = report.last_gap
     entry = replace(
         entry,
         timeline=window.timeline,

@@ -21,7 +21,8 @@ _TOKEN_VARIABLE = "ETCD_AUTH_TOKEN"  # noqa: S105 - a name, not a token
 
 def validate_import(observed: Observation) -> None:
     """Reject a spec with which an import cannot start or go on."""
-    state, requested = observed.import_state, observed.spec.import_from
+    state = observed.import_state
+    requested = observed.spec.import_from
     if state is None or not state.active:
         return
     if requested is None:
@@ -97,10 +98,12 @@ def health_problem(observed: Observation) -> str:
 
 def _version_problem(observed: Observation) -> str:
     """A newer minor could join, but the cutover would then upgrade the cluster without the checks of an upgrade."""
-    versions, desired = sorted(observed.versions()), parse_version(observed.spec.version)
+    versions = sorted(observed.versions())
+    desired = parse_version(observed.spec.version)
     if not versions or desired is None:
         return "The source's members report no version such as 3.6.16"
-    oldest, newest = versions[0], versions[-1]
+    oldest = versions[0]
+    newest = versions[-1]
     if oldest.line != newest.line:
         return f"The source's members run {oldest} and {newest}. Finish its upgrade first"
     if oldest < LEARNERS_SINCE:

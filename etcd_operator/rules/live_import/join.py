@@ -114,7 +114,8 @@ def with_member_changes(observed: Observation, state: ImportState) -> ImportStat
 
 def hand_over(observed: Observation, candidates: list[Member], code: str) -> Plan | None:
     """Move the leadership to the most up-to-date of these members, unless one has it or none can take it."""
-    leader, able = observed.leader, [m for m in candidates if m.alive and not m.learner]
+    leader = observed.leader
+    able = [m for m in candidates if m.alive and not m.learner]
     if leader is None or leader in candidates or not able:
         return None
     successor = max(able, key=lambda m: (m.raft_index, m.id))

@@ -51,7 +51,8 @@ _ABORTED = "The import was called off, and the source has no new member. Delete 
 
 def plan_import(observed: Observation) -> Plan:
     """Plan the next step of an active import."""
-    state, requested = observed.import_state, observed.spec.import_from
+    state = observed.import_state
+    requested = observed.spec.import_from
     assert state is not None and requested is not None  # noqa: S101 - checked by validate_import
     if state.stage == "Aborted" or (state.stage == "Checking" and requested.abort):
         return wait("ImportAborted", _ABORTED, None)
@@ -196,7 +197,8 @@ def _leave(observed: Observation) -> Plan:
 
 def _clean_up(observed: Observation) -> Plan:
     """Delete what held the members that the source no longer lists. A retry may need a different StatefulSet."""
-    namespace, stateful_set = observed.key.namespace, observed.stateful_set
+    namespace = observed.key.namespace
+    stateful_set = observed.stateful_set
     deletions = [Delete("v1", "Pod", namespace, p.name, p.uid) for p in observed.pods if not p.terminating]
     deletions += [
         Delete("v1", "PersistentVolumeClaim", namespace, c.name, c.uid) for c in observed.claims if not c.terminating
@@ -213,7 +215,8 @@ def _objects(observed: Observation) -> ClusterObjects:
     """A change of the minor version waits until the import has completed."""
     version = parse_version(observed.spec.version)
     assert version is not None  # noqa: S101 - checked by validate_version
-    release, deployed = (version, image_for_version(observed.spec, version)), observed.template_release
+    release = (version, image_for_version(observed.spec, version))
+    deployed = observed.template_release
     if deployed is not None and deployed[0].line != version.line:
         release = deployed
     record = replace(next_record(observed), version=str(release[0]), image=release[1])

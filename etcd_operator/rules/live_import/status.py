@@ -50,7 +50,8 @@ def import_annotations(observed: Observation) -> dict[str, str | None]:
 
 def ignored_import_fields(observed: Observation) -> str:
     """Report the parts of `spec.importFrom` that come too late."""
-    state, requested = observed.import_state, observed.spec.import_from
+    state = observed.import_state
+    requested = observed.spec.import_from
     if requested is None:
         return ""
     if state is None:

@@ -114,7 +114,8 @@ def is_lost(member: Member) -> bool:
 
 def track_unmanaged_members(observed: Observation) -> Plan | None:
     """Record when each unmanaged member was first observed unstarted, which etcd does not report."""
-    state, ids = observed.maintenance_state, {_hex_id(m) for m in observed.source_members if not m.started}
+    state = observed.maintenance_state
+    ids = {_hex_id(m) for m in observed.source_members if not m.started}
     if not observed.has_quorum or ids == state.unstarted.keys():
         return None
     unstarted = {id_: state.unstarted.get(id_, observed.now) for id_ in sorted(ids)}

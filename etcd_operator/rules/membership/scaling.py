@@ -141,7 +141,8 @@ def _may_join(observed: Observation) -> bool:
 
 def _prepare_pod(observed: Observation, pod: str) -> Plan | None:
     """Make sure that a learner starts on an empty volume, from a template that keeps it out of the client Service."""
-    pvc, running = observed.pvc_of(pod), observed.pod(pod)
+    pvc = observed.pvc_of(pod)
+    running = observed.pod(pod)
     if pvc is not None and pvc.terminating:
         # A PVC stays while a pod uses it, and an interrupted reconcile may have left the pod behind.
         if running is not None and not running.terminating:
@@ -237,7 +238,8 @@ def may_hold_stale_data(observed: Observation, pod: str) -> bool:
 def _delete_pvc_and_pod(observed: Observation, pod: str) -> list[Action]:
     """Delete the PVC and then the pod that uses it. The StatefulSet recreates both."""
     actions: list[Action] = []
-    pvc, running = observed.pvc_of(pod), observed.pod(pod)
+    pvc = observed.pvc_of(pod)
+    running = observed.pod(pod)
     if pvc is not None and not pvc.terminating:
         actions.append(Delete("v1", "PersistentVolumeClaim", observed.key.namespace, pvc.name, pvc.uid))
     if running is not None and not running.terminating:

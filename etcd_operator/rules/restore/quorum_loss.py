@@ -186,7 +186,8 @@ def _is_ahead(observed: Observation, selected: SelectedSnapshot, best: Survivor)
 
     A rebuild keeps the cluster ID, so revisions that were recorded before the last one may have been discarded by it.
     """
-    end, record = selected.replay or selected, observed.record
+    end = selected.replay or selected
+    record = observed.record
     if record is None or end.cluster_id != f"{record.cluster_id:x}":
         return False
     discarded = any(

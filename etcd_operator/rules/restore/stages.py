@@ -230,7 +230,8 @@ def _postpone(observed: Observation, active: ActiveRestore) -> Plan:
 
 def _await_start(observed: Observation, active: ActiveRestore) -> Plan:
     """Wait for the members to start on the restored data, then record the restore as finished."""
-    data, replay = describe_selection(active.chosen), active.chosen.replay
+    data = describe_selection(active.chosen)
+    replay = active.chosen.replay
     if not observed.has_quorum:
         who = join_names(active.pending) or "all members"
         message = f"Starting {who} from {data}{observed.pod_problems}"

@@ -152,7 +152,8 @@ def _can_spare(observed: Observation, member: Member) -> bool:
 
 
 def _restart(observed: Observation, pod: ObservedPod, member: Member) -> Plan:
-    code, message = _reason_code(observed), _restart_message(observed, pod, member)
+    code = _reason_code(observed)
+    message = _restart_message(observed, pod, member)
     if not observed.ephemeral:
         return proceed(code, message, RestartMember(pod.name, pod.uid, member.id))
     if not member.learner and not observed.has_quorum_without(member):

@@ -125,7 +125,8 @@ def _current_release(observed: Observation, target: TargetRelease) -> TargetRele
     A template that was reverted below the cluster version creates pods that cannot join. It returns to the running
     version or, if all members have exited, to the version that their data requires.
     """
-    runs, minor = observed.versions(), observed.cluster_minor
+    runs = observed.versions()
+    minor = observed.cluster_minor
     if observed.template_too_old and minor is not None:
         newest = max(runs, default=target.version if target.version.line == minor else known_release(minor))
         message = "" if runs else f"The members' data requires etcd {newest.major}.{newest.minor} or later"
@@ -182,7 +183,8 @@ def _plan_downgrade(
     observed: Observation, current: TargetRelease, target: TargetRelease, newest: Version
 ) -> TargetRelease:
     """Roll back directly while the cluster version is still the older one, and otherwise use the Downgrade API."""
-    desired, cluster_minor = target.version, observed.cluster_minor
+    desired = target.version
+    cluster_minor = observed.cluster_minor
     if cluster_minor is not None and cluster_minor <= desired.line:
         newer = sorted(m.pod for m in observed.members if m.storage is not None and m.storage.line > desired.line)
         if newer:

@@ -91,7 +91,8 @@ def auth_blocker(observed: Observation) -> str:
         return ""
     logs_in = observed.auth.login is not None or requests_password_login(observed.spec)
     if not (logs_in and observed.spec.auth.root_password_secret) and not certificate_is_root(observed.tls):
-        config, otherwise = observed.tls.config, "unless spec.auth has rootPasswordSecret and passwordLogin: true"
+        config = observed.tls.config
+        otherwise = "unless spec.auth has rootPasswordSecret and passwordLogin: true"
         if verifies_client_certificate(config):
             return f"the operator's certificate in Secret {config.client} must have the common name root, {otherwise}"
         return f"requires TLS with client certificates (spec.tls) to make the operator root, {otherwise}"
@@ -103,7 +104,8 @@ def auth_blocker(observed: Observation) -> str:
 
 def sync_auth(observed: Observation) -> Plan | None:
     """Reconcile users and roles. This runs alongside other rules, because it restarts nothing."""
-    auth, current = observed.spec.auth, observed.auth
+    auth = observed.spec.auth
+    current = observed.auth
     if auth is not None and not auth.root_password_secret and root_secret_name(observed.key.name) in current.missing:
         if auth_blocker(observed):
             return None

@@ -22,7 +22,8 @@ def set_secret_owners(observed: Observation) -> Plan | None:
     for secret in observed.secrets:
         if secret.name not in (*credential_secrets(observed.key.name), *issued) or PREEXISTING in secret.annotations:
             continue
-        owners, owned = [owner.uid for owner in secret.owner_references], secret.name not in unowned
+        owners = [owner.uid for owner in secret.owner_references]
+        owned = secret.name not in unowned
         if owners == ([] if owned else [observed.meta.uid]):
             message = f"Secret {secret.name} is {'deleted with the resource' if owned else 'kept with the volumes'}"
             steps.append(Step(SetSecretOwner(secret.name, secret.resource_version, owned), message, quiet=True))

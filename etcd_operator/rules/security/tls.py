@@ -49,7 +49,8 @@ def validate_peer_names(observed: Observation) -> None:
 
 def validate_tls_spec(observed: Observation) -> None:
     """Reject an inconsistent or incomplete `spec.tls`."""
-    tls, tls_config = observed.spec.tls, observed.tls.config.target
+    tls = observed.spec.tls
+    tls_config = observed.tls.config.target
     if tls.mode == "Secrets" and not (tls.peer_secret or tls.server_secret):
         raise Refused("InvalidSpec", "spec.tls: mode Secrets requires peerSecret, or serverSecret and clientSecret")
     if tls.mode == "Secrets" and tls.server_secret and tls.client_authentication and not tls.client_secret:

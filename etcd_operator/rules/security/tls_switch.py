@@ -70,7 +70,8 @@ def next_url_update(observed: Observation) -> UpdatePeerUrls | None:
     Outside a switch, a member has two URLs only if the resource was deleted during one, and recreated on its volumes.
     """
     config = observed.tls.config
-    members, schemes = observed.members, [config.peer_scheme]
+    members = observed.members
+    schemes = [config.peer_scheme]
     if config.stage == "Advertising" and config.target.peer and not config.peer:
         schemes.append("https")
     elif config.stage != "Encrypting":

@@ -43,7 +43,8 @@ POLL_SECONDS = 10.0
 
 def validate_standby(observed: Observation) -> None:
     """Reject a spec that would start an empty or outdated cluster, or write into the primary's backup."""
-    spec, standby = observed.spec, observed.spec.standby
+    spec = observed.spec
+    standby = observed.spec.standby
     if standby is None:
         if observed.is_standby:
             raise Refused(
@@ -74,7 +75,8 @@ def validate_standby(observed: Observation) -> None:
 
 def plan_standby(observed: Observation) -> Plan:
     """Return the next step of a cluster that is a standby."""
-    standby, live = observed.spec.standby, observed.stateful_set
+    standby = observed.spec.standby
+    live = observed.stateful_set
     if standby is None or live is None or not live.settled:
         return Plan(requeue_after=REQUEUE_SOON_SECONDS)
     if outdated := [pod for pod in observed.pods if pod.outdated and not pod.terminating]:
@@ -169,7 +171,8 @@ def common_point(reports: Sequence[FollowerReport], size: int) -> SelectedSnapsh
     """Return the data of the most advanced member that a majority can start from without the backup."""
 
     def provides(report: FollowerReport, point: SelectedSnapshot) -> bool:
-        own, other = report.data and report.data.replay, point.replay
+        own = report.data and report.data.replay
+        other = point.replay
         if not own or other is None or (own.timeline, own.settings_digest) != (other.timeline, other.settings_digest):
             return False
         return report.floor <= other.revision <= own.revision

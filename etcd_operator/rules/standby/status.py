@@ -48,7 +48,8 @@ def with_standby_status(observed: Observation, plan: Plan, *, stopped: bool, hal
 
 
 def _standby_status(observed: Observation) -> StandbyStatus | None:
-    reports, size = list(observed.followers.values()), observed.spec.size
+    reports = list(observed.followers.values())
+    size = observed.spec.size
     shared = common_point(reports, size)
     if shared is None or shared.replay is None:
         return None

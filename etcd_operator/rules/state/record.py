@@ -228,7 +228,8 @@ def _bound_volume_uid(observed: Observation, pod: str, before: MemberVolume | No
 
     A stale cache may show that PVC while the data is on its successor, which would later count as a lost volume.
     """
-    uid, pvc = observed.volume_uid(pod), observed.pvc_of(pod)
+    uid = observed.volume_uid(pod)
+    pvc = observed.pvc_of(pod)
     terminating = pvc is not None and pvc.terminating and (before is None or before.volume != uid)
     return "" if terminating else uid
 

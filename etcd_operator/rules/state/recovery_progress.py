@@ -140,7 +140,8 @@ def stuck_pods(observed: Observation) -> list[str]:
 
 def members_stopped(observed: Observation) -> bool:
     """Whether the only pods left are stuck ones that the current restore or rebuild can do without."""
-    stuck, progress = stuck_pods(observed), observed.recovery_state
+    stuck = stuck_pods(observed)
+    progress = observed.recovery_state
     if len(stuck) < len(observed.pods):
         return False
     if progress.restoring is not None:

@@ -35,14 +35,16 @@ def default_quota(observed: Observation) -> int:
         size = _desired_bytes(observed)
         derived = quota.quota_for_volume(size, limit) if size and observed.spec.import_from is None else 0
         return 0 if derived == quota.ETCD_QUOTA_BYTES else derived
-    move, leaving = active_move(observed), pvcs_to_replace(observed)
+    move = active_move(observed)
+    leaving = pvcs_to_replace(observed)
     shrinks = move is not None and any(pvc.least > move.target.size for pvc in leaving)
     recreating = observed.stateful_set is None and observed.has_quorum
     if move is not None and shrinks and recreating and warn_data_does_not_fit(observed) is None:
         return quota.quota_for_volume(move.target.size, limit)
     holders = (observed.record, observed.stateful_set, *(pvc for pvc in observed.claims if pvc not in leaving))
     before = max((holder.default_quota for holder in holders if holder is not None), default=0)
-    size, restoring = volume_bytes(observed), observed.recovery_state.restoring
+    size = volume_bytes(observed)
+    restoring = observed.recovery_state.restoring
     if move is not None and shrinks:
         size = min(size, move.target.size)
     fitting = quota.quota_for_volume(size, limit) if size else quota.ETCD_QUOTA_BYTES
@@ -76,7 +78,8 @@ def quota_in_effect(observed: Observation) -> int:
 
 def warn_quota_exceeds_volume(observed: Observation) -> Reason | None:
     """Report a quota that lets the volumes fill up before etcd rejects writes."""
-    size, limit = volume_bytes(observed), quota_in_effect(observed)
+    size = volume_bytes(observed)
+    limit = quota_in_effect(observed)
     needed = quota.volume_for_quota(observed.spec, default_quota(observed), limit)
     if not size or not limit or size >= needed:
         return None

@@ -42,7 +42,8 @@ def volume_usages(observed: Observation) -> list[VolumeUsage]:
 
 
 def _is_full(observed: Observation, pvc: ObservedPvc) -> bool:
-    pod, last = observed.pod(pvc.pod), observed.maintenance_state.expanded.get(pvc.pod)
+    pod = observed.pod(pvc.pod)
+    last = observed.maintenance_state.expanded.get(pvc.pod)
     just_grown = last is not None and last.size < pvc.capacity and observed.now - last.time < RESTART_TIMEOUT_SECONDS
     return pod is not None and pod.volume_is_full and not just_grown
 

@@ -45,7 +45,9 @@ def reclaim_space(observed: Observation) -> Plan | None:
     if operation is None or not admits(observed, operation):
         return None
     alarms = [a for a in observed.alarms if a.name == NOSPACE]
-    state, now, disarm = observed.maintenance_state, observed.now, [Disarm(a) for a in alarms]
+    state = observed.maintenance_state
+    now = observed.now
+    disarm = [Disarm(a) for a in alarms]
     if not state.space_since and not state.backoff_until(DISARM_ATTEMPT, now) and _is_below_quota(observed, alarms):
         tries = {what: entry for what, entry in state.tries.items() if what != RECLAIM_ATTEMPT}
         plan = proceed("MakingRoom", "Database is below the quota; disarming NOSPACE", *disarm)
@@ -86,7 +88,8 @@ def _is_below_quota(observed: Observation, alarms: list[Alarm]) -> bool:
     This spares the user the backoff of up to an hour. If the alarm returns, the real quota is not the one in the spec
     (`envFrom`, a webhook), and space is reclaimed as usual.
     """
-    stateful_set, raised = observed.stateful_set, {a.member for a in alarms}
+    stateful_set = observed.stateful_set
+    raised = {a.member for a in alarms}
     if stateful_set is None or not stateful_set.settled or any(p.outdated for p in observed.pods):
         return False  # members that have not restarted still have the old quota
     if any(m.id in raised and not m.alive for m in observed.members):

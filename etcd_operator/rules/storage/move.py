@@ -32,7 +32,8 @@ def update_pvc_template(observed: Observation) -> Plan | None:
 
     This does not wait for a stable cluster, because a revert must get past a member whose new PVC is never bound.
     """
-    move, live = active_move(observed), observed.stateful_set
+    move = active_move(observed)
+    live = observed.stateful_set
     if move is None or live is None or template_volume(observed) == move.target or warn_data_does_not_fit(observed):
         return None
     message = f"Recreating StatefulSet {observed.key.name} for volumes of {move.target}; its pods keep running"
@@ -43,7 +44,8 @@ def update_pvc_template(observed: Observation) -> Plan | None:
 
 def remove_learner_on_old_volume(observed: Observation) -> Plan | None:
     """Start a learner over if its volume is to be replaced anyway, as after a revert."""
-    learner, move = observed.learner, active_move(observed)
+    learner = observed.learner
+    move = active_move(observed)
     if learner is None or move is None or template_volume(observed) != move.target:
         return None
     if all(pvc.pod != learner.pod for pvc in pvcs_to_replace(observed)):

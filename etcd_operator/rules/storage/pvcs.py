@@ -37,7 +37,8 @@ def expand_pvcs(observed: Observation) -> Plan | None:
         return None
     if growing := [c for c in observed.claims if c.is_expanding_within(desired)]:
         return await_expansion(growing, REQUEUE_WAIT_SECONDS)
-    full, leaving = {pod.name for pod in observed.pods if pod.volume_is_full}, pvcs_to_replace(observed)
+    full = {pod.name for pod in observed.pods if pod.volume_is_full}
+    leaving = pvcs_to_replace(observed)
     candidates = (c for c in observed.claims if c.may_grow(desired) and (c.pod in full or c not in leaving))
     small = min(candidates, key=lambda c: (c.pod not in full, c.ordinal), default=None)
     if small is None or observed.expandable is False:
@@ -89,9 +90,11 @@ def enlarge_pvc_template(observed: Observation) -> Plan | None:
 
 def orphan_delete(observed: Observation, stateful_set: ObservedStatefulSet) -> Delete:
     """Delete the StatefulSet but not its pods, provided that the API server would accept its replacement."""
-    after, release = replace(observed, stateful_set=None), target_release(observed)
+    after = replace(observed, stateful_set=None)
+    release = target_release(observed)
     objects = ClusterObjects(after, next_record(after), desired_replicas(after), release.version, release.image)
-    key, successor = observed.key, objects.stateful_set()
+    key = observed.key
+    successor = objects.stateful_set()
     return orphan_stateful_set(key.namespace, key.name, stateful_set.uid, stateful_set.resource_version, successor)
 
 
@@ -105,7 +108,8 @@ def immutable_fields_differ(observed: Observation) -> bool:
 
 def _pvc_template_is_smaller(observed: Observation) -> bool:
     """Whether the PVC template has the old size although all existing PVCs request the new one."""
-    stateful_set, desired = observed.stateful_set, requested_bytes(observed)
+    stateful_set = observed.stateful_set
+    desired = requested_bytes(observed)
     if stateful_set is None or stateful_set.claim_spec is None or desired is None or observed.spec.storage.ephemeral:
         return False
     if desired_move(observed) is not None:
@@ -119,7 +123,8 @@ def _is_stable(observed: Observation) -> bool:
 
     A refused upgrade does not count: it lasts until the spec is edited, and the record keeps the current version.
     """
-    stateful_set, release = observed.stateful_set, target_release(observed)
+    stateful_set = observed.stateful_set
+    release = target_release(observed)
     if stateful_set is None or not stateful_set.settled or release.version != stateful_set.version:
         return False
     if release.blocked_by is not None and release.blocked_by.code != UPGRADE_REFUSED:

@@ -119,7 +119,8 @@ def convert_config(
     is_base: bool = False,
 ) -> ConfigFragment:
     """Convert the resource to Alertmanager's format, or raise ConfigError if it is invalid."""
-    spec, version = am_config.spec, context.version
+    spec = am_config.spec
+    version = context.version
     rules = tuple(inhibit_rule(item, f"spec.inhibitRules[{i}]", context) for i, item in enumerate(spec.inhibit_rules))
     if spec.route is None:
         return ConfigFragment(inhibit_rules=rules)

@@ -33,7 +33,8 @@ def _regex_problem(matchers: Matchers, context: AlertmanagerContext) -> str:
 
 
 def _classic(text: str) -> Matchers | None:
-    rest, items = text.removeprefix("{").removesuffix("}"), []
+    rest = text.removeprefix("{").removesuffix("}")
+    items = []
     position = 0
     while position <= len(rest) and (item := _CLASSIC_ITEM.match(rest, position)):
         items.append(item[0])
@@ -48,7 +49,9 @@ def _classic(text: str) -> Matchers | None:
 
 
 def _utf8(text: str) -> Matchers | None:
-    rest, matchers, position = text.strip(), [], 0
+    rest = text.strip()
+    matchers = []
+    position = 0
     if rest.startswith("{") and rest.endswith("}"):
         rest = rest[1:-1].strip()
     while position < len(rest):

@@ -38,7 +38,8 @@ def route(
     spec: Route, qualify: QualifyName, path: str, context: AlertmanagerContext, depth: int = 0
 ) -> dict[str, object]:
     """Convert a route and its children, or raise ConfigError if they are invalid."""
-    spec, utf8_names = supported(spec, context.version), context.utf8_names
+    spec = supported(spec, context.version)
+    utf8_names = context.utf8_names
     config: dict[str, object] = {}
     if spec.receiver:
         config["receiver"] = qualify(spec.receiver)

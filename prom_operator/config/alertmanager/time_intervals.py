@@ -89,7 +89,8 @@ def _weekdays(text: str, version: Version, path: str) -> str:
 
 
 def _days(spec: DayOfMonthRange, path: str) -> str:
-    first, last = spec.start, spec.end
+    first = spec.start
+    last = spec.end
     if not (0 < abs(first) <= 31 and 0 < abs(last) <= 31) or first < 0 < last:
         raise _invalid(path, f"{first}:{last}", "a range of days from 1 to 31, or from -31 to -1")
     if first + MIN_MONTH_DAYS * (first < 0) > last + MIN_MONTH_DAYS * (last < 0):
@@ -104,7 +105,8 @@ def _numeric_range(text: str, read: Callable[[str], int | None], path: str) -> s
 
 def _bounds(text: str, read: Callable[[str], int | None], path: str, *, wraps: bool = False) -> tuple[int, int]:
     words = text.lower().split(":")
-    first, last = read(words[0]), read(words[-1])
+    first = read(words[0])
+    last = read(words[-1])
     if len(words) > 2 or first is None or last is None:
         raise _invalid(path, text, "a range such as monday:friday, january:march or 2026:2028")
     if first > last and not wraps:

@@ -98,7 +98,8 @@ class SectionWriter:
         if spec.proxy_from_environment:
             yield "proxy_from_environment", True
         if spec.proxy_connect_header:
-            headers, secret = sorted(spec.proxy_connect_header.items()), self._values.secret
+            headers = sorted(spec.proxy_connect_header.items())
+            secret = self._values.secret
             values = {
                 name: [secret(key, f"{path}.proxyConnectHeader.{name}") for key in keys] for name, keys in headers
             }

@@ -21,10 +21,12 @@ _REAL_OR_COMPLEX = re.compile(rf"([+-]?{_FLOAT})(?:([+-]{_FLOAT})?(i))?")
 
 def unquote(literal: str) -> bytes:
     """Return the value of a literal in any of the three kinds of quotes. Raises ValueError with an invalid escape."""
-    quote, body = literal[0], literal[1:-1]
+    quote = literal[0]
+    body = literal[1:-1]
     if quote == "`":
         return body.replace("\r", "").encode(errors="replace")
-    value, at = bytearray(), 0
+    value = bytearray()
+    at = 0
     for escape in _ESCAPE.finditer(body):
         value += body[at : escape.start()].encode(errors="replace") + _unescape(escape, quote)
         at = escape.end()

@@ -14,7 +14,9 @@ from prom_operator.config.gotemplate.literals import unquote
 MAX_DEPTH = 1000
 """Limit on nested blocks, and on nested parentheses."""
 NEWEST_GO = (1, 99)
-_MULTILINE_SINCE, _BREAK_SINCE, _ELSE_WITH_SINCE = (1, 16), (1, 18), (1, 23)
+_MULTILINE_SINCE = (1, 16)
+_BREAK_SINCE = (1, 18)
+_ELSE_WITH_SINCE = (1, 23)
 BUILTINS = frozenset({
     "and", "or", "not", "len", "index", "slice", "print", "printf", "println", "html", "js", "urlquery", "call",
     "eq", "ne", "lt", "le", "gt", "ge",
@@ -126,7 +128,8 @@ class _Parser:
 
     def _else(self, tokens: list[Token]) -> None:
         """Start another branch. The parser, unlike the executor, keeps the variables of the previous one in scope."""
-        block, chained = self.blocks[-1] if self.blocks else None, tokens[1]
+        block = self.blocks[-1] if self.blocks else None
+        chained = tokens[1]
         if block is None or block.in_else or block.outer is not self.template:
             raise TemplateError("unexpected {{ else }}", tokens[0].at)
         if chained.text not in ("if", "with"):
@@ -177,10 +180,12 @@ class _Parser:
 
     def _pipeline(self, tokens: list[Token], start: int, loop: bool = False) -> None:
         """Parse the rest of an action: commands between pipes, whose operands can be pipelines in parentheses."""
-        i, depth = self._declarations(tokens, start, loop), 0
+        i = self._declarations(tokens, start, loop)
+        depth = 0
         previous = "start"  # of a pipeline; or "pipe", "constant" or "value"
         while True:
-            token, after_operand = tokens[i], previous in ("constant", "value")
+            token = tokens[i]
+            after_operand = previous in ("constant", "value")
             i += 1
             if token.kind == "close" or token.text == ")":
                 if previous == "start":
@@ -189,7 +194,8 @@ class _Parser:
                     raise TemplateError("unbalanced parentheses", token.at)
                 if depth == 0:
                     return
-                previous, depth = "value", depth - 1
+                previous = "value"
+                depth -= 1
             elif token.text == "|" and after_operand:
                 previous = "pipe"
             elif after_operand and not token.spaced:
@@ -198,7 +204,9 @@ class _Parser:
             elif token.text == "(":
                 if depth == MAX_DEPTH:
                     raise TemplateError(f"more than {MAX_DEPTH} nested parentheses", token.at)
-                i, previous, depth = self._declarations(tokens, i), "start", depth + 1
+                i = self._declarations(tokens, i)
+                previous = "start"
+                depth += 1
             else:
                 previous = self._operand(token, piped=previous == "pipe")
 

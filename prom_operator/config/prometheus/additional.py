@@ -114,7 +114,9 @@ def additional_scrape_configs(
 
     An invalid job is replaced with its published version if that is valid, and is skipped otherwise.
     """
-    jobs, names, result = review.load(text, path), set(taken), []
+    jobs = review.load(text, path)
+    names = set(taken)
+    result = []
     for i, job in enumerate(jobs):
         name = job.get("job_name")
         if not isinstance(name, str) or not name:

@@ -81,7 +81,8 @@ def scrape_fragment(
     monitor: Monitor, context: PrometheusContext, resolved: ReferenceValues
 ) -> ScrapeFragment | ConfigError:
     """Return the jobs of a monitor, or the error that excludes it."""
-    values, prometheus_values = Resolver(monitor.namespace, dict(resolved)), Resolver(context.namespace, dict(resolved))
+    values = Resolver(monitor.namespace, dict(resolved))
+    prometheus_values = Resolver(context.namespace, dict(resolved))
     source = JobSource(f"{monitor.kind.lower()}s", monitor.namespace, monitor.name, context, values, prometheus_values)
     try:
         jobs = list(_GENERATORS[monitor.kind](monitor.spec, source))

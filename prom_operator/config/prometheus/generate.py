@@ -164,7 +164,8 @@ def _global(name: str, context: PrometheusContext) -> dict[str, object]:
 
 def _limit(spec: ScrapingSpec, name: str) -> int | None:
     """Return the default limit for jobs that set none, capped at the enforced limit."""
-    own, enforced = getattr(spec, name), getattr(spec, f"enforced_{name}")
+    own = getattr(spec, name)
+    enforced = getattr(spec, f"enforced_{name}")
     return min((number for number in (own, enforced) if number), default=None)
 
 

@@ -42,7 +42,8 @@ CREDENTIAL_FIELDS = (
 
 def client_config(spec: Struct, context: PrometheusContext, values: Resolver) -> dict[str, object]:
     """Return the HTTP client settings of `spec`, which may define only some of the fields."""
-    tls_, authorization_ = getattr(spec, "tls_config", None), getattr(spec, "authorization", None)
+    tls_ = getattr(spec, "tls_config", None)
+    authorization_ = getattr(spec, "authorization", None)
     if not _is_set(authorization_) and credential_fields(spec):
         authorization_ = None  # an empty section would conflict with the other credentials
     return compat.supported(
@@ -63,7 +64,9 @@ def request_config(spec: Struct, context: PrometheusContext, values: Resolver) -
     def config(name: str) -> Any:
         return getattr(spec, name, None)
 
-    basic, oauth2_, token = config("basic_auth"), config("oauth2"), config("bearer_token_secret")
+    basic = config("basic_auth")
+    oauth2_ = config("oauth2")
+    token = config("bearer_token_secret")
     fields: JsonDict = {
         "basic_auth": basic and basic_auth(basic, values),
         "oauth2": oauth2_ and _oauth2(oauth2_, context, values),
@@ -81,7 +84,8 @@ def proxy(
     spec: Proxy | ScrapeConfigSpec, context: PrometheusContext, values: Resolver, path: str = ""
 ) -> dict[str, object]:
     """Validate and return the proxy settings."""
-    from_environment, proxy_url = spec.proxy_from_environment, spec.proxy_url
+    from_environment = spec.proxy_from_environment
+    proxy_url = spec.proxy_url
     if from_environment and (proxy_url or spec.no_proxy):
         raise ConfigError("InvalidProxy", f"{path}proxyFromEnvironment conflicts with proxyUrl and noProxy")
     if not proxy_url and spec.no_proxy:
@@ -173,7 +177,8 @@ def tls(
     if ("cert_file" in config) != ("key_file" in config):
         raise ConfigError("InvalidTLS", f"{field_path}: the client certificate and key must be set together")
     check_certificates(spec, values, field_path)
-    low, high = spec.min_version, spec.max_version
+    low = spec.min_version
+    high = spec.max_version
     if low and high and _TLS_ORDER.index(low) > _TLS_ORDER.index(high):
         raise ConfigError("InvalidTLS", f"{field_path}: minVersion {low} is higher than maxVersion {high}")
     config |= {

@@ -55,7 +55,8 @@ def client_config(
     """Return the HTTP client settings of a monitor, with defaults from its scrape class."""
     config = http_client.request_config(spec, source.context, source.values)
     config["tls_config"] = _tls(spec.tls_config, scrape_class.tls_config, source)
-    own, inherited = spec.authorization, scrape_class.authorization
+    own = spec.authorization
+    inherited = scrape_class.authorization
     if own is not None and own != SafeAuthorization():
         config["authorization"] = http_client.authorization(own, source.values)
         if own.credentials is None and inherited is not None:

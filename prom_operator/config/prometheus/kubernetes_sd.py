@@ -19,7 +19,8 @@ NODE_METADATA_SINCE = {"pod": (2, 35), "endpoints": (2, 37), "endpointslice": (2
 """The roles that can attach node metadata, with the first version for each."""
 LABEL_KEY = r"(?:[a-z0-9](?:[-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?"
 LABEL_VALUE = r"(?:[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?"
-_KEY, _VALUE = re.compile(LABEL_KEY), re.compile(LABEL_VALUE)
+_KEY = re.compile(LABEL_KEY)
+_VALUE = re.compile(LABEL_VALUE)
 
 
 def namespaces(spec: NamespaceSelector, own: str, context: PrometheusContext) -> list[str]:
@@ -38,7 +39,8 @@ def monitor_sd_configs(
     spec: MonitorSpec, role: str, source: JobSource, scrape_class: ScrapeClass
 ) -> list[dict[str, object]]:
     """Return the discovery section of a monitor."""
-    context, selected_roles = source.context, [role] if role == "pod" else [role, "service"]
+    context = source.context
+    selected_roles = [role] if role == "pod" else [role, "service"]
     attached = spec.attach_metadata or scrape_class.attach_metadata
     if context.zones and not context.pods_have_zones:
         attached = AttachMetadata(node=True)  # sharding reads the zone from the node's labels

@@ -37,7 +37,8 @@ def pod_monitor_jobs(spec: PodMonitorSpec, source: JobSource) -> Iterator[dict[s
 def _job(
     spec: MonitorSpec, source: JobSource, i: int, endpoint: Endpoint, role: str, own_steps: Iterator[relabeling.Step]
 ) -> dict[str, object]:
-    context, scrape_class = source.context, source.context.scrape_class(spec.scrape_class)
+    context = source.context
+    scrape_class = source.context.scrape_class(spec.scrape_class)
     kind, field = ("podMonitor", "podMetricsEndpoints") if role == "pod" else ("serviceMonitor", "endpoints")
     timestamps = endpoint.honor_timestamps
     if timestamps is None and context.spec.override_honor_timestamps:
@@ -56,7 +57,8 @@ def _job(
     }
     targets = [job.SAVE_JOB_NAME, *own_steps]
     if spec.job_label:
-        labeled, part = "pod" if role == "pod" else "service", relabeling.sanitize(spec.job_label)
+        labeled = "pod" if role == "pod" else "service"
+        part = relabeling.sanitize(spec.job_label)
         targets.append(relabeling.copy_if_set(f"__meta_kubernetes_{labeled}_label_{part}", "job"))
     # This label distinguishes the ports of a target.
     if port := endpoint.port or ("" if endpoint.target_port is None else str(endpoint.target_port)):

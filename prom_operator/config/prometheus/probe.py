@@ -34,7 +34,8 @@ def jobs(spec: ProbeSpec, source: JobSource) -> list[dict[str, object]]:
     targets = [job.SAVE_JOB_NAME]
     if spec.job_name:
         targets.append(relabeling.set_label("job", spec.job_name))
-    static, ingress = spec.targets.static_config, spec.targets.ingress
+    static = spec.targets.static_config
+    ingress = spec.targets.ingress
     if static is not None:
         config["static_configs"] = [_static(static, source)]
         targets += _static_steps(static, prober.url, source, scrape_class)

@@ -111,7 +111,8 @@ def _kubernetes_error(spec: JsonMapping) -> str:
         return ": credentials, tls_config, proxies and other HTTP client settings require api_server"
     if external and spec.get("namespaces", {}).get("own_namespace"):
         return f".namespaces.own_namespace: cannot be combined with {external[0]}"
-    role, selectors = spec["role"], [item or {} for item in spec.get("selectors", ())]
+    role = spec["role"]
+    selectors = [item or {} for item in spec.get("selectors", ())]
     allowed = {role, "pod", "service"} if role.startswith("endpoint") else {role}
     requested = [selector.get("role") for selector in selectors]
     if len(set(requested)) != len(requested) or not allowed.issuperset(requested):

@@ -70,7 +70,8 @@ def check_generated(generated: Iterable[Step], version: Version, *, legacy_names
     """
     legacy_names = legacy_names or version < UTF8_NAMES_SINCE
     for step in generated:
-        regex, target = step.get("regex"), step.get("target_label")
+        regex = step.get("regex")
+        target = step.get("target_label")
         if isinstance(regex, str) and (problem := regex_error(regex, prometheus_go(version))) is not None:
             raise ConfigError("InvalidRelabeling", f"invalid port name, label or selector: {problem}")
         if isinstance(target, str) and (not target or (legacy_names and not _TARGET_TEMPLATE.fullmatch(target))):

@@ -128,10 +128,12 @@ def _check_queue(spec: QueueConfig, path: str) -> None:
     for name in ("capacity", "min_shards", "max_shards", "max_samples_per_send"):
         if (getattr(spec, name) or 0) < 0:
             raise ConfigError("InvalidRemote", f"{path}.{crd_name(spec, name)}: must be positive")
-    fewest, most = spec.min_shards or 1, spec.max_shards or 50
+    fewest = spec.min_shards or 1
+    most = spec.max_shards or 50
     if fewest > most:
         raise ConfigError("InvalidRemote", f"{path}: minShards {fewest} exceeds maxShards {most}")
-    shortest, longest = spec.min_backoff or "30ms", spec.max_backoff or "5s"
+    shortest = spec.min_backoff or "30ms"
+    longest = spec.max_backoff or "5s"
     if (duration_ms(shortest) or 0) > (duration_ms(longest) or 0):
         raise ConfigError("InvalidRemote", f"{path}: minBackoff {shortest} exceeds maxBackoff {longest}")
 
@@ -149,7 +151,10 @@ def _metadata(spec: MetadataConfig, remote_path: str, context: PrometheusContext
 
 def _azure(spec: AzureAd, path: str, context: PrometheusContext, values: Resolver) -> dict[str, object]:
     _check_azure(spec, path, context)
-    oauth, identity, sdk, workload = spec.oauth, spec.managed_identity, spec.sdk, spec.workload_identity
+    oauth = spec.oauth
+    identity = spec.managed_identity
+    sdk = spec.sdk
+    workload = spec.workload_identity
     config = {
         "cloud": spec.cloud,
         "managed_identity": None if identity is None else {"client_id": identity.client_id or ""},
@@ -170,7 +175,8 @@ def _check_azure(spec: AzureAd, path: str, context: PrometheusContext) -> None:
     if len(methods) != 1:
         problem = "set exactly one of managedIdentity, oauth, sdk and workloadIdentity"
         raise ConfigError("ConflictingCredentials", f"{path}: {problem}")
-    method, at = getattr(spec, methods[0]), f"{path}.{crd_name(spec, methods[0])}"
+    method = getattr(spec, methods[0])
+    at = f"{path}.{crd_name(spec, methods[0])}"
     since = compat.AZURE.get(methods[0], ())
     if context.version < since:
         raise ConfigError("InvalidRemote", f"{at}: requires Prometheus {since[0]}.{since[1]} or later")

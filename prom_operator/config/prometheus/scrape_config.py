@@ -49,7 +49,8 @@ def name_schemes(spec: ScrapeConfigSpec | ScrapingSpec, context: PrometheusConte
 
     Older versions reject legacy validation with the inherited escaping `allow-utf-8`, so such jobs use underscores.
     """
-    validation, escaping = spec.name_validation_scheme, spec.name_escaping_scheme
+    validation = spec.name_validation_scheme
+    escaping = spec.name_escaping_scheme
     shared = context.spec
     if validation and validation not in ("UTF8", "Legacy"):
         raise ConfigError("InvalidNames", f"nameValidationScheme: {validation!r} must be UTF8 or Legacy")

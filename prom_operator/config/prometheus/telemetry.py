@@ -44,7 +44,8 @@ def tracing(spec: Tracing, context: PrometheusContext, values: Resolver) -> dict
     """Return the `tracing` section."""
     if not spec.endpoint:
         raise ConfigError("InvalidTracing", "tracingConfig.endpoint: Required, but missing")
-    client_type, compression = (spec.client_type or "").lower(), (spec.compression or "").lower()
+    client_type = (spec.client_type or "").lower()
+    compression = (spec.compression or "").lower()
     if client_type not in ("", "http", "grpc"):
         raise ConfigError("InvalidTracing", f"tracingConfig.clientType: {spec.client_type!r} must be http or grpc")
     if compression not in ("", "gzip"):

@@ -84,7 +84,9 @@ def offset(tokens: Tokens) -> Duration:
 
     In `x offset 5m + 1` the sum belongs to the outer expression, but in `x offset (5m) + 1` to the duration.
     """
-    version, first, second = tokens.dialect.version, tokens.items[tokens.at], tokens.items[tokens.at + 1]
+    version = tokens.dialect.version
+    first = tokens.items[tokens.at]
+    second = tokens.items[tokens.at + 1]
     if not tokens.dialect.has(Syntax.SIGNED_DURATION):
         if first == "-":
             tokens.require(Syntax.NEGATIVE_OFFSET)

@@ -6,7 +6,10 @@ from typing import Any, NamedTuple
 
 from prom_operator.config.promql.dialect import EXPERIMENTAL_FUNCTIONS, X_FUNCTIONS, Feature
 
-SCALAR, STRING, VECTOR, MATRIX = "scalar", "string", "instant vector", "range vector"
+SCALAR = "scalar"
+STRING = "string"
+VECTOR = "instant vector"
+MATRIX = "range vector"
 UNLIMITED = 2**63
 
 

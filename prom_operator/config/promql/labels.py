@@ -19,10 +19,12 @@ _ALTERNATIVES = re.compile(r"[^\\.+*?()\[\]{}^$]*")
 
 def matchers(tokens: Tokens, *, named: bool) -> bool:
     """Read matchers in braces, which follow a metric name if `named`. Return whether one excludes the empty string."""
-    items, selective = tokens.items, False
+    items = tokens.items
+    selective = False
     tokens.expect("{")
     while items[tokens.at] != "}":
-        start, name = tokens.at, items[tokens.at]
+        start = tokens.at
+        name = items[tokens.at]
         quoted = name[:1] in QUOTES
         if quoted:
             tokens.require(Syntax.QUOTED_NAME)
@@ -54,7 +56,8 @@ def matchers(tokens: Tokens, *, named: bool) -> bool:
 
 def _regex_matches_empty(tokens: Tokens, pattern: str) -> bool:
     """Check the pattern that was just read."""
-    dialect, index = tokens.dialect, tokens.at - 1
+    dialect = tokens.dialect
+    index = tokens.at - 1
     if _ALTERNATIVES.fullmatch(pattern):
         if not is_utf8(pattern):
             tokens.require(Syntax.REGEX_BYTES, index)
@@ -83,7 +86,8 @@ def label_list(tokens: Tokens) -> set[str]:
 
 
 def _label(tokens: Tokens) -> str:
-    start, name = tokens.at, tokens.items[tokens.at]
+    start = tokens.at
+    name = tokens.items[tokens.at]
     if name[:1] in QUOTES:
         tokens.require(Syntax.QUOTED_GROUPING)
         name = string(tokens)

@@ -29,7 +29,8 @@ def apply_modifiers(tokens: Tokens, ranges: durations.Ranges, type_: str, *, sel
         if ranges.is_subquery():
             if type_ != VECTOR:
                 raise tokens.error(f"a subquery needs type {VECTOR}, got {type_}", start)
-            target, given = _SUBQUERY, set()
+            target = _SUBQUERY
+            given = set()
         elif target != _SELECTOR:
             raise tokens.error("a range must follow a selector; for a subquery, add a colon as in [5m:]", start)
         elif not range_allowed:

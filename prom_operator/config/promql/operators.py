@@ -37,7 +37,8 @@ def read_operator(tokens: Tokens, operator: str, left: str) -> Operation:
         tokens.require(_FEATURES[operator])
     tokens.at += 1
     is_set = operator in _SET_OPERATORS
-    needs_bool, vectors_only = operator in _COMPARISONS, operator if is_set else ""
+    needs_bool = operator in _COMPARISONS
+    vectors_only = operator if is_set else ""
     word = tokens.items[tokens.at].lower()
     if word == "bool":
         if not needs_bool:
@@ -61,7 +62,8 @@ def _matching(tokens: Tokens, keyword: str, is_set: bool) -> bool:
     """Read `on` or `ignoring` and any group modifier. Return whether it lists a label."""
     tokens.at += 1
     labels = label_list(tokens)
-    start, group = tokens.at, tokens.items[tokens.at].lower()
+    start = tokens.at
+    group = tokens.items[tokens.at].lower()
     if group in ("group_left", "group_right"):
         if is_set:
             raise tokens.error(f"and, or and unless do not allow {group}")

@@ -63,13 +63,15 @@ class _Parser:
         self.groups = [_Group(0)]
 
     def run(self) -> None:
-        tokens, groups = self.tokens, self.groups
+        tokens = self.tokens
+        groups = self.groups
         type_: str | None = None  # of the operand that was just read
         while True:
             if type_ is None:
                 type_ = self._operand()
                 continue
-            word, operations = tokens.items[tokens.at].lower(), groups[-1].operations
+            word = tokens.items[tokens.at].lower()
+            operations = groups[-1].operations
             precedence = PRECEDENCE.get(word, -1)
             while operations and operations[-1].precedence >= precedence + (word == "^"):  # ^ groups to the right
                 type_ = result_type(tokens, operations.pop(), type_)
@@ -85,11 +87,13 @@ class _Parser:
 
     def _operand(self) -> str | None:
         """Read an operand and return its type, or open a group and return None."""
-        tokens, items = self.tokens, self.tokens.items
+        tokens = self.tokens
+        items = self.tokens.items
         signed = items[tokens.at] in SIGNS
         while items[tokens.at] in SIGNS:
             tokens.at += 1
-        start, token = tokens.at, items[tokens.at]
+        start = tokens.at
+        token = items[tokens.at]
         if is_number(token):
             number(tokens)
             return self._finish(SCALAR, signed)
@@ -108,8 +112,10 @@ class _Parser:
 
     def _named(self, name: str, signed: bool) -> str | None:
         """Read an operand that starts with a name: an aggregation, a call or a selector."""
-        tokens, start = self.tokens, self.tokens.at
-        word, following = name.lower() if name.isascii() else name, tokens.items[start + 1].lower()
+        tokens = self.tokens
+        start = self.tokens.at
+        word = name.lower() if name.isascii() else name
+        following = tokens.items[start + 1].lower()
         if word in _NOT_METRICS or is_reserved(tokens, word):
             raise tokens.unexpected("an expression")
         tokens.at += 1
@@ -156,7 +162,8 @@ class _Parser:
 
     def _after_group_member(self, type_: str) -> str | None:
         """Read a comma or a closing parenthesis. Return the type of the next operand, if it has been read."""
-        tokens, group = self.tokens, self.groups[-1]
+        tokens = self.tokens
+        group = self.groups[-1]
         callee = group.callee
         if callee is None:
             tokens.expect(")")

@@ -67,12 +67,16 @@ def matches_empty(pattern: str, go: tuple[int, int]) -> bool:
     groups: list[tuple[list[_Part], list[_Part]]] = []
     branches: list[_Part] = []
     parts: list[_Part] = []
-    at, kind, last_posix_end = 0, "", pattern.rfind(":]")
+    at = 0
+    kind = ""
+    last_posix_end = pattern.rfind(":]")
     while at < len(pattern):
         token = _TOKEN.match(pattern, at)
         if token is None:
             raise RegexError(f"invalid {'group' if pattern[at] == '(' else 'escape sequence'} {pattern[at : at + 3]}")
-        previous, kind, at = kind, str(token.lastgroup), token.end()
+        previous = kind
+        kind = str(token.lastgroup)
+        at = token.end()
         if kind == "repeat":
             if previous == "repeat" or not parts:
                 raise RegexError(f"bad repetition operator {token[0][:20]}: nothing to repeat")
@@ -83,7 +87,8 @@ def matches_empty(pattern: str, go: tuple[int, int]) -> bool:
         elif kind == "open":
             _check_group(token[0], len(groups), go)
             groups.append((branches, parts))
-            branches, parts = [], []
+            branches = []
+            parts = []
         elif kind == "close":
             if not groups:
                 raise RegexError("unexpected )")
@@ -114,7 +119,8 @@ def _check_group(opening: str, depth: int, go: tuple[int, int]) -> None:
 
 
 def _atoms(token: re.Match[str], go: tuple[int, int]) -> list[_Part]:
-    kind, text = token.lastgroup, token[0]
+    kind = token.lastgroup
+    text = token[0]
     if kind == "unicode":
         _check_unicode_class(text, go)
         return [_Part(False, _UNICODE_CLASS_SIZE)]
@@ -159,7 +165,8 @@ def _repeat(part: _Part, token: re.Match[str]) -> None:
 
 def _set(pattern: str, start: int, last_posix_end: int, go: tuple[int, int]) -> tuple[int, int]:
     """Check the members of a set such as `[a-z]`. Return its end and size."""
-    at, size = start, 1
+    at = start
+    size = 1
     while at == start or not pattern.startswith("]", at):
         if pattern.startswith("[:", at) and last_posix_end >= at + 2:
             found = _POSIX_CLASS.match(pattern, at)

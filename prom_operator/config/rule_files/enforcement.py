@@ -31,7 +31,8 @@ def enforce_label(parsed: Parsed, label: str, value: str) -> str:
     if label == "__name__" or not (plain or tokens.dialect.has(Syntax.QUOTED_NAME)):
         raise EnforcementError(f"{label!r} is not allowed in a matcher; change enforcedNamespaceLabel", 0)
     matcher = f"{label if plain else _quoted(label)}={_quoted(value)}"
-    parts, at = [], 0
+    parts = []
+    at = 0
     for first, last in parsed.selectors:
         for start, end, text in _edits(tokens, first, last, label, matcher):
             parts += [tokens.text[at:start], text]

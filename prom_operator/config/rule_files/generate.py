@@ -253,7 +253,8 @@ def pending_rules(
 def _with_readers(
     selected_rules: Iterable[SelectedRule], context: PrometheusContext, thanos: bool
 ) -> Iterator[tuple[SelectedRule, _Reader]]:
-    features, legacy_names = enabled_features(context), context.spec.name_validation_scheme == "Legacy"
+    features = enabled_features(context)
+    legacy_names = context.spec.name_validation_scheme == "Legacy"
     for rules in selected_rules:
         label = context.enforced_namespace("prometheusrules", rules.namespace, rules.name)
         yield rules, _Reader(context.version, label, thanos, features, legacy_names)

@@ -90,7 +90,8 @@ def _one_source(spec: JsonMapping, path: str, *names: str) -> None:
 
 
 def _check_proxy(spec: JsonMapping, path: str) -> None:
-    url, environment = spec.get("proxy_url"), spec.get("proxy_from_environment")
+    url = spec.get("proxy_url")
+    environment = spec.get("proxy_from_environment")
     if url:
         check_url(url, f"{path}.proxy_url", absolute=False)
     if environment and (url or spec.get("no_proxy")):
@@ -106,7 +107,8 @@ def check_tls(spec: JsonMapping, path: str) -> None:
     _one_source(spec, path, "ca", "cert", "key")
     if bool(_sources(spec, "cert")) != bool(_sources(spec, "key")):
         raise ConfigError("InvalidTLS", f"{path}: the client certificate and key must be set together")
-    low, high = spec.get("min_version"), spec.get("max_version")
+    low = spec.get("min_version")
+    high = spec.get("max_version")
     if low and high and NOT_READ not in (low, high) and low > high:
         raise ConfigError("InvalidTLS", f"{path}: minVersion {low} is higher than maxVersion {high}")
 

@@ -21,7 +21,8 @@ from prom_operator.config.errors import ConfigError
 from prom_operator.config.references import NOT_READ
 from prom_operator.config.strict.scalars import TYPES, Scalar
 
-INVALID, NOT_CHECKED = "InvalidConfiguration", "FieldsNotChecked"
+INVALID = "InvalidConfiguration"
+NOT_CHECKED = "FieldsNotChecked"
 RELEASES = {
     "alertmanager": ((0, 25), (0, 28), (0, 34), (0, 35)),
     "prometheus": ((2, 42), (2, 53), (2, 55), (3, 5), (3, 14), (3, 16)),
@@ -75,7 +76,8 @@ class Format(NamedTuple):
 
     def decode(self, node: yaml.Node, type_: str, name: str = "") -> Decoded:
         """Decode a node that is the value of the field `name`."""
-        known, release = RELEASES[self.application], self.version[:2]
+        known = RELEASES[self.application]
+        release = self.version[:2]
         older = max((r for r in known if r <= release), default=known[0])
         newer = min((r for r in known if r >= release), default=known[-1])
         results = [_Decoder(self, r, newer=release > known[-1]).run(node, type_, name) for r in {newer: 0, older: 0}]
@@ -107,13 +109,16 @@ def struct_fields(application: str, release: tuple[int, int], struct: str) -> tu
     inlined = fields.pop("<<", "").split()
     for name in (name for name in tuple(inlined) if name in _structs(application, release)):
         more, deeper = struct_fields(application, release, name)
-        fields, inlined = more | fields, [*inlined, *deeper]
+        fields = more | fields
+        inlined = [*inlined, *deeper]
     return fields, tuple(inlined)
 
 
 class _Decoder:
     def __init__(self, format_: Format, release: tuple[int, int], *, newer: bool) -> None:
-        self._format, self._release, self._newer = format_, release, newer
+        self._format = format_
+        self._release = release
+        self._newer = newer
         self._faults: dict[str, ConfigError] = {}
         self._unchecked: list[str] = []
 
@@ -167,7 +172,8 @@ class _Decoder:
     def _struct(self, node: yaml.Node, type_: str, path: str, name: str) -> Struct:
         fields, inlined = struct_fields(self._format.application, self._release, type_)
         others = next((inner.partition("]")[2] for inner in inlined if inner.startswith("map[")), "")
-        struct, before = Struct(), len(self._faults)
+        struct = Struct()
+        before = len(self._faults)
         for key, item in self._entries(node, path, overrides=True):
             if inner := fields.get(key, others):
                 if (value := self._value(item, inner, _child(path, key), key)) is not None:
@@ -198,7 +204,8 @@ class _Decoder:
                 return False
             return not _Decoder(self._format, self._release, newer=False).run(item, fields[name], name).faults
 
-        application, version = self._format.application, self._format.version
+        application = self._format.application
+        version = self._format.version
         if len(self._faults) < MAX_FAULTS and (meant := nearest(key, fields, fits)) is not None:
             return f"unknown field in {application.capitalize()} {version}. Did you mean {meant}?"
         return f"unknown field in {application.capitalize()} {version}; check its spelling, indentation and version"

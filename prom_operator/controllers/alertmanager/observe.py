@@ -68,7 +68,8 @@ def _template_patterns(key: Key, spec: AlertmanagerSpec, world: World, cache: Re
 
 def _selected(key: Key, spec: AlertmanagerSpec, selection: Selection) -> Iterator[SelectableView[SelectedConfig]]:
     """Yield the selected AlertmanagerConfigs in prometheus-operator's route order."""
-    found, base = selection.matching(AlertmanagerConfigView), spec.alertmanager_configuration
+    found = selection.matching(AlertmanagerConfigView)
+    base = spec.alertmanager_configuration
     for item in sorted(found, key=lambda o: f"{o.metadata.namespace}/{o.metadata.name}"):
         if base is None or (item.metadata.namespace, item.metadata.name) != (key.namespace, base.name):
             yield item

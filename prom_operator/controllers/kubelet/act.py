@@ -95,7 +95,8 @@ class _Controller:
 
     async def _sync(self) -> bool:
         """Return whether everything is up to date. A failure for one kind of endpoints does not block the other."""
-        settings, addresses = self._settings, self._addresses()
+        settings = self._settings
+        addresses = self._addresses()
         succeeded = True
         for label, enabled, sync in (
             ("endpoints", settings.endpoints, self._sync_endpoints),
@@ -141,7 +142,8 @@ class _Controller:
 
     async def _read(self, resource: Resource) -> Manifest | None:
         """Read the Service or its Endpoints. Raises NameTaken if neither operator created the object."""
-        namespace, name = self._settings.namespace, self._settings.name
+        namespace = self._settings.namespace
+        name = self._settings.name
         live: Manifest | None = await self._client.get_as(resource, namespace, name, dict)
         if live is not None and not objects.is_managed(live):
             raise NameTaken(f"{resource.kind} {namespace}/{name}", "")
@@ -149,7 +151,9 @@ class _Controller:
 
     async def _write(self, resource: Resource, write: Write) -> bytes:
         """Send a write, and return the object that the API server stored, if any."""
-        client, namespace, stored = self._client, self._settings.namespace, b""
+        client = self._client
+        namespace = self._settings.namespace
+        stored = b""
         meta = (write.live or write.body or {})["metadata"]
         if write.body is None:
             await client.delete(resource, namespace, meta["name"], meta["uid"], meta["resourceVersion"])

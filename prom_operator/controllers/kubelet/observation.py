@@ -59,7 +59,8 @@ _DECODER = msgspec.json.Decoder(_Node)
 def decode_node(raw: Raw | bytes) -> Node:
     """Decode the projection from the JSON of a Node."""
     node = _DECODER.decode(raw)
-    meta, status = node.metadata, node.status
+    meta = node.metadata
+    status = node.status
     return Node(
         ObjectMeta(name=meta.name, uid=meta.uid, resource_version=meta.resource_version),
         internal=tuple(item.address for item in status.addresses if item.type == "InternalIP"),

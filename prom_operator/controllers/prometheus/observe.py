@@ -110,7 +110,8 @@ def _observe_backup_search(key: Key, resource: CustomResource, world: World) -> 
 def _locations(key: Key, spec: v1.PrometheusSpec, world: World) -> Iterator[Location]:
     copies = []
     for snapshot in world.custom[v1_snapshot.KIND.key].of(key.namespace):
-        name, schedule = snapshot.metadata.name, snapshot.spec
+        name = snapshot.metadata.name
+        schedule = snapshot.spec
         if schedule is None or schedule.schedule is None or schedule.prometheus_name != key.name:
             continue
         if volume_blocker(key.name, spec) is None:

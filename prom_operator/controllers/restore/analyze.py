@@ -63,7 +63,8 @@ def analyze_restore(observed: RestoreObservation) -> Plan:
 
 def _permanent_failure(observed: RestoreObservation) -> Reason | None:
     """Return a failure that waiting cannot resolve."""
-    name, template = observed.spec.prometheus_name, observed.template
+    name = observed.spec.prometheus_name
+    template = observed.template
     if (too_long := name_too_long(observed.key)) is not None:
         return too_long
     if observed.created_by is not None and not observed.initial:

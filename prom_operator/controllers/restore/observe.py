@@ -28,12 +28,15 @@ from prom_operator.settings import CONTROLLER_ID, Settings, settings_of
 async def observe(key: Key, resource: CustomResource, world: World) -> RestoreObservation:
     """Return the observed state of a PrometheusRestore."""
     spec: PrometheusRestoreSpec = resource.spec
-    name, namespace = spec.prometheus_name, key.namespace
+    name = spec.prometheus_name
+    namespace = key.namespace
     found = world.custom[PROMETHEUS.key].get(namespace, name)
     decoded = decode(PROMETHEUS, {"metadata": {"name": name, "namespace": namespace}, "spec": spec.template})
-    owner, initial = resource.metadata.controller, False
+    owner = resource.metadata.controller
+    initial = False
     if found is not None and owner is not None and owner.uid == found.metadata.uid:
-        decoded, initial = found, True
+        decoded = found
+        initial = True
     copy = decoded.metadata if initial and is_copy(decoded.metadata) else None
     location = resolve_location(spec, namespace, world)
     if copy is not None and isinstance(location, SnapshotLocation):

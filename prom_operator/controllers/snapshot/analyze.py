@@ -72,7 +72,8 @@ from prom_operator.controllers.snapshot.rules.replicas import (
     follow_up_name,
 )
 
-POSSIBLE, SUCCEEDED = "Possible", "Succeeded"
+POSSIBLE = "Possible"
+SUCCEEDED = "Succeeded"
 PROMETHEUS_MISSING = "PrometheusMissing"
 POLL_SECONDS = 3.0  # pod events reconcile only the Prometheus, so readiness is polled
 HANDOVER_SECONDS = 15.0
@@ -92,7 +93,9 @@ def analyze_snapshot(observed: SnapshotObservation) -> Plan:
 
 def blocker(observed: SnapshotObservation) -> Reason | None:
     """Return a problem that the user must fix first. Existing CronJobs keep running in the meantime."""
-    name, prometheus, schedule = observed.spec.prometheus_name, observed.prometheus, observed.spec.schedule
+    name = observed.spec.prometheus_name
+    prometheus = observed.prometheus
+    schedule = observed.spec.schedule
     if (too_long := name_too_long(observed.key)) is not None:
         return too_long
     if schedule is not None and (problem := schedule_error(schedule, observed.spec.time_zone)):

@@ -77,7 +77,8 @@ def _check_web(observed: Observation) -> None:
 
 def apply(observed: Observation) -> Plan:
     """Return the plan that applies every object. Unchanged objects are not written."""
-    rendered, selected = build_files(observed), [rules.ref for rules in observed.rule_sets]
+    rendered = build_files(observed)
+    selected = [rules.ref for rules in observed.rule_sets]
     web_files = [web_secret(observed, rendered.web_config)] if rendered.web_config.content else []
     reconciled = Condition("Reconciled", "True", "Applied", f"{sum(map(len, rendered.rules))} rule files")
     report = Plan(
@@ -99,7 +100,8 @@ def apply(observed: Observation) -> Plan:
 
 
 def _uncorrected_stateful_sets(observed: Observation, rendered: RulerFiles) -> list[Manifest]:
-    tls, features = without_options(observed.spec.grpc_server_tls_config), ",".join(observed.spec.enable_features)
+    tls = without_options(observed.spec.grpc_server_tls_config)
+    features = ",".join(observed.spec.enable_features)
     spec = replace(observed.spec, grpc_server_tls_config=tls, enable_features=(features,))
     if any(item.sigv4 and item.sigv4.use_fips_sts_endpoint is not None for item in spec.remote_write):
         # The template has a digest of the remote write file.

@@ -156,7 +156,8 @@ async def _read_object(
     object_id: ObjectId, references: list[Reference], world: World, client: Client, cache: ReferenceCache
 ) -> None:
     source, namespace, name = object_id
-    resource, observed = SECRET if source == "Secret" else CONFIG_MAP, find_referenced(source, namespace, name, world)
+    resource = SECRET if source == "Secret" else CONFIG_MAP
+    observed = find_referenced(source, namespace, name, world)
     cache.store(references, await client.get_as(resource, namespace, name, ReferencedData), observed)
 
 

@@ -15,8 +15,10 @@ from prom_operator.server.objects.pod import GROUP, USER, is_distroless, pod_ove
 from prom_operator.server.observation.volume_jobs import KIND_LABEL
 from prom_operator.server.observation.workload import ServerSpec, Workload
 
-NOBODY_UID, DISTROLESS_UID, THANOS_UID = 65534, 65532, 1001
-"""The users of the upstream images, which apply if a custom securityContext has no runAsUser."""
+# The users of the upstream images, which apply if a custom securityContext has no runAsUser.
+NOBODY_UID = 65534
+DISTROLESS_UID = 65532
+THANOS_UID = 1001
 
 
 def job_pod_template(spec: ServerSpec, container: str, *, assigned_uids: bool) -> JsonMapping:

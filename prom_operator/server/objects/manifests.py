@@ -46,7 +46,9 @@ def render_stateful_set(observed: Workload, pod: JsonMapping, shard: int = 0, **
     if observed.assigned_uids:
         configured = {"securityContext": observed.spec.security_context or {}}
         pod = merge_pod_template(pod, without_fixed_ids({"spec": configured}))
-    spec, template, owned = observed.spec, observed.registry.pod_template(pod), owned_metadata(observed)
+    spec = observed.spec
+    template = observed.registry.pod_template(pod)
+    owned = owned_metadata(observed)
     annotations = {k: v for k, v in observed.meta.annotations.items() if not k.startswith(UNPROPAGATED_PREFIXES)}
     digest = json_digest(template)
     annotations |= {
@@ -116,7 +118,8 @@ def rule_config_maps(observed: Workload, chunks: Iterable[Mapping[str, str]]) ->
 def governing_service(observed: Workload, template: str, **values: object) -> Iterator[Manifest]:
     """Build the Service that gives the pods their DNS names, unless spec.serviceName names another one."""
     if not observed.spec.service_name and _writes_service(observed):
-        port, owners = observed.spec.port_name or "web", service_owners(observed, observed.names.resource)
+        port = observed.spec.port_name or "web"
+        owners = service_owners(observed, observed.names.resource)
         yield TEMPLATES.render(template, namespace=observed.meta.namespace, port=port, owners=owners, **values)
 
 

@@ -19,7 +19,8 @@ Task = Literal["check", "copy", "restore"]
 PROGRAM = "copy-volume"
 MAX_SHARE = 0.8
 """Of the new volume, which the data may take. Prometheus needs the rest for compactions."""
-CHECK_DEADLINE_SECONDS, COPY_DEADLINE_SECONDS = 1800.0, 86400.0
+CHECK_DEADLINE_SECONDS = 1800.0
+COPY_DEADLINE_SECONDS = 86400.0
 
 
 def spec_digest(observed: Workload) -> str:
@@ -63,7 +64,8 @@ def move_job_name(move: ReplicaMove, task: Task) -> str:
 
 def move_job(observed: Workload, move: ReplicaMove, task: Task) -> Manifest:
     """Build a Job. The check runs next to the pod, so that a node-local staging volume is created on its node."""
-    template, record = _template(observed), move.record
+    template = _template(observed)
+    record = move.record
     pvcs = {"source": record.pvc, "target": move.staging.name}
     if task == "restore":
         pvcs = {"source": move.staging.name, "target": record.pvc}

@@ -14,8 +14,9 @@ from prom_operator.api.v1 import PrometheusSpec, Storage
 from prom_operator.config.version import image_tag, parse
 from prom_operator.server.observation.workload import VERSION_LABEL, ServerSpec, Workload, data_volume_name
 
-USER, GROUP = 1000, 2000
-"""The default user and group. They match kube-prometheus, so that its volumes stay readable."""
+# The default user and group. They match kube-prometheus, so that its volumes stay readable.
+USER = 1000
+GROUP = 2000
 DEFAULT_MEMORY = "200Mi"  # the request of Alertmanagers and rulers, as in prometheus-operator
 THANOS_REPOSITORY = "quay.io/thanos/thanos"
 MAX_VOLUME_NAME_CHARS = 63
@@ -56,7 +57,9 @@ def container_patch(spec: ServerSpec, container: str) -> JsonDict:
 
 def template_values(observed: Workload, default_grace_seconds: int, shard: int = 0) -> dict[str, object]:
     """Return the variables that the pod templates of all servers share."""
-    spec, names, name = observed.spec, observed.names, observed.name
+    spec = observed.spec
+    names = observed.names
+    name = observed.name
     grace = spec.termination_grace_period_seconds
     return {
         "labels": {**names.owned_labels(name), **names.pod_selector(name, shard), VERSION_LABEL: str(observed.version)},

@@ -77,7 +77,8 @@ def _outcome(before: Reading | None, now: Reading) -> Outcome | None:
     if now.failed_passes:
         if before is None:
             return None
-        passes, failed = now.passes - before.passes, now.failed_passes - before.failed_passes
+        passes = now.passes - before.passes
+        failed = now.failed_passes - before.failed_passes
         if failed or not passes:
             return Outcome.UNREADABLE if 0 < passes <= failed else None
     if now.last_reload_succeeded or not now.failed_reloads:

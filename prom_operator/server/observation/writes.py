@@ -87,7 +87,8 @@ class PodWrites(Struct, frozen=True):
 
     def answered(self, now: WriteCounters) -> PodWrites:
         """Add a reading. Without an attempt to write, there is no evidence of a change."""
-        before, failing = self.counters, self.failing
+        before = self.counters
+        failing = self.failing
         if not now.failed:
             failing = False
         elif before is not None and (now.failed, now.attempted) != (before.failed, before.attempted):

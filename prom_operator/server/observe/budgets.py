@@ -23,7 +23,8 @@ class _BudgetSpec(Struct):
 
 def observe_budgets(observed: Workload, world: World) -> Budgets:
     """Return the budgets of a server. Those of others are compared with its pods only if it asks for its own."""
-    store, namespace = world.store(DISRUPTION_BUDGET), observed.key.namespace
+    store = world.store(DISRUPTION_BUDGET)
+    namespace = observed.key.namespace
     found: list[RawObject] = store.of(namespace)
     own = {b.metadata.name: b.metadata.uid for b in found if owner_key(b) == observed.key and may_delete(b.metadata)}
     foreign = {}

@@ -20,7 +20,8 @@ from prom_operator.server.observe.volume_jobs import observe_jobs
 
 def observe_moves(observed: Workload, resource: CustomResource, world: World) -> Workload:
     """Add the moves to the observation. The PVCs that a move deletes do not count as Terminating."""
-    key, accepted = observed.key, resource.condition("Accepted")
+    key = observed.key
+    accepted = resource.condition("Accepted")
     pvcs: list[PersistentVolumeClaim] = world.owned(key, PVC)
     move = observe_move(key, world)
     replaced = () if move is None else (move.staging.name, move.record.pvc if move.record.phase == "Copied" else "")
@@ -67,7 +68,8 @@ def _observe_move(staging: PersistentVolumeClaim, world: World) -> ReplicaMove |
         return None
     if meta.name != moves.staging_name(record.pvc):
         return None
-    current, pod = world.store(PVC).get(meta.namespace, record.pvc), world.store(POD).get(meta.namespace, record.pod)
+    current = world.store(PVC).get(meta.namespace, record.pvc)
+    pod = world.store(POD).get(meta.namespace, record.pod)
     return ReplicaMove(
         record=record,
         staging=observe_pvc(staging),

@@ -50,7 +50,9 @@ class _Checker:
     """Checks the pods of one resource until it has none. It uses timers, because a restart of kopf cancels tasks."""
 
     def __init__(self, key: Key, world: World, on_end: Callable[[], object]) -> None:
-        self._key, self._world, self._on_end = key, world, on_end
+        self._key = key
+        self._world = world
+        self._on_end = on_end
         self._loop = asyncio.get_running_loop()
         self._histories: dict[str, ReloadHistory] = {}
         """By the UID of the pod."""
@@ -64,7 +66,8 @@ class _Checker:
         return tuple(self._history(pod).result for pod in pods if pod.ready or pod.metadata.uid in self._histories)
 
     def changed(self, *, tls: bool) -> None:
-        self._tls, self._changed_at = tls, self._loop.time()
+        self._tls = tls
+        self._changed_at = self._loop.time()
         if self._task is None:
             self._check_within(MIN_INTERVAL_SECONDS)
 

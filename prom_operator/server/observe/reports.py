@@ -26,7 +26,8 @@ SPEC_CACHE_SIZE = 1024
 
 def with_reports(observe: Observe) -> Observe:
     """Extend `observe` with the ignored fields of the spec in effect, and the reloads and writes of the pods."""
-    checks, writes = ReloadChecks(), WriteChecks()
+    checks = ReloadChecks()
+    writes = WriteChecks()
 
     async def observe_all(key: Key, resource: CustomResource, world: World) -> Workload:
         if not is_copy(resource.metadata):

@@ -28,7 +28,8 @@ def validating_rules(observe: Observe, *, thanos: bool = False) -> Observe:
         observed: Any = await observe(key, resource, world)
         if not observed.rule_sets or observed.version is None:
             return observed
-        began, context = time.monotonic(), observed.rules_context if thanos else observed.context
+        began = time.monotonic()
+        context = observed.rules_context if thanos else observed.context
         pending = deque(pending_rules(observed.rule_sets, context, thanos=thanos))
         if not pending:
             return observed

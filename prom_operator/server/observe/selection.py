@@ -27,7 +27,9 @@ class Selection:
     """Finds the resources that one server selects."""
 
     def __init__(self, key: Key, spec: ServerSpec, world: World, kinds: Iterable[Kind] = SELECTABLE_KINDS) -> None:
-        self._key, self._spec, self._world = key, spec, world
+        self._key = key
+        self._spec = spec
+        self._world = world
         self._namespaces = _namespace_labels(world, kinds) if selects_namespaces(spec) else {}
         self.unreadable: list[tuple[ResourceRef, ConfigError]] = []
         """The resources that `decoded` has skipped."""

@@ -50,7 +50,8 @@ def observe_shards(key: Key, world: World) -> Iterator[Shard]:
         if not number.isdecimal():
             continue
         spec = decode_spec(item, JsonDict)
-        status, annotations_ = item.status, item.metadata.annotations
+        status = item.status
+        annotations_ = item.metadata.annotations
         template = spec.get("template") or {}
         labels = template.get("metadata", {}).get("labels") or {}
         adopted = _adopted_template(annotations_, template)

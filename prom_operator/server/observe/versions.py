@@ -30,7 +30,8 @@ def with_versions(observe: Observe) -> Observe:
     """Make `observe` see a spec that names every version."""
 
     async def observe_versioned(key: Key, resource: CustomResource, world: World) -> Workload:
-        spec, server = resource.spec, names.ALL_SERVERS[key.kind].container
+        spec = resource.spec
+        server = names.ALL_SERVERS[key.kind].container
         unset = [name for name in (server, SIDECAR) if _spec_version(spec, name) == ""]
         if not unset:
             return await observe(key, resource, world)
@@ -57,7 +58,8 @@ def _spec_version(spec: ServerSpec, container: str) -> str | None:
 
 
 def _evidence(container: str, key: Key, resource: CustomResource, world: World) -> versions.Evidence:
-    spec, stateful_sets = resource.spec, world.owned(key, STATEFUL_SET)
+    spec = resource.spec
+    stateful_sets = world.owned(key, STATEFUL_SET)
     existing = {item.metadata.name for item in stateful_sets}
     templates = _versions(container, _templates(stateful_sets, spec))
     orphaned = (pod for pod in world.owned(key, POD) if pod.metadata.name.rpartition("-")[0] not in existing)

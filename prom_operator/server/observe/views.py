@@ -50,7 +50,8 @@ class SelectableView(Object, Generic[Decoded], kw_only=True, dict=True, eq=False
 
     def __post_init__(self) -> None:
         """Copy the Raw fields, which would otherwise keep the whole API response in memory."""
-        self.spec, self.status = self.spec.copy(), self.status.copy()
+        self.spec = self.spec.copy()
+        self.status = self.status.copy()
 
     @cached_property
     def bindings(self) -> tuple[Binding, ...]:

@@ -48,7 +48,8 @@ _CORE_CONDITIONS = ("Accepted", accepted_spec.CONDITION, UPGRADE_REHEARSED, REHE
 def current_conditions(resource: CustomResource) -> Iterator[Condition]:
     """Yield the conditions in the status, except those that the core manages."""
     for item in resource.status.get("conditions") or ():
-        type_, status = item.get("type"), item.get("status")
+        type_ = item.get("type")
+        status = item.get("status")
         if status in ("True", "False", "Unknown") and type_ not in (None, *_CORE_CONDITIONS):
             yield Condition(type_, status, item.get("reason", ""), item.get("message", ""))
 
@@ -109,7 +110,8 @@ def secret_data(namespace: str, name: str, world: World) -> bytes | Raw:
 
 def omits_ids(key: Key, resource: CustomResource, world: World) -> bool:
     """Whether the platform assigns the user and group of a server's pods."""
-    stateful_sets, pods = world.owned(key, STATEFUL_SET), world.owned(key, POD)
+    stateful_sets = world.owned(key, STATEFUL_SET)
+    pods = world.owned(key, POD)
     return uses_assigned_uids(resource.metadata, stateful_sets, pods, platform=world.assigns_uids)
 
 
@@ -164,7 +166,8 @@ async def _with_pvcs(observed: Observed, world: World) -> Observed:
     if template is None:
         return observed
     pods = (f"{name}-{ordinal}" for name in observed.stateful_sets for ordinal in range(observed.spec.replicas))
-    store, stem = world.store(PVC), template["metadata"]["name"]
+    store = world.store(PVC)
+    stem = template["metadata"]["name"]
     found = (store.get(observed.key.namespace, f"{stem}-{pod}") for pod in pods)
     pvcs = tuple(observe_pvc(item) for item in found if item is not None and item.metadata.deletion_timestamp is None)
     expandable = await can_expand_to(workload.requested_bytes(template), pvcs, world.lookup)

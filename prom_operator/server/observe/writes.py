@@ -31,8 +31,9 @@ FAILING_INTERVAL_SECONDS = 2.0
 _METRICS = (*WAL_COUNTERS, *SILENCE_COUNTERS, *DATA_METRICS)
 _FILTER = urlencode([("name[]", name) for name in _METRICS])  # older releases ignore it
 _SAMPLE = re.compile(rf"^({'|'.join(_METRICS)}) ([0-9]+(?:\.[0-9]+)?(?:e\+[0-9]+)?)$".encode(), re.MULTILINE)
-USAGE_STEP, MIN_USAGE_BYTES = 1.01, 16 << 20
-"""A reconcile is requested when the data, above this minimum, has changed by about this factor."""
+USAGE_STEP = 1.01
+"""A reconcile is requested when the data, above MIN_USAGE_BYTES, has changed by about this factor."""
+MIN_USAGE_BYTES = 16 << 20
 
 
 class WriteChecks:

@@ -75,7 +75,8 @@ def apply_unsharded(
         return plan
     servers = list(governing_service(observed, service))
     if not adoption.kept:
-        files, servers = [*files, *web_files], [*servers, *stateful_sets]
+        files = [*files, *web_files]
+        servers = [*servers, *stateful_sets]
     plan = apply_objects(observed, adoption, files=files, digest=digest, servers=servers, stateful_sets=stateful_sets)
     conditions = with_deferral(report.conditions, deferred)
     return replace(combine_plans(plan, report), conditions=conditions, metrics=report.metrics)

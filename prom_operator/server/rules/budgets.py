@@ -19,13 +19,15 @@ BUDGETED = "DisruptionBudgetApplied"
 
 def reconcile_budgets(observed: Workload) -> Plan:
     """Apply or delete the budgets. After an invalid value, the existing ones are still maintained."""
-    value, budgets = observed.meta.annotations.get(BUDGET_ANNOTATION, "false"), observed.budgets
+    value = observed.meta.annotations.get(BUDGET_ANNOTATION, "false")
+    budgets = observed.budgets
     if budgets.forbidden:
         return Plan(conditions=tuple(filter(None, [_condition(observed, value)])))
     shards = {name: number for number, name in enumerate(observed.stateful_sets)}
     enabled = {"true": shards, "false": ()}.get(value, budgets.own)
     desired = [name for name in shards if name in enabled and name not in budgets.foreign]
-    kind, namespace = DISRUPTION_BUDGET, observed.meta.namespace
+    kind = DISRUPTION_BUDGET
+    namespace = observed.meta.namespace
     steps = [
         Step(Delete(kind.api_version, kind.kind, namespace, name, uid), f"Deleting PodDisruptionBudget {name}")
         for name, uid in budgets.own.items()

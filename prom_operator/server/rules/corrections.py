@@ -70,7 +70,8 @@ def plan_adoption_across_upgrade(
     unedited = observed.carried_out and any(condition.reason == PODS_KEPT for condition in observed.reported)
     if not adoption.replaced or not unedited:
         return adoption
-    kept, generation = plan_adoption(observed, uncorrected(), files, extra).kept, str(observed.meta.generation)
+    kept = plan_adoption(observed, uncorrected(), files, extra).kept
+    generation = str(observed.meta.generation)
     shards = (
         replace(s, adoption=replace(s.adoption, valid_for=generation)) if s.adoption and s.name in kept else s
         for s in observed.shards

@@ -34,7 +34,8 @@ def admit_hibernation(observed: Workload, plan: Plan) -> Plan:
 def _scale_retained_shards(observed: Workload) -> Iterator[Step]:
     """A retained shard is not applied, so it is patched. If it is in use again, an apply cannot remove that record."""
     for shard in (shard for shard in observed.shards if not shard.deleting):
-        retained, recorded = shard.number >= observed.shard_count and observed.retains_shards, shard.resumed_replicas
+        retained = shard.number >= observed.shard_count and observed.retains_shards
+        recorded = shard.resumed_replicas
         if observed.hibernates and retained and shard.desired:
             yield Step(ScaleShard(shard.name, shard.uid, 0, shard.desired), f"Hibernating: stopping {shard.name}")
         elif not observed.hibernates and recorded is not None and (retained or shard.desired):

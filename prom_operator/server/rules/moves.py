@@ -62,7 +62,9 @@ def refuse_interrupting_move(observed: Workload) -> None:
     """Refuse an edit that would strand a replica's data, start it without room, or leave pods without a StatefulSet."""
     if (move := observed.move) is None:
         return
-    pod, name, field = move.record.pod, move.record.stateful_set, ""
+    pod = move.record.pod
+    name = move.record.stateful_set
+    field = ""
     has_volume = observed.pvc_template is not None and observed.pvc_name(pod) == move.record.pvc
     strands_data = move.record.phase == "Copied" and move.source is None and not has_volume
     lacks_room = move.needs_room and not (has_volume and _keeps_room(observed, move))
@@ -164,7 +166,8 @@ def _check(observed: Workload, move: ReplicaMove, gate: Gate) -> Plan:
 
 def _copy(observed: Workload, move: ReplicaMove) -> Plan:
     """Go back whenever the pod should run again, or has run. Only its StatefulSet can replace another, lost pod."""
-    pod, started = move.record.pod, observed.move_jobs.get(move_job_name(move, "copy")) is not None
+    pod = move.record.pod
+    started = observed.move_jobs.get(move_job_name(move, "copy")) is not None
     stopping = _stop(observed, move)
     lost = set(_other_pods(observed, pod)) - {other.name for other in observed.pods}
     interrupted = (lost or _failure(observed, move, "copy")) and not move.needs_room
@@ -175,7 +178,9 @@ def _copy(observed: Workload, move: ReplicaMove) -> Plan:
 
 
 def _replace(observed: Workload, move: ReplicaMove) -> Plan:
-    pod, name, stopping = move.record.pod, move.record.pvc, _stop(observed, move)
+    pod = move.record.pod
+    name = move.record.pvc
+    stopping = _stop(observed, move)
     if move.is_overtaken:
         return _conflict(move, f"To restore the data instead, delete PVC {name}")
     if (source := move.source) is not None:
@@ -197,7 +202,8 @@ def _replace(observed: Workload, move: ReplicaMove) -> Plan:
 
 def _finish(observed: Workload, move: ReplicaMove) -> Plan:
     """Keep the staging PVC until the server has loaded its data."""
-    pod, target = move.record.pod, move.target
+    pod = move.record.pod
+    target = move.target
     if target is None:
         return _conflict(move, "To restore the data, copy it from there")
     expected = (
@@ -218,7 +224,8 @@ def _is_desired(observed: Workload, move: ReplicaMove) -> bool:
 
 def _stop(observed: Workload, move: ReplicaMove) -> Plan | None:
     """Return None once neither the pod nor its StatefulSet exists."""
-    namespace, pod = observed.meta.namespace, move.record.pod
+    namespace = observed.meta.namespace
+    pod = move.record.pod
     for shard in (shard for shard in observed.shards if shard.name == move.record.stateful_set):
         why = f"Deleting StatefulSet {shard.name} while {pod} is moved; its other pods keep running"
         return _moving(why) if shard.deleting else _moving(why, orphan_stateful_set(namespace, shard.name, shard.uid))
@@ -230,7 +237,9 @@ def _stop(observed: Workload, move: ReplicaMove) -> Plan | None:
 
 def _run(observed: Workload, move: ReplicaMove, task: Task) -> Plan | None:
     """Return None once the Job has succeeded. It starts when no pod of another Job is left."""
-    name, jobs, progress = move_job_name(move, task), observed.move_jobs, _PROGRESS[task].format(move.record.pod)
+    name = move_job_name(move, task)
+    jobs = observed.move_jobs
+    progress = _PROGRESS[task].format(move.record.pod)
     if (job := jobs.get(name)) is None:
         if jobs.jobs or jobs.with_pods:
             return combine_plans(_moving(progress), _delete_jobs(observed))
@@ -251,7 +260,8 @@ def _failure(observed: Workload, move: ReplicaMove, task: Task) -> Plan | None:
     job = observed.move_jobs.get(move_job_name(move, task))
     if job is None or job.succeeded or not job.ended:
         return None
-    pod, too_small = move.record.pod, job.result.reason == VOLUME_TOO_SMALL
+    pod = move.record.pod
+    too_small = job.result.reason == VOLUME_TOO_SMALL
     state = f"stays stopped, with its data on PVC {move.staging.name}" if task == "restore" else "keeps its old volume"
     remedy = "Raise the size in spec.storage" if too_small else "Change spec.storage"
     if task == "copy" and move.needs_room:
@@ -349,7 +359,8 @@ def _delete_pvc(observed: Workload, pvc: ObservedPVC) -> Delete:
 
 def _delete_jobs(observed: Workload, *then: Step) -> Plan:
     """Even a finished pod keeps its PVCs from being deleted."""
-    namespace, jobs = observed.meta.namespace, observed.move_jobs.jobs
+    namespace = observed.meta.namespace
+    jobs = observed.move_jobs.jobs
     deletions = (Delete(JOB.api_version, JOB.kind, namespace, job.state.name, job.uid) for job in jobs)
     return Plan((*(Step(delete, f"Deleting Job {delete.name}", quiet=True) for delete in deletions), *then))
 

@@ -46,7 +46,8 @@ def with_rebalancing(observed: Workload, plan: Plan) -> Decision:
     # ConfirmClaims precedes every step that can stop a pod.
     stops_pods = any(isinstance(step.action, ConfirmClaims) for step in plan.steps)
     idle = settled and not stops_pods and all(reason.code == PODS_KEPT for reason in plan.reasons)
-    moves, setting = observed.operations.rebalances, f"the annotation {REBALANCING_ANNOTATION}"
+    moves = observed.operations.rebalances
+    setting = f"the annotation {REBALANCING_ANNOTATION}"
     plan = with_balance(plan, observed.imbalance, settled=settled, moves=moves, setting=setting)
     if observed.crowded:
         plan = combine_plans(plan, Plan(requeue_after=REQUEUE_CROWDED_SECONDS))

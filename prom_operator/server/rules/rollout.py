@@ -15,7 +15,8 @@ from prom_operator.server.names import TEMPLATE_ANNOTATION
 from prom_operator.server.observation.shards import Shard, is_on_delete
 from prom_operator.server.observation.workload import Workload
 
-RECREATING, ROLLING_SHARDS = "Recreating", "RollingShards"
+RECREATING = "Recreating"
+ROLLING_SHARDS = "RollingShards"
 
 
 def one_shard_at_a_time(observed: Workload, desired: Sequence[Manifest]) -> tuple[list[Manifest], Reason | None]:

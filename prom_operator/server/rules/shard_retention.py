@@ -33,10 +33,12 @@ def expire_shards(observed: Workload) -> Plan | None:
 
     None is deleted while an edit is rejected: a spec that is newer than the recorded one may have a longer period.
     """
-    period, surplus = retention_seconds(observed), [s for s in observed.shards if s.number >= observed.shard_count]
+    period = retention_seconds(observed)
+    surplus = [s for s in observed.shards if s.number >= observed.shard_count]
     if not period or not surplus:
         return None
-    steps, waits = [], []
+    steps = []
+    waits = []
     for shard in surplus:
         since = _surplus_since(observed, shard)
         record = f"{observed.meta.uid} {observed.meta.generation} {since}"

@@ -33,10 +33,14 @@ def shard_counts(observed: Workload, number: int) -> dict[str, int]:
     """Return the replica counts of one shard."""
     live = observed.shard(number)
     if live is not None and live.replicas:
-        replicas, updated, available_ = live.replicas, live.updated, live.available
+        replicas = live.replicas
+        updated = live.updated
+        available_ = live.available
     else:  # the pods keep running while their StatefulSet is recreated
         pods = [pod for pod in observed.pods if pod.name.rpartition("-")[0] == observed.stateful_sets[number]]
-        replicas, updated, available_ = len(pods), 0, sum(pod.ready for pod in pods)
+        replicas = len(pods)
+        updated = 0
+        available_ = sum(pod.ready for pod in pods)
     return {
         "replicas": replicas,
         "updatedReplicas": updated,
@@ -93,7 +97,8 @@ def at_risk_conditions(observed: Workload) -> tuple[Condition, ...]:
 
 def config_complete(skipped: Iterable[Skipped], what: str, more: Sequence[SpecFinding] = ()) -> Condition:
     """Return the ConfigurationComplete condition, which lists the skipped resources and the errors in `more`."""
-    excluded, errors = list(skipped), [finding for finding in more if finding.error]
+    excluded = list(skipped)
+    errors = [finding for finding in more if finding.error]
     found = (*errors, *(item.finding for item in excluded))
     if not found:
         return Condition(COMPLETE, "True", "NothingLeftOut", f"Every selected {what} is in the configuration")
@@ -115,7 +120,8 @@ def combine_plans(plan: Plan, other: Plan | None) -> Plan:
     if other is None:
         return plan
     dues = [due for due in (plan.requeue_after, other.requeue_after) if due is not None]
-    steps, reasons = (*plan.steps, *other.steps), (*plan.reasons, *other.reasons)
+    steps = (*plan.steps, *other.steps)
+    reasons = (*plan.reasons, *other.reasons)
     return replace(plan, steps=steps, reasons=reasons, requeue_after=min(dues, default=None))
 
 

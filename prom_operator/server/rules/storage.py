@@ -79,7 +79,8 @@ def expand_pvcs(observed: Workload) -> Plan | None:
 
 def desired_moves(observed: Workload) -> dict[str, Move]:
     """Return the moves by StatefulSet name. The core records them before it records the edit as accepted."""
-    template, before = observed.pvc_template, observed.accepted_pvc_template
+    template = observed.pvc_template
+    before = observed.accepted_pvc_template
     recorded = recorded_moves(observed.meta.annotations)
     if template is None or not (recorded or before != template):
         return {}

@@ -17,7 +17,8 @@ REPLACING_STUCK_POD = "ReplacingStuckPod"
 
 def replace_stuck_pods(observed: Workload) -> Plan:
     """Delete at most one pod of each shard: one that is not ready, is outdated, and blocks the rollout."""
-    steps, reasons = [], []
+    steps = []
+    reasons = []
     full = full_stateful_sets(observed)
     for shard in observed.shards:
         if shard.number >= observed.shard_count or shard.name in full or (pod := _stuck_pod(shard)) is None:

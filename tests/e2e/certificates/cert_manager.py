@@ -117,7 +117,8 @@ def _crd_files() -> list[Path]:
 
 
 def _manifests() -> Iterator[dict[str, Any]]:
-    now, labels = time.time(), {"app": NAME}
+    now = time.time()
+    labels = {"app": NAME}
     ca = generate_ca(NAME, now)
     served = issue_certificate(ca, Subject(common_name=NAME, names=(f"{NAME}.{NAME}.svc",), server=True), now, 86400)
     container = {

@@ -38,11 +38,13 @@ def await_reason(etcd: Etcd, type_: str, reason: str, text: str = "") -> str:
 
 def test_certificates_are_issued_and_renewed_under_load(etcd: Etcd) -> None:
     """The issuer is an intermediate CA without its root, so ca.crt holds no self-signed certificate."""
-    cluster, namespace = etcd.cluster, etcd.namespace
+    cluster = etcd.cluster
+    namespace = etcd.namespace
     create_ca_issuer(cluster, namespace, "corp", ca("issuing", ca("root")))
     tls = issued_by("corp", validity="1h", names=["*.etcd.example.com", "192.0.2.1", "2001:DB8:0::1"])
     etcd.create(size=3, version=VERSION, storage=STORAGE, tls=tls)
-    pods, expires = restarted(etcd), etcd.read()["status"]["certificatesExpire"]
+    pods = restarted(etcd)
+    expires = etcd.read()["status"]["certificatesExpire"]
     with etcd.clients(secret=CLIENT) as load:
         renew(cluster, namespace, SERVER)
         renew(cluster, namespace, CLIENT)
@@ -81,7 +83,8 @@ def test_certificates_of_users_are_issued_renewed_and_deleted(etcd: Etcd) -> Non
 
 
 def test_new_ca_is_reported_with_a_remedy_that_works(etcd: Etcd) -> None:
-    cluster, namespace = etcd.cluster, etcd.namespace
+    cluster = etcd.cluster
+    namespace = etcd.namespace
     create_ca_issuer(cluster, namespace, "corp", ca("corp"))
     create_ca_issuer(cluster, namespace, "other", ca("other"))
     etcd.create(size=3, version=VERSION, storage=STORAGE, tls=issued_by("corp"))
@@ -97,7 +100,8 @@ def test_new_ca_is_reported_with_a_remedy_that_works(etcd: Etcd) -> None:
 
 
 def test_self_signed_issuer_is_rejected_until_it_is_replaced(etcd: Etcd) -> None:
-    cluster, namespace = etcd.cluster, etcd.namespace
+    cluster = etcd.cluster
+    namespace = etcd.namespace
     issuer = manifest(API, "ClusterIssuer", "selfsigned", spec={"selfSigned": {}})
     tls = {"mode": "CertManager", "issuerRef": {"name": "selfsigned", "kind": "ClusterIssuer"}}
     spec = {"size": 1, "version": VERSION, "storage": STORAGE, "tls": tls}

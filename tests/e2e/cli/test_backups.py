@@ -24,7 +24,8 @@ def restricted(cluster, namespace):
 
 def remove(tour, *applications, volumes=True):
     """Delete the clusters with their snapshot and restore resources, and wait until nothing of them is left."""
-    cluster, namespace = tour.application.cluster, tour.application.namespace
+    cluster = tour.application.cluster
+    namespace = tour.application.namespace
     for kind in (f"{tour.kind_prefix}Snapshot", f"{tour.kind_prefix}Restore"):
         for resource in cluster.list_(V1, kind, namespace):
             cluster.delete(V1, kind, namespace, resource["metadata"]["name"])

@@ -9,7 +9,8 @@ from tests.e2e.restricted import CONTAINER
 from tests.support.cli import RBAC
 from tests.support.cli.reports import Unpacked, results
 
-V1, MONITORING = "data.triad.dev/v1", "monitoring.coreos.com/v1"
+V1 = "data.triad.dev/v1"
+MONITORING = "monitoring.coreos.com/v1"
 SMALL = {"requests": {"cpu": "10m", "memory": "64Mi"}}
 
 
@@ -97,7 +98,8 @@ def test_doctor_names_each_fault_and_passes_once_they_are_fixed(triad, cluster, 
 
 
 def test_report_removes_the_secrets_that_a_crashing_container_prints(triad, cluster, namespace, tmp_path):
-    stored, inline = f"{secrets.token_hex(8)}/+ &", secrets.token_hex(8)
+    stored = f"{secrets.token_hex(8)}/+ &"
+    inline = secrets.token_hex(8)
     script = (
         "import base64, os, sys, time, urllib.parse; value = os.environ['STORED'];"
         "print('helper', 'starts', value, base64.b64encode(b'me:' + value.encode()), urllib.parse.quote_plus(value));"
@@ -125,7 +127,8 @@ def test_report_removes_the_secrets_that_a_crashing_container_prints(triad, clus
     hidden = [stored, stored[:16], inline, *key.splitlines()[1:-2]]
 
     triad("report", "--file", tmp_path / "logs.tar.gz")
-    archive, logs = Unpacked(tmp_path / "logs.tar.gz"), f"namespaces/{namespace}/logs/db-0"
+    archive = Unpacked(tmp_path / "logs.tar.gz")
+    logs = f"namespaces/{namespace}/logs/db-0"
     assert archive.leaks(hidden) == {}
     assert "helper starts [redacted]" in archive[f"{logs}/helper.previous.log"]
     assert "\\x1b[2J" in archive[f"{logs}/helper.previous.log"]

@@ -38,7 +38,8 @@ def uids(application):
 @pytest.mark.parametrize("tour_type", [EtcdTour, PrometheusTour, ElasticsearchTour])
 def test_every_command(triad, workstation, scripts, cluster, namespace, bucket, tmp_path, tour_type):
     tour = tour_type(cluster, namespace)
-    application, name = tour.application, tour.application.name
+    application = tour.application
+    name = tour.application.name
     assert "will be created" in triad("plan", "-f", tour.file).stdout
     tour.create()
     tour.write()

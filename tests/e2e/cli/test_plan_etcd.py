@@ -10,7 +10,8 @@ from tests.e2e.etcd.conftest import V1, V1BETA2, Etcd
 from tests.support.certificates import SERVER, ca, certificate, secret_data
 from tests.support.cli.predictions import Predictions
 
-OLD, NEW = "3.5.35", "3.6.16"
+OLD = "3.5.35"
+NEW = "3.6.16"
 
 
 class Edits:
@@ -34,7 +35,8 @@ class Edits:
 
     def check_blocked(self, reason, **spec):
         """Plan and apply an edit that the operator accepts but does not carry out."""
-        planned, pods = self.plan(self.predictions.triad, **spec), self.pod_uids()
+        planned = self.plan(self.predictions.triad, **spec)
+        pods = self.pod_uids()
         assert (planned["blocked"]["code"], planned["restarts"]) == (reason, [])
         self.manifest = self.edited(**spec)
         self._apply(self.manifest, reason)

@@ -150,7 +150,8 @@ class Search:
     @contextmanager
     def watched(self, index: str, writer: Writer | None = None) -> Iterator[HealthMonitor]:
         """Index documents and poll health every second. The cluster must never turn red or change its UUID."""
-        rest, copies = self.rest(), {"number_of_shards": SHARDS, "number_of_replicas": 1}
+        rest = self.rest()
+        copies = {"number_of_shards": SHARDS, "number_of_replicas": 1}
         rest.ask("PUT", f"/{index}", {"settings": copies}, timeout=60)
         rest.ask("GET", "/_cluster/health?wait_for_status=green&timeout=120s", timeout=150)
         watch = HealthMonitor(rest)

@@ -86,7 +86,8 @@ class PlainWriter(Writer):
 
     def __init__(self, rest: RestClient, index: str) -> None:
         super().__init__()
-        self._rest, self._index = rest, index
+        self._rest = rest
+        self._index = index
         self._session: aiohttp.ClientSession | None = None
 
     async def open(self) -> None:

@@ -111,7 +111,9 @@ class SourceCluster(Search):
 @contextmanager
 def killed_after_each_write(kubeconfig, namespace, folder):
     """Run the operator behind the fault proxy. Yields the list of the writes after which it was killed."""
-    kills, started, over = [], threading.Event(), threading.Event()
+    kills = []
+    started = threading.Event()
+    over = threading.Event()
     # Where a webhook changes a StatefulSet, every start of the operator applies it once, so those kills are limited.
     rules = [
         Rule(Match(verbs=WRITES, resources=resources, times=times, dry_runs=False), Stop())

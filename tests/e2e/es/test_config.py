@@ -61,7 +61,9 @@ CLUSTERS = {
 
 class Config:
     def __init__(self, search, name, spec):
-        self.search, self.name, self.spec = search, name, {"clusterName": search.name, **spec}
+        self.search = search
+        self.name = name
+        self.spec = {"clusterName": search.name, **spec}
 
     def read(self):
         return self.search.cluster.get(V1, KIND, self.search.namespace, self.name)

@@ -39,7 +39,8 @@ def uids(search: Search) -> set[str]:
 
 def empty_plugin() -> str:
     """Return a minimal installable plugin archive in base64."""
-    jar, archive = io.BytesIO(), io.BytesIO()
+    jar = io.BytesIO()
+    archive = io.BytesIO()
     with zipfile.ZipFile(jar, "w") as classes:
         classes.writestr("META-INF/MANIFEST.MF", "Manifest-Version: 1.0\n")
     with zipfile.ZipFile(archive, "w") as plugin:
@@ -92,7 +93,8 @@ def test_the_nodes_of_a_zone_restart_together_while_a_client_indexes(search: Sea
     master = {"name": "m", "count": 1, "roles": ["master"]}
     data = {"name": "d", "count": 4, "roles": ["data"], "zones": ["a", "b"], "zonePlacement": "Preferred"}
     search.create(master, data, maxUnavailable=2)
-    before, ready = uids(search), set[int]()
+    before = uids(search)
+    ready = set[int]()
 
     def restarted() -> State:
         ready.add(len(search.ready()))

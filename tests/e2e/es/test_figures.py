@@ -46,7 +46,8 @@ def test_a_rolling_restart_under_load(search: Search) -> None:
     with search.watched("busy", writer) as watch, search.client() as client, Searcher(client, "busy") as searcher:
         time.sleep(3)
         recovered = recoveries(search)
-        written, began = len(writer.record.acknowledged), time.monotonic()
+        written = len(writer.record.acknowledged)
+        began = time.monotonic()
         away = downtimes(search, lambda: search.edit({**ALL, "podTemplate": EDITED}))
         search.settle()
         took = time.monotonic() - began
@@ -74,7 +75,8 @@ def downtimes(search: Search, begin: Callable[[], None]) -> dict[str, float]:
     away: dict[str, float] = {}
 
     def back() -> State:
-        now, pods = time.monotonic(), search.pods()
+        now = time.monotonic()
+        pods = search.pods()
         for name, uid in before.items():
             pod = pods.get(name)
             replaced = pod is not None and pod["metadata"]["uid"] != uid
@@ -152,7 +154,8 @@ def shard_nodes(search: Search, index: str = "") -> set[str]:
 
 def move_large_index(search: Search) -> None:
     """Move the whole large index to the node that will be removed."""
-    rest, name = search.rest(), "index.routing.allocation.require._name"
+    rest = search.rest()
+    name = "index.routing.allocation.require._name"
     rest.ask("PUT", f"/{LARGE}/_settings", {name: LEAVING})
     eventually(lambda: State(shard_nodes(search, LARGE) == {LEAVING}, f"{shard_nodes(search, LARGE)}"), SETTLED_WITHIN)
     rest.ask("PUT", f"/{LARGE}/_settings", {name: None})

@@ -19,7 +19,8 @@ from tests.e2e.es.test_security import ODD, annotate, put_secret, secret_value, 
 from tests.e2e.es.test_snapshots import await_phase
 from tests.e2e.es.test_upgrade import versions
 
-BEFORE, NEWEST = "2.19.4", "3.4.0"
+BEFORE = "2.19.4"
+NEWEST = "3.4.0"
 NODES = {
     "name": "all",
     "javaOptions": "-XX:TieredStopAtLevel=1",  # halves the CPU time of a start
@@ -55,7 +56,8 @@ def status(search: Search, user: str, password: str, request: str = "GET /_clust
 
 def admin_client(search: Search, folder: Path) -> RestClient:
     """Return a client that presents the admin certificate."""
-    rest, pair = search.rest(), folder / "admin.pem"
+    rest = search.rest()
+    pair = folder / "admin.pem"
     pair.write_bytes(b"".join(secret_value(search, "find-es-admin-tls", key) for key in ("tls.crt", "tls.key")))
     assert isinstance(rest.trusted, ssl.SSLContext)
     rest.trusted.load_cert_chain(pair)
@@ -82,7 +84,8 @@ def check_users(search: Search) -> None:
 def check_ca_rotation(search: Search) -> None:
     """The nodes and the operator change to a new CA without a restart."""
     pods = {pod["metadata"]["uid"] for pod in search.pods().values()}
-    previous, (old,) = served_fingerprint(search), trusted(search)
+    previous = served_fingerprint(search)
+    (old,) = trusted(search)
     annotate(search, rotate_authority="once", drop_former_authority="once")
     eventually(lambda: State(old not in trusted(search), str(search.condition("Progressing"))), 180, "the rotation")
     search.settle()

@@ -32,7 +32,8 @@ def test_a_cluster_with_plain_http_is_recovered_with_its_users_before_kibana_sta
 ):
     make_images(kubeconfig, "elasticsearch-8.19.0-modules")
     spec = {"image": IMAGE.format("8.19.0"), "tls": {"plainHTTP": True}}
-    first, second = PlainSearch(cluster, namespace), PlainSearch(cluster, namespace, "again")
+    first = PlainSearch(cluster, namespace)
+    second = PlainSearch(cluster, namespace, "again")
     schedule = {"name": "yearly", "schedule": "@yearly", "destination": bucket.destination()}
     first.create(NODES | {"count": 2}, snapshots=[schedule], **spec)
     with pytest.raises(RequestError, match="401"):

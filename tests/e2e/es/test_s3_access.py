@@ -23,7 +23,8 @@ from tests.support.oidc import AUDIENCE
 
 pytestmark = pytest.mark.long
 
-BUCKET, NEVER = "backups", "0 3 1 1 *"
+BUCKET = "backups"
+NEVER = "0 3 1 1 *"
 NO_METADATA = {"name": "AWS_EC2_METADATA_DISABLED", "value": "true"}
 JOBS = {"podTemplate": {"spec": {"containers": [{"name": "job", "env": [NO_METADATA]}]}}}
 

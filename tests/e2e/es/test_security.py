@@ -76,7 +76,8 @@ def test_no_request_fails_while_passwords_certificates_and_the_ca_rotate(search:
     assert outcome(search, "app", ODD) == "accepted"
     assert outcome(search, "app", ODD, "/chaos-e2e/_search") == "forbidden"
     assert outcome(search, "app", "wrong") == "unknown"
-    previous, (old,) = served_fingerprint(search), trusted(search)
+    previous = served_fingerprint(search)
+    (old,) = trusted(search)
 
     with search.written_to() as load:
         put_secret(search, "app", password="another")

@@ -18,7 +18,8 @@ from tests.e2e.es.test_opensearch import status
 from tests.support.cli import Triad
 from tests.support.es.sources import ECK_API, PASSWORD, SOURCES
 
-INDEX, IDLE_INDEX = "load", "archive"
+INDEX = "load"
+IDLE_INDEX = "archive"
 WATERMARK = "cluster.routing.allocation.disk.watermark"
 PRELOADED = 90_000
 
@@ -113,7 +114,8 @@ def preload(search, client):
 
 def transport_certificate(pod):
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-    context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+    context.check_hostname = False
+    context.verify_mode = ssl.CERT_NONE
     with socket.create_connection((pod["status"]["podIP"], 9300), 5) as plain, context.wrap_socket(plain) as connection:
         return connection.getpeercert(binary_form=True)
 
@@ -123,12 +125,14 @@ def transport_certificate(pod):
 def test_a_cluster_is_taken_over_although_the_operator_is_killed_after_each_write(
     kind, cluster, namespace, kubeconfig, kubectl, tmp_path
 ):
-    search, triad = started(kind, cluster, namespace, kubeconfig), Triad(kubeconfig)
+    search = started(kind, cluster, namespace, kubeconfig)
+    triad = Triad(kubeconfig)
     manifest, commands = migrated(search, triad, tmp_path)
     if search.is_eck:
         search.publish_desired_nodes()
     release(kubectl, commands)
-    before, first = identity(search), {pod["metadata"]["uid"] for pod in search.source_pods()}
+    before = identity(search)
+    first = {pod["metadata"]["uid"] for pod in search.source_pods()}
     certificates = set(map(transport_certificate, search.source_pods()))
 
     (planned,) = triad.json("plan", "-n", namespace, "-f", manifest)["resources"]
@@ -190,9 +194,11 @@ def test_a_cluster_is_taken_over_although_the_operator_is_killed_after_each_writ
 def test_the_source_is_untouched_until_it_lets_go_and_can_take_its_pods_back(
     cluster, namespace, kubeconfig, kubectl, tmp_path
 ):
-    search, triad = started("eck", cluster, namespace, kubeconfig), Triad(kubeconfig)
+    search = started("eck", cluster, namespace, kubeconfig)
+    triad = Triad(kubeconfig)
     manifest, commands = migrated(search, triad, tmp_path)
-    before, original = identity(search), search.get("StatefulSet", "search-es-default")["metadata"]["uid"]
+    before = identity(search)
+    original = search.get("StatefulSet", "search-es-default")["metadata"]["uid"]
     document = yaml.safe_load(manifest.read_text())
     cluster.apply({**document, "spec": {**document["spec"], "clusterName": "another"}}, namespace)
     await_condition(search, "Accepted", "SourceMismatch")

@@ -129,7 +129,8 @@ def test_single_master_elects_itself_after_the_upgrade_from_6_to_7(search: Searc
     """No other node remembers the voting configuration. TLS is off, as in most 6.x clusters."""
     images(kubeconfig, *UPGRADE_PATH[:2])
     search.create({"name": "all", "count": 1}, version=UPGRADE_PATH[0], tls={"mode": "Off"})
-    uuid, rest = search.uuid(), search.rest()
+    uuid = search.uuid()
+    rest = search.rest()
     assert rest.login is None
     rest.ask("PUT", "/kept", {"settings": {"number_of_replicas": 0}}, timeout=60)
     rest.ask("PUT", "/kept/_doc/7", {"number": 7})

@@ -17,7 +17,9 @@ from tests.support.clients.load import Load, Mix
 from tests.support.clients.tls import tls_dial
 from tests.support.operator_process import OutsideOperator
 
-V1, V1BETA2, V1BETA1 = "data.triad.dev/v1", "etcd.database.coreos.com/v1beta2", "etcd.coreos.com/v1beta1"
+V1 = "data.triad.dev/v1"
+V1BETA2 = "etcd.database.coreos.com/v1beta2"
+V1BETA1 = "etcd.coreos.com/v1beta1"
 CLIENT_PORT = 2379
 SETTLED_WITHIN = 420  # seconds: the scheduler retries an unschedulable pod after 300
 

@@ -96,9 +96,11 @@ def bitnami_source(
     labels = {"app.kubernetes.io/name": "etcd", "app.kubernetes.io/instance": name}
     chart_labels = {**labels, "app.kubernetes.io/managed-by": "Helm", "helm.sh/chart": "etcd-12.0.20"}
     labels["app.kubernetes.io/component"] = "etcd"
-    scheme, domain = "https" if ca else "http", f"{name}-headless.{namespace}.svc.cluster.local"
+    scheme = "https" if ca else "http"
+    domain = f"{name}-headless.{namespace}.svc.cluster.local"
     peers = "https" if auto_peer_tls else scheme
-    service, pods = f"{name}.{namespace}.svc.cluster.local", [f"{name}-{i}" for i in range(size)]
+    service = f"{name}.{namespace}.svc.cluster.local"
+    pods = [f"{name}-{i}" for i in range(size)]
     key = rsa.generate_private_key(65537, 2048).private_bytes(
         Encoding.PEM, PrivateFormat.TraditionalOpenSSL, NoEncryption()
     )
@@ -189,8 +191,10 @@ def bitnami_source(
 def coreos_source(name: str, namespace: str, version: str, *, ca: KeyPair | None = None) -> Source:
     """Return three bare pods with emptyDirs that are never restarted, with static TLS if there is a CA."""
     labels = {"app": "etcd", "etcd_cluster": name}
-    scheme, domain = "https" if ca else "http", f"{name}.{namespace}.svc"
-    service, names = f"{name}-client.{namespace}.svc", [f"{name}-{suffix}" for suffix in ("x7k2p9", "4bqzv8", "m5tw6d")]
+    scheme = "https" if ca else "http"
+    domain = f"{name}.{namespace}.svc"
+    service = f"{name}-client.{namespace}.svc"
+    names = [f"{name}-{suffix}" for suffix in ("x7k2p9", "4bqzv8", "m5tw6d")]
     flags = {
         "data-dir": "/var/etcd/data",
         "listen-peer-urls": f"{scheme}://0.0.0.0:2380",
@@ -198,7 +202,8 @@ def coreos_source(name: str, namespace: str, version: str, *, ca: KeyPair | None
         "initial-cluster": ",".join(f"{pod}={scheme}://{pod}.{domain}:2380" for pod in names),
         "initial-cluster-token": namespace,
     }
-    secrets, mounted = [], {}
+    secrets = []
+    mounted = {}
     if ca is not None:
         hosts = (f"*.{domain}", f"*.{domain}.cluster.local", service)
         for role, prefix in (("peer", "peer-"), ("server", ""), ("etcd-client", None)):

@@ -70,7 +70,8 @@ def add_unmanaged(etcd: Etcd, url: str) -> int:
 
     etcd rejects this until all members have been connected for a while.
     """
-    pod, ids = leader(etcd), list[int]()
+    pod = leader(etcd)
+    ids = list[int]()
 
     def added() -> State:
         try:
@@ -88,7 +89,8 @@ def remove(etcd: Etcd, pod: str) -> None:
 
     etcd rejects this until all members have been connected for a while.
     """
-    id_, through = status(etcd, pod).member_id, next(p for p in etcd.pods() if p != pod)
+    id_ = status(etcd, pod).member_id
+    through = next(p for p in etcd.pods() if p != pod)
 
     def removed() -> State:
         try:

@@ -24,7 +24,8 @@ from tests.e2e.etcd.test_tls import read_secret
 from tests.e2e.installed import Installed
 from tests.support.servers import program
 
-FIRST, SECOND = "open-sesame-1", "open-sesame-2"
+FIRST = "open-sesame-1"
+SECOND = "open-sesame-2"
 TIMEOUT_SECONDS = 30  # seconds: password hashing is deliberately slow, more so on a busy machine
 
 

@@ -84,7 +84,8 @@ def test_the_window_follows_the_cluster(etcd: Etcd, bucket: Bucket) -> None:
 
     etcd.settle(3, lambda: etcd.ready() == 3 and all(map(pod_is_ready, streamers(etcd))))
     await_reason(etcd, "Streaming", STREAM_CONDITION)
-    stored, reported = bucket.objects(), etcd.read()["status"]["continuousBackup"]
+    stored = bucket.objects()
+    reported = etcd.read()["status"]["continuousBackup"]
     for _ in range(3):
         await_idle_reconcile(etcd)
     assert (bucket.objects(), etcd.read()["status"]["continuousBackup"]) == (stored, reported), "nothing when idle"

@@ -18,7 +18,8 @@ from deploy.local.images.mirror import MIRROR
 from tests.e2e.etcd.conftest import Etcd, LocalOperator
 from tests.e2e.installed import Installed
 
-OLD, NEW = "3.5.35", "3.6.16"
+OLD = "3.5.35"
+NEW = "3.6.16"
 VOLUMES = {
     "persistentVolumeClaimSpec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "256Mi"}}}
 }

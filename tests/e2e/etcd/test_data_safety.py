@@ -73,7 +73,8 @@ def test_imported_restore_does_not_run_again(etcd, bucket):
 
 
 def test_recreated_pvc_that_binds_slowly_keeps_its_data(etcd, bucket, operator):
-    cluster, namespace = etcd.cluster, etcd.namespace
+    cluster = etcd.cluster
+    namespace = etcd.namespace
     etcd.create(
         size=1, version=VERSION, storage=STORAGE, snapshots=schedules(bucket), recovery={"quorumLoss": "Rebuild"}
     )
@@ -152,7 +153,8 @@ def test_lost_member_is_replaced_while_an_edit_is_invalid(etcd, operator):
     operator.reinstall()
 
     def replaced():
-        reported, ready = etcd.read()["status"]["readyMembers"], etcd.ready()
+        reported = etcd.read()["status"]["readyMembers"]
+        ready = etcd.ready()
         is_new = member_ids().get("db-1", before["db-1"]) != before["db-1"]
         words = f"{ready} pods are ready; the status says {reported} and {etcd.condition('Degraded')['reason']}"
         return State(is_new and reported == ready == 3, words)

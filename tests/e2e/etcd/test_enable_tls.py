@@ -79,7 +79,8 @@ def test_clients_move_to_tls_without_losing_a_write(etcd: Etcd, bucket: Bucket, 
         await_backups(etcd)
     assert (plaintext_ports(etcd), etcd.condition("AtRisk")) == (set(), {})
 
-    cluster_id, spec = etcd.read()["status"]["clusterId"], etcd.read()["spec"]
+    cluster_id = etcd.read()["status"]["clusterId"]
+    spec = etcd.read()["spec"]
     kubectl("delete", "-n", etcd.namespace, "etcdclusters.data.triad.dev/db", "--cascade=foreground")
     etcd.create(**spec | {"tls": {"mode": "Own"}, "snapshots": []})
     assert (etcd.read()["status"]["clusterId"], plaintext_ports(etcd)) == (cluster_id, set())
@@ -110,7 +111,8 @@ def test_switch_survives_losses_with_authentication(etcd: Etcd, kubectl: Kubectl
 
 @pytest.mark.long
 def test_ephemeral_members_gain_peer_tls_without_accepting_plaintext_clients(etcd: Etcd) -> None:
-    ca, names = generate_ca("corp", time.time()), (f"*.db.{etcd.namespace}.svc", f"db-client.{etcd.namespace}.svc")
+    ca = generate_ca("corp", time.time())
+    names = (f"*.db.{etcd.namespace}.svc", f"db-client.{etcd.namespace}.svc")
     for role in ("peer", "server", "client"):
         subject = Subject(common_name=role, names=names, server=True, client=True)
         pair = issue_certificate(ca, subject, time.time(), 7200)

@@ -8,7 +8,8 @@ from deploy.install.waiting import State, eventually
 from tests.e2e.etcd.conftest import Etcd, LocalOperator
 from tests.e2e.installed import Installed
 
-OLD, NEW = "3.5.35", "3.6.16"
+OLD = "3.5.35"
+NEW = "3.6.16"
 STORAGE = {"size": "1Gi"}
 
 

@@ -29,7 +29,9 @@ from tests.support.certificates import CLIENT, SERVER, ca, certificate, secret_d
 from tests.support.clients.connection import Dial
 from tests.support.clients.load import Load, Mix
 
-RELEASE, ROOT_PASSWORD, APP = "etcd", "s3cret-root", ("app", "s3cret-app")
+RELEASE = "etcd"
+ROOT_PASSWORD = "s3cret-root"
+APP = ("app", "s3cret-app")
 LOGIN = {"rootPasswordSecret": {"name": RELEASE, "key": PASSWORD_KEY}}
 LIGHT = Mix(writes_per_second=10, writers=2, registers=1, counters=1, readers=1, watchers=1, compact_seconds=0)
 
@@ -38,7 +40,9 @@ def test_bitnami_release_is_imported_and_then_secured(etcd: Etcd, bucket: Bucket
     source = bitnami_source(RELEASE, etcd.namespace, "3.5.35", password=ROOT_PASSWORD)
     target = source.start(etcd.cluster, etcd.namespace)
     root = enable_auth(Etcdctl(f"http://{target}"))
-    members, objects, auth_status = root.members(), identities(etcd, source), root("auth", "status")
+    members = root.members()
+    objects = identities(etcd, source)
+    auth_status = root("auth", "status")
 
     with Load(Dial((target,), login=APP), LIGHT):
         begin(etcd, source, "3.5.35", auth=LOGIN, snapshots=schedules(bucket))
@@ -79,7 +83,8 @@ def test_bitnami_release_is_imported_and_then_secured(etcd: Etcd, bucket: Bucket
 def test_bitnami_release_with_tls_is_imported(etcd: Etcd, bucket: Bucket, tmp_path: Path) -> None:
     authority = ca("corp")
     source = bitnami_source(RELEASE, etcd.namespace, "3.6.16", password=ROOT_PASSWORD, ca=authority)
-    target, (tls, files) = source.start(etcd.cluster, etcd.namespace), issue(etcd, source, authority)
+    target = source.start(etcd.cluster, etcd.namespace)
+    (tls, files) = issue(etcd, source, authority)
     root = enable_auth(with_tls(Etcdctl(f"http://{target}"), files, tmp_path))
     objects = identities(etcd, source)
 
@@ -106,10 +111,13 @@ def test_coreos_pods_are_imported(etcd: Etcd, bucket: Bucket, tmp_path: Path, se
     authority = ca("corp") if secured else None
     source = coreos_source("old", etcd.namespace, "3.5.35", ca=authority)
     target = source.start(etcd.cluster, etcd.namespace)
-    tls, dial, client = PLAIN, Dial((target,)), Etcdctl(f"http://{target}")
+    tls = PLAIN
+    dial = Dial((target,))
+    client = Etcdctl(f"http://{target}")
     if authority is not None:
         tls, files = issue(etcd, source, authority)
-        dial, client = tls_dial(target, source, files), with_tls(client, files, tmp_path)
+        dial = tls_dial(target, source, files)
+        client = with_tls(client, files, tmp_path)
     objects = identities(etcd, source)
 
     with Load(dial, LIGHT):

@@ -49,7 +49,8 @@ def test_v1beta1_cluster_without_volumes_upgrades_to_a_current_version_under_loa
 
 @pytest.mark.long
 def test_v1beta1_backup_restores_to_a_new_cluster_of_the_same_version(etcd_v1beta1: Etcd, bucket: Bucket) -> None:
-    etcd, backup = etcd_v1beta1, v1beta1_backup(etcd_v1beta1, bucket)
+    etcd = etcd_v1beta1
+    backup = v1beta1_backup(etcd_v1beta1, bucket)
     etcd.create(size=1, version=UPGRADE_PATH[0], backup=backup)
     revision = keys_of(etcd).put("kept", "since 2017")
     eventually(lambda: State(f"_{revision:016x}_" in "".join(bucket.objects()), "not backed up yet"), 120)

@@ -60,7 +60,8 @@ def recovery(etcd: Etcd) -> dict[str, Any]:
 
 def test_snapshot_is_restored_in_place_while_clients_are_connected(etcd: Etcd, bucket: Bucket) -> None:
     etcd.create(size=3, version=VERSION, storage=STORAGE, tls=PLAIN, snapshots=schedules(bucket))
-    keys, before = keys_of(etcd), etcd.member_ids()
+    keys = keys_of(etcd)
+    before = etcd.member_ids()
     keys.put("kept", "before")
     taken = ask(etcd, "EtcdSnapshot", "one", clusterName=etcd.name)
     keys.put("kept", "after")
@@ -267,7 +268,8 @@ def test_a_new_cluster_starts_from_the_last_snapshot_before_a_revision(etcd: Etc
 
 def test_modified_snapshot_stops_no_member(etcd: Etcd, bucket: Bucket) -> None:
     etcd.create(size=1, version=VERSION, storage=STORAGE, tls=PLAIN, snapshots=schedules(bucket))
-    members, pods = etcd.member_ids(), {p["metadata"]["uid"] for p in etcd.pods().values()}
+    members = etcd.member_ids()
+    pods = {p["metadata"]["uid"] for p in etcd.pods().values()}
     taken = ask(etcd, "EtcdSnapshot", "one", clusterName=etcd.name)
     bucket.damage(taken["key"])
     failed = ask(etcd, "EtcdRestore", "back", done="Failed", clusterName=etcd.name)
@@ -314,7 +316,8 @@ def lose_quorum(etcd: Etcd) -> None:
 
 def test_lost_quorum_is_reported_and_rebuilt_only_if_allowed(etcd: Etcd) -> None:
     etcd.create(size=3, version=VERSION, storage=STORAGE, tls=PLAIN)
-    keys, first = keys_of(etcd), etcd.member_ids()
+    keys = keys_of(etcd)
+    first = etcd.member_ids()
     keys.put("kept", "yes")
     lose_quorum(etcd)
     time.sleep(15)

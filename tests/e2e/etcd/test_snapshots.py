@@ -45,7 +45,8 @@ def test_snapshots_continue_without_the_operator(
     etcd.create(size=1, version=VERSION, snapshots=scheduled(bucket))
     await_reason(etcd, "Verified")
     operator.uninstall()
-    recorded, before = etcd.read()["status"], bucket.manifests()[-1]
+    recorded = etcd.read()["status"]
+    before = bucket.manifests()[-1]
     eventually(
         lambda: State(bucket.manifests()[-1]["time"] > before["time"] and len(bucket.manifests()) == 2, "none yet"),
         TAKEN_WITHIN, "a snapshot without the operator",

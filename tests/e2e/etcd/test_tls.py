@@ -81,7 +81,8 @@ def trusted(etcd: Etcd) -> set[str]:
 
 def test_clients_need_a_certificate_and_cannot_connect_as_peers(etcd: Etcd) -> None:
     etcd.create(size=3, version=VERSION, storage=STORAGE, tls={})  # TLS is the default
-    own, ca = read_secret(etcd, CLIENT), read_secret(etcd, "db-ca")
+    own = read_secret(etcd, CLIENT)
+    ca = read_secret(etcd, "db-ca")
     await_access(etcd, grpc.ssl_channel_credentials(own["ca.crt"], own["tls.key"], own["tls.crt"]))
     assert not has_access(etcd, None)
     assert not has_access(etcd, grpc.ssl_channel_credentials(own["ca.crt"]))
@@ -103,10 +104,8 @@ def test_clients_need_a_certificate_and_cannot_connect_as_peers(etcd: Etcd) -> N
 @pytest.mark.long
 def test_certificate_renewal_restarts_no_pod(etcd: Etcd) -> None:
     etcd.create(size=3, version=VERSION, storage=STORAGE, tls={"mode": "Own"})
-    before, pods = (
-        {name: parse_certificate(read_secret(etcd, name)["tls.crt"]).fingerprint for name in LEAVES},
-        restarted(etcd),
-    )
+    before = {name: parse_certificate(read_secret(etcd, name)["tls.crt"]).fingerprint for name in LEAVES}
+    pods = restarted(etcd)
     with etcd.clients(secret=CLIENT) as load:
         for name in LEAVES:
             etcd.cluster.delete("v1", "Secret", etcd.namespace, name)

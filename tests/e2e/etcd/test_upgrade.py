@@ -18,7 +18,9 @@ from tests.e2e.etcd.conftest import CLIENT_PORT, Etcd
 
 STORAGE = {"size": "1Gi"}
 UPGRADE_PATH = ("3.4.23", "3.5.35", "3.6.16", "3.7.3")
-OLD, NEW, MISSING = "3.5.35", "3.6.16", "3.6.99"
+OLD = "3.5.35"
+NEW = "3.6.16"
+MISSING = "3.6.99"
 LONGEST_GAP = 10.0  # seconds, over fifteen restarts; test_figures.py has a stricter limit for three
 FAILED = 0.001  # of all requests, after a retry
 

@@ -18,12 +18,16 @@ from tests.support.cli import install_user_roles
 from tests.support.crds import await_crd
 
 EXAMPLE = ROOT / "deploy/examples/postgres"
-API_VERSION, KIND = "example.triad.dev/v1", "PostgresCluster"
+API_VERSION = "example.triad.dev/v1"
+KIND = "PostgresCluster"
 
 
 class Postgres:
     def __init__(self, cluster, namespace, folder, name="db"):
-        self.cluster, self.namespace, self.folder, self.name = cluster, namespace, folder, name
+        self.cluster = cluster
+        self.namespace = namespace
+        self.folder = folder
+        self.name = name
 
     def named(self, name):
         return Postgres(self.cluster, self.namespace, self.folder, name)
@@ -106,7 +110,9 @@ class Postgres:
     def writing(self):
         """Yield the IDs of the committed rows. Like a connection pool, it reconnects only when its session ends."""
         self.query("CREATE TABLE IF NOT EXISTS numbers (id bigint PRIMARY KEY)")
-        committed, stop, ids = [], threading.Event(), count(max(self.rows(), default=0) + 1)
+        committed = []
+        stop = threading.Event()
+        ids = count(max(self.rows(), default=0) + 1)
 
         def write():
             while not stop.wait(0.1):

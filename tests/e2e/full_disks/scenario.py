@@ -61,8 +61,10 @@ class Application(ABC):
     """Those of a write that is not acknowledged."""
 
     def __init__(self, cluster, namespace):
-        self.cluster, self.namespace = cluster, namespace
-        self.acknowledged, self._written = set(), 0
+        self.cluster = cluster
+        self.namespace = namespace
+        self.acknowledged = set()
+        self._written = 0
 
     @abstractmethod
     def write(self, number):
@@ -99,7 +101,8 @@ class Application(ABC):
 
     def fill(self, *pods, seconds=REPORTED_WITHIN_SECONDS):
         """Keep the volumes full and keep writing, until the status names them all."""
-        volumes, began = [self.volume(pod) for pod in pods], time.monotonic()
+        volumes = [self.volume(pod) for pod in pods]
+        began = time.monotonic()
 
         def reported():
             for volume in volumes:

@@ -5,16 +5,20 @@ from tests.e2e.es.conftest import KIND, V1, Search
 from tests.e2e.es.rest_client import RequestError
 from tests.e2e.full_disks import scenario
 
-MASTER, DATA = {"name": "a", "count": 1}, {"name": "b", "count": 1, "roles": ["data"]}
+MASTER = {"name": "a", "count": 1}
+DATA = {"name": "b", "count": 1, "roles": ["data"]}
 
 
 class ElasticsearchApplication(scenario.Application):
-    api_version, kind, name = V1, KIND, "find"
+    api_version = V1
+    kind = KIND
+    name = "find"
     errors = (RequestError, OSError)
 
     def __init__(self, cluster, namespace, *node_sets):
         super().__init__(cluster, namespace)
-        self.node_sets, self.search = node_sets, Search(cluster, namespace)
+        self.node_sets = node_sets
+        self.search = Search(cluster, namespace)
         self.search.create(*self.sized("300Mi"))
         self.pvcs = {pod: pvc for pod in self.search.pods() for pvc in self.search.claims() if pvc.endswith(pod)}
         self.rest = self.search.rest()

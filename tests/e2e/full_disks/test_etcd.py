@@ -12,7 +12,9 @@ VALUE = bytes(200_000)  # large, so that the database soon needs new blocks
 
 
 class EtcdApplication(scenario.Application):
-    api_version, kind, name = V1, "EtcdCluster", "db"
+    api_version = V1
+    kind = "EtcdCluster"
+    name = "db"
     errors = (grpc.RpcError,)
 
     def __init__(self, cluster, namespace):

@@ -27,7 +27,9 @@ def storage(size, storage_class):
 class PrometheusApplication(scenario.Application):
     """A write counts as acknowledged when every replica has acknowledged it."""
 
-    api_version, kind, name = GROUP, "Prometheus", "p"
+    api_version = GROUP
+    kind = "Prometheus"
+    name = "p"
     errors = (OSError,)
 
     def __init__(self, cluster, namespace, storage_class="standard"):
@@ -40,7 +42,8 @@ class PrometheusApplication(scenario.Application):
         self.server.wait(2)
 
     def write(self, number, padding=PADDING_SERIES):
-        body, failures = request_body(number, "item", *(f"padding_{n}" for n in range(padding))), []
+        body = request_body(number, "item", *(f"padding_{n}" for n in range(padding)))
+        failures = []
         addresses = {pod["metadata"]["name"]: pod["status"].get("podIP") for pod in self.server.pods()}
         for pod in self.pvcs:
             try:

@@ -20,7 +20,9 @@ class RemoteWriter(Writer):
 
     def __init__(self, url: str, metric: str, read: Callable[[], set[int]]) -> None:
         super().__init__()
-        self._url, self._metric, self._read = url, metric, read
+        self._url = url
+        self._metric = metric
+        self._read = read
 
     async def open(self) -> None:
         """Every request opens its own connection, so that all replicas receive samples."""

@@ -43,10 +43,13 @@ class ElasticsearchNodes(Application):
 
     @contextmanager
     def load(self) -> Iterator[Clients]:
-        rest, index = self.search.rest(), f"load-{os.urandom(2).hex()}"
+        rest = self.search.rest()
+        index = f"load-{os.urandom(2).hex()}"
         rest.ask("PUT", f"/{index}", {"settings": {"number_of_shards": 3, "number_of_replicas": 1}}, timeout=60)
         rest.ask("GET", "/_cluster/health?wait_for_status=green&timeout=120s", timeout=150)
-        writer, watch, uuid = PlainWriter(rest, index), HealthMonitor(rest), self.search.uuid()
+        writer = PlainWriter(rest, index)
+        watch = HealthMonitor(rest)
+        uuid = self.search.uuid()
         writer.period = 0.1
         watch.start()
         try:
@@ -94,7 +97,8 @@ def test_drains_take_one_node_at_a_time(scenarios: Scenarios, elasticsearch: Ela
 
 
 def test_masters_are_rebalanced_after_a_drain(scenarios: Scenarios, elasticsearch: ElasticsearchNodes) -> None:
-    search, workers = elasticsearch.search, scenarios.workers
+    search = elasticsearch.search
+    workers = scenarios.workers
 
     def workers_with_masters() -> set[str]:
         return {pod["spec"].get("nodeName") for name, pod in search.pods().items() if "-es-m-" in name} - {None}

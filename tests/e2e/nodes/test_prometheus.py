@@ -73,7 +73,8 @@ def test_every_worker_is_drained(scenarios: Scenarios) -> None:
 
 
 def test_a_replica_leaves_the_worker_that_runs_both(scenarios: Scenarios) -> None:
-    server, workers = scenarios.application, scenarios.workers
+    server = scenarios.application
+    workers = scenarios.workers
     assert isinstance(server, PrometheusReplicas)
     first, second = server.pods()
     others = [name for name in workers.names() if name != first["spec"]["nodeName"]]

@@ -16,7 +16,8 @@ def test_a_member_returns_to_a_drained_worker(cluster, workers, namespace):
         workers.drain(workers.names()[0])
         workers.kubectl("uncordon", workers.names()[0])
         etcd.settle(SIZE, lambda: etcd.condition("Balanced").get("reason") == "NodeCrowded")
-        pods, members = uids(), etcd.member_ids()
+        pods = uids()
+        members = etcd.member_ids()
         with scenarios.under_load("rebalancing"):
             etcd.edit(rebalancing="Move")
             etcd.settle(SIZE, lambda: set(scenarios.members_by_worker()) == set(workers.names()))

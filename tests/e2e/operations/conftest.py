@@ -24,7 +24,9 @@ class StepKiller(Proxy):
 
     def __init__(self, access):
         super().__init__(access)
-        self.kills, self._requests, self._calls = [], set(), set()
+        self.kills = []
+        self._requests = set()
+        self._calls = set()
 
     async def _forward(self, request, info, body, faults):
         if self._is_new_step(request, info, body):
@@ -47,7 +49,9 @@ class StepKiller(Proxy):
 
 @contextmanager
 def killed_after_each_step(module, kubeconfig, namespace, folder):
-    started, over, proxy = threading.Event(), threading.Event(), []
+    started = threading.Event()
+    over = threading.Event()
+    proxy = []
     log = ROOT / ".out" / "outside" / f"{namespace}.{module}.log"
     log.parent.mkdir(parents=True, exist_ok=True)
 

@@ -65,7 +65,8 @@ def await_condition(search, type_, reason, seconds=300):
 
 def move(search, count, other_class):
     """Return the numbers of nodes that Elasticsearch reported during the move, and its colors."""
-    uuid, samples = search.uuid(), set()
+    uuid = search.uuid()
+    samples = set()
 
     def moved():
         samples.add(search.answers())
@@ -104,7 +105,8 @@ def test_single_node_with_an_unassigned_replica_moves_in_a_window(search, other_
 
 def test_volume_grows_before_it_fills(search, kill_after_each_step):
     search.create(nodes(1, size="400Mi", maxSize="2Gi"), maintenanceWindows=NEVER)
-    kills, rest = kill_after_each_step("es_operator"), search.rest()
+    kills = kill_after_each_step("es_operator")
+    rest = search.rest()
     settings = {
         "number_of_replicas": 0,
         "translog.flush_threshold_size": "8mb",
@@ -125,7 +127,8 @@ def test_volume_grows_before_it_fills(search, kill_after_each_step):
 
 def test_hibernation_keeps_every_acknowledged_write(search, kill_after_each_step):
     search.create(nodes(3, size="400Mi"))
-    kills, uuid = kill_after_each_step("es_operator"), search.uuid()
+    kills = kill_after_each_step("es_operator")
+    uuid = search.uuid()
     with load(search, 0, 1):
         search.settle()
         search.edit(hibernated=True)
@@ -161,7 +164,8 @@ def expire_certificates(search):
     assert info.not_after < time.time()
     for name in ("find-es-ca", "find-es-http-tls", "find-es-transport-tls"):
         old = search.cluster.get("v1", "Secret", search.namespace, name)["metadata"]["annotations"]
-        pair, annotations = ca, secret_annotations.ca_annotations(info, (info.key_id,), 1, "")
+        pair = ca
+        annotations = secret_annotations.ca_annotations(info, (info.key_id,), 1, "")
         if name != "find-es-ca":
             pair = issue_certificate(ca, Subject(common_name=name), then, YEAR)
             subject = old[secret_annotations.SUBJECT]

@@ -18,7 +18,9 @@ from tests.e2e.installed import Installed
 from tests.support.cli import Triad
 from tests.support.clients.load import Mix
 
-VERSION, MEBIBYTE, YEAR = "3.6.16", 1 << 20, 365 * 86400
+VERSION = "3.6.16"
+MEBIBYTE = 1 << 20
+YEAR = 365 * 86400
 NEVER = [{"schedule": "0 0 29 2 *", "duration": "1m", "timeZone": "Asia/Tokyo"}]
 
 
@@ -45,7 +47,8 @@ def pod_uids(etcd):
 
 def test_members_move_to_smaller_volumes_of_another_class(etcd, other_class, kill_after_each_step):
     etcd.create(size=3, version=VERSION, storage={"size": "2Gi"})
-    kills, sizes = kill_after_each_step("etcd_operator"), set()
+    kills = kill_after_each_step("etcd_operator")
+    sizes = set()
 
     def moved():
         with suppress(grpc.RpcError), grpc.insecure_channel(f"{etcd.address()}:{CLIENT_PORT}") as channel:
@@ -66,7 +69,9 @@ def test_members_move_to_smaller_volumes_of_another_class(etcd, other_class, kil
 def test_volumes_and_quota_grow_before_they_fill(etcd, kill_after_each_step):
     """Past the threshold, the writes would fill the first quota in about four minutes."""
     etcd.create(size=3, version=VERSION, storage={"size": "400Mi", "maxSize": "2Gi"}, maintenanceWindows=NEVER)
-    kills, pods, values = kill_after_each_step("etcd_operator"), pod_uids(etcd), 56 * MEBIBYTE // 200_000
+    kills = kill_after_each_step("etcd_operator")
+    pods = pod_uids(etcd)
+    values = 56 * MEBIBYTE // 200_000
     # A compaction copies the pages that it changes, with their large values, which can fill the quota at once.
     mix = Mix(writes_per_second=20, compact_seconds=0)
     with etcd.clients(mix), grpc.insecure_channel(f"{etcd.address()}:{CLIENT_PORT}") as channel:
@@ -96,7 +101,8 @@ def put(stub, key):
 def test_hibernation_keeps_every_acknowledged_write(etcd, bucket, triad, kill_after_each_step):
     schedule = {"name": "nightly", "schedule": "@daily", "continuous": True, "destination": bucket.destination()}
     etcd.create(size=3, version=VERSION, storage={"size": "1Gi"}, snapshots=[schedule])
-    kills, members = kill_after_each_step("etcd_operator"), etcd.member_ids()
+    kills = kill_after_each_step("etcd_operator")
+    members = etcd.member_ids()
 
     def schedules():
         return [job["spec"].get("suspend") for job in etcd.cluster.list_("batch/v1", "CronJob", etcd.namespace)]
@@ -141,7 +147,8 @@ def expire_certificates(etcd):
     assert info.not_after < time.time()
     for name in ("db-ca", "db-peer-tls", "db-server-tls", "db-client-tls"):
         old = etcd.cluster.get("v1", "Secret", etcd.namespace, name)["metadata"]["annotations"]
-        pair, annotations = ca, secret_annotations.ca_annotations(info, (info.key_id,), 1, "")
+        pair = ca
+        annotations = secret_annotations.ca_annotations(info, (info.key_id,), 1, "")
         if name != "db-ca":
             pair = issue_certificate(ca, Subject(common_name=name), then, YEAR)
             subject = old[secret_annotations.SUBJECT]
@@ -158,7 +165,8 @@ def test_an_upgrade_waits_for_the_window_but_a_repair_does_not(etcd, triad):
     with etcd.clients():
         etcd.edit(version=VERSION)
         eventually(lambda: State(etcd.condition("Ready")["reason"] == "MaintenancePending", ""), 60, "the condition")
-        lost, pods = etcd.member_ids()["db-1"], pod_uids(etcd)
+        lost = etcd.member_ids()["db-1"]
+        pods = pod_uids(etcd)
         etcd.lose_volume("db-1")
 
         def repaired():

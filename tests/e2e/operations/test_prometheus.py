@@ -60,7 +60,9 @@ class Replicas(Server):
 
         Yields a list with the number of replicas that acknowledged each item.
         """
-        acknowledged, accepting, over = {pod: set() for pod in PODS}, [], threading.Event()
+        acknowledged = {pod: set() for pod in PODS}
+        accepting = []
+        over = threading.Event()
         metric = f"item_{os.urandom(2).hex()}"
 
         def write():
@@ -117,7 +119,9 @@ def test_replicas_move_to_smaller_volumes_of_another_class(replicas, other_class
 def test_the_installed_operator_moves_only_what_fits_and_only_in_a_window(replicas, bucket, triad):
     replicas.deploy("1Gi", enableAdminAPI=True)
     replicas.annotate({"triad.dev/maintenance-windows": NEVER, "triad.dev/disruption-budget": "true"})
-    cluster, namespace, pods = replicas.cluster, replicas.namespace, replicas.pod_uids()
+    cluster = replicas.cluster
+    namespace = replicas.namespace
+    pods = replicas.pod_uids()
     spec = {"prometheusName": "p", "destination": bucket.destination()}
     snapshot = {
         "apiVersion": "data.triad.dev/v1",
@@ -159,7 +163,8 @@ def test_a_volume_grows_before_it_fills(replicas, kill_after_each_step):
     """A file in the directory of the WAL stands for samples: Prometheus counts it in the size of the WAL."""
     replicas.deploy("1Gi")
     replicas.annotate({"triad.dev/storage-max-size": "1400Mi", "triad.dev/maintenance-windows": NEVER})
-    kills, pods = kill_after_each_step("prom_operator"), replicas.pod_uids()
+    kills = kill_after_each_step("prom_operator")
+    pods = replicas.pod_uids()
     volume = DataVolume(replicas.cluster, replicas.namespace, f"prometheus-p-db-{PODS[1]}")
     with replicas.clients() as accepting:
         volume.allocate("prometheus-db/wal/ballast", 750 * MEBIBYTE)
@@ -172,7 +177,9 @@ def test_a_volume_grows_before_it_fills(replicas, kill_after_each_step):
 
 def test_hibernation_keeps_every_acknowledged_sample(replicas, bucket, triad, kill_after_each_step):
     replicas.deploy("400Mi", enableAdminAPI=True, persistentVolumeClaimRetentionPolicy={"whenScaled": "Delete"})
-    cluster, namespace, kills = replicas.cluster, replicas.namespace, kill_after_each_step("prom_operator")
+    cluster = replicas.cluster
+    namespace = replicas.namespace
+    kills = kill_after_each_step("prom_operator")
     spec = {"prometheusName": "p", "schedule": "0 0 1 1 *", "destination": bucket.destination()}
     cluster.apply(
         {"apiVersion": "data.triad.dev/v1", "kind": "PrometheusSnapshot", "metadata": {"name": "s"}, "spec": spec},

@@ -31,7 +31,9 @@ def wait_for(etcd, type_, status="True"):
 def test_standby_is_promoted_and_the_old_primary_comes_back(
     cluster, namespace, kubeconfig, bucket, kill_after_each_step
 ):
-    primary, standby, triad = Etcd(cluster, namespace), Etcd(cluster, namespace), Triad(kubeconfig)
+    primary = Etcd(cluster, namespace)
+    standby = Etcd(cluster, namespace)
+    triad = Triad(kubeconfig)
     standby.name = "dr"
     schedule = {"name": "all", "schedule": "@daily", "continuous": True, "destination": bucket.destination()}
     primary.create(**{**SPEC, "size": 1}, snapshots=[schedule])

@@ -5,7 +5,9 @@ from deploy.install.waiting import State, eventually
 from tests.e2e.prom.test_prom import ITSELF, STORAGE, up
 from tests.e2e.recreation import backup
 
-STATEFUL_SET, POD, CLAIM = "prometheus-p", "prometheus-p-0", "prometheus-p-db-prometheus-p-0"
+STATEFUL_SET = "prometheus-p"
+POD = "prometheus-p-0"
+CLAIM = "prometheus-p-db-prometheus-p-0"
 TIMEOUT_SECONDS = 90
 
 
@@ -27,7 +29,8 @@ def get(server, api_version, kind, name):
 
 
 def test_pruned_pvc_keeps_its_pod_until_it_is_rescued(server, kubectl):
-    cluster, namespace = server.cluster, server.namespace
+    cluster = server.cluster
+    namespace = server.namespace
     server.create(storage=STORAGE)
     server.apply("PodMonitor", "itself", ITSELF)
     server.wait()
@@ -73,7 +76,8 @@ def test_pruned_pvc_keeps_its_pod_until_it_is_rescued(server, kubectl):
 
 
 def test_an_invalid_edit_blocks_only_itself(server):
-    cluster, namespace = server.cluster, server.namespace
+    cluster = server.cluster
+    namespace = server.namespace
     server.create()
     server.wait()
     await_condition(server, "Available", "True")

@@ -98,7 +98,8 @@ def test_all_targets_are_up(stack: Server) -> None:
     stack.wait(2)
 
     def all_up() -> State:
-        up, failing = found(stack), down(stack)
+        up = found(stack)
+        failing = down(stack)
         return State(not failing and all(up[job] >= count for job, count in TARGETS.items()), f"{up}; {failing}")
 
     eventually(all_up, UP_WITHIN, "every target")

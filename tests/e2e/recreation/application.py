@@ -7,7 +7,8 @@ from deploy.install.waiting import State, eventually
 from tests.chaos.writer import Writer
 
 V1 = "data.triad.dev/v1"
-SCHEDULE_NAME, SCHEDULE = "often", "@every 20s"
+SCHEDULE_NAME = "often"
+SCHEDULE = "@every 20s"
 REQUEST_SECONDS = 4
 FINISHED_WITHIN_SECONDS = 300
 
@@ -21,7 +22,9 @@ class Application(ABC):
     pod_selector: str
 
     def __init__(self, cluster, namespace, bucket):
-        self.cluster, self.namespace, self.bucket = cluster, namespace, bucket
+        self.cluster = cluster
+        self.namespace = namespace
+        self.bucket = bucket
         self.finished = {}
         """The final status of each snapshot and restore, by kind and name."""
 
@@ -92,7 +95,8 @@ class ApplicationWriter(Writer):
 
     def __init__(self, application, run):
         super().__init__()
-        self._application, self.name = application, run
+        self._application = application
+        self.name = run
 
     async def open(self):
         await self.reconnect()

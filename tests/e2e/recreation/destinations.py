@@ -8,7 +8,8 @@ from deploy.local.images.prebuilt import AZURITE
 from tests.e2e.recreation import backup
 from tests.support.storages import ACCOUNT, ACCOUNT_KEY, age_key, create_container
 
-NAMESPACE, PORT = "e2e-azurite", 10000
+NAMESPACE = "e2e-azurite"
+PORT = 10000
 ENDPOINT = f"http://azurite.{NAMESPACE}.svc:{PORT}/{ACCOUNT}"
 
 
@@ -56,7 +57,8 @@ class Destination:
     """Has what `Application` needs of a bucket. `give_access` prepares a new or recreated namespace."""
 
     def __init__(self, cluster, namespace, *, encrypted):
-        self.cluster, self.namespace = cluster, namespace
+        self.cluster = cluster
+        self.namespace = namespace
         self.key = age_key() if encrypted else ""
 
     def destination(self):
@@ -98,7 +100,9 @@ class Container(Destination):
 class Volume(Destination):
     def __init__(self, cluster, namespace, *, encrypted, name="backups", mode="ReadWriteMany"):
         super().__init__(cluster, namespace, encrypted=encrypted)
-        self.name, self.location, self.url = name, {"volume": {"claimName": name}}, f"pvc://{name}"
+        self.name = name
+        self.location = {"volume": {"claimName": name}}
+        self.url = f"pvc://{name}"
         self._spec = {"accessModes": [mode], "resources": {"requests": {"storage": "512Mi"}}}
 
     def give_access(self):

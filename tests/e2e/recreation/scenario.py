@@ -60,7 +60,8 @@ def _check_intact(application, writers, recovered):
 
 
 def restore_namespace(application):
-    cluster, namespace = application.cluster, application.namespace
+    cluster = application.cluster
+    namespace = application.namespace
     manifests = backup.export(cluster, namespace)
     expected = {f"{kind}/{name}" for kind, name in (*application.finished, (application.kind, application.name))}
     assert expected <= set(map(backup.name_of, manifests))

@@ -71,7 +71,8 @@ def results(report):
 class StreamingEtcd(EtcdApplication):
     def __init__(self, *arguments):
         super().__init__(*arguments)
-        self.more, self.schedule = {}, {"continuous": True, "schedule": "@daily"}
+        self.more = {}
+        self.schedule = {"continuous": True, "schedule": "@daily"}
 
     def spec(self):
         spec = super().spec()

@@ -10,7 +10,9 @@ RESTORED = "restored"
 
 
 class ElasticsearchApplication(Application):
-    api_version, kind, name = V1, KIND, "find"
+    api_version = V1
+    kind = KIND
+    name = "find"
     pod_selector = "app.kubernetes.io/instance=find,app.kubernetes.io/name=elasticsearch"
 
     def __init__(self, cluster, namespace, bucket):

@@ -19,7 +19,9 @@ SIZE = 3
 
 
 class EtcdApplication(Application):
-    api_version, kind, name = V1, "EtcdCluster", "db"
+    api_version = V1
+    kind = "EtcdCluster"
+    name = "db"
     pod_selector = "etcd_cluster=db"
     suspended = False
 

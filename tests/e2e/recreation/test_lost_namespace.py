@@ -17,7 +17,8 @@ OPTIONAL = {"restoreFrom": {"optional": True}}
 
 
 def apply(application, *, optional):
-    metadata, spec = {"name": application.name}, application.spec()
+    metadata = {"name": application.name}
+    spec = application.spec()
     if isinstance(application, PrometheusApplication):
         account(application.cluster, application.namespace)
         application.create_certificate()
@@ -32,7 +33,8 @@ def apply(application, *, optional):
 
 
 def lose_namespace(application):
-    cluster, namespace = application.cluster, application.namespace
+    cluster = application.cluster
+    namespace = application.namespace
     cluster.delete("v1", "Namespace", None, namespace)
     backup.await_gone(cluster, "v1", "Namespace", None, namespace)
     cluster.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}})

@@ -20,7 +20,9 @@ METRIC = "recreation_item"
 class PrometheusApplication(Application):
     """Samples are pushed with OTLP, because Prometheus acknowledges those and not the scraped ones."""
 
-    api_version, kind, name = GROUP, "Prometheus", "p"
+    api_version = GROUP
+    kind = "Prometheus"
+    name = "p"
     pod_selector = "prometheus=p"
 
     def __init__(self, cluster, namespace, bucket):

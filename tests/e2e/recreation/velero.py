@@ -7,7 +7,8 @@ from tests.support.controllers import Controllers
 from tests.support.ports import free_port
 from tests.support.servers import program
 
-API, NAMESPACE = "velero.io/v1", "velero"
+API = "velero.io/v1"
+NAMESPACE = "velero"
 LABELS = {"app": "velero"}
 POD = {"metadata": {"labels": LABELS}, "spec": {"containers": [{"name": "velero", "image": "localhost/velero:local"}]}}
 DEPLOYMENT = {

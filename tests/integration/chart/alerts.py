@@ -22,7 +22,9 @@ class Alerts:
     """Continues for ten minutes what the operators have done since this object was created."""
 
     def __init__(self, folder, ports, target_labels, selected_labels):
-        self._folder, self._ports, self._target = folder, ports, target_labels
+        self._folder = folder
+        self._ports = ports
+        self._target = target_labels
         (folder / "rules.yaml").write_text(RULES.read_text().replace("$TARGET", selector(selected_labels)))
         build_all([BUILDS["prometheus"]])
         self._since, self._before = time.monotonic(), self.scrape()
@@ -41,7 +43,8 @@ class Alerts:
 
     def are_firing(self, *expected):
         """Whether exactly these alerts fire. Each is its name, followed by any controller and resource labels."""
-        minutes, inputs = (time.monotonic() - self._since) / 60, []
+        minutes = (time.monotonic() - self._since) / 60
+        inputs = []
         for series, value in self.scrape().items():
             step = (value - self._before.get(series, 0)) / minutes if "_total{" in series else 0
             inputs.append({"series": series, "values": f"{value:f}+{step:f}x{MINUTES}"})

@@ -25,7 +25,9 @@ class Applications:
     def __init__(self, release):
         release.install()
         release.start(*OPERATORS.values())
-        self.release, self.cluster, self.namespace = release, release.cluster, release.create_namespace()
+        self.release = release
+        self.cluster = release.cluster
+        self.namespace = release.create_namespace()
         release.wait_for("v1", "ServiceAccount", self.namespace, "default")
 
     def apply(self, **edits):

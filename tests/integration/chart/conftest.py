@@ -20,7 +20,8 @@ from tests.support.waiting import eventually
 class Release:
     def __init__(self, kubeconfig, folder, cleanup):
         self.cluster = cleanup.enter_context(closing(Cluster(kubeconfig)))
-        self._folder, self._cleanup = folder, cleanup
+        self._folder = folder
+        self._cleanup = cleanup
         self._processes = []
         self._kubeconfig = f"--kubeconfig={kubeconfig}"
         self.namespace = self.create_namespace()

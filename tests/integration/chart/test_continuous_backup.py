@@ -5,7 +5,8 @@ import json
 from tests.support.cli import Triad
 from tests.support.cli.reports import results
 
-V1, NAME = "data.triad.dev/v1", "db-stream-hourly"
+V1 = "data.triad.dev/v1"
+NAME = "db-stream-hourly"
 SELECTOR = {
     "app.kubernetes.io/name": "etcd-stream",
     "app.kubernetes.io/instance": "db",
@@ -24,13 +25,15 @@ def earlier_deployment():
 
 
 def test_continuous_backup_needs_only_a_permission_that_the_chart_grants(release, kubeconfig):
-    cluster, team = release.cluster, release.create_namespace(**{"pod-security.kubernetes.io/enforce": "restricted"})
+    cluster = release.cluster
+    team = release.create_namespace(**{"pod-security.kubernetes.io/enforce": "restricted"})
     release.install(watchNamespaces=[team])
     role = ("rbac.authorization.k8s.io/v1", "Role", team, f"etcd-operator-{release.namespace}")
     rules = cluster.get(*role)["rules"]
     cluster.patch(*role, {"rules": [rule for rule in rules if rule["resources"] != ["deployments"]]})
     release.start("etcd-operator")
-    resource, spec = (V1, "EtcdCluster", team, "db"), {"size": 1, "version": "3.6.16", "snapshots": [SCHEDULE]}
+    resource = (V1, "EtcdCluster", team, "db")
+    spec = {"size": 1, "version": "3.6.16", "snapshots": [SCHEDULE]}
     cluster.apply({"apiVersion": V1, "kind": "EtcdCluster", "metadata": {"name": "db"}, "spec": spec}, team)
 
     def reason():

@@ -66,8 +66,10 @@ class Stack:
     """The shipped values, limited to the test's Nodes and namespaces."""
 
     def __init__(self, release, nodes, folder):
-        self._release, self._folder = release, folder
-        self.system, self.team = release.create_namespace(), release.create_namespace()
+        self._release = release
+        self._folder = folder
+        self.system = release.create_namespace()
+        self.team = release.create_namespace()
         flags = {"kubelet-service": f"{self.system}/kubelet", "kubelet-selector": nodes.selector}
         flags |= {"kubelet-endpointslice": True, "kubelet-sync-period": "1s"}
         release.install(f"--values={VALUES}", prometheus={"flags": flags}, watchNamespaces=[self.team])
@@ -82,9 +84,13 @@ class Stack:
 
     def revoke(self, verb, resource):
         cluster = self._release.cluster
-        kind, namespace, name = "Role", self.team, f"prom-operator-{self._release.namespace}"
+        kind = "Role"
+        namespace = self.team
+        name = f"prom-operator-{self._release.namespace}"
         if resource == "nodes":
-            kind, namespace, name = "ClusterRole", None, f"prom-operator-kubelet-{self._release.namespace}"
+            kind = "ClusterRole"
+            namespace = None
+            name = f"prom-operator-kubelet-{self._release.namespace}"
         rules = [
             rule | {"resources": [one], "verbs": [v for v in rule["verbs"] if (v, one) != (verb, resource)]}
             for rule in cluster.get(RBAC, kind, namespace, name)["rules"]

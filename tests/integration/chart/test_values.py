@@ -32,7 +32,9 @@ def test_values_reach_each_operator_unless_it_has_its_own(major):
     assert {found["metadata"]["labels"]["cost-center"] for found in rendered} == {"123"}
     budgets = by_name(rendered, "PodDisruptionBudget")
     for name, deployment in by_name(rendered, "Deployment").items():
-        shared, spec, pod = name != "etcd-operator", deployment["spec"], pod_of(rendered, name)
+        shared = name != "etcd-operator"
+        spec = deployment["spec"]
+        pod = pod_of(rendered, name)
         (container,) = pod["containers"]
         options = build_parser(OPERATOR).parse_args(container["args"][1:])
         assert (options.log_level, options.log_format) == ("debug" if shared else "error", "text")

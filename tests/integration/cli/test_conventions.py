@@ -39,7 +39,8 @@ def test_impersonation_uses_the_other_users_rights(triad, kubeconfig, namespace)
 
 
 def test_an_exec_plugin_runs_once_for_all_requests(triad, namespace, tmp_path):
-    config, plugin = yaml.safe_load(Path(triad.kubeconfig).read_text()), Plugin(tmp_path)
+    config = yaml.safe_load(Path(triad.kubeconfig).read_text())
+    plugin = Plugin(tmp_path)
     file = write_kubeconfig(tmp_path / "exec", user=plugin.user(), cluster=config["clusters"][0]["cluster"])
     plugin.issue(config["users"][0]["user"]["token"])
     assert "etcd/orders" in triad("status", "-n", namespace, KUBECONFIG=file).stdout

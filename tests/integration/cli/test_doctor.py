@@ -65,7 +65,8 @@ def test_storage_is_judged_alike_with_and_without_access_to_storage_classes(
 
     eventually(settled, 60)
     apply(manifest("v1", "Secret", "keys", stringData={"other": "x"}))
-    user, admin = results(triad, code=1), results(Triad(kubeconfig), "-n", namespace, code=1)
+    user = results(triad, code=1)
+    admin = results(Triad(kubeconfig), "-n", namespace, code=1)
     for found in (user, admin):
         assert f"warning: StorageClass {namespace} does not allow volume expansion" in found["Storage"]
         assert 'failed: PVC data-1: Pending: storageclass.storage.k8s.io "fast" not found' in found["Storage"]
@@ -85,7 +86,8 @@ def test_storage_is_judged_alike_with_and_without_access_to_storage_classes(
 
 def test_an_operator_without_a_pod_or_a_permission_fails(triad, kubeconfig, namespace, apply):
     shipped = {found["kind"]: found for found in manifests_of(ROOT / "deploy/etcd/deployment.yaml")}
-    deployment, role = shipped["Deployment"], shipped["ClusterRole"]
+    deployment = shipped["Deployment"]
+    role = shipped["ClusterRole"]
     deployment["metadata"]["namespace"] = namespace
     deployment["spec"]["template"]["spec"]["containers"][0]["args"] = ["etcd_operator", "run"]
     rules = [rule for rule in role["rules"] if rule["resources"] != ["cronjobs"]]

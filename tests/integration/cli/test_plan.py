@@ -7,7 +7,8 @@ import yaml
 from common.cli.applications import applications
 from tests.support.cli import Triad
 
-OURS, MONITORING = "data.triad.dev/v1", "monitoring.coreos.com/v1"
+OURS = "data.triad.dev/v1"
+MONITORING = "monitoring.coreos.com/v1"
 PASSWORD = "correct-horse-battery"
 
 

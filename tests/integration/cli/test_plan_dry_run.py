@@ -78,7 +78,8 @@ def test_removed_fields_go_and_those_of_other_managers_stay(kubectl, expect, fla
         "patch", "etcdclusters.data.triad.dev/db", "--type=merge", "--field-manager=triad-cli", "-p", json.dumps(patch)
     )
 
-    by_server, local = expect("admin", etcd(SECOND)), expect("view", etcd(SECOND))
+    by_server = expect("admin", etcd(SECOND))
+    local = expect("view", etcd(SECOND))
     stored = kubectl("apply", "-f", "-", *flags, manifest=etcd(SECOND))
 
     assert (stored["spec"]["size"], stored["spec"]["paused"]) == (5, True)

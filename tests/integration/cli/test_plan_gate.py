@@ -19,7 +19,8 @@ def test_input_that_concerns_no_operator_fails_the_gate(triad):
 
 
 def test_cluster_that_looks_new_in_the_wrong_namespace(kubeconfig, cluster, namespace):
-    triad, edit = Triad(kubeconfig), etcd(namespace, size=1)
+    triad = Triad(kubeconfig)
+    edit = etcd(namespace, size=1)
     cluster.apply(etcd(namespace), namespace)
     for flags in ((), ("-n", "kube-public")):
         done = triad("plan", "-f", "-", *GATE, *flags, stdin=text(edit), code=3)

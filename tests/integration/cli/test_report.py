@@ -175,7 +175,8 @@ def canaries(cluster, namespace, triad):
 
 
 def test_the_archive_has_the_facts_and_no_canary(triad, triad_as, kubeconfig, namespace, canaries, tmp_path):
-    file, folder = tmp_path / "all.tar.gz", f"namespaces/{namespace}"
+    file = tmp_path / "all.tar.gz"
+    folder = f"namespaces/{namespace}"
     done = triad("report", "--file", file)
     archive = Unpacked(file)
     assert archive.leaks(canaries.values()) == {}

@@ -42,7 +42,8 @@ def report(cluster, namespace):
 
 
 def stateful_set(owner, replicas):
-    name, key = owner["metadata"]["name"], f"{owner['kind']}.{owner['apiVersion'].partition('/')[0]}"
+    name = owner["metadata"]["name"]
+    key = f"{owner['kind']}.{owner['apiVersion'].partition('/')[0]}"
     labels = {"app.kubernetes.io/instance": name, "triad.dev/kind": key}
     reference = {
         "apiVersion": owner["apiVersion"],

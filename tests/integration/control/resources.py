@@ -20,7 +20,8 @@ class Database:
     """The resource of one operator in a test's namespace."""
 
     def __init__(self, cluster, name, operator):
-        self.cluster, self.name = cluster, name
+        self.cluster = cluster
+        self.name = name
         self.api_version, self.kind, self._spec = RESOURCES[operator]
 
     def create_resource(self, **spec):

@@ -19,7 +19,8 @@ def until(check, what):
 
 def test_any_kind_is_created_watched_and_repaired(cluster, kubeconfig, namespace, tmp_path, monkeypatch):
     monkeypatch.chdir(Path(__file__).parents[3])
-    name, taken = f"{namespace}-gold", f"{namespace}-taken"
+    name = f"{namespace}-gold"
+    taken = f"{namespace}-taken"
     foreign = cluster.apply({"apiVersion": CLASS[0], "kind": CLASS[1], "metadata": {"name": taken}, "value": 7})
 
     def status(tier):

@@ -18,7 +18,8 @@ class User:
     """Works on one namespace through the official client."""
 
     def __init__(self, cluster, namespace):
-        self.cluster, self.namespace = cluster, namespace
+        self.cluster = cluster
+        self.namespace = namespace
 
     def create(self, resource, name, labels=None, annotations=None, **payload):
         metadata = {"name": name, "namespace": self.namespace, "labels": labels or {}, "annotations": annotations or {}}
@@ -137,7 +138,8 @@ def test_a_legacy_restore_recreated_manually_runs_again(user, operator):
 def test_an_imported_resource_waits_for_its_credentials(user, operator):
     user.create(VAULT.resource, "db", spec={})
     user.await_replicas(VAULT, 1)
-    annotations, key = user.get(VAULT.resource, "db")["metadata"]["annotations"], user.get(CONFIG_MAP, "db-key")
+    annotations = user.get(VAULT.resource, "db")["metadata"]["annotations"]
+    key = user.get(CONFIG_MAP, "db-key")
     user.delete(VAULT.resource, "db")
     user.delete(CONFIG_MAP, "db-key")
     user.delete(STATEFUL_SET, "db")

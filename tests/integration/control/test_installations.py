@@ -30,7 +30,8 @@ class Team:
     """A namespace with an EtcdCluster whose CronJob shows the image of the installation that last wrote it."""
 
     def __init__(self, api, namespace):
-        self.api, self.namespace = api, namespace
+        self.api = api
+        self.namespace = namespace
 
     def create(self):
         secret = {"metadata": {"name": "s3"}, "stringData": {"access-key": "a", "secret-key": "b"}}
@@ -99,7 +100,8 @@ def stop(process):
 def test_the_second_installation_says_why_it_does_not_act_and_manages_its_other_namespace(
     api, team, new_namespace, install
 ):
-    first, second = new_namespace("first"), new_namespace("second")
+    first = new_namespace("first")
+    second = new_namespace("second")
     install(first, "triad:first", team.namespace)
     team.create()
     assert eventually(team.cron_job) == ("triad:first", 1)
@@ -115,7 +117,8 @@ def test_the_second_installation_says_why_it_does_not_act_and_manages_its_other_
 
 
 def test_an_upgrade_keeps_the_resources_and_an_uninstall_hands_them_over(team, new_namespace, install):
-    first, second = new_namespace("first"), new_namespace("second")
+    first = new_namespace("first")
+    second = new_namespace("second")
     acting = install(first, "triad:first", team.namespace)
     team.create()
     eventually(team.cron_job)

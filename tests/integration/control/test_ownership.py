@@ -36,7 +36,8 @@ class Namespace(Database):
         kept = {key: own["metadata"][key] for key in ("name", "labels", "annotations", "ownerReferences")}
         self.cluster.delete("v1", kind, self.name, name)
         self.create(kind, name)
-        path, patch = self.cluster.path("v1", kind, self.name, name), own | {"metadata": kept}
+        path = self.cluster.path("v1", kind, self.name, name)
+        patch = own | {"metadata": kept}
         self.cluster.request("PATCH", path, patch, content_type=APPLY_PATCH, query={"fieldManager": manager})
 
 
@@ -65,7 +66,8 @@ def test_taken_name_is_reported_until_the_object_is_gone(start, space, operator,
 
 @each_operator
 def test_object_that_was_taken_over_outlives_the_resource(start, space, operator):
-    process, name = start(module=f"{operator}_operator"), NAMES[operator]["ConfigMap"]
+    process = start(module=f"{operator}_operator")
+    name = NAMES[operator]["ConfigMap"]
     space.create_resource()
     eventually(lambda: space.condition("Accepted") and space.workloads())
     process.stop()

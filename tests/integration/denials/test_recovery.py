@@ -77,7 +77,8 @@ def test_job_quota_that_stops_a_schedule(applications):
 
 
 def test_missing_permission(applications):
-    cluster, rbac = applications.cluster, "rbac.authorization.k8s.io/v1"
+    cluster = applications.cluster
+    rbac = "rbac.authorization.k8s.io/v1"
     roles = cluster.list_(rbac, "ClusterRole", selector="app.kubernetes.io/instance=triad")
     for role in roles:
         rules = [
@@ -104,7 +105,8 @@ def test_new_resource_with_an_invalid_stateful_set(applications):
 
 def test_new_prometheus_gets_the_default_version_after_denied_writes(applications):
     """Without its annotations and StatefulSet, only the status tells it from a resource of release 0.1.0."""
-    cluster, namespace = applications.cluster, applications.namespace
+    cluster = applications.cluster
+    namespace = applications.namespace
 
     def review(request):
         frozen = request["kind"]["kind"] in ("Prometheus", "StatefulSet") and not request.get("subResource")

@@ -18,7 +18,8 @@ from tests.support.waiting import eventually
 
 ROOT = Path(__file__).parents[3]
 PLURAL = "elasticsearchclusters"
-HUB, OLD = "data.triad.dev", "enterprises.upmc.com"
+HUB = "data.triad.dev"
+OLD = "enterprises.upmc.com"
 
 
 @pytest.fixture(scope="session")

@@ -71,7 +71,8 @@ def test_masters_are_not_added_during_the_first_election(clusters: Clusters) -> 
 
 def test_initial_master_that_never_ran_is_replaced_although_it_has_a_volume(clusters: Clusters) -> None:
     """A StorageClass with Immediate binding provisions the volume before the pod is scheduled."""
-    core, namespace = clusters.core, clusters.namespace
+    core = clusters.core
+    namespace = clusters.namespace
     storage = {"size": "1Gi", "storageClassName": "by-hand"}
     clusters.create("c", version="8.19.0", nodeSets=[{"name": "first", "count": 1, "storage": storage}])
     _there(clusters, "c-es-first")

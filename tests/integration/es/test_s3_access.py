@@ -75,7 +75,9 @@ def test_an_injected_token_is_linked_below_config(tmp_path: Path, variable: str,
 
 
 def test_a_role_claims_the_path_and_a_job_without_one_goes_on(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    key, ours, theirs = SigningKey(), Owner(uid="u-1", cluster_id="c-1"), Owner(uid="u-2", cluster_id="c-2")
+    key = SigningKey()
+    ours = Owner(uid="u-1", cluster_id="c-1")
+    theirs = Owner(uid="u-2", cluster_id="c-2")
     monkeypatch.setenv("AWS_EC2_METADATA_DISABLED", "true")
     with MinIO(tmp_path, jwks=key.jwks) as minio:
         minio.create_bucket("backups")
@@ -97,7 +99,8 @@ async def test_retention_keeps_a_locked_snapshot(tmp_path: Path, monkeypatch: py
     """Elasticsearch is a fake here, so the test writes each snapshot's file."""
     monkeypatch.setattr("es_operator.jobs.repository.POLL_SECONDS", (0.0, 0.0))
     es: Any = Elasticsearch("keys")
-    client, owner = SnapshotClient(es, Version(8, 19, 0)), Owner(uid="u-1", cluster_id="c-1")
+    client = SnapshotClient(es, Version(8, 19, 0))
+    owner = Owner(uid="u-1", cluster_id="c-1")
     with MinIO(tmp_path) as minio:
         minio.create_bucket("backups", lock="ENABLED")
         place = BucketConfig(bucket="backups", endpoint=minio.url, path_style=True, credentials=str(minio.keys))

@@ -16,7 +16,9 @@ from deploy.install.cluster import Cluster
 from tests.support.waiting import eventually
 
 ROOT = Path(__file__).parents[3]
-V1, V1BETA2, V1BETA1 = "data.triad.dev/v1", "etcd.database.coreos.com/v1beta2", "etcd.coreos.com/v1beta1"
+V1 = "data.triad.dev/v1"
+V1BETA2 = "etcd.database.coreos.com/v1beta2"
+V1BETA1 = "etcd.coreos.com/v1beta1"
 MANUAL_CLASS = "by-hand"
 """A StorageClass without a provisioner. Its PVCs bind only to volumes that a test creates."""
 OWNED = (

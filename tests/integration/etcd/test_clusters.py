@@ -192,7 +192,8 @@ def test_actions_are_reported_as_events(etcds: Etcds) -> None:
 @pytest.mark.parametrize("path", sorted(HOSTILE.glob("*.yaml")), ids=lambda p: p.stem)
 def test_hostile_manifests_are_rejected(etcds: Etcds, path: Path) -> None:
     manifest = yaml.safe_load(path.read_text())
-    name, api_version = manifest["metadata"]["name"], manifest["apiVersion"]
+    name = manifest["metadata"]["name"]
+    api_version = manifest["apiVersion"]
     reason = REFUSED_BY_US.get(path.stem)
     if reason is None:
         with pytest.raises(ApiException):

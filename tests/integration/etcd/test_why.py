@@ -12,7 +12,8 @@ POD_MONITOR = ("monitoring.coreos.com/v1", "PodMonitor")
 
 
 def test_why_announces_only_needed_applies_and_escapes_control_characters(etcds, kubeconfig):
-    cluster, namespace = etcds.cluster, etcds.namespace
+    cluster = etcds.cluster
+    namespace = etcds.namespace
 
     def why():
         command = [sys.executable, "-m", "etcd_operator", "why", "--kubeconfig", kubeconfig, "-n", namespace, "db"]

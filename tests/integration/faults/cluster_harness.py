@@ -124,7 +124,8 @@ class ClusterHarness(ABC):
 
     def pending_rollout(self, stateful_set: dict[str, Any]) -> str:
         """Return what is still pending in the StatefulSet's rollout."""
-        spec, status = stateful_set["spec"], stateful_set.get("status", {})
+        spec = stateful_set["spec"]
+        status = stateful_set.get("status", {})
         if status.get("observedGeneration", 0) < stateful_set["metadata"]["generation"]:
             return "the StatefulSet controller has not observed the latest generation"
         if status.get("updatedReplicas", 0) != spec["replicas"]:
@@ -172,7 +173,8 @@ class ClusterHarness(ABC):
         return self.pending_in_status(seen["spec"], status) or await self._pending_objects(self.pods_of(seen["spec"]))
 
     async def _pending_objects(self, size: int) -> str:
-        client, namespace = self.harness.client, self.harness.namespace
+        client = self.harness.client
+        namespace = self.harness.namespace
         pods, _ = await client.list_(POD, namespace, FullObject)
         if any(p.metadata.labels.get(JOB_NAME, "").startswith(f"{NAME}-search-") for p in pods):
             return "the search Job's pod has not been deleted"

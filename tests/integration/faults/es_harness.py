@@ -19,7 +19,8 @@ from tests.support.faults.rules import Rule
 from tests.support.faults.state import State
 from tests.support.servers import S3
 
-SETTINGS, DATA = "/usr/share/elasticsearch/config/elasticsearch.yml", "/usr/share/elasticsearch/data"
+SETTINGS = "/usr/share/elasticsearch/config/elasticsearch.yml"
+DATA = "/usr/share/elasticsearch/data"
 NORMALIZATIONS = {
     r"\buuid-\d+\b": "<cluster>",
     r"(?<=-essnapshot-)[0-9a-f]{8}\b": "<id>",
@@ -37,7 +38,9 @@ class ElasticsearchHarness(ClusterHarness):
     """An Elasticsearch cluster that holds an index with a replica."""
 
     module = "es_operator.operator"
-    kind, snapshot, restore = KIND, v1_snapshot.KIND, v1_restore.KIND
+    kind = KIND
+    snapshot = v1_snapshot.KIND
+    restore = v1_restore.KIND
     replacements = NORMALIZATIONS
 
     def __init__(self, access: ClientConfig, node: str, folder: Path, s3: S3 | None = None) -> None:

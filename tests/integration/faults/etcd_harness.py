@@ -42,7 +42,9 @@ class EtcdHarness(ClusterHarness):
     """An etcd cluster under fault injection."""
 
     module = "etcd_operator.operator"
-    kind, snapshot, restore = KIND, v1_snapshot.KIND, v1_restore.KIND
+    kind = KIND
+    snapshot = v1_snapshot.KIND
+    restore = v1_restore.KIND
     replacements = NORMALIZATIONS
 
     def program(self, image: str, arguments: Sequence[str]) -> Sequence[str] | None:

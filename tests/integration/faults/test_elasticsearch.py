@@ -33,7 +33,8 @@ from tests.support.faults.rules import Lag, Match, Rule, Stale, Stop
 from tests.support.faults.state import State
 from tests.support.servers import S3
 
-OLDER, NEWER = "8.19.0", "8.19.4"
+OLDER = "8.19.0"
+NEWER = "8.19.4"
 
 pytestmark = pytest.mark.timeout(900)
 

@@ -14,7 +14,8 @@ from tests.support.kube.kubeconfig import kubeconfig as write_kubeconfig
 
 
 async def test_a_plugin_in_a_list_of_files_works_as_with_kubectl(kubeconfig, tmp_path):
-    admin, plugin = load_client_config(kubeconfig), Plugin(tmp_path)
+    admin = load_client_config(kubeconfig)
+    plugin = Plugin(tmp_path)
     await admin.authenticate()
     cluster = {"server": admin.server, "certificate-authority-data": base64.b64encode(admin.ca_data).decode()}
     (tmp_path / "empty").touch()

@@ -12,8 +12,11 @@ from common.kube.errors import Conflict, NameTaken
 from common.kube.resource import CONFIG_MAP, resource_of
 from tests.integration.kube.test_apply import body_store
 
-TRIAD, PROMETHEUS, UPMC = "data.triad.dev/v1", "monitoring.coreos.com/v1", "enterprises.upmc.com/v1"
-MANAGED_BY, INSTANCE = "app.kubernetes.io/managed-by", "app.kubernetes.io/instance"
+TRIAD = "data.triad.dev/v1"
+PROMETHEUS = "monitoring.coreos.com/v1"
+UPMC = "enterprises.upmc.com/v1"
+MANAGED_BY = "app.kubernetes.io/managed-by"
+INSTANCE = "app.kubernetes.io/instance"
 LABELS = {MANAGED_BY: "test", INSTANCE: "db", "triad.dev/kind": "Any"}
 PAYLOADS = {
     "ConfigMap": ({"data": {"theirs": "1"}}, {"data": {"ours": "1"}}),
@@ -36,7 +39,8 @@ def ours(namespace, kind="ConfigMap", version=TRIAD):
 @pytest.mark.parametrize("version", [TRIAD, PROMETHEUS, UPMC])
 @pytest.mark.parametrize("known_by", ["nothing", "label", "read"])
 async def test_object_of_a_user_is_not_changed(client, namespace, kind, version, known_by):
-    desired, store = ours(namespace, kind, version), body_store()
+    desired = ours(namespace, kind, version)
+    store = body_store()
     before = await client.create(theirs(namespace, kind, labels={MANAGED_BY: "test"} if known_by == "label" else {}))
     if known_by == "label":
         store.put(store.decode(before))
@@ -86,7 +90,8 @@ async def test_orphan_of_another_resource_is_not_adopted(client, namespace, othe
 )
 async def test_object_of_triad_or_its_predecessor_is_adopted(client, namespace, version, metadata):
     await client.create(theirs(namespace, **metadata))
-    store, desired = body_store(), ours(namespace, version=version)
+    store = body_store()
+    desired = ours(namespace, version=version)
     name = desired["metadata"]["name"] = metadata.get("name", "x")
     assert await Applier(client, "test", {CONFIG_MAP: store}).apply(desired)
     assert store.get(namespace, name).metadata.controller.uid == "1"

@@ -18,7 +18,8 @@ def metrics_of(port):
 
 
 def test_operators_start_without_a_deleted_namespace_and_manage_it_when_it_returns(release, kubeconfig):
-    team, deleted = release.create_namespace(), release.create_namespace()
+    team = release.create_namespace()
+    deleted = release.create_namespace()
     release.install(watchNamespaces=[team, deleted])
     release.kubectl("delete", "namespace", deleted)
 
@@ -41,7 +42,8 @@ def test_operators_start_without_a_deleted_namespace_and_manage_it_when_it_retur
 
 
 def test_namespace_is_not_reconciled_while_one_of_its_caches_cannot_be_filled(release):
-    team, limited = release.create_namespace(), release.create_namespace()
+    team = release.create_namespace()
+    limited = release.create_namespace()
     release.install(watchNamespaces=[team, limited])
     roles = release.cluster.list_("rbac.authorization.k8s.io/v1", "Role", limited)
     (role,) = (role for role in roles if "etcd-operator" in role["metadata"]["name"])

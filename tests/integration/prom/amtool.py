@@ -64,7 +64,8 @@ def amtool_errors(version: str, texts: Sequence[str], folder: Path) -> list[str]
     """Return amtool's error for each configuration, or an empty string."""
     for i, text in enumerate(texts):
         (folder / f"{i}.yaml").write_text(text, encoding="utf-8")
-    amtool, environment = binaries("alertmanager", version) / "amtool", {"AWS_EC2_METADATA_DISABLED": "true"}
+    amtool = binaries("alertmanager", version) / "amtool"
+    environment = {"AWS_EC2_METADATA_DISABLED": "true"}
     errors: list[str] = []
     while len(errors) < len(texts):  # a panic ends the run at the file that caused it
         command = [amtool, "check-config", *(f"{i}.yaml" for i in range(len(errors), len(texts)))]

@@ -70,7 +70,8 @@ def assert_parity_cases_accepted(version: str, tmp_path: Path, *, agents: bool) 
     texts = {}
     for case in cases():
         if case.of_agents == agents:
-            server, others = case.manifests[0], case.manifests[len(case.prometheuses) :]
+            server = case.manifests[0]
+            others = case.manifests[len(case.prometheuses) :]
             server = {**server, "spec": {**server["spec"], "version": f"v{version}"}}
             (output,) = written(replace(case, prometheuses=case.prometheuses[:1], manifests=(server, *others))).values()
             texts[case.namespace] = output.configuration

@@ -68,18 +68,17 @@ def _mutation(random, seed, fields):
 
 def alertmanager_disagreements(version, count, folder, seed=0):
     """Return the differences, and the number of configurations that amtool refused."""
-    seeds, random = _seeds("alertmanager"), Random(f"{version} {seed}")
+    seeds = _seeds("alertmanager")
+    random = Random(f"{version} {seed}")
     usable = [
         s for s, error in zip(seeds, amtool_errors(version, list(map(dumped, seeds)), folder), strict=True) if not error
     ]
     assert len(usable) >= 3 and (len(usable) == len(seeds) or parse(version) < (0, 34))
     fields = _fields("alertmanager", "alertmanager.Config")
     texts = [_mutation(random, random.choice(usable), fields) for _ in range(count)]
-    context, errors, wrong = (
-        AlertmanagerContext(namespace="ns", version=parse(version)),
-        amtool_errors(version, texts, folder),
-        [],
-    )
+    context = AlertmanagerContext(namespace="ns", version=parse(version))
+    errors = amtool_errors(version, texts, folder)
+    wrong = []
     for text, theirs in zip(texts, errors, strict=True):
         try:
             ours = validate_config(text, context, "base") and ""
@@ -95,7 +94,8 @@ def _generated(version, field, text):
     attribute = re.sub("[A-Z]", lambda letter: f"_{letter[0].lower()}", field)
     spec = PrometheusSpec(**{attribute: SecretKey(name="s", key="k")})
     context = PrometheusContext("ns", parse(version), 1, spec)
-    review, values = Review(context), Resolver("ns", {Reference("Secret", "ns", "s", "k"): text})
+    review = Review(context)
+    values = Resolver("ns", {Reference("Secret", "ns", "s", "k"): text})
     try:
         config = server_config("p", spec, context, [], [], values, review=review)
     except ConfigError as error:
@@ -105,7 +105,8 @@ def _generated(version, field, text):
 
 def _promtool_errors(version, texts, folder):
     """The SDK of AWS would ask the instance metadata for a missing region."""
-    program, environment = promtool(version), os.environ | {"AWS_EC2_METADATA_DISABLED": "true", "AWS_REGION": "x"}
+    program = promtool(version)
+    environment = os.environ | {"AWS_EC2_METADATA_DISABLED": "true", "AWS_REGION": "x"}
     for i, text in enumerate(texts):
         (folder / f"{i}.yaml").write_text(text, encoding="utf-8")
     errors = []
@@ -125,7 +126,8 @@ def _literal(field, text):
 
 def prometheus_disagreements(version, count, folder, seed=0):
     """Return the differences, and the number of fragments that promtool refused."""
-    seeds, random = [next(iter(s.items())) for s in _seeds("jobs")], Random(f"{version} {seed}")
+    seeds = [next(iter(s.items())) for s in _seeds("jobs")]
+    random = Random(f"{version} {seed}")
     errors = _promtool_errors(version, [_literal(field, dumped(entries)) for field, entries in seeds], folder)
     usable = [entry for entry, error in zip(seeds, errors, strict=True) if not error]
     assert len(usable) >= len(seeds) - (parse(version) < (3, 5)), errors

@@ -44,7 +44,8 @@ def assert_same_verdicts(texts: list[str], errors: list[str | None], version: st
 
 def assert_promtool_agrees(version: str, flags: Sequence[str], count: int) -> None:
     """Leave out the flags that only the server knows, such as promql-duration-expr in 3.5."""
-    program, texts = promtool(version), expressions(SEED, count)
+    program = promtool(version)
+    texts = expressions(SEED, count)
     flags = [flag for flag in flags if _promtool_knows(program, flag)]
     errors = rule_errors(program, [{"alert": "A", "expr": text} for text in texts], flags)
     assert_same_verdicts(texts, errors, version, flags)
@@ -99,7 +100,8 @@ def _server(version: str, texts: list[str], folder: Path) -> Iterator[http.clien
     rules = [{"alert": "A", "expr": text} for text in texts]
     (folder / "rules.yaml").write_text(dump_yaml({"groups": [{"name": "g", "interval": "1y", "rules": rules}]}))
     (folder / "prometheus.yaml").write_text("rule_files: [rules.yaml]\n")
-    port, log = free_port(), folder / "log"
+    port = free_port()
+    log = folder / "log"
     words = [
         str(binaries("prometheus", version) / "prometheus"),
         f"--config.file={folder / 'prometheus.yaml'}",

@@ -99,7 +99,8 @@ def test_configuration_follows_created_changed_and_deleted_secrets(space: Space,
 
 
 def test_other_namespaces_are_selected_by_label(spaces: Callable[..., Space], start: Start) -> None:
-    home, away = spaces(), spaces()
+    home = spaces()
+    away = spaces()
     start(home, away)
     everywhere = {
         "serviceMonitorSelector": {},
@@ -126,7 +127,8 @@ def test_second_reconcile_writes_nothing(space: Space, start: Start) -> None:
     eventually(lambda: "password: x" in space.configuration())
     eventually(lambda: space.condition("p", "Available").get("status") == "True")
     time.sleep(3)
-    before, written = space.versions(), first.writes()
+    before = space.versions()
+    written = first.writes()
     time.sleep(5)
     assert first.writes() == written
     first.stop()
@@ -231,7 +233,8 @@ def test_servers_share_one_service_and_have_no_finalizer(space: Space, start: St
 
 def test_foreign_crds_are_not_changed(space: Space, start: Start, api: Any) -> None:
     extensions = official.ApiextensionsV1Api(api)
-    name, label = "servicemonitors.monitoring.coreos.com", "app.kubernetes.io/managed-by"
+    name = "servicemonitors.monitoring.coreos.com"
+    label = "app.kubernetes.io/managed-by"
     start(space).stop()
 
     def relabel(value: str | None) -> Any:

@@ -42,7 +42,8 @@ def test_no_crd_prunes_an_unknown_field_at_any_depth(api: Any, space: Space, sta
     start(space).stop()  # installs the CRDs
     assert len({kind.key for kind in KINDS}) == 10
     for kind in KINDS:
-        resource, spec = kind.resource, with_future_fields(SHAPES.of(kind.spec))
+        resource = kind.resource
+        spec = with_future_fields(SHAPES.of(kind.spec))
         body = {"apiVersion": resource.api_version, "kind": resource.kind, "metadata": {"name": "a"}, "spec": spec}
         stored = official.CustomObjectsApi(api).create_namespaced_custom_object(
             GROUP, resource.version, space.name, resource.plural, body, dry_run="All"

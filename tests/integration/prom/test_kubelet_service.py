@@ -44,7 +44,8 @@ def test_endpoints_follow_the_nodes_and_are_written_only_when_they_change(
         nodes.delete("a")
         wait_for(["192.0.2.2"], ["192.0.2.2"])
 
-        writes, begun = operator.writes(), syncs(operator)
+        writes = operator.writes()
+        begun = syncs(operator)
         nodes.heartbeat("b", ready="False")
         for count, name in enumerate(("no-address", "loopback"), 1):  # the second sync shows that the first has ended
             nodes.delete(name)

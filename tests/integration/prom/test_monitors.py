@@ -26,11 +26,13 @@ def monitor_condition(space: Space, name: str) -> dict[str, Any]:
 
 def settled_writes(process: Process) -> int:
     """Wait until the operator has not written for two seconds, and return its write count."""
-    written, since = process.writes(), time.monotonic()
+    written = process.writes()
+    since = time.monotonic()
     while time.monotonic() - since < 2:
         time.sleep(0.2)
         if (now := process.writes()) != written:
-            written, since = now, time.monotonic()
+            written = now
+            since = time.monotonic()
     return written
 
 

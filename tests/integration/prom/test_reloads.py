@@ -37,7 +37,8 @@ class Pod:
     """The programs of a pod, and a resource `p` that is reconciled whenever the checks request it."""
 
     def __init__(self, folder: Path) -> None:
-        self.folder, self.port = folder, free_port()
+        self.folder = folder
+        self.port = free_port()
         self.processes: list[Process] = []
         self.cluster = Cluster()
         self.requested = asyncio.Event()
@@ -57,7 +58,8 @@ class Pod:
 
     def start_server(self, name: str, *flags: str) -> str:
         """Start a server with HTTPS and a route prefix, and return its reload URL."""
-        port, config = free_port(), self.folder / "config.yaml"
+        port = free_port()
+        config = self.folder / "config.yaml"
         config.write_text((self.folder / "mounted/config.yaml").read_text())
         (self.folder / "server-web.yaml").write_text(yaml.safe_dump(HTTPS))
         words = [

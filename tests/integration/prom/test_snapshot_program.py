@@ -33,7 +33,9 @@ class Programs:
     """Runs the entry points. Options override the defaults."""
 
     def __init__(self, folder: Path, server: Prometheus, s3: Store) -> None:
-        self.folder, self.server, self.s3 = folder, server, s3
+        self.folder = folder
+        self.server = server
+        self.s3 = s3
 
     def begin(self, command: str, **options: Any) -> subprocess.Popen[bytes]:
         """Start a run without waiting for it."""
@@ -108,7 +110,8 @@ def test_restored_server_returns_the_same_samples(programs: Programs, tmp_path: 
     again.start()
     try:
         last = (manifest["maxTime"] - 1) / 1000
-        before, after = programs.server.samples(last), again.samples(last)
+        before = programs.server.samples(last)
+        after = again.samples(last)
     finally:
         again.stop()
     assert len(before) > 100

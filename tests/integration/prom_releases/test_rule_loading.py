@@ -40,7 +40,8 @@ def test_thanos_loads_every_group_that_we_accept(tmp_path):
 
 @pytest.mark.parametrize("release", ["3.5.0", NEWEST["prometheus"]])
 def test_legacy_validation_scheme(release, tmp_path):
-    group, version = {"name": "g", "rules": [{"record": "a.b", "expr": "up"}]}, parse(release)
+    group = {"name": "g", "rules": [{"record": "a.b", "expr": "up"}]}
+    version = parse(release)
     with serving("prometheus", release, tmp_path, {"metric_name_validation_scheme": "legacy"}) as url:
         loaded = reloads(url, tmp_path, [render(group, version)])
     assert loaded == (render(group, version, legacy_names=True) is not None)

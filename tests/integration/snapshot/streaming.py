@@ -34,7 +34,9 @@ class Rig:
     """`history` has the changes of each revision that the cluster acknowledged."""
 
     def __init__(self, folder: Path, s3: Store, cleanup: ExitStack) -> None:
-        self.folder, self.s3, self._cleanup = folder, s3, cleanup
+        self.folder = folder
+        self.s3 = s3
+        self._cleanup = cleanup
         self.store = stream_store(s3)
         self.history: dict[int, list[Change]] = {}
         self.revision = 1

@@ -35,12 +35,14 @@ def restores(etcd: Etcd, file: Path, into: Path) -> bool:
 
 
 def test_etcd_tooling_accepts_the_snapshot(snapshots: Snapshots, tmp_path: Path) -> None:
-    etcd, s3 = snapshots.etcd, snapshots.s3
+    etcd = snapshots.etcd
+    s3 = snapshots.s3
     etcd.fill(30)
     result = snapshots.take()
     assert result["exit"] == 0
     key, _, revision, size, version, sha256 = result["taken"]
-    object_, file = s3.read(key), tmp_path / "snapshot.db"
+    object_ = s3.read(key)
+    file = tmp_path / "snapshot.db"
     file.write_bytes(object_)
     assert (len(object_), hashlib.sha256(object_).hexdigest()) == (size, sha256)
     assert status(etcd, file)["revision"] == revision == 31
@@ -67,7 +69,8 @@ def test_the_revision_is_exact_after_a_compaction_too(snapshots: Snapshots, dele
 @versitygw_only
 def test_the_revision_is_exact_while_clients_write(snapshots: Snapshots) -> None:
     """The member's revision differs before and after the snapshot. The B+tree also has several levels here."""
-    etcd, over = snapshots.etcd, threading.Event()
+    etcd = snapshots.etcd
+    over = threading.Event()
     etcd.fill(3000, 300)
 
     def write() -> None:
@@ -196,7 +199,8 @@ def wait_for_upload(s3: Store) -> None:
 
 @versitygw_only
 def test_a_killed_s3_server_leaves_nothing_that_looks_like_a_snapshot(snapshots: Snapshots) -> None:
-    etcd, s3 = snapshots.etcd, snapshots.s3
+    etcd = snapshots.etcd
+    s3 = snapshots.s3
     etcd.fill(200, 500_000)
     run = snapshots.begin()
     wait_for_upload(s3)
@@ -215,7 +219,8 @@ def test_a_killed_s3_server_leaves_nothing_that_looks_like_a_snapshot(snapshots:
 
 @versitygw_only
 def test_a_killed_etcd_leaves_nothing(snapshots: Snapshots) -> None:
-    etcd, s3 = snapshots.etcd, snapshots.s3
+    etcd = snapshots.etcd
+    s3 = snapshots.s3
     etcd.fill(200, 500_000)
     run = snapshots.begin()
     wait_for_upload(s3)
@@ -227,7 +232,8 @@ def test_a_killed_etcd_leaves_nothing(snapshots: Snapshots) -> None:
 
 
 def test_terminated_pod_aborts_its_upload(snapshots: Snapshots) -> None:
-    etcd, s3 = snapshots.etcd, snapshots.s3
+    etcd = snapshots.etcd
+    s3 = snapshots.s3
     etcd.fill(200, 500_000)
     run = snapshots.begin()
     wait_for_upload(s3)
@@ -262,7 +268,8 @@ def test_full_disk_during_upload_is_reported_and_leaves_nothing(etcd: Etcd, tmp_
         result = Snapshots(tmp_path, etcd, s3).take()
     finally:
         s3.stop()
-        files, parts = s3.files(), s3.half_uploads()
+        files = s3.files()
+        parts = s3.half_uploads()
         subprocess.run(["umount", str(small)], check=True)
     assert (result["reason"], result["exit"]) == ("StorageFull", 1)
     assert files == ["default/db/.owner.json"]

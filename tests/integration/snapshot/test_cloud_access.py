@@ -273,7 +273,8 @@ def test_no_key_leaves_the_volume(tmp_path, key):
 
 def test_files_are_for_the_group_only_and_a_killed_upload_is_cleaned_up(tmp_path):
     config = volume(tmp_path / "v")
-    storage, folder = open_storage(config), Path(config.directory, "a")
+    storage = open_storage(config)
+    folder = Path(config.directory, "a")
     storage.write("a/b", b"")
     assert [path.stat().st_mode & 0o7777 for path in (folder, folder / "b")] == [0o2770, 0o660]
 

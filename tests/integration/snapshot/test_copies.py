@@ -153,7 +153,8 @@ def test_simultaneous_copies_both_succeed_and_leave_no_parts(kind, s3, tmp_path,
 
 def test_a_restore_refuses_a_snapshot_whose_manifest_has_another_size(jobs):
     (file,) = jobs.files.glob("*-hourly.db")
-    manifest, size = file.with_name(f"{file.name}.json"), file.stat().st_size
+    manifest = file.with_name(f"{file.name}.json")
+    size = file.stat().st_size
     manifest.write_text(json.dumps(json.loads(manifest.read_text()) | {"size": size + 1}))
     result = jobs.run("restore", "choose", key=f"default/db/{file.name}")
     assert (result["exit"], result["reason"]) == (2, "ChecksumMismatch")

@@ -35,7 +35,8 @@ def rig(tmp_path, keys):
     with ExitStack() as cleanup:
         rig = Rig(tmp_path, encrypted(volume(tmp_path / "backups"), keys), cleanup)
         rig.start_etcd()
-        rig.jobs, rig.files = Jobs("etcd_operator", tmp_path, rig.s3), tmp_path / "backups"
+        rig.jobs = Jobs("etcd_operator", tmp_path, rig.s3)
+        rig.files = tmp_path / "backups"
         yield rig
 
 
@@ -53,7 +54,8 @@ def age(*words, given):
 
 @pytest.mark.parametrize("size", [0, 1, CHUNK, CHUNK + 1, 9 * CHUNK])
 def test_age_and_triad_read_each_other_s_files(keys, size):
-    keyring, plain = Keyring(str(keys)), os.urandom(size)
+    keyring = Keyring(str(keys))
+    plain = os.urandom(size)
     ours = b"".join(encrypt([plain[:7], plain[7:]], keyring.recipients()))
     theirs = age("--recipient", *keyring.recipients(), given=plain)
     assert age("--decrypt", "--identity", keys / "key.txt", given=ours) == plain
@@ -103,7 +105,8 @@ def test_a_truncated_or_altered_snapshot_is_refused(rig):
     rig.fill(5, os.urandom(100_000))
     snapshot(rig)
     (stored,) = stored_snapshots(rig)
-    whole, key = stored.read_bytes(), stored.relative_to(rig.files).as_posix()
+    whole = stored.read_bytes()
+    key = stored.relative_to(rig.files).as_posix()
     assert rig.jobs.run("restore", "choose")["chosen"]["revision"] == rig.revision
     payload = whole.index(b"\n", whole.index(b"\n--- ") + 1) + 17
     for damaged in (
@@ -174,7 +177,9 @@ def test_a_stream_continues_on_a_new_timeline_if_its_key_is_replaced_and_loses_n
     start = streamer.wait_until_recoverable(1).stored_revision
     streamer.wait_until_recoverable(rig.fill(5))
     streamer.stop()
-    (first,), old, history = rig.store.timeline_ids(), (keys / "key.txt").read_text(), dict(rig.history)
+    (first,) = rig.store.timeline_ids()
+    old = (keys / "key.txt").read_text()
+    history = dict(rig.history)
 
     secret_folder(keys, key__txt=age_key())
     streamer.start()

@@ -13,7 +13,8 @@ from tests.support.etcd.ensemble import Ensemble
 from tests.support.ports import free_port
 from tests.support.servers import Process, program
 
-FIRST, LEARNER = "127.0.0.1", "127.0.0.2"
+FIRST = "127.0.0.1"
+LEARNER = "127.0.0.2"
 
 
 @pytest.fixture

@@ -12,7 +12,9 @@ from tests.support.certificates import CLIENT, SERVER, ca, certificate, secret_d
 from tests.support.etcd.ensemble import Ensemble
 from tests.support.ports import free_port
 
-SURVIVOR, PLAINTEXT, PEER_NAME = "127.0.0.1", (None,), "db-0.db.default.svc"
+SURVIVOR = "127.0.0.1"
+PLAINTEXT = (None,)
+PEER_NAME = "db-0.db.default.svc"
 MINORS = ("etcd-3.4.23", "etcd-3.5.21", "etcd-3.5.35", "etcd-3.6.16", "etcd-3.7.3")
 
 
@@ -66,7 +68,8 @@ async def test_restarted_survivor_reports_the_data_that_a_rebuild_keeps(cluster)
 
 
 async def test_peer_port_with_tls_is_read_only_with_a_member_certificate(cluster):
-    authority, port = ca("etcd"), free_port()
+    authority = ca("etcd")
+    port = free_port()
     peer = certificate("etcd-peer", authority, names=["*.db.default.svc"], usages=(SERVER, CLIENT))
     write_secret(cluster.folder, secret_data(peer, authority))
     cluster.stop()

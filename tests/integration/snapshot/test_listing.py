@@ -12,7 +12,8 @@ from common.snapshot.workloads.arguments import format_args
 from tests.integration.snapshot.conftest import ROOT
 from tests.support.s3_fixtures import versitygw_only
 
-OLD_UID, NEW_UID = "11111111-1111-1111-1111-111111111111", "22222222-2222-2222-2222-222222222222"
+OLD_UID = "11111111-1111-1111-1111-111111111111"
+NEW_UID = "22222222-2222-2222-2222-222222222222"
 
 
 @pytest.fixture
@@ -20,7 +21,8 @@ def listing(s3, tmp_path):
     """Runs a program, and returns its snapshots, or the reason of its failure."""
 
     def run(package, prefix, **options):
-        message, before = tmp_path / "message", s3.files()
+        message = tmp_path / "message"
+        before = s3.files()
         given = {"bucket": s3.bucket, "s3-endpoint": s3.url, "credentials": s3.keys, "termination-log": message}
         command = [sys.executable, "-m", package, "list-snapshots", *format_args(given | {"prefix": prefix} | options)]
         environment = os.environ | {"AWS_EC2_METADATA_DISABLED": "true"}

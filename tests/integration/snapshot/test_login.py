@@ -25,7 +25,8 @@ from tests.support.etcd.ensemble import Ensemble
 from tests.support.ports import free_port
 from tests.support.s3_fixtures import Store
 
-FIRST, PASSWORD = "127.0.0.1", "pä ss:word"
+FIRST = "127.0.0.1"
+PASSWORD = "pä ss:word"
 MINORS = ("etcd-3.5.21", "etcd-3.5.35", "etcd-3.6.16", "etcd-3.7.3")
 
 
@@ -83,7 +84,8 @@ async def test_operator_reuses_its_token_and_follows_password_changes(cluster: E
 
 @pytest.mark.parametrize("cluster", ["etcd-3.6.16"], indirect=True)
 async def test_learner_is_observed_and_lost_quorum_is_not_taken_for_a_denial(cluster: Ensemble) -> None:
-    learner, credentials = cluster.start(), root(cluster, PASSWORD)
+    learner = cluster.start()
+    credentials = root(cluster, PASSWORD)
     report = await observe(cluster, credentials, lambda report: len(report.answers) == 2 and report.listed)
     assert report.answers[learner].learner
 
@@ -125,7 +127,8 @@ async def test_token_from_before_a_restore_is_replaced(cluster: Ensemble) -> Non
 
 async def test_certificate_that_names_no_user_leads_to_a_login(cluster: Ensemble) -> None:
     """The Bitnami chart uses its server certificate for clients too."""
-    authority, port = ca("corp"), free_port()
+    authority = ca("corp")
+    port = free_port()
     files = secret_data(certificate("etcd", authority, names=["etcd"], usages=(SERVER, CLIENT)), authority)
     write_secret(cluster.folder, files)
     cluster.stop()
@@ -148,7 +151,8 @@ async def test_certificate_that_names_no_user_leads_to_a_login(cluster: Ensemble
 
 @pytest.mark.parametrize("cluster", ["etcd-3.5.35"], indirect=True)
 def test_snapshot_job_logs_in(cluster: Ensemble, s3: Store, tmp_path: Path) -> None:
-    url, file = cluster.url(FIRST), tmp_path / "password"
+    url = cluster.url(FIRST)
+    file = tmp_path / "password"
     file.write_text(PASSWORD)
     assert Run(tmp_path, url, s3).end()["reason"] == "EtcdRefused"
     taken = Run(tmp_path, url, s3, user="root", password_file=file).end()
@@ -157,7 +161,8 @@ def test_snapshot_job_logs_in(cluster: Ensemble, s3: Store, tmp_path: Path) -> N
 
 
 def test_blocking_client_rereads_the_password_file_and_watches(cluster: Ensemble, tmp_path: Path) -> None:
-    url, file = cluster.url(FIRST), tmp_path / "password"
+    url = cluster.url(FIRST)
+    file = tmp_path / "password"
     file.write_text(PASSWORD)
     cluster.ctl("put", "a", "1")
     with SnapshotClient([url], password_file=str(file)).channel(url) as channel:

@@ -20,8 +20,10 @@ from tests.support.waiting import eventually
 
 __all__ = ["rig"]
 pytestmark = versitygw_only
-OLD, NEW = "etcd-3.4.23", "etcd-3.5.35"
-FIRST, SECOND = "127.0.0.1", "127.0.0.2"
+OLD = "etcd-3.4.23"
+NEW = "etcd-3.5.35"
+FIRST = "127.0.0.1"
+SECOND = "127.0.0.2"
 
 
 @pytest.fixture

@@ -47,7 +47,8 @@ def client_allowed_to(s3: MinIOBucket, folder: Path, *actions: str) -> Bucket:
 
 
 def store_snapshots(s3: Store, count: int) -> list[str]:
-    bucket, keys = client(s3), [f"db/{number}.db" for number in range(count)]
+    bucket = client(s3)
+    keys = [f"db/{number}.db" for number in range(count)]
     for number, key in enumerate(keys):
         upload(bucket, key, [b"data"])
         taken = f"2026-01-01T00:00:0{number}Z"
@@ -151,7 +152,8 @@ def test_the_manifest_of_a_hidden_locked_snapshot_is_kept(minio: MinIO) -> None:
 
 def test_a_locked_owner_record_can_be_updated_and_taken_over(minio: MinIO) -> None:
     s3 = MinIOBucket(minio, lock="COMPLIANCE")
-    bucket, (key,) = client(s3), store_snapshots(s3, 1)
+    bucket = client(s3)
+    (key,) = store_snapshots(s3, 1)
     claim_prefix(bucket, "db", OWNER)
     claim_prefix(bucket, "db", OWNER)
     assert minio.versions(s3.bucket)[0].count("db/.owner.json") == 1
@@ -173,7 +175,8 @@ def test_a_server_with_locks_but_no_versions_keeps_its_snapshots(s3: Store) -> N
         root.create_bucket(Bucket=s3.bucket, ObjectLockEnabledForBucket=True)
         rule = {"ObjectLockEnabled": "Enabled", "Rule": {"DefaultRetention": {"Mode": "COMPLIANCE", "Days": 1}}}
         root.put_object_lock_configuration(Bucket=s3.bucket, ObjectLockConfiguration=rule)
-    bucket, keys = client(s3), store_snapshots(s3, 2)
+    bucket = client(s3)
+    keys = store_snapshots(s3, 2)
     claim_prefix(bucket, "db", OWNER)
     claim_prefix(bucket, "db", Owner(uid="u", cluster_id="restored"))
     deleted, listed, warning = keep_one(bucket)

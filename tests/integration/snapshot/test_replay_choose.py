@@ -51,7 +51,9 @@ class Backup:
     """A prefix in a bucket, and the programs that read it."""
 
     def __init__(self, s3: S3, folder: Path) -> None:
-        self.s3, self.folder, self.prefix = s3, folder, f"default/{folder.name}"
+        self.s3 = s3
+        self.folder = folder
+        self.prefix = f"default/{folder.name}"
         self.bucket = Bucket(BucketConfig(bucket=s3.bucket, endpoint=s3.url, credentials=str(s3.keys)))
         self.store = StreamStore(self.bucket, self.prefix)
         self.place = {"bucket": s3.bucket, "s3-endpoint": s3.url, "credentials": s3.keys}
@@ -72,12 +74,14 @@ class Backup:
         lease_ttl: int = 0,
     ) -> None:
         """Store the revisions after `first`, five to a segment. Each puts `keys` new keys."""
-        history, digest = [], 0
+        history = []
+        digest = 0
         for number in range(2, max((last, *bases)) + 1):
             meta = {"create_revision": number, "mod_revision": number, "version": 1, "lease": lease_ttl}
             puts = (rpc.KeyValue(key=b"%d/%d" % (number, i), value=id_.encode(), **meta) for i in range(keys))
             events = [Event(put.SerializeToString(), False, lease_ttl, lease_ttl) for put in puts]
-            digest, observed = next_digest(digest, events), (START + start + number) * 1000
+            digest = next_digest(digest, events)
+            observed = (START + start + number) * 1000
             history.append(Revision(number, events, digest, observed, observed - 500))
         begun = timestamp(START + start + first)
         self.store.write_timeline(Timeline(id=id_, cluster_id=cluster, start_revision=first, time=begun))
@@ -86,14 +90,17 @@ class Backup:
             extent = {"first": part[0].number, "last": part[-1].number, "observed": part[-1].observed}
             self.segments[part[-1].number] = self.store.write_segment(id_, encode_block(part), **extent).key
         for revision in bases:
-            manifest, end = self.snapshot(history[: revision - 1], start, cluster), history[revision - 2]
+            manifest = self.snapshot(history[: revision - 1], start, cluster)
+            end = history[revision - 2]
             self.store.write_base(Base(timeline=id_, manifest=manifest, digest=end.digest, observed=end.observed))
 
     def snapshot(self, history: list[Revision], start: int, cluster: str) -> Manifest:
-        file, revision = self.folder / "base.db", history[-1].number
+        file = self.folder / "base.db"
+        revision = history[-1].number
         file.write_bytes(empty_snapshot())
         apply_revisions(file, lambda: history, revision)
-        body, key = file.read_bytes(), f"{self.prefix}/{start}-{revision}.db"
+        body = file.read_bytes()
+        key = f"{self.prefix}/{start}-{revision}.db"
         manifest = Manifest(
             key=key,
             time=timestamp(START + start + revision),
@@ -191,7 +198,8 @@ def test_restore_to_a_time_never_includes_a_later_write(backup: Backup) -> None:
 
 def test_time_at_which_no_streamer_ran_names_the_revision_that_may_be_older(backup: Backup) -> None:
     backup.timeline()
-    events, end = [Event(rpc.KeyValue(key=b"late").SerializeToString())], backup.choose(to_latest=True).replay
+    events = [Event(rpc.KeyValue(key=b"late").SerializeToString())]
+    end = backup.choose(to_latest=True).replay
     late = Revision(51, events, next_digest(end.digest, events), observed=(START + 900) * 1000)
     backup.store.write_segment("1-a", encode_block([late]), first=51, last=51, observed=late.observed)
     chosen = backup.choose(to_time=at(500))
@@ -322,7 +330,8 @@ def test_latest_is_a_full_snapshot_if_that_is_newer(
 
 def test_fetch_repeats_the_same_file_whatever_an_attempt_left(backup: Backup) -> None:
     backup.timeline()
-    chosen, scratch = backup.choose(to_revision=43), backup.folder / "restore-r"
+    chosen = backup.choose(to_revision=43)
+    scratch = backup.folder / "restore-r"
     first = backup.fetch(chosen)
     assert read_revision(lambda offset, length: first[offset : offset + length]) == 43
     assert backup.fetch(chosen) == first
@@ -354,7 +363,8 @@ def test_free_space_includes_the_replay(backup: Backup, monkeypatch: pytest.Monk
 
 def test_drill_compares_every_key_with_the_stream(backup: Backup) -> None:
     backup.timeline(keys=KEYS_PER_LISTING // 40)
-    etcd, chosen = Etcd(backup.folder), backup.drill()
+    etcd = Etcd(backup.folder)
+    chosen = backup.drill()
     restore_snapshot(backup.folder / "snapshot.db", etcd)
     with running(etcd):
         local = LocalEtcd(etcd.port)
@@ -372,7 +382,8 @@ def test_drill_compares_every_key_with_the_stream(backup: Backup) -> None:
 
 def test_drill_passes_although_a_restored_lease_has_expired(backup: Backup) -> None:
     backup.timeline(lease_ttl=1)
-    etcd, chosen = Etcd(backup.folder), backup.drill()
+    etcd = Etcd(backup.folder)
+    chosen = backup.drill()
     restore_snapshot(backup.folder / "snapshot.db", etcd)
     with running(etcd) as client:
         local = LocalEtcd(etcd.port)

@@ -27,7 +27,8 @@ def watched(client: Client, after: int, until: int, ttls: dict[int, int]) -> lis
     requests: queue.Queue[rpc.WatchRequest | None] = queue.Queue()
     everything = rpc.WatchCreateRequest(key=b"\0", range_end=b"\0", start_revision=after + 1)
     requests.put(rpc.WatchRequest(create_request=everything))
-    watch, events = rpc.WatchStub(client.channel).Watch(iter(requests.get, None), timeout=TIMEOUT_SECONDS), []
+    watch = rpc.WatchStub(client.channel).Watch(iter(requests.get, None), timeout=TIMEOUT_SECONDS)
+    events = []
     while not events or events[-1].kv.mod_revision < until:
         events += next(watch).events
     requests.put(None)
@@ -72,7 +73,8 @@ def put_many(client: Client, count: int, value: bytes) -> None:
 @pytest.mark.parametrize("module", MODULES)
 def test_etcd_serves_and_maintains_a_replayed_snapshot(module: str, tmp_path: Path) -> None:
     """The tree has three levels and overflow pages, and the target revision only deletes."""
-    file, source = tmp_path / "snapshot.db", Etcd(tmp_path / "source", module)
+    file = tmp_path / "snapshot.db"
+    source = Etcd(tmp_path / "source", module)
     with running(source) as client:
         history = RandomHistory(client, seed=MODULES.index(module))
         client.compact(history.write(60))
@@ -83,8 +85,10 @@ def test_etcd_serves_and_maintains_a_replayed_snapshot(module: str, tmp_path: Pa
         put_many(client, 4000, bytes(150))
         client.put(b"large", bytes(1_400_000))
         target = delete(client, b"many/10", b"many/11")
-        expected, revisions = client.keys(target), watched(client, base, target, history.ttls)
-    copy, before = Path(shutil.copy(file, tmp_path / "copy.db")), reader(file)
+        expected = client.keys(target)
+        revisions = watched(client, base, target, history.ttls)
+    copy = Path(shutil.copy(file, tmp_path / "copy.db"))
+    before = reader(file)
     digest = apply_revisions(file, lambda: revisions, target)
     apply_revisions(copy, lambda: revisions, target)
     assert file.read_bytes() == copy.read_bytes()
@@ -118,7 +122,8 @@ def test_etcd_serves_and_maintains_a_replayed_snapshot(module: str, tmp_path: Pa
 
 def test_replayed_snapshot_has_the_entries_of_the_compacted_source(tmp_path: Path) -> None:
     """So even the sub-revisions and the encoding of each entry are etcd's own, and with them the KV hash."""
-    file, source = tmp_path / "snapshot.db", Etcd(tmp_path / "source")
+    file = tmp_path / "snapshot.db"
+    source = Etcd(tmp_path / "source")
     with running(source) as client:
         history = RandomHistory(client, seed=7)
         history.write(80)
@@ -135,7 +140,9 @@ def test_replayed_snapshot_has_the_entries_of_the_compacted_source(tmp_path: Pat
 @pytest.mark.parametrize("module", [MODULES[0], MODULES[-1]])
 @pytest.mark.parametrize("keys", [0, 3], ids=["never written", "all deleted"])
 def test_empty_keyspace_resumes_at_the_target(module: str, keys: int, tmp_path: Path) -> None:
-    file, source, restored = tmp_path / "snapshot.db", Etcd(tmp_path / "a", module), Etcd(tmp_path / "b", module)
+    file = tmp_path / "snapshot.db"
+    source = Etcd(tmp_path / "a", module)
+    restored = Etcd(tmp_path / "b", module)
     with running(source) as client:
         base = save(source, client, file)
         for number in range(keys):
@@ -151,7 +158,8 @@ def test_empty_keyspace_resumes_at_the_target(module: str, keys: int, tmp_path: 
 
 def test_snapshot_of_a_restored_cluster_is_a_valid_base(tmp_path: Path) -> None:
     """A bump leaves an entry without a key in the database. The next minor version restores the result."""
-    file, modules = tmp_path / "snapshot.db", ("etcd-3.5.35", "etcd-3.5.35", "etcd-3.6.16")
+    file = tmp_path / "snapshot.db"
+    modules = ("etcd-3.5.35", "etcd-3.5.35", "etcd-3.6.16")
     first, second, third = (Etcd(tmp_path / str(number), module) for number, module in enumerate(modules))
     with running(first) as client:
         client.put(b"old")
@@ -160,7 +168,8 @@ def test_snapshot_of_a_restored_cluster_is_a_valid_base(tmp_path: Path) -> None:
     with running(second) as client:
         base = save(second, client, file)
         target = client.put(b"new")
-        expected, revisions = client.keys(), watched(client, base, target, {})
+        expected = client.keys()
+        revisions = watched(client, base, target, {})
     assert apply_revisions(file, lambda: revisions, target).keys == 2
     restore_snapshot(file, third, BUMP)
     with running(third) as client:
@@ -170,7 +179,8 @@ def test_snapshot_of_a_restored_cluster_is_a_valid_base(tmp_path: Path) -> None:
 @pytest.mark.parametrize("value_bytes", [10, 2100, 4200])
 def test_result_is_no_larger_than_the_defragmented_source(value_bytes: int, tmp_path: Path) -> None:
     """Otherwise a cluster that was within its quota could be restored above it."""
-    file, source = tmp_path / "snapshot.db", Etcd(tmp_path / "source")
+    file = tmp_path / "snapshot.db"
+    source = Etcd(tmp_path / "source")
     with running(source) as client:
         base = save(source, client, file)
         for _ in range(2):

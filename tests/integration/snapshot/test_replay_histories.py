@@ -37,7 +37,9 @@ class Scenario:
     """A source with its streamers. What it expects is read from the source before each compaction."""
 
     def __init__(self, folder: Path, source: Etcd, client: Client, s3: Store, seed: int) -> None:
-        self.client, self.history, self.random = client, RandomHistory(client, seed), random.Random(seed)
+        self.client = client
+        self.history = RandomHistory(client, seed)
+        self.random = random.Random(seed)
         options = QUICK | {"merge_interval": 1, "max_replay": 120}
         self.first, self.second = (Streamer(folder, source.url, s3, **options) for _ in range(2))
         self.expected: dict[int, dict[bytes, Key]] = {}
@@ -109,7 +111,8 @@ class Restores:
     """Runs what the selection Job and a member's init containers run."""
 
     def __init__(self, folder: Path, s3: Store, keys: Path | None = None) -> None:
-        self.volume, self._message = folder / "volume", folder / "message"
+        self.volume = folder / "volume"
+        self._message = folder / "message"
         self.place = {"bucket": s3.bucket, "s3-endpoint": s3.url, "credentials": s3.keys, "path-style": True}
         self.place["encryption-keys"] = keys
 
@@ -142,14 +145,16 @@ class Restores:
 @pytest.mark.parametrize(("seed", "s3"), [(seed, ("versitygw", "minio")[seed % 2]) for seed in SEEDS], indirect=["s3"])
 def test_restored_keys_equal_the_sources_at_random_revisions(seed: int, s3: Store, tmp_path: Path) -> None:
     module = MODULES[seed % len(MODULES)]
-    source, restores = Etcd(tmp_path / "source", module), Restores(tmp_path, s3)
+    source = Etcd(tmp_path / "source", module)
+    restores = Restores(tmp_path, s3)
     with running(source) as client, ExitStack() as streamers:
         scenario = Scenario(tmp_path, source, client, s3, seed)
         streamers.callback(scenario.first.stop)
         streamers.callback(scenario.second.stop)
         scenario.run()
         scenario.sample()
-        moment, not_later = datetime.now(UTC).isoformat(), client.revision()
+        moment = datetime.now(UTC).isoformat()
+        not_later = client.revision()
         scenario.first.wait_until_recoverable(scenario.history.write(20))
 
         by_time = restores.choose({"to-time": moment})

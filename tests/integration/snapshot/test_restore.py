@@ -25,7 +25,8 @@ from tests.support.s3_fixtures import versitygw_only
 from tests.support.servers import Etcd
 from tests.support.waiting import eventually
 
-ID, POD = "abc", "db-0"
+ID = "abc"
+POD = "db-0"
 
 
 class Volume:
@@ -229,7 +230,8 @@ def test_etcd_with_authentication_is_checked_without_credentials(etcd: Etcd) -> 
 
 def test_drill_accepts_a_later_revision_only_after_a_lease_has_expired(tmp_path: Path) -> None:
     """Nothing keeps the restored leases alive until the comparison starts."""
-    etcd, chosen = Etcd(tmp_path), SelectedSnapshot(bucket="b", key="k", size=1, sha256="", revision=1)
+    etcd = Etcd(tmp_path)
+    chosen = SelectedSnapshot(bucket="b", key="k", size=1, sha256="", revision=1)
     with running(etcd) as client:
         beside = LocalEtcd(etcd.port)
         client.put(b"unexplained")

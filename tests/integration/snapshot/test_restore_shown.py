@@ -59,7 +59,8 @@ def preview(rig, target):
     options = [*bucket(rig), f"--prefix={PREFIX}", f"--termination-log={rig.folder / 'message'}", target]
     command = [sys.executable, "-m", "etcd_operator", "list-snapshots", *options]
     shown = from_log(subprocess.run(command, cwd=ROOT, capture_output=True, check=True).stdout)
-    place, subject = Place(Destination(bucket=rig.s3.bucket), ""), Subject(None, None, "default", "db")
+    place = Place(Destination(bucket=rig.s3.bucket), "")
+    subject = Subject(None, None, "default", "db")
     point = shown.target if shown.target.timeline else None
     request = RestoreRequest(subject, place, shown.snapshots, "copy", {"version": "3.6.16"}, {}, 0.0, point)
     return shown, BACKUP.restore_fields(request)["source"]

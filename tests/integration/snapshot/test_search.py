@@ -45,7 +45,8 @@ def test_running_cluster_does_not_find_backups_from_after_its_start(s3, search):
 
 
 def test_search_finds_a_real_snapshot_and_changes_nothing(snapshots, s3, search):
-    key, before = snapshots.take()["taken"][0], s3.read("default/db/.owner.json")
+    key = snapshots.take()["taken"][0]
+    before = s3.read("default/db/.owner.json")
     assert f"default/db/{search()['name']}" == key
     assert s3.read("default/db/.owner.json") == before
 

@@ -32,7 +32,9 @@ class Member(Process):
     """A standby's pod: the follower, and the init containers of the promotion."""
 
     def __init__(self, folder, s3, module, keys):
-        self.restores, self.module, port = Restores(folder, s3, keys), module, free_port()
+        self.restores = Restores(folder, s3, keys)
+        self.module = module
+        port = free_port()
         self.volume = self.restores.volume
         self.volume.mkdir(parents=True)
         options = {"prefix": PREFIX, "folder": self.volume, "etcd-version": module.removeprefix("etcd-")}
@@ -61,7 +63,8 @@ class Member(Process):
     def promote(self, data, bump=BUMP, swap_options=()):
         """Return the etcd that starts on the volume."""
         self.stop()
-        etcd, scratch = Etcd(self.volume, self.module), self.volume / "restore-r"
+        etcd = Etcd(self.volume, self.module)
+        scratch = self.volume / "restore-r"
         assert self.fetch(data) == {}
         bumped = (f"--bump-revision={bump}", "--mark-compacted") if bump else ()
         etcdutl(etcd, "snapshot", "restore", scratch / "snapshot.db", f"--data-dir={scratch / 'data'}", *bumped)
@@ -72,7 +75,10 @@ class Member(Process):
 
 class Primary:
     def __init__(self, folder, s3, module, stack, keys=None):
-        self.folder, self.s3, self.module, self.stack = folder, s3, module, stack
+        self.folder = folder
+        self.s3 = s3
+        self.module = module
+        self.stack = stack
         self.etcd = Etcd(folder / "source", module)
         self.client = stack.enter_context(running(self.etcd))
         self.history = RandomHistory(self.client, seed=1)
@@ -122,7 +128,8 @@ def test_members_that_are_ahead_behind_or_empty_start_with_the_same_data(primary
         ahead.stop()
         ahead.start()
     target = ahead.reach(primary.write(30)).data
-    revision, expected = target.restored_revision, primary.client.keys(target.restored_revision)
+    revision = target.restored_revision
+    expected = primary.client.keys(target.restored_revision)
     ahead.reach(primary.write(30))
 
     hashes = set()
@@ -166,8 +173,10 @@ def test_copy_is_extended_while_a_compaction_copies_the_later_revisions(primary,
     member = primary.member("a")
     member.reach(primary.write(20))
     member.stop()
-    copy, store = LocalCopy(member.volume), primary.streamer.store
-    floor, ticks = copy.current()[1], itertools.count(1)
+    copy = LocalCopy(member.volume)
+    store = primary.streamer.store
+    floor = copy.current()[1]
+    ticks = itertools.count(1)
     ticks_for_old_history = 2 * len(list(copy.log.elements()))
     copy.extend(store, before := primary.write(20))
 

@@ -34,7 +34,8 @@ def test_revisions_are_stored_whole_with_their_times_and_leases_across_a_kill_an
     assert 0 < leased.not_before <= after
     assert leased.observed >= before
 
-    files, idle_since = rig.s3.files(), streamer.report().windows[-1].last_time
+    files = rig.s3.files()
+    idle_since = streamer.report().windows[-1].last_time
     report = streamer.wait_for(lambda report: report.windows[-1].last_time > idle_since)
     assert (rig.s3.files(), report.lag_revisions, report.windows[-1].last_revision) == (files, 0, 3)
     assert b"triad_etcd_stream_stored_revision 3.0" in streamer.get("/metrics")
@@ -125,7 +126,8 @@ def test_changed_credentials_are_picked_up_and_a_change_of_users_gets_a_snapshot
     try:
         url = cluster.url(cluster.start())
         cluster.enable_auth("first")
-        keys, password = rig.folder / "rotating", rig.folder / "password"
+        keys = rig.folder / "rotating"
+        password = rig.folder / "password"
         keys.mkdir()
         password.write_text("first")
         streamer = rig.streamer(url, credentials=keys, password_file=password)
@@ -150,7 +152,8 @@ def test_changed_credentials_are_picked_up_and_a_change_of_users_gets_a_snapshot
 
 def test_stream_continues_with_renewed_certificates_without_a_restart(rig: Rig) -> None:
     """The members restart with a new CA, so the streamer's earlier files no longer work in either direction."""
-    tls, url = rig.folder / "tls", f"https://127.0.0.1:{free_port()}"
+    tls = rig.folder / "tls"
+    url = f"https://127.0.0.1:{free_port()}"
     tls.mkdir()
 
     def restart_with_new_certificates() -> None:

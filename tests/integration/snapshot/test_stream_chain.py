@@ -8,12 +8,16 @@ from tests.integration.snapshot.test_stream_store import START, History
 
 
 def test_a_large_segment_is_never_downloaded_as_a_whole(s3, monkeypatch):
-    history, events = History(s3), [Event(os.urandom(1 << 20)) for _ in range(10)]
-    base, store, number = history.base(0), history.store, START + 1
+    history = History(s3)
+    events = [Event(os.urandom(1 << 20)) for _ in range(10)]
+    base = history.base(0)
+    store = history.store
+    number = START + 1
     digest = next_digest(0, events)
     segment = b"".join(encode_block([Revision(number, [e], digest, 5, partial=e is not events[-1])]) for e in events)
     store.write_segment(history.id, segment, first=number, last=number, observed=5)
-    read, sizes = store.bucket.read, []
+    read = store.bucket.read
+    sizes = []
 
     def measured_read(*arguments):
         sizes.append(len(body := read(*arguments)))

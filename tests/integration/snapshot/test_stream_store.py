@@ -29,7 +29,9 @@ class History:
     """A timeline that a test writes piece by piece. Revisions are given relative to START."""
 
     def __init__(self, s3: Store, timeline: str = "1-a", fork_at: int = 1000) -> None:
-        self.store, self.id, self.began = stream_store(s3), timeline, time.time() - 1000
+        self.store = stream_store(s3)
+        self.id = timeline
+        self.began = time.time() - 1000
         self.store.write_timeline(
             Timeline(id=timeline, cluster_id="c", start_revision=START, time=timestamp(self.began))
         )
@@ -40,11 +42,13 @@ class History:
             self.revisions.append(Revision(START + n, events, digest, int(self.began + n) * 1000))
 
     def segment(self, first: int, last: int) -> Segment:
-        body, observed = encode_block(self.revisions[first : last + 1]), self.revisions[last].observed
+        body = encode_block(self.revisions[first : last + 1])
+        observed = self.revisions[last].observed
         return self.store.write_segment(self.id, body, first=START + first, last=START + last, observed=observed)
 
     def snapshot(self, at: int, schedule: str = "hourly") -> Manifest:
-        key, taken = f"{PREFIX}/{at}.db", timestamp(self.began + at)
+        key = f"{PREFIX}/{at}.db"
+        taken = timestamp(self.began + at)
         manifest = Manifest(key=key, time=taken, size=1, sha256="", owner=OWNER, schedule=schedule, revision=START + at)
         self.store.bucket.write(key, b"x")
         write_manifest(self.store.bucket, manifest)
@@ -80,7 +84,8 @@ class History:
 
 def test_overlapping_segments_are_read_once_also_while_they_are_merged(s3: Store) -> None:
     history = History(s3)
-    base, store = history.base(2), history.store
+    base = history.base(2)
+    store = history.store
     for first, last in [(n, n) for n in range(1, 25)] + [(1, 4), (27, 28), (20, 30)]:
         history.segment(first, last)
     assert list(read_revisions(store, base, START + 7)) == history.revisions[3:8]
@@ -118,7 +123,8 @@ def test_a_broken_chain_names_the_last_reachable_revision(s3: Store, damage: str
 
 
 def test_retention_keeps_what_a_remaining_or_held_snapshot_needs(s3: Store) -> None:
-    old, new = History(s3), History(s3, "2-b")
+    old = History(s3)
+    new = History(s3, "2-b")
     held = old.base(1, "hourly.stream")
     old.segment(1, 9)
     hold_snapshot(old.store.bucket, held.manifest.key)

@@ -9,7 +9,8 @@ import yaml
 from deploy.local.tools import tool
 
 ROOT = Path(__file__).parents[3]
-ROLES, POLICIES = "user-roles.yaml", "admission-policies.yaml"
+ROLES = "user-roles.yaml"
+POLICIES = "admission-policies.yaml"
 PLAIN = {POLICIES: ROOT / "deploy/user-roles" / POLICIES, ROLES: ROOT / "deploy/user-roles/roles" / ROLES}
 EXAMPLE_POLICY = ROOT / "deploy/examples/postgres/admission-policy.yaml"
 HEADER = "# Generated from the Helm chart by `python -m tests.integration.tenancy.chart`. Do not edit.\n"

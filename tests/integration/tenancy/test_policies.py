@@ -56,7 +56,8 @@ def test_each_grant_opens_only_its_own_policy(user, policy, kind, field, spec):
 
 @each_guarded_field
 def test_tenant_can_label_and_delete_what_a_privileged_author_created(user, policy, kind, field, spec):
-    created, tenant = user("privileged").create(kind, spec), user("tenant")
+    created = user("privileged").create(kind, spec)
+    tenant = user("tenant")
     assert allowed(created)
     assert allowed(tenant.patch(created.path, metadata={"labels": {"a": "b"}, "finalizers": ["example.invalid/hold"]}))
     assert allowed(tenant.request("DELETE", created.path))

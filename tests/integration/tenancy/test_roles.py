@@ -15,7 +15,8 @@ from tests.integration.tenancy.users import binding
 def test_view_only_reads_and_not_the_kind_with_inline_keys(user, kind):
     created = user("tenant").create(kind)
     assert created.status == 201, created.message
-    path, viewer = created.path, user("view")
+    path = created.path
+    viewer = user("view")
     assert viewer.request("GET", path).status == (403 if kind == LEGACY_ELASTICSEARCH else 200)
     assert viewer.create(kind).status == 403
     assert viewer.patch(path, spec={}).status == 403

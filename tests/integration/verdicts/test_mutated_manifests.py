@@ -16,7 +16,8 @@ from tests.bench.process import OperatorProcess
 from tests.support.cli import Triad
 from tests.support.cli.mutated_manifests import disagreement, mutations, surroundings, write
 
-COUNT, SEED = int(os.environ.get("MUTATIONS", "2000")), int(os.environ.get("SEED") or 0)
+COUNT = int(os.environ.get("MUTATIONS", "2000"))
+SEED = int(os.environ.get("SEED") or 0)
 
 
 def plan(triad, folder, namespace):
@@ -42,7 +43,8 @@ def create(cluster, manifest, namespace):
 
 def reconciled(cluster, judges, namespace):
     """Return the conditions by name, once the operators have judged every resource."""
-    kinds, deadline = {(judge["apiVersion"], judge["kind"]) for judge in judges}, time.monotonic() + 900
+    kinds = {(judge["apiVersion"], judge["kind"]) for judge in judges}
+    deadline = time.monotonic() + 900
     while True:
         found = (item for kind in kinds for item in cluster.list_(*kind, namespace))
         conditions = {item["metadata"]["name"]: item.get("status", {}).get("conditions", ()) for item in found}
@@ -55,7 +57,8 @@ def reconciled(cluster, judges, namespace):
 
 @pytest.mark.timeout(1700)
 async def test_plan_and_the_operators_agree(tmp_path):
-    cases, folder = list(mutations(COUNT, SEED)), tmp_path / "manifests"
+    cases = list(mutations(COUNT, SEED))
+    folder = tmp_path / "manifests"
     folder.mkdir()
     for manifest, judge in cases:
         write(folder / f"{manifest['metadata']['name']}.yaml", manifest, judge)
@@ -71,10 +74,12 @@ async def test_plan_and_the_operators_agree(tmp_path):
             assert judge is manifest or create(cluster, judge, place.namespace)
         conditions = reconciled(cluster, [judge for _, judge in stored], place.namespace)
 
-    outcomes, wrong = Counter(), []
+    outcomes = Counter()
+    wrong = []
     for manifest, judge in cases:
         name = manifest["metadata"]["name"]
-        entry, own = entries.get((manifest["kind"], name)), conditions.get(name)
+        entry = entries.get((manifest["kind"], name))
+        own = conditions.get(name)
         if own is None:
             outcome = "refused by the API server"
             problem = "" if entry is None or entry["rejection"] else "plan passes it"

@@ -48,7 +48,8 @@ class Case(msgspec.Struct, frozen=True, eq=False, forbid_unknown_fields=True):
 
     def manifests(self, namespace: str) -> Iterator[Manifest]:
         """Yield all objects, the Alertmanagers last."""
-        other, labels = f"{namespace}-other", {"case": namespace}
+        other = f"{namespace}-other"
+        labels = {"case": namespace}
         for name in (namespace, other) if self.elsewhere else (namespace,):
             yield {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name, "labels": labels}}
         yield from credentials(namespace)

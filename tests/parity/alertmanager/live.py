@@ -28,7 +28,8 @@ class Namespaces:
 
     def __init__(self, kubeconfig: str, cases: Sequence[Case]) -> None:
         api = config.new_client_from_config(kubeconfig)
-        self._core, self._apps = client.CoreV1Api(api), client.AppsV1Api(api)
+        self._core = client.CoreV1Api(api)
+        self._apps = client.AppsV1Api(api)
         self._custom = client.CustomObjectsApi(api)
         prefix = f"am-{uuid.uuid4().hex[:6]}"
         self._cases = {f"{prefix}-{i:03}": case for i, case in enumerate(cases)}
@@ -42,7 +43,8 @@ class Namespaces:
     def _create(self, name: str) -> None:
         for manifest in self._cases[name].manifests(name):
             metadata = {k: v for k, v in manifest["metadata"].items() if k in ("name", "namespace", "labels")}
-            body, namespace = {**manifest, "metadata": metadata}, metadata.get("namespace")
+            body = {**manifest, "metadata": metadata}
+            namespace = metadata.get("namespace")
             match manifest["kind"]:
                 case "Namespace":
                     self._core.create_namespace(body)
@@ -76,7 +78,8 @@ class Namespaces:
 
     def outputs(self) -> dict[str, Outputs]:
         """Return the outputs by the title of the case."""
-        secrets, sets = self._by_name(self._core.list_secret_for_all_namespaces), self.stateful_sets()
+        secrets = self._by_name(self._core.list_secret_for_all_namespaces)
+        sets = self.stateful_sets()
         return {
             case.title: {
                 name: output(

@@ -21,14 +21,17 @@ def revisions(namespaces: Namespaces) -> dict[tuple[str, str], tuple[str, int]]:
 
 
 def test_configurations_match_and_no_pod_restarts(tmp_path: Path) -> None:
-    kubeconfig, compared = os.environ["KUBECONFIG"], cases()
+    kubeconfig = os.environ["KUBECONFIG"]
+    compared = cases()
     with created(kubeconfig, compared) as namespaces:
         with prometheus_operator(kubeconfig, tmp_path / "prometheus-operator.log"):
             namespaces.until_reported("Reconciled")
-        theirs, before = namespaces.outputs(), revisions(namespaces)
+        theirs = namespaces.outputs()
+        before = revisions(namespaces)
         with our_operator(kubeconfig, tmp_path / "ours.log"):
             namespaces.until_reported("ConfigurationComplete")
-        ours, after = namespaces.outputs(), revisions(namespaces)
+        ours = namespaces.outputs()
+        after = revisions(namespaces)
     assert theirs == recorded(), "run python -m tests.parity.alertmanager"
     assert before.items() <= after.items()
     found = []

@@ -67,10 +67,12 @@ def _fields(kind):
 
 def mutations(count, seed=0):
     """Yield each mutated resource, and the resource whose conditions judge it: itself, or a server that selects it."""
-    random, seeds = Random(seed), [d for d in EXAMPLES if (d["apiVersion"], d["kind"]) in KINDS]
+    random = Random(seed)
+    seeds = [d for d in EXAMPLES if (d["apiVersion"], d["kind"]) in KINDS]
     fields = [_fields(KINDS[d["apiVersion"], d["kind"]]) for d in seeds]
     for number in range(count):
-        index, name = random.randrange(len(seeds)), f"m{number}"
+        index = random.randrange(len(seeds))
+        name = f"m{number}"
         original = {key: value for key, value in seeds[index]["spec"].items() if not key.endswith("Selector")}
         spec = mutated(random, original, VALUES, fields[index])
         if isinstance(spec.get("zones"), list):  # each gets a StorageClass, which all namespaces share

@@ -113,12 +113,14 @@ class Predictions:
         recorder = Recorder(self.cluster, self.namespace)
         self.kubectl("apply", "-n", self.namespace, "-f", "-", *flags, stdin=yaml.safe_dump_all(manifests))
         deadline = time.monotonic() + seconds * TIMEOUT_FACTOR
-        effects, since = None, time.monotonic()
+        effects = None
+        since = time.monotonic()
         while True:
             recorder.catch_up()
             unsettled = next(self._unsettled(manifests), None)
             if unsettled or recorder.effects() != effects:
-                effects, since = recorder.effects(), time.monotonic()
+                effects = recorder.effects()
+                since = time.monotonic()
             if time.monotonic() - since >= (QUIET_SECONDS_IF_DIFFERENT if compare(effects) else QUIET_SECONDS):
                 return effects
             assert time.monotonic() < deadline, f"Not settled: {unsettled}; so far {effects}"

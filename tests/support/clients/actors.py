@@ -90,7 +90,8 @@ class RegisterWriter(Actor):
     async def once(self) -> None:
         """Write the next number."""
         self.number += 1
-        number, key = self.number, self.key
+        number = self.number
+        key = self.key
         value = encoded(number, self.client.name)
         compare = [rpc.Compare(result=rpc.Compare.LESS, target=rpc.Compare.VALUE, key=key, value=value)]
         if not self.there:
@@ -106,7 +107,8 @@ class RegisterWriter(Actor):
         except BaseException:
             self._note(number, invoked, None, 0)
             raise
-        returned, self.there = time.monotonic(), True
+        returned = time.monotonic()
+        self.there = True
         if said.succeeded:
             self._note(number, invoked, returned, said.header.revision)
             return

@@ -144,7 +144,8 @@ class Client:
 
     async def redial(self) -> None:
         """Reconnect to the next target."""
-        old, self._session = self._session, None
+        old = self._session
+        self._session = None
         self.first += 1
         if old is not None:
             await old.close()

@@ -114,7 +114,8 @@ class Load:
             self._ready.set()
 
     async def _run(self) -> None:
-        actors, watchers = self._actors(), self._watchers()
+        actors = self._actors()
+        watchers = self._watchers()
         clients = [*(a.client for a in actors), *(w.client for w in watchers)]
         stop = asyncio.Event()
         watching = [asyncio.create_task(w.run()) for w in watchers]
@@ -155,10 +156,12 @@ class Load:
         return Client(name, self._dial, self.figures, first=self._clients - 1)
 
     def _actors(self) -> list[Actor]:
-        mix, history = self._mix, self.history
+        mix = self._mix
+        history = self.history
         pause = mix.writers / mix.writes_per_second if mix.writes_per_second else 0.0
         slow = 1 / mix.others_per_second
-        registers, ledger = self._prefix + b"registers/", self._prefix + b"ledger/"
+        registers = self._prefix + b"registers/"
+        ledger = self._prefix + b"ledger/"
 
         def several(
             sort: Callable[..., Actor], name: str, count: int, prefix: bytes, pause: float, **more: Any
@@ -209,14 +212,16 @@ class Load:
 
 async def _stored(client: Client, prefix: bytes) -> dict[bytes, tuple[bytes, int]]:
     found: dict[bytes, tuple[bytes, int]] = {}
-    key, revision = prefix, 0
+    key = prefix
+    revision = 0
     while True:
         request = rpc.RangeRequest(key=key, range_end=prefix_end(prefix), limit=PAGE, revision=revision)
         said, _ = await client.ask(partial(_range, request))
         found |= {bytes(kv.key): (bytes(kv.value), int(kv.mod_revision)) for kv in said.kvs}
         if not said.more:
             return found
-        key, revision = bytes(said.kvs[-1].key) + b"\0", revision or int(said.header.revision)
+        key = bytes(said.kvs[-1].key) + b"\0"
+        revision = revision or int(said.header.revision)
 
 
 async def _range(request: Any, session: Session, limits: Attempt) -> Any:

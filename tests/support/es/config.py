@@ -19,7 +19,8 @@ class Config:
     """One resource. It also stands in for the API server, whose only write is that of the ledger."""
 
     def __init__(self, world, name):
-        self.world, self.key = world, Key(KIND.key, "ns", name)
+        self.world = world
+        self.key = Key(KIND.key, "ns", name)
         metadata = {"name": name, "namespace": "ns", "uid": name, "generation": 1, "annotations": {}}
         self.document = {"apiVersion": "data.triad.dev/v1", "kind": KIND.resource.kind, "metadata": metadata}
         self.version = 0

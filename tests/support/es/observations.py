@@ -29,7 +29,8 @@ from es_operator.rules.upgrade import desired_image
 KEYSTORE = KeystoreState(formats=frozenset({4, 5, 6, 7}))
 """A keystore in every format, without S3 credentials."""
 UUID = "b0s2nPz-RbqvXyLQmE0TNw"
-OLD, NEW = "rev-1", "rev-2"
+OLD = "rev-1"
+NEW = "rev-2"
 NOW = 1_700_000_000.0
 OPEN_WINDOW = {"maintenanceWindows": [{"schedule": "0 22 * * *", "duration": "1h"}]}
 CLOSED_WINDOW = {"maintenanceWindows": [{"schedule": "0 2 * * *", "duration": "1h"}]}

@@ -90,7 +90,8 @@ class Target:
             body["include_global_state"] or any(fnmatchcase(i, p) for i in selected for p in self.protected)
         ):
             raise Rejected(403, "security_exception", "no permissions for [] and User [name=operator]")
-        pattern, replacement = body.get("rename_pattern"), body.get("rename_replacement", "").replace("$", "\\")
+        pattern = body.get("rename_pattern")
+        replacement = body.get("rename_replacement", "").replace("$", "\\")
         names = {re.sub(pattern, replacement, i) if pattern else i for i in selected - set(of_features)}
         kept = {index: name for index, name in self.system.items() if name not in features}
         existing = {*self.indices, *kept, *restored} - {i for i in self.system if i not in kept}

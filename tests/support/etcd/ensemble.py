@@ -15,7 +15,9 @@ class Ensemble:
     """Starts with one member. `password` is what `ctl` logs in with."""
 
     def __init__(self, folder: Path, module: str) -> None:
-        self.port, self.peer_port, self.metrics_port = free_port(), free_port(), free_port()
+        self.port = free_port()
+        self.peer_port = free_port()
+        self.metrics_port = free_port()
         self.members: dict[str, Process] = {}
         self.password = ""
         self.folder = folder
@@ -36,7 +38,8 @@ class Ensemble:
 
     def start(self, module: str = "") -> str:
         """Start the first member, or add and start a learner, by default of the same release. Return its address."""
-        address, state = f"127.0.0.{len(self.members) + 1}", "existing" if self.members else "new"
+        address = f"127.0.0.{len(self.members) + 1}"
+        state = "existing" if self.members else "new"
         peers = {a: self.peer_url(a) for a in (*self.members, address)}
         if self.members:
             self.ctl("member", "add", address, "--learner", f"--peer-urls={peers[address]}")

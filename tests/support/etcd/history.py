@@ -71,7 +71,8 @@ class RandomHistory:
     """Writes of every kind to a few hundred keys, so that they often overwrite and delete each other."""
 
     def __init__(self, client: Client, seed: int) -> None:
-        self.client, self.random = client, random.Random(seed)
+        self.client = client
+        self.random = random.Random(seed)
         self.ttls: dict[int, int] = {}
         """The granted TTL of every lease."""
         self.revoked: set[int] = set()
@@ -125,7 +126,8 @@ class RandomHistory:
         return rpc.PutRequest(key=key, value=value, lease=lease)
 
     def _put(self) -> None:
-        key, large = self._keys(1)[0], self.random.random() < 0.02
+        key = self._keys(1)[0]
+        large = self.random.random() < 0.02
         request = self._put_request(key, (70_000, 1_400_000)) if large else self._put_request(key)
         self.client.kv.Put(request, timeout=TIMEOUT_SECONDS)
 

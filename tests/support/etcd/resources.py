@@ -21,7 +21,8 @@ from etcd_operator.operator import OPERATOR
 
 HOURLY = {"name": "hourly", "schedule": "@hourly", "destination": {"bucket": "snaps"}}
 CLUSTER = {"version": "3.6.16", "snapshots": [HOURLY]}
-START, END = "2026-11-25T12:00:00Z", "2026-11-25T12:00:05Z"
+START = "2026-11-25T12:00:00Z"
+END = "2026-11-25T12:00:05Z"
 
 
 def manifest(revision: int, time: str = START) -> Manifest:
@@ -83,7 +84,8 @@ class Cluster:
 
     async def report(self, key: Key) -> dict[str, Any]:
         """Plan the resource and store its status for the next reconcile."""
-        resource, plan = self.world.resource(key), await self.plan(key)
+        resource = self.world.resource(key)
+        plan = await self.plan(key)
         assert resource is not None
         conditions = [msgspec.to_builtins(c) for c in plan.conditions]
         status = OPERATOR.shape_status(resource, {**plan.status, "conditions": conditions})

@@ -78,7 +78,9 @@ class Harness:
 
         `lasting` ends the faults after that many seconds, for rules that would otherwise prevent convergence.
         """
-        before, written, starts = Count(self.audit.count), len(self.proxy.writes), self.starts
+        before = Count(self.audit.count)
+        written = len(self.proxy.writes)
+        starts = self.starts
         self.proxy.faults.set(rules)
         await change()
         if lasting is not None and rules:
@@ -98,13 +100,15 @@ class Harness:
         On a busy machine, a reconcile can take longer than that to reach its first write.
         """
         end = time.monotonic() + self.patience * TIMEOUT_FACTOR
-        written, since = len(self.proxy.writes), time.monotonic()
+        written = len(self.proxy.writes)
+        since = time.monotonic()
         while True:
             reconciling = self._process.busy
             why_not = self._why_busy() or await settled()
             now = time.monotonic()
             if why_not or len(self.proxy.writes) != written:
-                written, since = len(self.proxy.writes), now
+                written = len(self.proxy.writes)
+                since = now
             if now - since >= QUIET_SECONDS and not reconciling:
                 return
             if now > end:

@@ -76,7 +76,8 @@ class OperatorProcess:
 
     async def ended(self) -> None:
         """Wait until the process has exited."""
-        loop, gone = asyncio.get_running_loop(), asyncio.Event()
+        loop = asyncio.get_running_loop()
+        gone = asyncio.Event()
         loop.add_reader(self._process.sentinel, gone.set)
         try:
             await gone.wait()

@@ -208,7 +208,8 @@ class Proxy:
                 limit = None if wakes is None else max(0.0, wakes - clock())
                 done, _ = await asyncio.wait({reading}, timeout=limit)
                 if done:
-                    event, reading = reading.result(), None
+                    event = reading.result()
+                    reading = None
                     if not event.endswith(b"\n"):
                         for held in stream.rest():
                             await response.write(held)

@@ -42,7 +42,8 @@ def parse_request(method: str, path: str, query: Mapping[str, str], content_type
     rest = parts[2:] if parts[:1] == ["api"] else parts[3:] if parts[:1] == ["apis"] else []
     namespace = ""
     if rest[:1] == ["namespaces"] and len(rest) > 2:
-        namespace, rest = rest[1], rest[2:]
+        namespace = rest[1]
+        rest = rest[2:]
     resource, name, subresource = (*rest[:3], "", "", "")[:3]
     verb = _verb(method, path, name, query, content_type)
     return RequestInfo(verb, resource, namespace, name, subresource, "dryRun" in query)

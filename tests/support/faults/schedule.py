@@ -22,7 +22,9 @@ from tests.support.faults.rules import (
 )
 
 ENDINGS = ("gone", "error", "half", "cut", "close")
-_WATCH, _LIST, _GET = frozenset({"watch"}), frozenset({"list"}), frozenset({"get"})
+_WATCH = frozenset({"watch"})
+_LIST = frozenset({"list"})
+_GET = frozenset({"get"})
 
 
 def random_rules(seed: int, most_stops: int = 3) -> list[Rule]:

@@ -89,8 +89,10 @@ class ApiServer:
         parts = parts[2:] if parts[0] == "api" else parts[3:]
         namespace = ""
         if parts[0] == "namespaces" and len(parts) > 2:
-            namespace, parts = parts[1], parts[2:]
-        plural, name = parts[0], parts[1] if len(parts) > 1 else ""
+            namespace = parts[1]
+            parts = parts[2:]
+        plural = parts[0]
+        name = parts[1] if len(parts) > 1 else ""
         body = await request.read()
         self.headers.append(dict(request.headers))
         self.bodies.append(body)

@@ -103,7 +103,8 @@ class Plugin:
 @asynccontextmanager
 async def kopf_watching(api, access):
     """Yields the keys that kopf delivers, and its task."""
-    keys, stop = [], asyncio.Event()
+    keys = []
+    stop = asyncio.Event()
 
     async def shut_down():
         api.cut_watches()  # kopf waits for all tasks of the process

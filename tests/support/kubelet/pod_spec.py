@@ -85,7 +85,8 @@ async def volumes(pod: Json, folder: Path, read: Read) -> dict[str, Path]:
     """Create a directory for each volume. That of a PVC is named after its UID and outlives the pod."""
     found: dict[str, Path] = {}
     for volume in pod["spec"].get("volumes") or []:
-        name, at = volume["name"], folder / pod["metadata"]["uid"] / volume["name"]
+        name = volume["name"]
+        at = folder / pod["metadata"]["uid"] / volume["name"]
         if "persistentVolumeClaim" in volume:
             claim = await read("persistentvolumeclaims", volume["persistentVolumeClaim"]["claimName"])
             if claim is None:
@@ -115,7 +116,8 @@ def service_hosts(services: Iterable[Json], ready: Sequence[tuple[str, Mapping[s
     """Return hosts file lines that map each Service to its ready pods, which are given by address and labels."""
     lines = []
     for service in services:
-        name, namespace = service["metadata"]["name"], service["metadata"]["namespace"]
+        name = service["metadata"]["name"]
+        namespace = service["metadata"]["namespace"]
         short = f"{name}.{namespace}"
         selector: Json = service["spec"].get("selector") or {}
         found = [address for address, labels in ready if selector and selector.items() <= labels.items()]

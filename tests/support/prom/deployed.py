@@ -28,8 +28,12 @@ class Deployed(Cluster):
         super().__init__()
         self.kind, self.key = kind, Key(self._kinds[kind].key, NAMESPACE, "x")
         self.spec = {**SPECS[kind], "replicas": 2, "storage": STORAGE, **spec}
-        self.annotations, self.status, self.generation = {}, {}, 0
-        self.stateful_sets, self.pods, self.pvcs = {}, {}, {}
+        self.annotations = {}
+        self.status = {}
+        self.generation = 0
+        self.stateful_sets = {}
+        self.pods = {}
+        self.pvcs = {}
         self.edit()
         for manifest in applied(self.settle("x", kind)):
             if manifest["kind"] == "StatefulSet":
@@ -96,13 +100,15 @@ class Deployed(Cluster):
         self.world.store(PVC).discard(NAMESPACE, name)
 
     def _start(self, manifest):
-        name, spec = manifest["metadata"]["name"], manifest["spec"]
+        name = manifest["metadata"]["name"]
+        spec = manifest["spec"]
         counts = dict.fromkeys(("replicas", "updatedReplicas", "availableReplicas"), spec["replicas"])
         self.stateful_sets[name] = {**manifest, "metadata": {**manifest["metadata"], "uid": name}, "status": counts}
         self.put(self.stateful_sets[name])
         for pod in (f"{name}-{ordinal}" for ordinal in range(spec["replicas"])):
             status = {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}
-            labels, pod_spec = spec["template"]["metadata"]["labels"], spec["template"]["spec"]
+            labels = spec["template"]["metadata"]["labels"]
+            pod_spec = spec["template"]["spec"]
             self.pods[pod] = _object("Pod", pod, labels) | {"spec": pod_spec, "status": status}
             owner = {"apiVersion": "apps/v1", "kind": "StatefulSet", "name": name, "uid": name, "controller": True}
             self.pods[pod]["metadata"]["ownerReferences"] = [owner]

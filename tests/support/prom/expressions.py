@@ -73,7 +73,8 @@ def expressions(seed: int, count: int) -> list[str]:
 
 def _mutated(rng: random.Random, text: str) -> str:
     parts = _TOKEN.findall(text) if rng.random() < 0.7 else list(text)
-    at, other = rng.randrange(len(parts)), rng.choice(parts)
+    at = rng.randrange(len(parts))
+    other = rng.choice(parts)
     edits = [[], [other], [parts[at], other], [parts[at].upper()], [rng.choice(_INSERTED), parts[at]]]
     parts[at : at + 1] = rng.choice([*edits, [parts[at], rng.choice(_INSERTED)]])
     return "".join(parts)
@@ -156,7 +157,8 @@ class _Writer:
     def duration(self, depth: int = 2) -> str:
         if not depth or not self.rare(2):
             return self.pick(DURATIONS)
-        first, second = self.duration(depth - 1), self.duration(depth - 1)
+        first = self.duration(depth - 1)
+        second = self.duration(depth - 1)
         arithmetic = self.join(first, self.rng.choice("+-*/%^"), self.rng.choice([second, second, "2", "0", "(0)"]))
         extreme = self.rng.choice(["min_of", "max_of", "min", "MAX"]) + self.listed("(", [first, second], ")")
         forms = [arithmetic, f"({arithmetic})", f"({first})", f"-{first}", f"+{first}", "step()", "range()", extreme]

@@ -25,7 +25,9 @@ class AdoptedCluster(Cluster):
 
     def __init__(self, kind: str, spec: Mapping[str, Any], *manifests: Manifest, **status: Any) -> None:
         super().__init__(*manifests)
-        self.kind, self.spec, self.generation = kind, dict(spec), 1
+        self.kind = kind
+        self.spec = dict(spec)
+        self.generation = 1
         self.live: dict[tuple[str, str], Manifest] = {}
         self.annotations: dict[str, str] = {}
         self.pods_follow = True
@@ -59,7 +61,8 @@ class AdoptedCluster(Cluster):
 
     def write(self, manifest: Manifest) -> None:
         """Store an object as if the Kubernetes controllers had finished processing it."""
-        name, version = manifest["metadata"]["name"], str(next(_versions))
+        name = manifest["metadata"]["name"]
+        version = str(next(_versions))
         live = {**manifest, "metadata": {**manifest["metadata"], "uid": f"uid-{name}", "resourceVersion": version}}
         if manifest["kind"] == "StatefulSet":
             there = manifest["spec"]["replicas"]

@@ -47,7 +47,8 @@ def assert_accepted(api: Any, namespace: str, objects: Sequence[Manifest]) -> No
 
     A StatefulSet is validated less strictly than the pods that its controller creates.
     """
-    core, apps = official.CoreV1Api(api), official.AppsV1Api(api)
+    core = official.CoreV1Api(api)
+    apps = official.AppsV1Api(api)
     eventually(lambda: core.list_namespaced_service_account(namespace).items, lambda: "no default ServiceAccount")
     creates = {"Service": core.create_namespaced_service, "StatefulSet": apps.create_namespaced_stateful_set}
     requests = [(creates[item["kind"]], item) for item in objects if item["kind"] in creates]
@@ -61,7 +62,8 @@ def assert_accepted(api: Any, namespace: str, objects: Sequence[Manifest]) -> No
 
 
 def _first_pod(stateful_set: Manifest) -> Manifest:
-    spec, name = stateful_set["spec"], f"{stateful_set['metadata']['name']}-0"
+    spec = stateful_set["spec"]
+    name = f"{stateful_set['metadata']['name']}-0"
     claims = [item["metadata"]["name"] for item in spec.get("volumeClaimTemplates", ())]
     volumes = [{"name": claim, "persistentVolumeClaim": {"claimName": f"{claim}-{name}"}} for claim in claims]
     pod = spec["template"]["spec"]
@@ -88,7 +90,8 @@ def assert_starts(objects: Sequence[Manifest], folder: Path) -> None:
 
 def unset_fields(spec_type: type, specs: Iterable[Manifest], skipped: Iterable[str] = ()) -> list[str]:
     """Return the fields of a type that none of the specs sets, apart from those at or below the `skipped` paths."""
-    known, exempt = types.type_info(spec_type), tuple(f"{path}." for path in skipped)
+    known = types.type_info(spec_type)
+    exempt = tuple(f"{path}." for path in skipped)
     used = {path for spec in specs for path in _set_paths(spec, "")}
     return [path[:-1] for path in _declared_paths(known, "") if path not in used and not path.startswith(exempt)]
 

@@ -53,7 +53,8 @@ def _check(command: list[str], texts: Sequence[str]) -> list[str | None]:
             Path(folder, name).write_bytes(text.encode())
         environment = {**os.environ, "AWS_EC2_METADATA_DISABLED": "true"}
         done = subprocess.run([*command, *names], cwd=folder, env=environment, capture_output=True, check=False)
-    output, log = done.stdout.decode(errors="replace"), done.stderr.decode(errors="replace")
+    output = done.stdout.decode(errors="replace")
+    log = done.stderr.decode(errors="replace")
     accepted = set(_ACCEPTED.findall(output))
     rejected = [name for name in names if name not in accepted]
     errors = log.split("  FAILED:\n")[1:]

@@ -48,7 +48,8 @@ def groups(seed: int, count: int, version: Version) -> list[dict[str, Any]]:
         return {field: value for field, value in fields.items() if random.random() < probability}
 
     def group() -> dict[str, Any]:
-        labels, duration = {name(): text(random)}, random.choice(DURATIONS)
+        labels = {name(): text(random)}
+        duration = random.choice(DURATIONS)
         rule = {random.choice(("alert", "record")): name(), "expr": "up"} | some(0.03, alert="A", record="a")
         rule |= some(0.3, labels=labels, annotations={name(): text(random)}, keep_firing_for=duration)
         rule |= some(0.3, **{"for": random.choice(DURATIONS)})
@@ -79,7 +80,9 @@ def disagreements(version: Version, seed: int, count: int) -> list[tuple[dict[st
 @contextmanager
 def serving(application: str, release: str, folder: Path, settings: dict[str, str] | None = None) -> Iterator[str]:
     """Run Prometheus or Thanos Ruler on loopback, with the rule files `folder/*.rules`. Yields its URL."""
-    port, pattern, config = free_port(), f"{folder}/*.rules", folder / "prometheus.yaml"
+    port = free_port()
+    pattern = f"{folder}/*.rules"
+    config = folder / "prometheus.yaml"
     config.write_text(dump_yaml({"global": {"evaluation_interval": "1y", **(settings or {})}, "rule_files": [pattern]}))
     flags = {
         "prometheus": [

@@ -41,10 +41,14 @@ class Simulated(Deployed):
     def __init__(self, kind="Prometheus", **spec):
         super().__init__(kind, **{"storage": storage(), **spec})
         self.accept()
-        self.objects, self.data, self.written = {}, {}, {}
+        self.objects = {}
+        self.data = {}
+        self.written = {}
         self.failures = {}
         """The reason with which Jobs fail, by their task."""
-        self.may_delete_pvcs, self.last_plan, self._numbers = True, None, itertools.count(10**6)
+        self.may_delete_pvcs = True
+        self.last_plan = None
+        self._numbers = itertools.count(10**6)
         for pod in self.pods:
             self.remove_pod(pod)
         for manifest in (*self.stateful_sets.values(), *self.pvcs.values()):
@@ -62,7 +66,8 @@ class Simulated(Deployed):
         return [name for name in self.names("Pod") if name in self.written]
 
     def write(self, manifest):
-        found, number = copy.deepcopy(dict(manifest)), str(next(self._numbers))
+        found = copy.deepcopy(dict(manifest))
+        number = str(next(self._numbers))
         key = found["kind"], found["metadata"]["name"]
         uid = self.objects[key]["metadata"]["uid"] if key in self.objects else f"uid-{number}"
         found["metadata"] |= {"uid": uid, "resourceVersion": number, "namespace": NAMESPACE}
@@ -124,7 +129,8 @@ class Simulated(Deployed):
         return self.objects != before
 
     def _run_stateful_set(self, live):
-        name, spec = live["metadata"]["name"], live["spec"]
+        name = live["metadata"]["name"]
+        spec = live["spec"]
         (claim,) = spec["volumeClaimTemplates"]
         owner = {"apiVersion": "apps/v1", "kind": "StatefulSet", "name": name, "uid": live["metadata"]["uid"]}
         for pod in (f"{name}-{ordinal}" for ordinal in range(spec["replicas"])):
@@ -152,8 +158,10 @@ class Simulated(Deployed):
 
     def _run_job(self, job):
         """A Job takes two ticks. After the first, its target is incomplete."""
-        name, template = job["metadata"]["name"], job["spec"]["template"]
-        task, pvcs = name.split("-")[-2], _pvcs_of(template)
+        name = job["metadata"]["name"]
+        template = job["spec"]["template"]
+        task = name.split("-")[-2]
+        pvcs = _pvcs_of(template)
         metadata = {"name": name, "labels": {**template["metadata"]["labels"], "batch.kubernetes.io/job-name": name}}
         if "status" not in job:
             self.data[pvcs["target"]] = set()

@@ -42,7 +42,8 @@ class _Grammar:
     """Writes mostly valid templates. Scopes, loops and names are sometimes wrong on purpose."""
 
     def __init__(self, random: Random) -> None:
-        self.random, self.pick = random, random.choice
+        self.random = random
+        self.pick = random.choice
         self.variables = ["$", "$labels", "$value", "$externalLabels", "$externalURL"]
 
     def chance(self, probability: float) -> bool:
@@ -52,7 +53,8 @@ class _Grammar:
         return self.pick((least, least, " ", " ", " ", "  ", "\t", "\n", "\r\n"))
 
     def action(self, *words: str) -> str:
-        left, right = self.pick(("", "", "", "- ", "-\n")), self.pick(("", "", "", " -", "\t-"))
+        left = self.pick(("", "", "", "- ", "-\n"))
+        right = self.pick(("", "", "", " -", "\t-"))
         return f"{{{{{left}{self.space()}{self.space(' ').join(words)}{self.space()}{right}}}}}"
 
     def declare(self) -> str:
@@ -84,7 +86,8 @@ class _Grammar:
         return head + f"{self.space()}|{self.space()}".join(commands)
 
     def control(self, depth: int, loop: bool) -> str:
-        keyword, scope = self.pick(("if", "with", "range")), len(self.variables)
+        keyword = self.pick(("if", "with", "range"))
+        scope = len(self.variables)
         text = self.action(keyword, self.pipeline(1, keyword == "range")) + self.body(depth, loop or keyword == "range")
         while self.chance(0.02 if keyword == "range" else 0.2):
             text += self.action("else", keyword, self.pipeline(0)) + self.body(depth, loop)
@@ -95,7 +98,8 @@ class _Grammar:
         return text + self.action("end")
 
     def definition(self, depth: int, loop: bool, *words: str) -> str:
-        outer, self.variables = self.variables, ["$"] if self.chance(0.9) else [*self.variables]
+        outer = self.variables
+        self.variables = ["$"] if self.chance(0.9) else [*self.variables]
         text = self.action(*words) + self.body(depth, loop and self.chance(0.3)) + self.action("end")
         self.variables = outer
         return text
@@ -124,14 +128,16 @@ class _Grammar:
 
 def mutate(random: Random, pieces: Sequence[str], fragments: Sequence[str]) -> str:
     """Join the pieces after deleting, replacing, repeating or inserting one."""
-    i, fragment = random.randrange(len(pieces) + 1), random.choice(fragments)
+    i = random.randrange(len(pieces) + 1)
+    fragment = random.choice(fragments)
     old = "".join(pieces[i : i + 1])
     return "".join([*pieces[:i], random.choice(("", fragment, old * 2, fragment + old)), *pieces[i + 1 :]])
 
 
 def templates(seed: int, count: int) -> list[str]:
     """Return `count` distinct templates."""
-    random, found = Random(seed), dict[str, None]()
+    random = Random(seed)
+    found = dict[str, None]()
     while len(found) < count:
         if random.random() < 0.2:  # a literal alone, so that no other error hides a wrong verdict
             literal = mutate(random, random.choice(LITERALS), "0179_.+-abefiopxuU\\'\"d")
@@ -146,7 +152,8 @@ def templates(seed: int, count: int) -> list[str]:
 
 def disagreements(release: str, texts: Sequence[str]) -> list[tuple[str, str | None, str | None]]:
     """Return each template that only one of us and the release's promtool rejects, with both errors."""
-    program, version = binaries("prometheus", release) / "promtool", parse(release)
+    program = binaries("prometheus", release) / "promtool"
+    version = parse(release)
     about = subprocess.run([program, "--version"], check=True, capture_output=True, text=True).stdout
     go = int(re.findall(r"go version:\s+go1\.(\d+)", about)[0])
     assert version is not None

@@ -76,7 +76,8 @@ KINDS = {
 
 def values(kind: str, seed: int, count: int) -> list[str]:
     """Return the examples of a kind and mutations of them, `count` in all."""
-    random, (examples, fragments, *_) = Random(seed), KINDS[kind]
+    random = Random(seed)
+    (examples, fragments, *_) = KINDS[kind]
     found = dict.fromkeys((*examples, "null", "~"))
     while len(found) < count:
         text = random.choice(examples)
@@ -102,7 +103,8 @@ def config_verdicts(program: Path, texts: Sequence[str]) -> list[bool]:
 
 def disagreements(release: str, kind: str, texts: Sequence[str]) -> list[tuple[str, bool]]:
     """Return each value that only one of us and the release's promtool accepts, and whether that is us."""
-    version, (_, _, job, accepts) = parse(release), KINDS[kind]
+    version = parse(release)
+    (_, _, job, accepts) = KINDS[kind]
     assert version is not None
     configs = [dump_yaml({"scrape_configs": [{"job_name": "j", **job(text)}]}) for text in texts]
     theirs = config_verdicts(binaries("prometheus", release) / "promtool", configs)

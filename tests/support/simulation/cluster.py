@@ -117,7 +117,8 @@ class Kubernetes:
             self.delete_pvc(pvc)
 
     def _read(self, found: StatefulSet) -> tuple[dict[str, Any], str]:
-        name, version = found.metadata.name, found.metadata.resource_version
+        name = found.metadata.name
+        version = found.metadata.resource_version
         known = self._specs.get(name)
         if known is None or known[0] != version:
             spec = msgspec.json.decode(bytes(found.spec))
@@ -136,7 +137,8 @@ class Kubernetes:
         pvc = self.api.get(PVC, name)
         if pvc is not None:
             return pvc.metadata.deletion_timestamp is None
-        size, given = template["spec"]["resources"]["requests"]["storage"], template["metadata"]
+        size = template["spec"]["resources"]["requests"]["storage"]
+        given = template["metadata"]
         created = PersistentVolumeClaim(
             metadata=self._metadata(name, self.api.uid(PVC), given["labels"], given.get("annotations")),
             spec=PVCSpec(template["spec"].get("storageClassName", "standard"), resources=Requests({"storage": size})),
@@ -197,7 +199,8 @@ class Kubernetes:
             node = self.rng.choice(fits)
             if self.local_volumes:
                 volume.node = node.name
-            run.node, run.due = node.name, self.api.now + self.rng.uniform(0.5, 8.0)
+            run.node = node.name
+            run.due = self.api.now + self.rng.uniform(0.5, 8.0)
             spec = msgspec.structs.replace(pod.spec, node_name=node.name)
             self.api.put(POD, msgspec.structs.replace(pod, spec=spec, status=PodStatus(phase="Pending")))
 
@@ -227,7 +230,8 @@ class Kubernetes:
         if message:
             self._end(pod, run, message)
             return
-        run.started, run.tries = True, 0
+        run.started = True
+        run.tries = 0
         self._pods += 1
         ip = pod.status.pod_ip or f"10.0.{self._pods // 250}.{self._pods % 250}"
         status = PodStatus("Running", ip, (self._readiness(pod, ready=False),), _runs(pod, run))
@@ -236,7 +240,8 @@ class Kubernetes:
     def crashed(self, pod: Pod, message: str) -> None:
         """Record that a pod's process crashed."""
         run = self.running[pod.metadata.uid]
-        run.started, run.tries = False, 0
+        run.started = False
+        run.tries = 0
         self._end(pod, run, message)
 
     def _end(self, pod: Pod, run: Running, message: str) -> None:
@@ -259,7 +264,8 @@ class Kubernetes:
                 state=ContainerStates(waiting=ContainerState(reason, message)),
                 last_state=ContainerStates(terminated=run.ended),
             )
-            phase, condition = "Running" if pod.status.pod_ip else "Pending", self._readiness(pod, ready=False)
+            phase = "Running" if pod.status.pod_ip else "Pending"
+            condition = self._readiness(pod, ready=False)
             status = PodStatus(phase, pod.status.pod_ip, (condition,), (container,))
         else:
             status = PodStatus("Pending", "", (PodCondition("PodScheduled", "False", reason, message),))
@@ -301,7 +307,8 @@ class Kubernetes:
             return
         if self._node_up(pod):
             self.stop(pod.metadata.uid)
-        run.started, run.due = False, self.api.now + self.rng.uniform(0.1, 3.0)
+        run.started = False
+        run.due = self.api.now + self.rng.uniform(0.1, 3.0)
         metadata = msgspec.structs.replace(pod.metadata, deletion_timestamp=self.api.stamp())
         self.api.put(POD, msgspec.structs.replace(pod, metadata=metadata))
 
@@ -336,7 +343,8 @@ class Kubernetes:
 
     def node_down(self, node: Node) -> None:
         """Stop a node. Its processes stop without any status update."""
-        node.ready, node.down_since = False, self.api.now
+        node.ready = False
+        node.down_since = self.api.now
         for pod in self.api.of(POD).values():
             if pod.spec.node_name == node.name:
                 self.stop(pod.metadata.uid)
@@ -368,7 +376,8 @@ def set_of(pod: str) -> str:
 
 
 def _runs(pod: Pod, run: Running) -> tuple[ContainerStatus]:
-    running, before = ContainerStates(running=ContainerState()), ContainerStates(terminated=run.ended)
+    running = ContainerStates(running=ContainerState())
+    before = ContainerStates(terminated=run.ended)
     return (ContainerStatus(pod.spec.containers[0].name, restart_count=run.tries, state=running, last_state=before),)
 
 

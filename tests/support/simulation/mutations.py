@@ -12,7 +12,8 @@ from tests.support.simulation.run import run
 from tests.support.simulation.scenario import Scenario
 
 Mutation = Callable[[ExitStack], None]
-SEEDS, STEPS = 300, 60
+SEEDS = 300
+STEPS = 60
 
 
 class Mutations(dict[str, Mutation]):

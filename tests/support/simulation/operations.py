@@ -84,7 +84,8 @@ def export_and_import(world):
         world.kubernetes.vanish(pod)
     bound_at = world.api.now + world.rng.choice(BIND_SECONDS)
     for kind, found in _objects(world):
-        name, manifest = found.metadata.name, world.api.manifest(found)
+        name = found.metadata.name
+        manifest = world.api.manifest(found)
         world.api.remove(kind, name)
         if kind == PVC:
             volume = world.kubernetes.retained[name] = world.kubernetes.volumes.pop(found.metadata.uid)
@@ -116,7 +117,8 @@ def _import(world, kind, exported, manifest):
 
 
 def recreate_resource(world, annotations):
-    kind, before = world.definition.kind.resource, _resource(world)
+    kind = world.definition.kind.resource
+    before = _resource(world)
     metadata = replace(
         before.metadata, uid=world.api.uid(kind), annotations=annotations, creation_timestamp=world.api.stamp()
     )

@@ -66,7 +66,9 @@ class OperatorProcess:
         trace: Trace,
     ) -> None:
         self._definition = definition
-        self._operator, self._key, self._resource_type = definition.operator, definition.key, definition.kind.resource
+        self._operator = definition.operator
+        self._key = definition.key
+        self._resource_type = definition.kind.resource
         self._api = api
         self._client = client
         self._gate = gate
@@ -166,7 +168,8 @@ class OperatorProcess:
         """The loop's live read of objects that seem to have vanished since an earlier reconcile."""
         manifests = [step.action.object for step in plan.steps if isinstance(step.action, Apply)]
         for manifest in manifests if resource.status or any(map(self._applier.adopts, manifests)) else ():
-            kind, name = resource_of(manifest), manifest["metadata"]["name"]
+            kind = resource_of(manifest)
+            name = manifest["metadata"]["name"]
             live = self._api.get(kind, name)
             if live is not None and self._store(kind).get(NAMESPACE, name) is None:
                 self._store(kind).put(live)
@@ -175,7 +178,8 @@ class OperatorProcess:
     async def _act(self, plan: Plan) -> bool:
         steps = [s for s in plan.steps if not isinstance(s.action, Apply) or self._needed(s.action)]
         for group in step_batches(steps):
-            errors, lanes = [], step_lanes(group)
+            errors = []
+            lanes = step_lanes(group)
             turns = [lane for lane in lanes for _ in lane]
             for lane in turns if len(lanes) == 1 else self._rng.sample(turns, len(turns)):
                 try:

@@ -92,8 +92,13 @@ def end_of_faults(scenario: Scenario[W], world: W) -> None:
     """Stop injecting faults and revert the active ones. Lost data stays lost."""
     world.trace.log("-- no more faults from here on")
     for node in world.kubernetes.nodes.values():
-        node.ready, node.cordoned, node.isolated, node.unreachable = True, False, False, False
-    world.gate.failing, world.gate.killed_in, world.absent = 0.0, None, 0
+        node.ready = True
+        node.cordoned = False
+        node.isolated = False
+        node.unreachable = False
+    world.gate.failing = 0.0
+    world.gate.killed_in = None
+    world.absent = 0
     world.interlude = world.operator.interlude = None
     world.kubernetes.images.clear()
     scenario.clear_faults(world)
@@ -103,7 +108,8 @@ def end_of_faults(scenario: Scenario[W], world: W) -> None:
 
 async def converge(scenario: Scenario[W], world: W) -> None:
     """Advance time, reconciling only when triggered, until the cluster has converged."""
-    quiet_since, writes = world.api.now, world.gate.writes
+    quiet_since = world.api.now
+    writes = world.gate.writes
     end = world.api.now + TIMEOUT_SECONDS
     for _ in range(MAX_ROUNDS):
         for resource in world.definition.watched:
@@ -112,7 +118,8 @@ async def converge(scenario: Scenario[W], world: W) -> None:
             await world.reconcile()
             scenario.follow_status(world)
         if world.gate.writes != writes or scenario.divergence(world):
-            quiet_since, writes = world.api.now, world.gate.writes
+            quiet_since = world.api.now
+            writes = world.gate.writes
         elif world.api.now - quiet_since > QUIET_SECONDS:
             return
         if world.api.now > end:

@@ -73,7 +73,8 @@ def analyze(observed):
 
 
 def _vault(resource, world):
-    spec, meta = resource.spec, resource.metadata
+    spec = resource.spec
+    meta = resource.metadata
     live = world.store(STATEFUL_SET).get(meta.namespace, meta.name)
     conditions = (Condition("Available", "True" if live else "False", "Observed"),)
     status = {"replicas": live.replicas if live else 0}

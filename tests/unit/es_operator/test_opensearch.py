@@ -105,7 +105,8 @@ def test_elasticsearch_only_features_are_refused(spec: dict[str, Any], code: str
     ],
 )
 def test_upgrade_path(oldest: str, desired: str, allowed: bool) -> None:
-    from_, to = parse_version(oldest), parse_version(desired)
+    from_ = parse_version(oldest)
+    to = parse_version(desired)
     assert from_ is not None
     assert to is not None
     why_not = upgrade_error(from_, to)

@@ -37,13 +37,16 @@ def test_new_cluster_converges() -> None:
 
 def test_scale_down_drains_nodes() -> None:
     world = bootstrapped(3, 4)
-    world.masters, world.data = 1, 2
+    world.masters = 1
+    world.data = 2
     converge(world)
 
 
 def test_rolling_restart_during_a_scale_up() -> None:
     world = bootstrapped(3, 2)
-    world.template, world.masters, world.data = 1, 5, 4
+    world.template = 1
+    world.masters = 5
+    world.data = 4
     converge(world)
 
 
@@ -101,7 +104,9 @@ def test_any_order_of_edits_pod_kills_and_interrupted_reconciles(events: list[tu
     for event in events:
         match event:
             case ("edit", int(masters), int(data), int(template)):
-                world.masters, world.data, world.template = masters, data, template
+                world.masters = masters
+                world.data = data
+                world.template = template
             case ("rename", str(name)):
                 world.data_set = name
             case ("version", str(version)):

@@ -43,7 +43,8 @@ async def runs(source, annotations, finished=JANUARY, original_exists=False):
         there.add(v1_restore.KIND, "original", {"clusterName": "db"}, {"phase": "Succeeded"}, uid="first-life")
     key = there.add(v1_restore.KIND, "january", {"clusterName": "db", "source": source})
     there.world.resource(key).metadata.annotations.update(annotations)
-    plan, resource = await there.plan(key), there.world.resource(db)
+    plan = await there.plan(key)
+    resource = there.world.resource(db)
     started = kinds(plan) == ["Job"]
     assert bool(pending_requests(db, resource, there.world, resource.spec.snapshots, {})) == started
     assert started or one_shot.RUN in plan.status["message"]
@@ -113,7 +114,8 @@ def test_only_a_new_stateful_set_gets_prune_protection_in_its_pvc_template():
 def test_credentials_live_as_long_as_the_volumes(storage, kept):
     metadata = {"name": "db", "namespace": "default", "uid": META.uid}
     resource = decode(v1.KIND, {"metadata": metadata, "spec": {"version": "3.6.16", "storage": storage}})
-    key, names = Key(v1.KIND.key, "default", "db"), ("db-ca", "db-root", "db-client-tls")
+    key = Key(v1.KIND.key, "default", "db")
+    names = ("db-ca", "db-root", "db-client-tls")
     secrets = (generated_secret(key, resource, "Opaque", name, None, {})["metadata"] for name in names)
     unowned = [meta["name"] for meta in secrets if "ownerReferences" not in meta]
     assert unowned == ["db-ca", "db-root"] * kept

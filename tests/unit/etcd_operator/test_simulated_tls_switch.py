@@ -19,8 +19,11 @@ def without(name):
     return {key: value for key, value in SECRETS.items() if key != name}
 
 
-OFF, ALLOW, DENY = {"mode": "Off"}, {"plaintextClients": "Allow"}, {"plaintextClients": "Deny"}
-PEERS, CLIENTS = without("serverSecret"), without("peerSecret")
+OFF = {"mode": "Off"}
+ALLOW = {"plaintextClients": "Allow"}
+DENY = {"plaintextClients": "Deny"}
+PEERS = without("serverSecret")
+CLIENTS = without("peerSecret")
 
 
 def protocols(world):
@@ -52,7 +55,8 @@ async def test_switch_is_staged_although_the_stateful_set_was_deleted(before, af
 @pytest.mark.parametrize(("before", "ignored"), [(SECRETS, OFF), (CLIENTS, SECRETS), (OFF, CLIENTS)])
 async def test_ignored_edit_stays_ignored_when_the_stateful_set_is_recreated(before, ignored):
     world = await cluster_with(before)
-    template, running = world.kubernetes.revision(NAME), protocols(world)
+    template = world.kubernetes.revision(NAME)
+    running = protocols(world)
     world.edit_spec(tls=ignored)
     orphan_set(world)
     with world.connected():

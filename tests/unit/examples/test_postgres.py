@@ -54,7 +54,8 @@ def test_there_is_no_failover():
 
 
 def test_the_service_moves_after_the_promotion_and_the_sessions_follow():
-    previous, promoted = Facts(in_recovery=True, replicas=frozenset({"db-0"})), Facts(in_recovery=False)
+    previous = Facts(in_recovery=True, replicas=frozenset({"db-0"}))
+    promoted = Facts(in_recovery=False)
     assert plan([previous, promoted], SWITCHING).status["leader"] == "db-0"
     assert actions([previous, promoted], SWITCHING)[0].values == {"PREVIOUS": ""}
     assert actions([previous, promoted], {"PRIMARY": "db-1"}) == [Disconnect("db-0")]

@@ -54,7 +54,8 @@ def test_pods_of_the_addons_use_only_images_that_are_imported_before_them(instan
 def test_kubeconfig_refers_to_credentials_by_path(instance: Instance) -> None:
     pki.kubeconfig(instance, "admin", instance.kubeconfig)
     config = yaml.safe_load(instance.kubeconfig.read_text())
-    user, cluster = config["users"][0]["user"], config["clusters"][0]["cluster"]
+    user = config["users"][0]["user"]
+    cluster = config["clusters"][0]["cluster"]
     assert set(user) == {"client-certificate", "client-key"}
     assert cluster == {"server": instance.server, "certificate-authority": f"{instance.folder}/pki/ca.crt"}
     assert config["current-context"] == config["contexts"][0]["name"]

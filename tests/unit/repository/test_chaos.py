@@ -15,7 +15,8 @@ class Forgetful(Writer):
         super().__init__()
         self.items: set[int] = set()
         self.requests = 0
-        self.until, self.stop = until, stop
+        self.until = until
+        self.stop = stop
 
     async def open(self) -> None: ...
 

@@ -16,7 +16,8 @@ from tests.support.simulation.es.scenario import ES
 from tests.support.simulation.es.world import EsWorld, node_set
 from tests.support.simulation.scenario import converge
 
-MASTERS, DATA = node_set("m", 3, "master"), node_set("d", 3, "data")
+MASTERS = node_set("m", 3, "master")
+DATA = node_set("d", 3, "data")
 SEEDS = range(5)
 
 
@@ -224,7 +225,8 @@ def test_healthy_cluster_gets_at_most_seven_requests_a_poll(seed: int) -> None:
 
     async def case() -> None:
         world = await converged(seed)
-        before, minutes = world.network.requests, 10
+        before = world.network.requests
+        minutes = 10
         with world.connected():
             for _ in range(minutes * 60):
                 world.pass_time(1.0)

@@ -34,7 +34,9 @@ def _cached_builders():
 async def carried_out(world, edit, access="admin"):
     """Forecast `edit()`, and check the forecast against the operator. A user steps in only if it is blocked."""
     with world.connected():
-        before, recorder, reasons = read(world, access), Recorder(world), set()
+        before = read(world, access)
+        recorder = Recorder(world)
+        reasons = set()
         edit()
         predicted = await forecast_since(before, world, access)
         print(world.spec, predicted, sep="\n")
@@ -167,7 +169,8 @@ async def test_volume_move(node_sets):
 async def test_volume_move_whose_data_does_not_fit():
     world = await converged(0)
     with world.connected():
-        before, viewed = read(world), read(world, "no-port-forward")
+        before = read(world)
+        viewed = read(world, "no-port-forward")
         world.edit_spec(nodeSets=edited(world, d={"storage": {"size": "1Gi"}}))
         assert (await forecast_since(before, world)).blocked.code == "DataDoesNotFit"
         assert "Whether the data fits" in (await forecast_since(viewed, world, "no-port-forward")).unknown[0]
@@ -177,7 +180,8 @@ async def test_nothing_is_disrupted_before_the_window():
     world = await converged(0)
     world.pass_time(-world.api.now % WINDOW_PERIOD_SECONDS + WINDOW_SECONDS)
     with world.connected():
-        before, recorder = read(world), Recorder(world)
+        before = read(world)
+        recorder = Recorder(world)
         moved = edited(world, d={"storage": {"size": "8Gi"}})
         world.edit_spec(maintenanceWindows=[WINDOW], version="8.19.9", config=SETTING, nodeSets=moved)
         predicted = await forecast_since(before, world)
@@ -189,7 +193,8 @@ async def test_nothing_is_disrupted_before_the_window():
 async def test_hibernating_and_resuming():
     world = await converged(0)
     with world.connected():
-        before, recorder = read(world), Recorder(world)
+        before = read(world)
+        recorder = Recorder(world)
         world.edit_spec(hibernated=True)
         stopping = await forecast_since(before, world)
         await run_reconciles(world, 10)

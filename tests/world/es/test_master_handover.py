@@ -10,7 +10,8 @@ from tests.support.simulation.scenario import converge
 from tests.world.es.test_cases import DATA, MASTERS, converged, run_reconciles
 from tests.world.es.test_forecast import carried_out
 
-OLD, DEMOTED = node_set("old", 3), node_set("old", 3, "data")
+OLD = node_set("old", 3)
+DEMOTED = node_set("old", 3, "data")
 MOVES = {
     "to a new node set": ([OLD], [DEMOTED, MASTERS]),
     "to an existing node set": ([OLD, DATA], [DEMOTED, node_set("d", 3)]),

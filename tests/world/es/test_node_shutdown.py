@@ -20,7 +20,8 @@ from tests.world.es.test_shutdown import shut_down
 
 WITHOUT_API, WITH_API = 0, 1  # seeds
 LAST = f"{NAME}-es-d-2"
-RESTART, SCALE_DOWN = {"javaOptions": "-Dedit=1"}, {"count": 2}
+RESTART = {"javaOptions": "-Dedit=1"}
+SCALE_DOWN = {"count": 2}
 
 
 def node(world, name=LAST):
@@ -40,7 +41,8 @@ async def settle(world):
 
 @pytest.mark.parametrize(("seed", "expected"), [(WITH_API, {("RESTART", 600)}), (WITHOUT_API, {"primaries"})])
 async def test_a_restart_uses_a_record_or_else_limits_allocation(seed, expected):
-    world, used = await converged(seed), set()
+    world = await converged(seed)
+    used = set()
     for _ in range(10):
         await edit(world, RESTART, 1)
         used |= {(record.type, record.delay) for record in world.es.shutdowns.values()}
@@ -67,7 +69,8 @@ async def test_a_reverted_edit_leaves_no_record_wherever_the_operator_is_killed(
     recorded = 0
     for write in range(1, 8):
         world = await converged(WITH_API)
-        before, busy = world.spec["nodeSets"], node(world)
+        before = world.spec["nodeSets"]
+        busy = node(world)
         busy.handover = 300.0
         kill_after(world, write)
         await edit(world, change, 4)
@@ -102,8 +105,11 @@ async def test_a_scale_down_during_a_restart_turns_the_record_into_a_removal():
 
 async def test_a_stalled_removal_is_reported_with_its_explanation():
     world = await converged(WITH_API, replicas=0)
-    shard, holder = world.es.shards[0], node(world).id
-    shard.primary, shard.started, shard.in_sync = holder, {holder}, {holder}
+    shard = world.es.shards[0]
+    holder = node(world).id
+    shard.primary = holder
+    shard.started = {holder}
+    shard.in_sync = {holder}
     world.es.transient[ALLOCATION_SETTING] = "none"
     await edit(world, SCALE_DOWN, 6)
     degraded = world.conditions["Degraded"]
@@ -113,8 +119,11 @@ async def test_a_stalled_removal_is_reported_with_its_explanation():
 
 async def test_a_complete_record_does_not_remove_a_node_that_holds_shards():
     world = await converged(WITH_API)
-    shard, holders = world.es.shards[0], {node(world).id, node(world, f"{NAME}-es-d-0").id}
-    shard.primary, shard.started, shard.in_sync = min(holders), set(holders), set(holders)
+    shard = world.es.shards[0]
+    holders = {node(world).id, node(world, f"{NAME}-es-d-0").id}
+    shard.primary = min(holders)
+    shard.started = set(holders)
+    shard.in_sync = set(holders)
     world.es.transient[ALLOCATION_SETTING] = "none"
     await edit(world, SCALE_DOWN, 10)
     assert node(world).id in world.es.shutdowns
@@ -135,7 +144,8 @@ async def test_records_of_others_are_left_alone(change, type_):
 @pytest.mark.parametrize("reason", ["maintenance", f"triad.dev {LAST} uid"])
 async def test_a_record_that_appeared_after_the_plan_is_not_replaced(reason):
     world = await converged(WITH_API)
-    target, record = node(world), Shutdown("REMOVE", reason, 0.0, seen=True)
+    target = node(world)
+    record = Shutdown("REMOVE", reason, 0.0, seen=True)
     world.es.shutdowns[target.id] = record
     with world.connected():
         async with connect([target.ip], None) as client:

@@ -15,7 +15,8 @@ from tests.support.simulation.faults import destroy
 from tests.support.simulation.scenario import converge
 from tests.world.es.test_cases import SEEDS, converged, edited, run_reconciles
 
-DATA, LAST = f"{NAME}-es-d", f"{NAME}-es-d-2"
+DATA = f"{NAME}-es-d"
+LAST = f"{NAME}-es-d-2"
 RECREATIONS = [operations.export_and_import, operations.orphan_and_recreate, operations.recreate_crd]
 
 
@@ -27,7 +28,8 @@ def node_ids(world):
 @pytest.mark.parametrize("seed", SEEDS)
 async def test_recreated_resource_adopts_its_cluster(seed, operation):
     world = await converged(seed)
-    before, uid = node_ids(world), world.api.get(world.definition.kind.resource, NAME).metadata.uid
+    before = node_ids(world)
+    uid = world.api.get(world.definition.kind.resource, NAME).metadata.uid
     operation(world)
     resource = world.api.get(world.definition.kind.resource, NAME)
     assert resource.metadata.uid != uid

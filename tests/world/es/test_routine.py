@@ -54,7 +54,8 @@ async def converge_without_losing_redundancy(world, kill=False):
         assert all(len(shard.started) >= copies[shard.index] for shard in world.es.shards)
         assert sum(not node.ended for node in world.es.members.values()) >= nodes
         world.write()
-        world.gate.killed_in, world.absent = world.rng.randint(1, 3) if kill else None, 0
+        world.gate.killed_in = world.rng.randint(1, 3) if kill else None
+        world.absent = 0
 
     await converge(replace(ES, follow_status=check), world)
 
@@ -127,7 +128,8 @@ async def test_nothing_changes_while_the_data_does_not_fit():
 )
 async def test_edit_that_an_earlier_release_refused_moves_nothing_until_the_next_edit(storage, condition, reason):
     world = await converged(0, node_set("all", 1), replicas=0)
-    before, stateful_set = pvc_uids(world), world.api.get(STATEFUL_SET, "db-es-all")
+    before = pvc_uids(world)
+    stateful_set = world.api.get(STATEFUL_SET, "db-es-all")
     manifest = msgspec.json.decode(msgspec.json.encode(world.api.manifest(stateful_set)))
     del manifest["metadata"]["annotations"][VOLUME_ANNOTATION]
     world.api.apply(manifest)
@@ -145,7 +147,8 @@ async def test_edit_that_an_earlier_release_refused_moves_nothing_until_the_next
 async def test_restarts_and_a_move_wait_for_the_window():
     world = await converged(1, node_set("all", 3))
     world.pass_time(-world.api.now % WINDOW_PERIOD_SECONDS + WINDOW_SECONDS)
-    pods, began = dict(world.api.of(POD)), world.api.now
+    pods = dict(world.api.of(POD))
+    began = world.api.now
     with world.connected():
         set_storage(world, SMALL, maintenanceWindows=[WINDOW], restartedAt="now")
         await run_reconciles(world, 20)

@@ -77,7 +77,8 @@ async def test_a_paused_cluster_is_not_changed():
 
 
 async def test_converged_cluster_gets_no_request(monkeypatch):
-    world, requests = await converged(0), []
+    world = await converged(0)
+    requests = []
     monkeypatch.setattr(world.network, "send", lambda *request: requests.append(request))
     await shut_down(world)
     assert not requests

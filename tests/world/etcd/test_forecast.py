@@ -55,7 +55,9 @@ class Outcome:
 
     def _deleted(self, resource, counts=lambda found: True):
         """Return the names in the order of deletion, for the objects that once satisfied `counts`."""
-        latest, counted, deleted = {}, set(), {}
+        latest = {}
+        counted = set()
+        deleted = {}
         for name, found, version in self._api.events.get(resource, ()):
             latest[name] = uid = latest[name] if found is None else found.metadata.uid
             if found is not None and counts(found):
@@ -71,7 +73,8 @@ class Outcome:
         ]
 
     def effects(self, ephemeral):
-        stopped, final = self._deleted(POD, lambda pod: pod.ready), self._api.of(POD)
+        stopped = self._deleted(POD, lambda pod: pod.ready)
+        final = self._api.of(POD)
         return {
             "restarts": [name for name in stopped if name in final],
             "added": sorted(final.keys() - self._pods),
@@ -91,16 +94,20 @@ def effects_of(predicted):
 
 async def run_until_idle(world):
     """Unlike `converge`, this also ends for a cluster that cannot reach its spec."""
-    writes, idle_since = -1, 0.0
+    writes = -1
+    idle_since = 0.0
     while world.api.now - idle_since < 100 or world.gate.writes != writes:
         if world.gate.writes != writes or world.conditions["Progressing"]["reason"] == "Joining":
-            writes, idle_since = world.gate.writes, world.api.now
+            writes = world.gate.writes
+            idle_since = world.api.now
         await world.reconcile()
         world.pass_time(2.0 if world.api.now - idle_since < 20 else 10.0)
 
 
 async def forecast_and_compare(world, edit, *, reachable=True):
-    before, outcome, writes = caches(world), Outcome(world), world.gate.writes
+    before = caches(world)
+    outcome = Outcome(world)
+    writes = world.gate.writes
     world.edit_spec(**edit)
     for node in world.kubernetes.nodes.values():
         node.unreachable = not reachable
@@ -110,7 +117,8 @@ async def forecast_and_compare(world, edit, *, reachable=True):
     assert world.gate.writes == writes
     await run_until_idle(world)
     assert predicted.unknown == ()
-    expected, actual = effects_of(predicted), outcome.effects(world.ephemeral)
+    expected = effects_of(predicted)
+    actual = outcome.effects(world.ephemeral)
     if world.spec["size"] == 2:  # each restart causes an election, so the order of a second rollout is open
         for effects in (expected, actual):
             effects["restarts"][2:] = sorted(effects["restarts"][2:])
@@ -152,7 +160,8 @@ def test_forecast_includes_the_rest_of_a_rollout(seed):
     async def scenario(world, rng):
         await forecast_and_compare(world, {"size": 5})
         world.edit_spec(podTemplate={"metadata": {"labels": {"first": "edit"}}})
-        template, first = world.kubernetes.revision("db"), set()
+        template = world.kubernetes.revision("db")
+        first = set()
         while len(first) < 2:
             await world.reconcile()
             world.pass_time(1.0)
@@ -171,7 +180,8 @@ def test_blocked_forecast_lists_what_follows_the_recovery(seed):
         node = rng.choice([node for node in map(world.node_of, world.etcd.ensemble) if node is not leaders])
         node.unreachable = True
         await run_until_idle(world)
-        before, outcome = caches(world), Outcome(world)
+        before = caches(world)
+        outcome = Outcome(world)
         world.edit_spec(etcd={"logLevel": "warn"})
         predicted = await forecast(Edit(OPERATOR, world.definition.key, before, caches(world)))
         await run_until_idle(world)

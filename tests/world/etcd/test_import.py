@@ -33,7 +33,8 @@ async def test_operator_that_is_killed_after_every_few_writes_reaches_the_end(fi
     reconcile = world.reconcile
 
     async def reconcile_and_die():
-        world.gate.killed_in, world.absent = writes if world.gate.killed_in is None else world.gate.killed_in, 0
+        world.gate.killed_in = writes if world.gate.killed_in is None else world.gate.killed_in
+        world.absent = 0
         world.write()
         await reconcile()
 

@@ -14,7 +14,8 @@ from tests.support.simulation.run import cached_builders
 from tests.support.simulation.scenario import converge
 from tests.world.etcd.test_forecast import forecast_and_compare, run_until_idle
 
-OLD, NEW = "3.5.18", "3.6.16"
+OLD = "3.5.18"
+NEW = "3.6.16"
 
 
 class JoiningWorld(EtcdWorld):

@@ -36,11 +36,13 @@ def uids(world, resource):
 @pytest.mark.parametrize("seed", SEEDS)
 def test_move_is_carried_out_as_forecast(seed):
     async def scenario(world, rng):
-        outcome, size = Outcome(world), world.spec["size"]
+        outcome = Outcome(world)
+        size = world.spec["size"]
         predicted = await forecast_of(world, storage=FAST)
         await converge(ETCD, world)
         assert volumes(world) == {("fast", "4Gi")}
-        expected, actual = effects_of(predicted), outcome.effects(ephemeral=False)
+        expected = effects_of(predicted)
+        actual = outcome.effects(ephemeral=False)
         assert expected.pop("added") == expected["removed"] == [f"db-{size}"]
         assert {**expected, "added": []} == actual
         assert all(loss.replicated for loss in predicted.data_loss)
@@ -104,7 +106,8 @@ def test_edit_waits_for_the_window_as_forecast(seed, edit):
         opens = (world.api.now // 3600 + 2) * 3600
         world.edit_spec(maintenanceWindows=[{"schedule": f"0 {hour} * * *", "duration": "1h"}])
         await run_until_idle(world)
-        pods, outcome = uids(world, POD), Outcome(world)
+        pods = uids(world, POD)
+        outcome = Outcome(world)
         patch = {"version": f"{world.version.major}.{world.version.minor}.99"}
         predicted = await forecast_of(world, **(patch if "version" in edit else edit))
         await run_until_idle(world)
@@ -123,7 +126,9 @@ def test_edit_waits_for_the_window_as_forecast(seed, edit):
 @pytest.mark.parametrize("seed", SEEDS)
 def test_hibernation_and_resuming_go_as_forecast(seed):
     async def scenario(world, rng):
-        pods, pvcs, config = sorted(world.api.of(POD)), uids(world, PVC), world.checker.config().keys()
+        pods = sorted(world.api.of(POD))
+        pvcs = uids(world, PVC)
+        config = world.checker.config().keys()
         world.checker.may_hibernate = True
         predicted = await forecast_of(world, hibernated=True)
         await run_until_idle(world)

@@ -71,7 +71,8 @@ def build_files(observed: Observation) -> AlertmanagerFiles:
             raise base.error
         version = _image_context(observed).version
         templates = check_templates(observed, text, version) if base.error is None else CheckedTemplates(text)
-        web_config, gossip = web.web_config(observed), _cluster_tls(observed)
+        web_config = web.web_config(observed)
+        gossip = _cluster_tls(observed)
     except ConfigError as problem:
         raise Refused(problem.code, problem.message) from None
     zipped = compress(templates.text)

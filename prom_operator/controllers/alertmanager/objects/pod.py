@@ -30,8 +30,11 @@ AMTOOL_SINCE = (0, 25)
 
 def stateful_set(observed: Observation, rendered: AlertmanagerFiles, *, corrected: bool = True) -> Manifest:
     """Build the StatefulSet with the user's overrides. Unless `corrected`, its flags and probes are those of 0.1.0."""
-    name, spec, version = observed.name, observed.spec, observed.valid_version
-    web_config, gossip = rendered.web_config, rendered.gossip
+    name = observed.name
+    spec = observed.spec
+    version = observed.valid_version
+    web_config = rendered.web_config
+    gossip = rendered.gossip
     assets = [ALERTMANAGER.assets_secret(name, n) for n in range(len(rendered.assets))]
     volumes, mounts = shared.extra_volumes(spec.secrets, spec.config_maps, "/etc/alertmanager")
     template_mounts = list(_template_mounts(spec))

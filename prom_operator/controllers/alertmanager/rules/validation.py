@@ -57,7 +57,8 @@ def refuse_invalid(observed: Observation) -> None:
 
 def _check_durations(spec: AlertmanagerSpec) -> None:
     for name in DURATIONS:
-        text, path = getattr(spec, name), crd_name(spec, name)
+        text = getattr(spec, name)
+        path = crd_name(spec, name)
         seconds = duration_seconds(go_duration(text) if name == "retention" else text)
         if text and (seconds is None or seconds * 1000 > MAX_DURATION_MS):
             raise Refused("InvalidSpec", f"spec.{path}: {text!r} is not a duration such as 120h")

@@ -27,7 +27,8 @@ def log_mounts(spec: PrometheusSpec) -> list[dict[str, str]]:
 def with_log_volume(pod: JsonDict, spec: PrometheusSpec) -> JsonDict:
     """Mount the log volume for each absolute path that would otherwise be on the read-only root file system."""
     for field, path in _log_files(spec):
-        container, directory = find_container(pod, "prometheus"), posixpath.dirname(posixpath.normpath(path))
+        container = find_container(pod, "prometheus")
+        directory = posixpath.dirname(posixpath.normpath(path))
         read_only = as_mapping(container.get("securityContext")).get("readOnlyRootFilesystem")
         mounts = (*_RUNTIME_MOUNTS, *as_mappings(container.get("volumeMounts")))
         if not posixpath.isabs(path) or not read_only or _is_mounted(path, mounts):

@@ -39,7 +39,8 @@ def pod_template(
     web_config: WebConfig,
 ) -> JsonDict:
     """Build the pod template of a shard with the user's overrides. `parts` names the configuration Secrets."""
-    spec, version = observed.spec, observed.valid_version
+    spec = observed.spec
+    version = observed.valid_version
     rule_volumes, rule_mounts = shared.rule_volumes(rule_maps, RULES_DIR)
     web_file, web_mounts = web_config.for_reloader(arguments.WEB_DIR)
     reload_path = RUNTIME_INFO if arguments.reloads_by_signal(spec) else "-/reload"

@@ -16,7 +16,8 @@ from prom_operator.controllers.prometheus.objects.arguments import (
 )
 from prom_operator.server.objects import pod, thanos
 
-GRPC_PORT, HTTP_PORT = 10901, 10902
+GRPC_PORT = 10901
+HTTP_PORT = 10902
 
 
 def sidecars(

@@ -14,7 +14,8 @@ from prom_operator.server.objects.thanos import without_options
 
 def uncorrected_pods(spec: PrometheusSpec, version: Version) -> PrometheusSpec:
     """Return the spec without the corrections that affect only the pods."""
-    sidecar, containers = spec.thanos, spec.containers
+    sidecar = spec.thanos
+    containers = spec.containers
     if spec.listen_local and spec.web and spec.web.tls_config and not is_distroless(spec, "prometheus"):
         url = probes.local_url(spec, "https")
         patch = {f"{probe}Probe": wget_probe(f"{url}/-/{path}") for probe, path in probes.PATHS.items()}

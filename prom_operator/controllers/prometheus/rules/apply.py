@@ -115,7 +115,8 @@ def _check_downgrade(observed: Observation, version: Version) -> None:
 
 def _check_durations(observed: Observation) -> None:
     spec = observed.spec
-    query, alert = spec.query or Query(), spec.rules.alert
+    query = spec.query or Query()
+    alert = spec.rules.alert
     refuse_durations(
         {
             "scrapeInterval": spec.scrape_interval,
@@ -227,7 +228,8 @@ def apply(observed: Observation) -> Plan:
     deferred = defer_corrections(observed, desired, uncorrected)
     if deferred and (loadable := uncorrected_config(observed.spec)) != observed.spec:
         rendered = build_files(replace(observed, spec=loadable))
-    desired, web = deferred or desired, rendered.web_config
+    desired = deferred or desired
+    web = rendered.web_config
     files = list(manifests.files(observed, rendered))
     # A new shard would run our pods, which cannot share the web configuration with adopted ones.
     extra = [web_secret(observed, web), observed.shard_count] if web.content else []
@@ -240,7 +242,8 @@ def apply(observed: Observation) -> Plan:
     now, waiting = one_shard_at_a_time(observed, [m for m in desired if m["metadata"]["name"] not in adoption.kept])
     recreated = {*immutable_changes(observed), *adoption.replaced}
     servers = [*(m for m in now if m["metadata"]["name"] not in recreated), *manifests.governing_service(observed)]
-    secrets, digest = manifests.config_secrets(observed, rendered), rendered.digest
+    secrets = manifests.config_secrets(observed, rendered)
+    digest = rendered.digest
     plan = apply_objects(
         observed, adoption, files=files, digest=digest, servers=servers, stateful_sets=desired, other_secrets=secrets
     )

@@ -22,7 +22,8 @@ REMOTE_WRITE_VOLUME = "remote-write-config"
 REMOTE_WRITE_FILE = "remote-write.yaml"
 RELABEL_FLAG = "alert.relabel-config-file"
 REPLICA_LABEL = "thanos_ruler_replica"
-HTTP_PORT, GRPC_PORT = 10902, 10901
+HTTP_PORT = 10902
+GRPC_PORT = 10901
 _ESCAPED = re.compile(r'(?:[^"\\\n]|\\(?:[abfnrtv"\\]|[0-3][0-7]{2}|x[0-9a-fA-F]{2}|u[0-9a-fA-F]{4}|U[0-9a-fA-F]{8}))*')
 
 
@@ -44,8 +45,11 @@ class SecretFile(NamedTuple):
 
 def secret_files(spec: ThanosRulerSpec) -> Iterator[SecretFile]:
     """Yield the configured Secret files. A field that gives a path in the container takes precedence."""
-    query, alerts, relabel = spec.query_config, spec.alertmanagers_config, spec.alert_relabel_configs
-    blocks, traces = spec.object_storage_config, spec.tracing_config
+    query = spec.query_config
+    alerts = spec.alertmanagers_config
+    relabel = spec.alert_relabel_configs
+    blocks = spec.object_storage_config
+    traces = spec.tracing_config
     for field, key, path, volume, option in (
         ("queryConfig", query, "", "query-config", "query.config-file"),
         ("alertmanagersConfig", alerts, "", "alertmanager-config", "alertmanagers.config-file"),

@@ -28,7 +28,8 @@ _PROBE_TIMING = {"timeoutSeconds": 3, "periodSeconds": 5, "failureThreshold": 3}
 
 def stateful_set(observed: Observation, rendered: RulerFiles) -> Manifest:
     """Build the StatefulSet with the user's overrides."""
-    spec, version = observed.spec, observed.valid_version
+    spec = observed.spec
+    version = observed.valid_version
     config_maps = [RULER.rules_config_map(observed.name, n) for n in range(len(rendered.rules))]
     rule_volumes, directories = shared.rule_volumes(config_maps, arguments.RULES_DIR)
     generated = TEMPLATES.render(

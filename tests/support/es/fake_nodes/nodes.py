@@ -103,7 +103,8 @@ class Nodes:
 
     async def _handle_process(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         """Handle one process, from its registration until it exits."""
-        task, process_id = asyncio.current_task(), str(next(self._process_ids))
+        task = asyncio.current_task()
+        process_id = str(next(self._process_ids))
         assert task is not None
         self._processes[task] = writer
         try:

@@ -34,7 +34,8 @@ def released(name, objects):
 
 
 def elastic_chart(namespace):
-    name, authority = "logs-master", ca("elasticsearch-ca")
+    name = "logs-master"
+    authority = ca("elasticsearch-ca")
     selector = {"app": name}
     labels = {**selector, "release": "search", "chart": "elasticsearch"}
     names = [name, f"{name}.{namespace}", f"{name}.{namespace}.svc"]
@@ -93,7 +94,8 @@ def elastic_chart(namespace):
 
 def bitnami_chart(namespace):
     """Three nodes with all roles, and two coordinating nodes, which have no PVC and get the clients' requests."""
-    name, authority = "search-elasticsearch", ca("elasticsearch-ca")
+    name = "search-elasticsearch"
+    authority = ca("elasticsearch-ca")
     common = {"app.kubernetes.io/name": "elasticsearch", "app.kubernetes.io/instance": "search"}
     chart = {**common, "helm.sh/chart": "elasticsearch-22.1.7", "app.kubernetes.io/managed-by": "Helm"}
     domain = f"{namespace}.svc.cluster.local"
@@ -110,7 +112,8 @@ def bitnami_chart(namespace):
         service(name, chart, {**common, "app.kubernetes.io/component": "coordinating-only"}, ports),
     ]
     for role, component, replicas in (("master", "master", 3), ("coordinating", "coordinating-only", 2)):
-        group, master = f"{name}-{role}", role == "master"
+        group = f"{name}-{role}"
+        master = role == "master"
         selector = {**common, "app.kubernetes.io/component": component}
         labels = {**chart, **selector, "app": component}
         names = [f"*.{group}-hl.{domain}", f"{group}-hl.{domain}", group, IPv4Address("127.0.0.1"), "localhost"]

@@ -33,7 +33,8 @@ FILE_SETTINGS = {"metadata": {"version": "1", "compatibility": "8.4.0"}, "state"
 
 def eck(namespace, count=3):
     """The first object is ECK's resource. A test makes it the owner of all objects without the soft owner labels."""
-    name, group = "search", "search-es-default"
+    name = "search"
+    group = "search-es-default"
     labels = {"common.k8s.elastic.co/type": "elasticsearch", ECK_LABEL: name}
     selector = {**labels, "elasticsearch.k8s.elastic.co/statefulset-name": group}
     owner = {"name": name, "namespace": namespace, "kind": "Elasticsearch"}
@@ -141,7 +142,8 @@ def _eck_stateful_set(group, selector, count):
         "xpack-file-realm": ("/mnt/elastic-internal/xpack-file-realm", "search-es-xpack-file-realm"),
         "elasticsearch-config": ("/mnt/elastic-internal/elasticsearch-config", f"{group}-es-config"),
     }
-    local, hosts = "elastic-internal-elasticsearch-config-local", "elastic-internal-unicast-hosts"
+    local = "elastic-internal-elasticsearch-config-local"
+    hosts = "elastic-internal-unicast-hosts"
     volumes = [{"name": f"elastic-internal-{v}", "secret": {"secretName": name}} for v, (_, name) in mounted.items()]
     volumes += [{"name": local, "emptyDir": {}}, {"name": hosts, "configMap": {"name": "search-es-unicast-hosts"}}]
     scripts = "/mnt/elastic-internal/scripts"

@@ -3,7 +3,8 @@
 import base64
 from dataclasses import dataclass
 
-VERSION, PASSWORD = "8.19.0", "kept-from-the-source"
+VERSION = "8.19.0"
+PASSWORD = "kept-from-the-source"
 IMAGE = f"docker.elastic.co/elasticsearch/elasticsearch:{VERSION}"
 HOME = "/usr/share/elasticsearch"
 ECK_API = "elasticsearch.k8s.elastic.co/v1"

@@ -128,7 +128,8 @@ class Elasticsearch:
                 uuid = f"uuid-{next(self._ids)}"
                 self.trace.log("{} form the cluster {}", [n.name for n in first], uuid)
                 self.forms(uuid)
-                self.uuid, self.votes = uuid, frozenset(n.id for n in first)
+                self.uuid = uuid
+                self.votes = frozenset(n.id for n in first)
                 for one in first:
                     one.disk.uuid = uuid
                 return
@@ -194,7 +195,8 @@ class Elasticsearch:
 
     def allocate(self) -> None:
         """Run one round of shard allocation."""
-        allocator, enabled = self.allocator, str(self.setting(ALLOCATION_SETTING) or ALL)
+        allocator = self.allocator
+        enabled = str(self.setting(ALLOCATION_SETTING) or ALL)
         there = {i: n for i, n in self.members.items() if not n.ended}
         for shard in self.shards:
             if shard.nodes <= there.keys():  # otherwise the master is about to notice that a node has left

@@ -207,7 +207,8 @@ def register_shutdown(world: EsWorld) -> None:
     if es.master is None or _delete_foreign_records(world):
         return
     if nodes := [node for node in es.members.values() if node.id not in es.shutdowns]:
-        node, type_ = world.rng.choice(nodes), world.rng.choice(("RESTART", "REMOVE"))
+        node = world.rng.choice(nodes)
+        type_ = world.rng.choice(("RESTART", "REMOVE"))
         world.trace.log("** {} is registered for {}", node.name, type_)
         es.shutdowns[node.id] = Shutdown(type_, "maintenance", es.now(), seen=True)
 

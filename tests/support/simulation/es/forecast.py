@@ -55,7 +55,8 @@ def read(world: EsWorld, access: str = "admin") -> World:
 
 async def forecast_since(before: World, world: EsWorld, access: str = "admin") -> Forecast:
     """Forecast the edits that were made since `before` was read, and check that this writes nothing."""
-    writes, after = world.gate.writes, read(world, access)
+    writes = world.gate.writes
+    after = read(world, access)
     predicted = await forecast(Edit(world.definition.operator, world.definition.key, before, after))
     assert world.gate.writes == writes
     return predicted
@@ -74,7 +75,8 @@ class Recorder:
 
     def deleted(self, kind: Resource) -> list[str]:
         """Return the names of the deleted objects, in the order in which their deletion began."""
-        known, names = dict(self._known[kind]), []
+        known = dict(self._known[kind])
+        names = []
         for name, state, _ in self.world.api.events.get(kind, ())[self._cursors[kind] :]:
             was_live = known.get(name) is not None and not known[name].metadata.deletion_timestamp
             if was_live and (state is None or state.metadata.deletion_timestamp):
@@ -84,7 +86,8 @@ class Recorder:
 
     def check(self, predicted: Forecast) -> None:
         """Require exactly the predicted effects, with the restarts in their waves and the removals in order."""
-        pods, deleted = self.world.api.of(POD), self.deleted(POD)
+        pods = self.world.api.of(POD)
+        deleted = self.deleted(POD)
         restarted = [name for name in deleted if name in pods]
         waves = [sorted(r.pod for r in wave) for _, wave in groupby(predicted.restarts, lambda r: r.wave)]
         queue = iter(restarted)

@@ -145,8 +145,10 @@ class Api:
 
     def health(self) -> dict[str, Any]:
         """Return the body of `GET _cluster/health`."""
-        shards, now = self.es.shards, self.es.now()
-        red, yellow = any(not s.started for s in shards), any(s.missing or s.building for s in shards)
+        shards = self.es.shards
+        now = self.es.now()
+        red = any(not s.started for s in shards)
+        yellow = any(s.missing or s.building for s in shards)
         return {
             "status": "red" if red else "yellow" if yellow else "green",
             "number_of_nodes": len(self.es.members),

@@ -24,7 +24,8 @@ from tests.support.simulation.invariants import InvariantViolation
 from tests.support.simulation.volumes import is_expanding, requested_bytes
 
 WINDOW = {"schedule": "*/10 * * * *", "duration": "3m"}
-WINDOW_PERIOD_SECONDS, WINDOW_SECONDS = 600, 180
+WINDOW_PERIOD_SECONDS = 600
+WINDOW_SECONDS = 180
 
 
 class EsChecker(invariants.InvariantChecker):
@@ -188,7 +189,8 @@ class EsChecker(invariants.InvariantChecker):
         """Check the nodes that an applied StatefulSet removes."""
         if manifest["kind"] != "StatefulSet":
             return
-        name, replicas = manifest["metadata"]["name"], manifest["spec"]["replicas"]
+        name = manifest["metadata"]["name"]
+        replicas = manifest["spec"]["replicas"]
         live = self._api.get(STATEFUL_SET, name)
         before = 0 if live is None else live.resumed_replicas
         if (resumed := manifest["metadata"]["annotations"].get(HIBERNATED_REPLICAS)) is not None:

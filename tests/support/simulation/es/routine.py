@@ -57,7 +57,8 @@ def unfinished_volumes(world: EsWorld, node_set: dict) -> str:
 
     A volume stays larger if an expansion is reverted, or if a move loses its record with the resource.
     """
-    name, size = f"{NAME}-es-{node_set['name']}", to_bytes(size_of(node_set))
+    name = f"{NAME}-es-{node_set['name']}"
+    size = to_bytes(size_of(node_set))
     template = msgspec.json.decode(world.api.get(STATEFUL_SET, name).spec)["volumeClaimTemplates"][0]["spec"]
     actual = (template.get("storageClassName"), to_bytes(template["resources"]["requests"]["storage"]))
     if actual != (node_set.get("storage", {}).get("storageClassName"), size):

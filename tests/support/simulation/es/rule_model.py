@@ -277,7 +277,8 @@ class RuleModel:
             self.settings[name] = value
 
     def _apply(self, manifest: dict[str, dict[str, object]]) -> None:
-        name, kind = str(manifest["metadata"]["name"]), str(manifest["kind"])
+        name = str(manifest["metadata"]["name"])
+        kind = str(manifest["kind"])
         if kind == "ConfigMap":
             self.record = {k: str(v) for k, v in manifest["data"].items()}
         if kind == "StatefulSet":

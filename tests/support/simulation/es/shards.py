@@ -15,7 +15,9 @@ from es_operator.api.versions import Version
 from tests.support.simulation.es.node import Node
 
 DELAYED = 60.0  # seconds that Elasticsearch waits for a departed node before it rebuilds its replicas elsewhere
-ALL, PRIMARIES, NONE = "all", "primaries", "none"
+ALL = "all"
+PRIMARIES = "primaries"
+NONE = "none"
 
 Members = Mapping[str, Node]
 """The nodes in the cluster, by ID."""
@@ -114,7 +116,8 @@ class Allocator:
         """Whether awareness lets a node take a copy: a new one, or the one that leaves `source`."""
         if not self.aware:
             return True
-        machine, machines = members[node].machine, {n.machine for n in members.values() if n.data and n.machine}
+        machine = members[node].machine
+        machines = {n.machine for n in members.values() if n.data and n.machine}
         there = sum(members[i].machine == machine for i in shard.nodes - {source})
         return bool(machine) and there < math.ceil((shard.replicas + 1) / len(machines))
 

@@ -39,7 +39,8 @@ def respond(es: Elasticsearch, method: str, node_ids: Sequence[str], body: Any) 
 
 
 def _put(es: Elasticsearch, node: str, body: Mapping[str, str]) -> tuple[int, Any]:
-    type_, delay = body.get("type", "").upper(), re.fullmatch(r"(\d+)([smh])", body.get("allocation_delay", "5m"))
+    type_ = body.get("type", "").upper()
+    delay = re.fullmatch(r"(\d+)([smh])", body.get("allocation_delay", "5m"))
     if (
         not {"type", "reason"} <= body.keys() <= {"type", "reason", "allocation_delay"}
         or type_ not in ("RESTART", "REMOVE")
@@ -85,7 +86,8 @@ def _shard_migration(es: Elasticsearch, node: str, record: Shutdown) -> tuple[st
 
 
 def _can_move(es: Elasticsearch, shard: Shard, source: str) -> bool:
-    enabled, allocator = es.setting(ALLOCATION_SETTING) or ALL, es.allocator
+    enabled = es.setting(ALLOCATION_SETTING) or ALL
+    allocator = es.allocator
     if enabled != ALL and not (enabled == PRIMARIES and source == shard.primary):
         return False
     room = (i for i in es.members if allocator.takes(shard, es.members, i, es.excluded))

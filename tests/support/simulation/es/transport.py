@@ -48,7 +48,8 @@ class Network:
     def send(self, address: str, method: str, path: str, body: bytes | None) -> Response:
         """Send a request to an address. Raises the same errors as a real connection."""
         self.requests += 1
-        node, given = self.node(address), None if body is None else msgspec.json.decode(body)
+        node = self.node(address)
+        given = None if body is None else msgspec.json.decode(body)
         if node is None:
             raise elastic_transport.ConnectionError("connection refused")
         if method == "GET":

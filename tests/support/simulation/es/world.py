@@ -78,7 +78,8 @@ class EsWorld(World[EsChecker]):
     async def reconcile(self, late: float = 0.0) -> None:
         """Reconcile, and check the status if the caches were current and no fault interfered."""
         undisturbed = not (late or self.absent or self.gate.failing) and self.gate.killed_in is None
-        actual, now = actual_state(self) if undisturbed else None, self.api.now
+        actual = actual_state(self) if undisturbed else None
+        now = self.api.now
         if (
             not self.absent
             and self.api.get(v1.KIND.resource, NAME).status

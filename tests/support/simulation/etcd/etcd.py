@@ -167,7 +167,8 @@ class Etcd:
     def status(self, process: Process, address: str) -> MemberStatus:
         """Maintenance.Status."""
         me = process.data.config.get(process.member)
-        data, states = process.data, process.version.line >= STORAGE_VERSION_SINCE
+        data = process.data
+        states = process.version.line >= STORAGE_VERSION_SINCE
         target = data.agreed.downgrade_to
         return MemberStatus(
             address=address,
@@ -263,7 +264,8 @@ class Etcd:
         self.ensemble.replicate(process)
         if not target.data.as_new_as(process.data):
             raise EtcdError("etcdserver: request timed out, leader transfer took too long")
-        process.leads, process.match = False, {}
+        process.leads = False
+        process.match = {}
         self.ensemble.make_leader(target, process.data.term + 1, [process, target])
 
     def _change(self, leader: Process, config: Config) -> None:

@@ -61,7 +61,9 @@ def lose_majority(world: EtcdWorld) -> None:
     pvcs = [c for pod in lost if (c := world.api.get(PVC, f"data-{pod}")) is not None]
     if not world.checker.known(pvcs) or any(world.checker.unnoticed(c.metadata.uid) for c in pvcs):
         return
-    world.may_lose_majority, world.checker.destroyed, world.checker.ever_destroyed = False, True, True
+    world.may_lose_majority = False
+    world.checker.destroyed = True
+    world.checker.ever_destroyed = True
     for pvc in pvcs:
         destroy(world, pvc)
 
@@ -269,7 +271,8 @@ def clear_faults(world: EtcdWorld) -> None:
     if world.spec.get("hibernated"):
         world.edit_spec(hibernated=False)
     for process in world.etcd.ensemble:
-        process.since, process.slow = world.api.now, False
+        process.since = world.api.now
+        process.slow = False
         process.muted = False
 
 

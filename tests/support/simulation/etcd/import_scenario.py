@@ -86,7 +86,9 @@ def stop_source(world):
 
 def divergence(world):
     """Return how the cluster differs from the end that `spec.importFrom` asks for, or an empty string."""
-    requested, leader, sources = world.spec["importFrom"], world.checker.leader(), world.checker.sources()
+    requested = world.spec["importFrom"]
+    leader = world.checker.leader()
+    sources = world.checker.sources()
     if not sources:
         return scenario.divergence(world) or ("" if phase(world) in ("Completed", None) else f"it is {phase(world)}")
     if leader is None or not is_source(leader.pod):

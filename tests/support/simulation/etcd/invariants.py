@@ -238,7 +238,8 @@ class EtcdChecker(invariants.InvariantChecker):
         leader = self.leader()
         if leader is None or self._etcd.alarms.stop_writes or process.member not in leader.data.config:
             return  # the cluster is unavailable anyway
-        alive, peers = self.alive(leader), voters(leader.data.config)
+        alive = self.alive(leader)
+        peers = voters(leader.data.config)
         if len(peers) > 2 and sum(p.id in alive for p in peers if p.id != process.member) < majority(len(peers)):
             raise InvariantViolation(f"defragmenting {process.pod} loses the quorum")
         self._leads(leader, alive, process.member, process.pod)

@@ -207,7 +207,9 @@ class Ensemble:
         """Make leaders without a quorum step down, and followers forget unreachable leaders (CheckQuorum, leases)."""
         for process in self:
             if process.leads and not self.has_quorum(process):
-                process.leads, process.leader, process.match = False, 0, {}
+                process.leads = False
+                process.leader = 0
+                process.match = {}
         for process in self:
             if process.leader and not process.leads and not self._hears_leader(process):
                 process.leader = 0
@@ -240,7 +242,8 @@ class Ensemble:
     def make_leader(self, leader: Process, term: int, granting: list[Process]) -> None:
         """Install a leader with these votes."""
         for process in granting:
-            process.data.term, process.data.vote = term, leader.member
+            process.data.term = term
+            process.data.vote = leader.member
         leader.leads, leader.leader, leader.match, leader.serves = True, leader.member, {}, True
         leader.data.log.append(Entry(term))
         self._elected(leader)
@@ -264,16 +267,23 @@ class Ensemble:
             if leader.leads:
                 self._count(leader)
         if leader.member not in leader.data.config:
-            leader.leads, leader.leader = False, 0
+            leader.leads = False
+            leader.leader = 0
 
     def _append(self, leader: Process, other: Process) -> None:
-        theirs, mine = other.data, leader.data
+        theirs = other.data
+        mine = leader.data
         if theirs.term > mine.term:
-            leader.leads, leader.leader, leader.match = False, 0, {}
+            leader.leads = False
+            leader.leader = 0
+            leader.match = {}
             return
         if theirs.term < mine.term:
-            theirs.term, theirs.vote, other.leads = mine.term, 0, False
-        other.leader, other.serves = leader.member, True
+            theirs.term = mine.term
+            theirs.vote = 0
+            other.leads = False
+        other.leader = leader.member
+        other.serves = True
         known = leader.match.get(other.member, 0)
         if len(theirs.log) < min(known, mine.commit):
             other.ended = f"tocommit({known}) is out of range [lastIndex({len(theirs.log)})]"

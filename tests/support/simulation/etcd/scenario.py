@@ -51,7 +51,8 @@ def divergence(world: EtcdWorld) -> str:
 
 def _stale_status(world):
     """Return how the stored status differs from that of a healthy cluster."""
-    status, conditions = world.api.get(world.definition.kind.resource, NAME).status, world.conditions
+    status = world.api.get(world.definition.kind.resource, NAME).status
+    conditions = world.conditions
     reported = {
         "readyMembers": status.get("readyMembers"),
         "Available": conditions.get("Available", {}).get("status"),

@@ -73,11 +73,13 @@ class FakeSession:
         return False
 
     async def enable_downgrade(self, version: str) -> None:
-        ensemble, leader = self._etcd.ensemble, self._etcd.leader(self._process)
+        ensemble = self._etcd.ensemble
+        leader = self._etcd.leader(self._process)
         self._change(f"Downgrade to {version}", lambda: cluster_version.enable_downgrade(ensemble, leader, version))
 
     async def cancel_downgrade(self) -> None:
-        ensemble, leader = self._etcd.ensemble, self._etcd.leader(self._process)
+        ensemble = self._etcd.ensemble
+        leader = self._etcd.leader(self._process)
         self._change("cancel the downgrade", lambda: cluster_version.cancel_downgrade(ensemble, leader))
 
     async def add_learner(self, url: str) -> int:

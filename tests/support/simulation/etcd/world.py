@@ -136,7 +136,8 @@ class EtcdWorld(World[EtcdChecker]):
         self.checker.elected(leader)
 
     def _linked(self, one: Process, other: Process) -> bool:
-        here, there = self.node_of(one), self.node_of(other)
+        here = self.node_of(one)
+        there = self.node_of(other)
         if here is there:
             return True
         return here is not None and there is not None and not here.isolated and not there.isolated

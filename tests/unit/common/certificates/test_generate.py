@@ -43,7 +43,8 @@ def shake_hands(
     asked.load_cert_chain(folder / "server.crt", folder / "server.key")
     asking = ssl.create_default_context(cadata=trusted.decode())
     asking.load_cert_chain(folder / "client.crt", folder / "client.key")
-    to_server, to_client = ssl.MemoryBIO(), ssl.MemoryBIO()
+    to_server = ssl.MemoryBIO()
+    to_client = ssl.MemoryBIO()
     ends = [
         asking.wrap_bio(to_client, to_server, server_hostname=name),
         asked.wrap_bio(to_server, to_client, server_side=True),
@@ -61,19 +62,22 @@ def shake_hands(
 
 @pytest.mark.parametrize("name", ["db-client.default.svc", "db-0.db.default.svc", "127.0.0.1", "::1"])
 def test_both_sides_accept_each_other(ca: KeyPair, tmp_path: Path, name: str) -> None:
-    server, client = issue_certificate(ca, SERVER, NOW, DAY), issue_certificate(ca, CLIENT, NOW, DAY)
+    server = issue_certificate(ca, SERVER, NOW, DAY)
+    client = issue_certificate(ca, CLIENT, NOW, DAY)
     shake_hands(tmp_path, server, client, name, ca.certificate)
 
 
 @pytest.mark.parametrize("name", ["db.default.svc", "a.db-0.db.default.svc", "other.default.svc", "127.0.0.2"])
 def test_no_other_name_is_accepted(ca: KeyPair, tmp_path: Path, name: str) -> None:
-    server, client = issue_certificate(ca, SERVER, NOW, DAY), issue_certificate(ca, CLIENT, NOW, DAY)
+    server = issue_certificate(ca, SERVER, NOW, DAY)
+    client = issue_certificate(ca, CLIENT, NOW, DAY)
     with pytest.raises(ssl.SSLError, match="mismatch"):
         shake_hands(tmp_path, server, client, name, ca.certificate)
 
 
 def test_wrong_usage_and_unknown_ca_are_rejected(ca: KeyPair, tmp_path: Path) -> None:
-    server, client = issue_certificate(ca, SERVER, NOW, DAY), issue_certificate(ca, CLIENT, NOW, DAY)
+    server = issue_certificate(ca, SERVER, NOW, DAY)
+    client = issue_certificate(ca, CLIENT, NOW, DAY)
     with pytest.raises(ssl.SSLError, match="unsuitable certificate purpose"):
         shake_hands(
             tmp_path,
@@ -91,7 +95,8 @@ def test_bundle_of_both_cas_accepts_old_and_new_certificates(ca: KeyPair, tmp_pa
     newer = generate_ca("db CA", NOW)
     both = merge_bundles([ca.certificate, newer.certificate])
     for one, other in ((ca, newer), (newer, ca)):
-        server, client = issue_certificate(one, SERVER, NOW, DAY), issue_certificate(other, CLIENT, NOW, DAY)
+        server = issue_certificate(one, SERVER, NOW, DAY)
+        client = issue_certificate(other, CLIENT, NOW, DAY)
         shake_hands(tmp_path, server, client, SERVER.names[0], both)
 
 
@@ -115,7 +120,8 @@ def test_certificate_never_outlives_its_ca(ca: KeyPair) -> None:
 
 
 def test_bundle_has_no_duplicates_and_its_digest_ignores_order(ca: KeyPair) -> None:
-    one, other = ca.certificate, generate_ca("b", NOW).certificate
+    one = ca.certificate
+    other = generate_ca("b", NOW).certificate
     assert len(parse_chain(merge_bundles([one, other, one]))) == 2
     assert bundle_digest(one + other) == bundle_digest(b"# both\n" + other + b"\n" + one) != bundle_digest(one)
 

@@ -35,7 +35,8 @@ def writes(api: ApiServer) -> int:
 
 
 async def test_first_apply_creates_the_object_and_caches_the_response() -> None:
-    api, store = ApiServer(), body_store()
+    api = ApiServer()
+    store = body_store()
     async with api.client() as client:
         applier = Applier(client, "m", {CONFIG_MAP: store})
         assert applier.needed(config_map("x", k="1"))
@@ -57,7 +58,8 @@ async def test_changed_manifest_is_applied() -> None:
 
 
 async def test_external_change_is_reverted() -> None:
-    api, store = ApiServer(), body_store()
+    api = ApiServer()
+    store = body_store()
     async with api.client() as client:
         applier = Applier(client, "m", {CONFIG_MAP: store})
         await applier.apply(config_map("x", k="1"))
@@ -71,7 +73,8 @@ async def test_external_change_is_reverted() -> None:
 
 
 async def test_deleted_object_is_recreated() -> None:
-    api, store = ApiServer(), body_store()
+    api = ApiServer()
+    store = body_store()
     async with api.client() as client:
         applier = Applier(client, "m", {CONFIG_MAP: store})
         await applier.apply(config_map("x", k="1"))
@@ -96,7 +99,8 @@ async def test_webhook_override_is_logged_once_and_tolerated(caplog: pytest.LogC
 
 @pytest.mark.parametrize("key", ["other", "k"])
 async def test_other_drift_is_reverted_despite_a_webhook_override(key: str) -> None:
-    api, store = ApiServer(), body_store()
+    api = ApiServer()
+    store = body_store()
     api.mutate = lambda written: written["data"].update(k="the webhook's")
     async with api.client() as client:
         applier = Applier(client, "m", {CONFIG_MAP: store})
@@ -109,7 +113,8 @@ async def test_other_drift_is_reverted_despite_a_webhook_override(key: str) -> N
 
 
 async def test_tolerated_drift_does_not_carry_over_to_a_recreated_object() -> None:
-    api, store = ApiServer(), body_store()
+    api = ApiServer()
+    store = body_store()
     api.mutate = lambda written: written["data"].update(k="the webhook's")
     async with api.client() as client:
         applier = Applier(client, "m", {CONFIG_MAP: store})
@@ -121,14 +126,16 @@ async def test_tolerated_drift_does_not_carry_over_to_a_recreated_object() -> No
 
 
 async def test_restart_causes_no_writes() -> None:
-    api, store = ApiServer(), body_store()
+    api = ApiServer()
+    store = body_store()
     async with api.client() as client:
         await Applier(client, "m", {CONFIG_MAP: store}).apply(config_map("x", k="1"))
         assert not Applier(client, "m", {CONFIG_MAP: store}).needed(config_map("x", k="1"))
 
 
 async def test_unwatched_object_is_read_first_and_cached() -> None:
-    api, now = ApiServer(), [0.0]
+    api = ApiServer()
+    now = [0.0]
     async with api.client() as client:
         await api.put("configmaps", with_applied_hash(config_map("x", k="1")))
         applier = Applier(client, "m", {}, clock=lambda: now[0])
@@ -149,7 +156,8 @@ def test_needed_works_without_a_client() -> None:
 
 
 async def test_apply_function_writes_only_on_a_difference() -> None:
-    api, store = ApiServer(), body_store()
+    api = ApiServer()
+    store = body_store()
     async with api.client() as client:
         assert await apply(client, config_map("x", k="1"), None, "m", store)
         assert not await apply(client, config_map("x", k="1"), store.get("a", "x"), "m", store)
@@ -178,7 +186,8 @@ async def test_object_of_another_resource_is_not_taken_over(kind: str, name: str
     The clusters `db` and `db-client` both need a Service `db-client`. An EtcdBackup `db` and the schedule `backup` of
     the cluster `db` use the same CronJob name.
     """
-    api, store = ApiServer(), body_store()
+    api = ApiServer()
+    store = body_store()
     async with api.client() as client:
         applier = Applier(client, "m", {CONFIG_MAP: store})
         await applier.apply(owned(name, "1", kind, k="theirs"))
@@ -211,7 +220,8 @@ class WeakObject(RawObject, weakref=True, kw_only=True):
 
 async def test_deleted_object_is_freed() -> None:
     """Prometheus objects can be a megabyte each, so leaking them would exhaust memory within days."""
-    api, store = ApiServer(), body_store()
+    api = ApiServer()
+    store = body_store()
     store.decode = codec_for(WeakObject).decode
     async with api.client() as client:
         applier = Applier(client, "m", {CONFIG_MAP: store})
@@ -227,7 +237,8 @@ async def test_only_unwatched_objects_are_forgotten_beyond_the_limit(monkeypatch
     monkeypatch.setattr("common.kube.apply.MAX_CACHED_OBJECTS", 2)
     manifests = [config_map(name, k="1") for name in "xyz"]
     async with ApiServer().client() as client:
-        unwatched, watched = Applier(client, "m", {}), Applier(client, "m", {CONFIG_MAP: body_store()})
+        unwatched = Applier(client, "m", {})
+        watched = Applier(client, "m", {CONFIG_MAP: body_store()})
         for manifest in manifests:
             await watched.apply(manifest)
             await unwatched.apply(manifest)

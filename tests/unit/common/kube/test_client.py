@@ -35,7 +35,8 @@ async def test_missing_object_is_none() -> None:
 @pytest.mark.parametrize("clock_skew", [300.0, 0.0, -300.0])
 async def test_now_follows_the_api_server_clock(clock_skew: float) -> None:
     """With a local clock five minutes ahead, a new pod would appear to have been unresponsive for five minutes."""
-    api, now = ApiServer(), time.time()
+    api = ApiServer()
+    now = time.time()
     async with api.client() as client:
         stamp = format_datetime(datetime.fromtimestamp(now - clock_skew, UTC), usegmt=True)
         api.answers.append(web.json_response({}, headers={"Date": stamp}))

@@ -44,7 +44,8 @@ async def test_other_failures_keep_the_operator_unready(status, options):
 
 async def test_polling_reports_each_change_once():
     found = Object(metadata=ObjectMeta(name="x"))
-    polls, changes = iter([[found], [found]]), []
+    polls = iter([[found], [found]])
+    changes = []
 
     async def poll(client, namespaces):
         return next(polls, [])

@@ -63,7 +63,8 @@ async def test_leader_renews_with_one_request() -> None:
 async def test_standby_takes_over_immediately_when_the_leader_exits() -> None:
     api = ApiServer()
     async with api.client() as client:
-        one, two = Replica(client, "one", lease_seconds=60), Replica(client, "two", lease_seconds=60)
+        one = Replica(client, "one", lease_seconds=60)
+        two = Replica(client, "two", lease_seconds=60)
         async with running(one) as (task,):
             await until(lambda: one.leads)
             async with running(two):

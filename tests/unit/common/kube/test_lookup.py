@@ -37,7 +37,8 @@ class Clock:
 
 
 async def test_result_is_cached_until_its_ttl() -> None:
-    server, clock = Server(), Clock()
+    server = Server()
+    clock = Clock()
     lookup = Lookup(server, clock)
     assert await lookup.get(NODE, None, "one", Object) is not None
     server.nodes.clear()

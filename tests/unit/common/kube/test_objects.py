@@ -21,7 +21,8 @@ def _meta(name: str, **labels: str) -> ObjectMeta:
 
 
 def test_equal_metadata_is_shared() -> None:
-    one, other = _meta("one"), _meta("other")
+    one = _meta("one")
+    other = _meta("other")
     assert one.labels is other.labels
     assert one.owner_references is other.owner_references
     assert one.namespace is other.namespace

@@ -118,7 +118,8 @@ def test_versions_of_an_object_share_the_fields_that_did_not_change() -> None:
         return RawObject(metadata=observed("x", number).metadata, spec=Raw(bytearray(b"[1]")), data=Raw(data))
 
     store: Store[RawObject] = Store()
-    old, new = version(1, b"1"), version(2, b"2")
+    old = version(1, b"1")
+    new = version(2, b"2")
     store.put(old)
     store.put(new)
     assert new.spec is old.spec

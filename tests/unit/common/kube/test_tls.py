@@ -29,7 +29,9 @@ USER = {"token": "first"}
 
 def legacy_certificate(name, issuer=None, *, ca):
     """A certificate without key identifiers."""
-    key, now, pem = ec.generate_private_key(ec.SECP256R1()), datetime.now(UTC), serialization.Encoding.PEM
+    key = ec.generate_private_key(ec.SECP256R1())
+    now = datetime.now(UTC)
+    pem = serialization.Encoding.PEM
     subject = x509.Name.from_rfc4514_string(f"CN={name}")
     certificate = (
         x509.CertificateBuilder()

@@ -5,7 +5,9 @@ import pytest
 from common.operations.moves import ANNOTATION, VolumeSpec, moves_annotation, next_move, recorded_moves
 from common.workload.pvc import ObservedPVC
 
-DEFAULT, FAST, SMALL = VolumeSpec("", 8), VolumeSpec("fast", 8), VolumeSpec("", 4)
+DEFAULT = VolumeSpec("", 8)
+FAST = VolumeSpec("fast", 8)
+SMALL = VolumeSpec("", 4)
 
 
 def pvc(uid, storage_class="standard", size=8, requested=None):
@@ -47,7 +49,8 @@ def test_revert_moves_back_only_what_has_moved(target, moved):
 
 
 def test_size_that_is_raised_and_lowered_during_a_move_replaces_the_larger_pvcs():
-    larger, pvcs = VolumeSpec("fast", 16), [pvc("a2", "fast", size=16), pvc("b2", "fast"), pvc("c")]
+    larger = VolumeSpec("fast", 16)
+    pvcs = [pvc("a2", "fast", size=16), pvc("b2", "fast"), pvc("c")]
     move = next_move(None, DEFAULT, FAST, [pvc("a"), pvc("b"), pvc("c")])
     move = next_move(move, FAST, larger, pvcs)
     assert move.pvcs == ("c",)

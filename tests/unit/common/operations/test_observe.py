@@ -20,7 +20,8 @@ def selector(key, operator, *values):
 
 def imbalance(placed="aab", free=None, pod=None, volume=None, *, forbidden=False, bound=True):
     """Pod db-N runs on the node that is letter N of `placed`. Node c has the spec `free`."""
-    world, objects = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: 0.0), {}
+    world = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: 0.0)
+    objects = {}
     for number, node in enumerate(placed):
         name = f"db-{number}"
         spec = {"nodeName": node, "volumes": [{"persistentVolumeClaim": {"claimName": name}}], **(pod or {})}

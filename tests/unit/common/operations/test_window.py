@@ -69,7 +69,8 @@ def test_invalid_window_names_the_field(fields, problem):
 
 
 def test_only_a_certificate_that_outlasts_the_next_window_waits():
-    closed, day = Window(is_closed=True, changes_at=1e6), 86400
+    closed = Window(is_closed=True, changes_at=1e6)
+    day = 86400
     assert [closed.defers(1e6 + days * day) for days in (-1, 6, 8)] == [False, False, True]
     assert not Window(is_closed=True).defers(1e12)
 

@@ -3,7 +3,8 @@ from common.snapshot.one_time.restore import CreateCluster
 from tests.support.planning import resource
 from tests.support.sample_application import CACHE
 
-OPERATOR, GROUP = build_operator(CACHE), "sample.triad.dev/v1"
+OPERATOR = build_operator(CACHE)
+GROUP = "sample.triad.dev/v1"
 DESTINATION = {"bucket": "backups"}
 CLUSTER = resource("CacheCluster", "db", {"version": "1"}, GROUP)
 RESTORE = resource(

@@ -17,7 +17,8 @@ from common.snapshot.workloads.arguments import S3_CREDENTIALS_DIRECTORY, bucket
 from common.snapshot.workloads.job_pods import KEYS_DIRECTORY, access_patch, with_job_access
 
 AZURE = {"azure": {"account": "acme", "container": "backups"}}
-GCS, VOLUME = {"gcs": {"bucket": "my_backups"}}, {"volume": {"claimName": "backups"}}
+GCS = {"gcs": {"bucket": "my_backups"}}
+VOLUME = {"volume": {"claimName": "backups"}}
 ENCRYPTED = {"clientEncryption": {"secretName": "age"}}
 
 

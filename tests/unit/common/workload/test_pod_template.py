@@ -147,7 +147,8 @@ json_values = st.recursive(
 
 @given(st.dictionaries(st.sampled_from(["spec", "metadata"]), json_values))
 def test_no_input_raises_or_is_modified(user: dict[str, Any]) -> None:
-    ours, theirs = copy.deepcopy(GENERATED), copy.deepcopy(user)
+    ours = copy.deepcopy(GENERATED)
+    theirs = copy.deepcopy(user)
     once = merge_pod_template(GENERATED, user)
     assert (ours, theirs) == (GENERATED, user)
     assert once["metadata"]["labels"].items() >= GENERATED["metadata"]["labels"].items()

@@ -175,7 +175,8 @@ def test_yaml_is_parsed_once_for_each_combination_of_branches() -> None:
 
 def test_renders_share_nothing() -> None:
     labels = {"a": {"b": "c"}}
-    one, two = rendered(labels=labels), rendered(labels=labels)
+    one = rendered(labels=labels)
+    two = rendered(labels=labels)
     one["metadata"]["labels"]["a"]["b"] = one["metadata"]["annotations"]["k"] = one["data"]["flow"][1]["a"] = "changed"
     assert two == rendered(labels={"a": {"b": "c"}})
     assert labels == {"a": {"b": "c"}}

@@ -110,7 +110,8 @@ async def test_ledger_of_another_cluster_or_resource_deletes_nothing(config, ser
 
 async def test_item_can_move_to_another_resource_without_being_deleted(config, server):
     await config.apply(ingestPipelines={"a": EMPTY})
-    other, moved = Config(config.world, "other"), {"ingestPipelines": {"a": EMPTY}, "adoptExisting": True}
+    other = Config(config.world, "other")
+    moved = {"ingestPipelines": {"a": EMPTY}, "adoptExisting": True}
     assert await other.apply(**moved) == {"spec.ingestPipelines[a]": "NameTaken"}
     await config.apply()
     assert await other.apply(**moved) == {}

@@ -40,13 +40,15 @@ SCHEDULE = {"name": "hourly", "schedule": "@hourly", "destination": {"bucket": "
 
 def opened(file: bytes, form: int) -> dict[str, str]:
     """Decode a keystore the way Elasticsearch does: header, checksum, key from the empty password, entries."""
-    order, bits = ("<" if form >= 5 else ">"), (32 if form >= 7 else 16)
+    order = "<" if form >= 5 else ">"
+    bits = 32 if form >= 7 else 16
     magic, length = struct.unpack_from(">IB", file)
     at = 5 + length
     assert (magic, file[5:at], struct.unpack_from(">i", file, at)) == (0x3FD76C17, b"elasticsearch.keystore", (form,))
     assert struct.unpack(">Q", file[-8:])[0] == zlib.crc32(file[:-8])
     assert file[at + 4] == 0, "no password"
-    parts, at = [], at + 9
+    parts = []
+    at = at + 9
     for _ in range(3):
         (length,) = struct.unpack_from(f"{order}i", file, at)
         parts.append(file[at + 4 : at + 4 + length])
@@ -55,15 +57,18 @@ def opened(file: bytes, form: int) -> dict[str, str]:
     salt, iv, sealed = parts
     key = hashlib.pbkdf2_hmac("sha512", b"", salt, 210_000 if form >= 6 else 10_000, bits)
     plain = AESGCM(key).decrypt(iv, sealed, salt)
-    entries, at = {}, 4
+    entries = {}
+    at = 4
     for _ in range(struct.unpack_from(">i", plain)[0]):
         (length,) = struct.unpack_from(">H", plain, at)
-        name, at = plain[at + 2 : at + 2 + length].decode(), at + 2 + length
+        name = plain[at + 2 : at + 2 + length].decode()
+        at = at + 2 + length
         if form <= 3:
             assert plain[at : at + 8] == b"\0\6STRING"
             at += 8
         (length,) = struct.unpack_from(">i", plain, at)
-        entries[name], at = plain[at + 4 : at + 4 + length].decode(), at + 4 + length
+        entries[name] = plain[at + 4 : at + 4 + length].decode()
+        at = at + 4 + length
     return entries
 
 
@@ -93,7 +98,8 @@ def test_credentials_are_read_from_either_secret_format() -> None:
 
 
 def test_client_name_changes_with_the_credentials_without_revealing_them() -> None:
-    one, other = {"access_key": "a", "secret_key": "b"}, {"access_key": "a", "secret_key": "c"}
+    one = {"access_key": "a", "secret_key": "b"}
+    other = {"access_key": "a", "secret_key": "c"}
     assert client_name("my.s3", one, "seed") != client_name("my.s3", other, "seed")
     assert client_name("my.s3", one, "seed").startswith("my-s3-"), "a dot would end the client's name"
     assert client_name("my.s3", one, "seed") != client_name("my.s3", one, "another cluster's seed")

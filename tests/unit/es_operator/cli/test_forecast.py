@@ -25,7 +25,8 @@ from tests.support.es.observations import (
 )
 
 GIB = 1 << 30
-MASTER, DATA = node_set("m", 1, roles=["master"]), node_set("d", 2, roles=["data"])
+MASTER = node_set("m", 1, roles=["master"])
+DATA = node_set("d", 2, roles=["data"])
 SPEC = spec_of(MASTER, DATA)
 SETTING = {"config": {"indices.fielddata.cache.size": "20%"}}
 SCHEDULE = {"name": "daily", "schedule": "@daily", "destination": {"bucket": "backups"}}
@@ -57,7 +58,8 @@ def cluster(spec=SPEC, kind="v1"):
 
 def after(before, spec, kind="v1", **more):
     templates = desired_templates(before)
-    edited, schedules = asks_for(before, spec, kind), tuple(before.hub.snapshots)
+    edited = asks_for(before, spec, kind)
+    schedules = tuple(before.hub.snapshots)
     templates = Templates(desired=templates, live=templates)
     predicted = predict(Start(observed=edited, templates=templates, schedules=schedules, **more))
     assert not predicted.unknown

@@ -36,7 +36,8 @@ def index(*names, **fields):
 
 @pytest.fixture
 def source(tmp_path):
-    storage, data = open_storage(volume(tmp_path / "source")), with_footer(b"documents" * 10)
+    storage = open_storage(volume(tmp_path / "source"))
+    data = with_footer(b"documents" * 10)
     parts = {f"{SHARD}/{DATA}.part{number}": data[number * 9 : number * 9 + 9] for number in range(11)}
     files = {"p/snap-a.dat": with_footer(b"a"), f"{SHARD}/snap-a.dat": shard_snapshot(DATA), **parts}
     for key, body in (files | {"p/index-3": index("a")}).items():

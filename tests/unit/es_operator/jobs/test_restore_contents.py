@@ -11,7 +11,10 @@ from es_operator.jobs.restore import PERMANENT_FAILURES, restore_from_path
 from tests.unit.es_operator.jobs.test_restore import holding, make_request
 from tests.unit.es_operator.jobs.test_safety import final_status
 
-V7, V8, V9, OPENSEARCH = Version(7, 17, 29), Version(8, 19, 0), Version(9, 2, 0), Version(2, 19, 6)
+V7 = Version(7, 17, 29)
+V8 = Version(8, 19, 0)
+V9 = Version(9, 2, 0)
+OPENSEARCH = Version(2, 19, 6)
 FEATURES = {"geoip": [".geoip_databases"], "security": [".security-7"]}
 SECURITY = ".opendistro_security"
 
@@ -22,13 +25,15 @@ def backing(stream, day="01"):
 
 def cluster(version, *indices, streams=(), features=None, live=(), **target):
     """Build a cluster whose snapshot has `orders` and these names."""
-    es, features = holding(one="SUCCESS"), features or {}
+    es = holding(one="SUCCESS")
+    features = features or {}
     es.snapshots["one"] |= {
         "indices": ["orders", *indices, *map(backing, streams), *(i for names in features.values() for i in names)],
         "data_streams": list(streams),
         "feature_states": [{"feature_name": name, "indices": names} for name, names in features.items()],
     }
-    es.target.version, es.target.indices = version, set(live)
+    es.target.version = version
+    es.target.indices = set(live)
     vars(es.target).update(target)
     return es
 

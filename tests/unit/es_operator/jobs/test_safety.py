@@ -23,7 +23,8 @@ from tests.unit.es_operator.controllers.test_restore import PLACE, FakeCaches
 from tests.unit.es_operator.jobs.test_restore import Bucket, holding, make_request
 
 SAFETY = "before-restore-u"
-TAKE, RESTORE = f"PUT _snapshot/own/{SAFETY}", "POST _snapshot/restore-u/one/_restore"
+TAKE = f"PUT _snapshot/own/{SAFETY}"
+RESTORE = "POST _snapshot/restore-u/one/_restore"
 
 
 def cluster(*closed):
@@ -106,7 +107,8 @@ async def test_a_restore_that_overwrites_nothing_takes_no_snapshot():
 @pytest.mark.parametrize(("state", "closed"), [("FAILED", "a"), ("PARTIAL", "a"), ("SUCCESS", "not-saved")])
 async def test_nothing_is_overwritten_if_the_safety_snapshot_is_incomplete(state, closed):
     env = cluster(closed)
-    env.state, env.unsaved = state, {"not-saved"}
+    env.state = state
+    env.unsaved = {"not-saved"}
     with pytest.raises(Failure) as failed:
         await restore(env, rename_pattern="x", rename_replacement="y")
     assert (failed.value.reason, "skipSafetySnapshot" in failed.value.message) == (safety.SAFETY_SNAPSHOT_FAILED, True)

@@ -42,7 +42,8 @@ async def test_a_snapshot_that_is_denied_midway_deletes_no_good_one():
     es = Elasticsearch("s3-a")
     for _ in range(3):
         await take(es, make_request())
-    good, es.state = set(es.snapshots), "FAILED"
+    good = set(es.snapshots)
+    es.state = "FAILED"
     with pytest.raises(Failure):
         await take(es, make_request(count=1))
     assert good < set(es.snapshots)
@@ -53,7 +54,8 @@ async def test_a_full_bucket_lets_good_snapshots_expire_unless_an_index_was_lost
     es = Elasticsearch("s3-a")
     for _ in range(3):
         await take(es, make_request())
-    good, es.state = list(es.snapshots), "PARTIAL"
+    good = list(es.snapshots)
+    es.state = "PARTIAL"
     if red_before:
         with pytest.raises(Failure):
             await take(es, make_request())

@@ -31,7 +31,9 @@ def templates(fingerprint: str, trust: str, password: str = "p") -> dict[str, ob
 
 def test_companions_restart_when_certificates_change() -> None:
     """They read certificates only at startup, so Kibana would otherwise serve an expired one."""
-    first, renewed, authority = templates("a", "1"), templates("b", "1"), templates("b", "2")
+    first = templates("a", "1")
+    renewed = templates("b", "1")
+    authority = templates("b", "2")
     assert {name for name in first if first[name] != renewed[name]} == {"kibana-c"}
     assert {name for name in first if renewed[name] != authority[name]} == {"kibana-c", "cerebro-c"}
     assert templates("a", "1") == first
@@ -39,5 +41,6 @@ def test_companions_restart_when_certificates_change() -> None:
 
 def test_kibana_restarts_when_its_password_changes() -> None:
     """Kibana reads its password only at startup, so it would otherwise be locked out."""
-    first, changed = templates("a", "1"), templates("a", "1", "q")
+    first = templates("a", "1")
+    changed = templates("a", "1", "q")
     assert {name for name in first if first[name] != changed[name]} == {"kibana-c"}

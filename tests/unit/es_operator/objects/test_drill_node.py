@@ -101,7 +101,8 @@ def test_node_cannot_write_to_the_clusters_storage_or_take_its_settings_file():
     paths = {"words": "config/words", "logs": "logs", "own": "data", "file": "config/elasticsearch.yml"}
     mounts = [{"name": name, "mountPath": f"{HOME}/{path}"} for name, path in paths.items()]
     found = pod(customized([*claims, {"name": "file", "configMap": {"name": "file"}}], volumeMounts=mounts))
-    volumes, mounted = by_name(found["volumes"]), by_name(node(found)["volumeMounts"])
+    volumes = by_name(found["volumes"])
+    mounted = by_name(node(found)["volumeMounts"])
     assert [name for name, volume in volumes.items() if "persistentVolumeClaim" in volume] == ["words"]
     assert mounted["words"]["readOnly"]
     assert ("emptyDir" in volumes["logs"], "ephemeral" in volumes["data"]) == (True, True)

@@ -108,7 +108,8 @@ def test_opensearch_gets_dashboards(mode):
 
 def test_the_encryption_keys_come_from_a_secret_unless_the_user_sets_them():
     spec = cluster({"replicas": 3, "config": {"xpack": {"reporting.encryptionKey": "${MINE}"}}})
-    objects, key = applied(OPERATOR, spec), "xpack.encryptedSavedObjects.encryptionKey"
+    objects = applied(OPERATOR, spec)
+    key = "xpack.encryptedSavedObjects.encryptionKey"
     assert [name for name in environment(objects) if name.startswith("XPACK")] == [
         "XPACK_SECURITY_ENCRYPTIONKEY",
         "XPACK_ENCRYPTEDSAVEDOBJECTS_ENCRYPTIONKEY",

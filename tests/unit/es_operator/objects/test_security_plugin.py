@@ -116,7 +116,8 @@ async def test_users_secret_holds_the_users_and_translated_roles() -> None:
         await play.put("mine", {"password": password})
         await play.turn()
         files = (await play.secret("c-es-users")).data
-    users, roles = yaml.safe_load(files["internal_users.yml"]), yaml.safe_load(files["roles.yml"])
+    users = yaml.safe_load(files["internal_users.yml"])
+    roles = yaml.safe_load(files["roles.yml"])
     assert set(users) == {"_meta", "app", "elastic", "triad-operator"}
     assert bcrypt.checkpw(password[:72], users["app"]["hash"].encode())
     assert users["elastic"]["opendistro_security_roles"] == ["all_access"]

@@ -26,7 +26,8 @@ def test_a_fixed_budget_applies_although_the_cluster_is_not_green(budget):
 
 def test_a_fixed_budget_allows_no_eviction_that_would_delete_a_volume():
     workload = applied(OPERATOR, cluster())["StatefulSet/shop-es-all"]
-    pod, (pvc,) = workload["spec"]["template"], workload["spec"]["volumeClaimTemplates"]
+    pod = workload["spec"]["template"]
+    (pvc,) = workload["spec"]["volumeClaimTemplates"]
     pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {**pod["metadata"], "name": "shop-es-all-0"}}
     deleted = {"name": "data-shop-es-all-0", "deletionTimestamp": "2026-01-01T00:00:00Z"}
     pvc = {**pvc, "metadata": pvc["metadata"] | deleted}

@@ -86,7 +86,8 @@ def test_user_settings_override_defaults_and_node_set_settings_win() -> None:
 
 def test_bootstrap_settings_do_not_restart_nodes() -> None:
     """Otherwise every new master would restart all the others."""
-    three, five = new(spec_of(node_set(count=3))), new(spec_of(node_set(count=5)))
+    three = new(spec_of(node_set(count=3)))
+    five = new(spec_of(node_set(count=5)))
     version = Version(6, 8, 23)
     assert node_settings(three, three.layout.groups[0], version) == node_settings(five, five.layout.groups[0], version)
     formed = replaced(running(), reported_uuid=UUID)

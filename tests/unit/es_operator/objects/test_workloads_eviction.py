@@ -22,7 +22,8 @@ from tests.support.es.observations import (
     with_cluster,
 )
 
-MASTERS, DATA = node_set("m", 3, roles=["master"]), node_set("d", 4, roles=["data"])
+MASTERS = node_set("m", 3, roles=["master"])
+DATA = node_set("d", 4, roles=["data"])
 SPEC = spec_of(MASTERS, DATA)
 ENABLED = {AWARENESS_SETTING: "k8s_node"}
 

@@ -14,7 +14,8 @@ from tests.support.es.security import stage
 
 ROOT = ca("root")
 ISSUING = ca("issuing", ROOT)
-SELF_SIGNED, NAMELESS = certificate("search"), certificate("", names=["search"])
+SELF_SIGNED = certificate("search")
+NAMELESS = certificate("", names=["search"])
 
 
 @pytest.mark.parametrize(

@@ -95,7 +95,8 @@ def test_removed_masters_that_never_ran_are_unlisted() -> None:
 def test_immediately_bound_volume_does_not_prove_that_a_master_ran(trouble: str) -> None:
     """This includes pods stuck in ContainerCreating. Otherwise the cluster would have to be recreated."""
     first, corrected = (spec_of(node_set(zones=[zone])) for zone in ("eu-1", "eu-2"))
-    names, created = new(first).layout.masters, NOW - 3600
+    names = new(first).layout.masters
+    created = NOW - 3600
     never = tuple(
         pod(name, "c-es-all-eu-1", created=created + 1, ready=False, started=False, trouble=trouble) for name in names
     )

@@ -12,7 +12,8 @@ from es_operator.rules.bootstrap import bootstrap_state, initial_masters
 from tests.support.es.observations import NOW, next_calls, pod, replaced, running, waits_for
 from tests.unit.es_operator.rules.test_bootstrap import THREE, settings
 
-SUSPENDED, RESTART = BootstrapState(suspended=True), BootstrapState(restart="uid-c-es-all-0")
+SUSPENDED = BootstrapState(suspended=True)
+RESTART = BootstrapState(restart="uid-c-es-all-0")
 LIST = "cluster.initial_master_nodes"
 
 

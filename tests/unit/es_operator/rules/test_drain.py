@@ -35,7 +35,8 @@ from tests.support.es.observations import (
 )
 from tests.unit.es_operator.rules.test_upgrade import on
 
-MASTERS, DATA = node_set("m", 3, roles=["master"]), node_set("d", 4, roles=["data"])
+MASTERS = node_set("m", 3, roles=["master"])
+DATA = node_set("d", 4, roles=["data"])
 FULL = copies("i", "c-es-d-3", "c-es-d-0")
 
 
@@ -208,7 +209,8 @@ def test_stuck_drain_waits_for_masters_to_restart_with_new_settings() -> None:
 
 def test_leaving_elected_master_steps_down_when_its_drain_is_stuck() -> None:
     """It keeps its node set's old zones, so it would never allocate to the new nodes, which have none."""
-    before, desired = node_set("zoned", 3), node_set("plain", 3)
+    before = node_set("zoned", 3)
+    desired = node_set("plain", 3)
     observed = asks_for(running(spec_of(before, desired)), spec_of(desired))
     going = tuple(n.name for n in observed.cluster.nodes if n.name.startswith("c-es-zoned")) if observed.cluster else ()
     stuck = with_cluster(

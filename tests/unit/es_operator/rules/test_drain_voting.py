@@ -102,7 +102,8 @@ def test_master_that_cannot_start_loses_its_vote_before_its_volume() -> None:
     stuck = replaced(
         with_cluster(observed, nodes=away), pods=(*(p for p in observed.pods if p.name != "c-es-m-2"), broken)
     )
-    by_name, first = ("c-es-m-2", "_absent_"), "id-c-es-m-0"
+    by_name = ("c-es-m-2", "_absent_")
+    first = "id-c-es-m-0"
     three = frozenset({first, "id-c-es-m-1", "id-c-es-m-2"})
     old = tuple(msgspec.structs.replace(n, version="7.7.1") for n in away)
     unnamed = next_calls(with_cluster(stuck, nodes=old, votes=VotingConfiguration((), three)))

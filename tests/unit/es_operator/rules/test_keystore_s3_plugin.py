@@ -99,7 +99,8 @@ async def test_a_snapshot_or_restore_does_not_add_the_keys_either():
 async def test_the_plugin_counts_as_a_plugin_or_as_a_module():
     class Answering(Client):
         async def request(self, *_, **__):
-            s3, other = [{"name": "repository-s3"}], [{"name": "reindex"}]
+            s3 = [{"name": "repository-s3"}]
+            other = [{"name": "reindex"}]
             nodes = [{"name": "a", "plugins": s3}, {"name": "b", "modules": s3}, {"name": "c", "modules": other}]
             return {"nodes": dict(enumerate(nodes))}
 

@@ -33,7 +33,8 @@ def applied_versions(observed):
 
 def test_restart_waits_for_the_window_and_the_status_says_until_when():
     observed = outdated(running(spec_of(**CLOSED_WINDOW)))
-    plan, pending = analyze(observed), condition(observed, "MaintenancePending")
+    plan = analyze(observed)
+    pending = condition(observed, "MaintenancePending")
     assert next_calls(observed) == []
     assert pending.status == "True"
     assert "a restart of c-es-all-2, c-es-all-1, c-es-all-0" in pending.message

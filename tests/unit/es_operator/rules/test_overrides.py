@@ -32,7 +32,11 @@ from tests.unit.es_operator.rules.test_upgrade import blocked_by, given, on, tem
 
 EVERYTHING = ",".join(SKIPPABLE | NEVER_SKIPPED)
 SETS = (node_set("m", 3, roles=["master"]), node_set("d", 3, roles=["data"]))
-D0, D1, D2, M1, M2 = "c-es-d-0", "c-es-d-1", "c-es-d-2", "c-es-m-1", "c-es-m-2"
+D0 = "c-es-d-0"
+D1 = "c-es-d-1"
+D2 = "c-es-d-2"
+M1 = "c-es-m-1"
+M2 = "c-es-m-2"
 
 
 def skipping(observed: Observation, names: str) -> Observation:

@@ -19,7 +19,8 @@ from tests.support.storages import service_account_key
 
 VOLUME = {"bucket": None, "volume": {"claimName": "backups"}}
 AZURE = {"bucket": None, "azure": {"account": "acme", "container": "backups"}}
-KEYED, SOURCE = AZURE | {"secretName": "keys"}, "azure/acme/keys"
+KEYED = AZURE | {"secretName": "keys"}
+SOURCE = "azure/acme/keys"
 
 
 def claims(observed):
@@ -95,7 +96,8 @@ def test_keys_enter_the_keystore_after_every_node_has_the_plugin_and_leave_befor
         observed = replaced(observed, keystore=KeystoreState(origins=origins))
         return keystore_step(with_cluster(observed, cloud_plugins={"azure": nodes})).action
 
-    listed, stored = ["repository-azure"], {SOURCE: KeyOrigin(version="1", client="c")}
+    listed = ["repository-azure"]
+    stored = {SOURCE: KeyOrigin(version="1", client="c")}
     assert call(listed, {"other": False}).secrets == ()
     assert call(listed, {}).secrets == (SOURCE,)
     assert call(listed, {}, **stored).remove_cloud_keys == ()
@@ -107,7 +109,9 @@ def test_keys_enter_the_keystore_after_every_node_has_the_plugin_and_leave_befor
 
 
 def test_the_secure_settings_of_each_client():
-    azure, gcs, key = parse_key_source(SOURCE), parse_key_source("gcs//keys"), service_account_key()
+    azure = parse_key_source(SOURCE)
+    gcs = parse_key_source("gcs//keys")
+    key = service_account_key()
     assert client_settings(azure, {"sas-token": b"?sig=1\n", "account-key": b"k"}) == {
         "account": "acme",
         "sas_token": "sig=1",

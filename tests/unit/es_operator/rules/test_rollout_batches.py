@@ -8,7 +8,8 @@ from es_operator.observation.calls import RestartNode
 from es_operator.observation.cluster import Observation
 from tests.support.es.observations import copies, health, next_calls, node_set, outdated, running, spec_of, with_cluster
 
-MASTERS, DATA = node_set("m", 5, roles=["master"]), node_set("d", 4, roles=["data"])
+MASTERS = node_set("m", 5, roles=["master"])
+DATA = node_set("d", 4, roles=["data"])
 
 
 def edited(budget: int, *pods: str, **answers: Any) -> Observation:

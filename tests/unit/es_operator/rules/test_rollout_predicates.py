@@ -83,7 +83,8 @@ def test_node_is_drained_before_it_loses_the_data_role() -> None:
 
 def test_no_master_gives_up_its_role_before_others_have_it() -> None:
     """The new masters may have to be drained first, and the cluster would have no master in the meantime."""
-    both, data = ["master", "data"], ["data"]
+    both = ["master", "data"]
+    data = ["data"]
     before = running(spec_of(node_set("a", 3, roles=both), node_set("b", 3, roles=data)))
     observed = asks_for(before, spec_of(node_set("a", 3, roles=data), node_set("b", 3, roles=["master"])))
     observed = outdated(with_cluster(observed, copies=copies("i", "c-es-b-0", "c-es-b-1", "c-es-b-2")))
@@ -177,7 +178,8 @@ def test_two_masters_that_both_vote_need_each_other() -> None:
 
 def test_master_being_removed_does_not_count_as_one_of_two() -> None:
     """The node and its pod are still listed for a moment, but it has no vote."""
-    two, three = running(spec_of(node_set(count=2))), running()
+    two = running(spec_of(node_set(count=2)))
+    three = running()
     assert three.cluster is not None
     going = VotingConfiguration((("c-es-all-2", "id-c-es-all-2"),), frozenset({"id-c-es-all-0"}))
     observed = with_cluster(replaced(two, pods=three.pods), nodes=three.cluster.nodes, votes=going)

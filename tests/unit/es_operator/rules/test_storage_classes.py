@@ -14,7 +14,8 @@ from tests.support.es.observations import new, replaced
 from tests.support.legacy_plans import Planned
 
 CLUSTER = {"master-node-replicas": 1, "data-node-replicas": 2, "zones": ["a", "b"]}
-EBS, GCE = "ebs.csi.aws.com", "kubernetes.io/gce-pd"
+EBS = "ebs.csi.aws.com"
+GCE = "kubernetes.io/gce-pd"
 PROVISIONER = "storage-class-provisioner"
 
 

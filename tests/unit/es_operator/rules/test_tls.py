@@ -24,7 +24,9 @@ from es_operator.rules.validation_security import check_certificates
 from tests.support.es.observations import node_set, replaced, spec_of
 from tests.support.es.security import DAY, Stage, stage
 
-HTTP, BETWEEN, AUTHORITY = "c-es-http-tls", "c-es-transport-tls", "c-es-ca"
+HTTP = "c-es-http-tls"
+BETWEEN = "c-es-transport-tls"
+AUTHORITY = "c-es-ca"
 
 
 async def fingerprint(play: Stage, name: str = HTTP) -> str:

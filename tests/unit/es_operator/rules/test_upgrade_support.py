@@ -61,7 +61,8 @@ def test_upgrade_between_versions_of_unknown_dates_is_allowed() -> None:
 
 @pytest.mark.parametrize("upgraded", [(), ("c-es-all-2",)])
 def test_upgrade_that_an_earlier_operator_began_finishes(upgraded: tuple[str, ...]) -> None:
-    before, desired = "9.1.10", "9.2.0"
+    before = "9.1.10"
+    desired = "9.2.0"
     begun = templates(upgrade(before, desired), desired)
     observed = on(outdated(begun, *({p.name for p in begun.pods} - set(upgraded))), desired, *upgraded)
     assert (given(observed), blocked_by(observed)) == (desired, "")

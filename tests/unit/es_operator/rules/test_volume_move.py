@@ -33,8 +33,11 @@ from tests.support.es.observations import (
     with_cluster,
 )
 
-GI, GROUP = 1 << 30, "c-es-all"
-FIRST, LAST, EXTRA = "c-es-all-0", "c-es-all-2", "c-es-all-3"
+GI = 1 << 30
+GROUP = "c-es-all"
+FIRST = "c-es-all-0"
+LAST = "c-es-all-2"
+EXTRA = "c-es-all-3"
 
 
 def pvc(node, storage_class="slow", size=10 * GI):
@@ -61,7 +64,8 @@ def with_extra_node(observed):
     name = f"{GROUP}-{observed.workloads[0].replicas}"
     observed = with_annotations(observed, encode_progress(MoveProgress(GROUP)))
     workload = replace(observed.workloads[0], replicas=observed.workloads[0].replicas + 1)
-    pods, claims = (*observed.pods, pod(name, GROUP)), (*observed.claims, pvc(name, "fast", 5 * GI))
+    pods = (*observed.pods, pod(name, GROUP))
+    claims = (*observed.claims, pvc(name, "fast", 5 * GI))
     nodes = (*observed.cluster.nodes, Node(name, f"id-{name}", "mdi", version="8.19.0"))
     observed = replaced(observed, workloads=(workload,), pods=pods, claims=claims)
     return with_cluster(observed, nodes=nodes, disks=(*observed.cluster.disks, disk(name)))

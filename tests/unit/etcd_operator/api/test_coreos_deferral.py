@@ -11,7 +11,8 @@ from etcd_operator.api import coreos_v1beta1, coreos_v1beta2
 from etcd_operator.operator import OPERATOR
 from tests.support.legacy_plans import Planned
 
-V1BETA1, V1BETA2 = coreos_v1beta1.KIND, coreos_v1beta2.KIND
+V1BETA1 = coreos_v1beta1.KIND
+V1BETA2 = coreos_v1beta2.KIND
 CLUSTER = {"size": 3, "version": "3.5.21"}
 RESPELLED = {**CLUSTER, "Repository": "example.com/etcd"}
 EDIT = {"pod": {"labels": {"team": "a"}}}

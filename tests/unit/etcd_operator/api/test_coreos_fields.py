@@ -10,8 +10,10 @@ from etcd_operator.observation.restore import resolve_legacy_source
 from etcd_operator.operator import OPERATOR
 from tests.support.legacy_plans import Planned
 
-V1BETA1, V1BETA2 = coreos_v1beta1.KIND, coreos_v1beta2.KIND
-BACKUP, RESTORE = coreos_v1beta2_backup.KIND, coreos_v1beta2_restore.KIND
+V1BETA1 = coreos_v1beta1.KIND
+V1BETA2 = coreos_v1beta2.KIND
+BACKUP = coreos_v1beta2_backup.KIND
+RESTORE = coreos_v1beta2_restore.KIND
 CLUSTER = {"size": 3, "version": "3.5.21"}
 S3 = {"path": "backups/db", "awsSecret": "keys"}
 ONCE = {"etcdEndpoints": ["https://db-client:2379"], "storageType": "S3", "s3": S3}

@@ -60,7 +60,8 @@ def test_unsupported_change_is_refused_with_a_path(now: str, desired: str, why: 
 
 
 def test_oldest_member_limits_upgrades_and_newest_limits_downgrades() -> None:
-    slow, fast = version("3.5.35"), version("3.6.16")
+    slow = version("3.5.35")
+    fast = version("3.6.16")
     assert "3.6.16 -> 3.7.3" in version_change_blocker(slow, fast, version("3.7.3"))
     assert (
         version_change_blocker(slow, fast, version("3.6.16"))
@@ -87,7 +88,8 @@ def test_malformed_version_is_not_parsed(text: str) -> None:
 
 
 def test_pre_release_sorts_before_its_release() -> None:
-    before, after = parse_version("3.6.0-rc.1"), parse_version("3.6.0")
+    before = parse_version("3.6.0-rc.1")
+    after = parse_version("3.6.0")
     assert before is not None
     assert after is not None
     assert before < after

@@ -43,14 +43,18 @@ class Cluster:
     """The objects that the operator creates for a spec, with three ready pods."""
 
     def __init__(self, spec=SPEC, kind=v1.KIND):
-        self.spec, self.kind, self.status, self.objects = spec, kind, {}, {}
+        self.spec = spec
+        self.kind = kind
+        self.status = {}
+        self.objects = {}
         self.key = Key(kind.key, "default", "db")
 
     async def start(self):
         world = self.world(self.spec)
         plan = await compute_plan(OPERATOR, self.key, world.resource(self.key), world)
         applied = {s.action.object["kind"]: s.action.object for s in plan.steps if isinstance(s.action, Apply)}
-        stateful_set, members = applied["StatefulSet"], applied["ConfigMap"]
+        stateful_set = applied["StatefulSet"]
+        members = applied["ConfigMap"]
         template = stateful_set["spec"]["template"]["metadata"]
         self.annotations = dict(stateful_set["metadata"]["annotations"])
         settled = {"observedGeneration": 1, "updateRevision": "r1"}
@@ -193,7 +197,8 @@ async def test_tighter_retention_deletes_snapshots():
 
 
 async def test_fewer_legacy_backups_are_a_loss():
-    cluster, worlds = Cluster(), []
+    cluster = Cluster()
+    worlds = []
     for count in (5, 2):
         worlds.append(cluster.world(None))
         spec = {"storageType": "S3", "backupPolicy": {"backupIntervalInSecond": 60, "maxBackups": count}}
@@ -214,7 +219,8 @@ async def test_new_cluster_only_adds_pods():
 
 async def test_smaller_cluster_over_retained_pvcs_deletes_the_surplus():
     cluster = await Cluster().start()
-    cluster.objects, cluster.status = {PVC: cluster.objects[PVC]}, {}
+    cluster.objects = {PVC: cluster.objects[PVC]}
+    cluster.status = {}
     spec = {**SPEC, "size": 1, "restoreFrom": {"snapshotName": "ignored"}}
     predicted = await cluster.apply(cluster.world(None), cluster.world(spec))
     assert (predicted.added, predicted.removed, predicted.blocked) == (PODS, ("db-2", "db-1"), None)

@@ -25,7 +25,9 @@ class Maintenance(rpc_pb2_grpc.MaintenanceServicer):
 
     def __init__(self) -> None:
         self.moved_to = 0
-        self.version, self.line, self.downgrade_to = "3.6.16", (3, 6), ""
+        self.version = "3.6.16"
+        self.line = (3, 6)
+        self.downgrade_to = ""
         self.asked: list[tuple[int, str]] = []
         self.refusal = ""
 
@@ -106,7 +108,9 @@ class Server:
     """Serves the fake APIs on a free port."""
 
     def __init__(self, credentials: Any = None) -> None:
-        self.maintenance, self.membership, self.auth = Maintenance(), Membership(), Authentication()
+        self.maintenance = Maintenance()
+        self.membership = Membership()
+        self.auth = Authentication()
         self._server = grpc.aio.server()
         rpc_pb2_grpc.add_MaintenanceServicer_to_server(self.maintenance, self._server)
         rpc_pb2_grpc.add_ClusterServicer_to_server(self.membership, self._server)
@@ -181,7 +185,8 @@ NAME = "db-client.default.svc"
 
 async def test_over_tls_each_side_checks_the_other() -> None:
     now = time.time()
-    authority, stranger = generate_ca("db", now), generate_ca("db", now)
+    authority = generate_ca("db", now)
+    stranger = generate_ca("db", now)
     server = issue_certificate(authority, Subject(common_name="db", names=(NAME,), server=True), now, 3600)
     etcd = Server(
         grpc.ssl_server_credentials([(server.key, server.certificate)], authority.certificate, require_client_auth=True)
@@ -229,7 +234,9 @@ async def test_what_3_6_added_to_status_is_read_although_the_stubs_do_not_know_i
 async def test_cluster_version_is_probed(
     etcd: Server, version: str, line: tuple[int, int], downgrade_to: str, protocol: ClusterProtocol
 ) -> None:
-    etcd.maintenance.version, etcd.maintenance.line, etcd.maintenance.downgrade_to = version, line, downgrade_to
+    etcd.maintenance.version = version
+    etcd.maintenance.line = line
+    etcd.maintenance.downgrade_to = downgrade_to
     reply = await query_cluster({"db-0": "127.0.0.1"}, port=etcd.port)
     assert reply.protocol == protocol
     assert {action for action, _ in etcd.maintenance.asked} <= {rpc.DowngradeRequest.VALIDATE}
@@ -237,7 +244,8 @@ async def test_cluster_version_is_probed(
 
 @pytest.mark.parametrize("enabled", [True, False])
 async def test_a_member_of_3_4_says_whether_it_authenticates(etcd: Server, enabled: bool) -> None:
-    etcd.maintenance.version, etcd.auth.enabled = "3.4.23", enabled
+    etcd.maintenance.version = "3.4.23"
+    etcd.auth.enabled = enabled
     reply = await query_cluster({"db-0": "127.0.0.1"}, port=etcd.port, may_authenticate=True)
     assert reply.protocol.authenticates is enabled
     assert not (await query_cluster({"db-0": "127.0.0.1"}, port=etcd.port)).protocol.authenticates

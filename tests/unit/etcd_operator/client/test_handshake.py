@@ -12,8 +12,10 @@ from tests.support.certificates import CLIENT, ca, certificate
 from tests.support.ports import free_port
 from tests.support.tls_server import tls_server
 
-ROOT, OTHER = ca("root"), ca("other")
-MEMBER, OPERATOR = certificate("etcd", ROOT, names=["db"]), certificate("operator", ROOT)
+ROOT = ca("root")
+OTHER = ca("other")
+MEMBER = certificate("etcd", ROOT, names=["db"])
+OPERATOR = certificate("operator", ROOT)
 PAST = (-100.0, -10.0)
 
 

@@ -130,7 +130,8 @@ async def test_restore_finished_by_the_legacy_operator_is_not_repeated(status: d
     db = there.add(coreos_v1beta2.KIND, "db", {"size": 3, "version": "3.5.35"})
     source = {"backupStorageType": "S3", "s3": {"path": "snaps/etcd.backup", "awsSecret": "aws"}}
     back = there.add(coreos_v1beta2_restore.KIND, "db", {"etcdCluster": {"name": "db"}, **source}, status=status)
-    plan, cluster = await there.plan(back), there.world.resource(db)
+    plan = await there.plan(back)
+    cluster = there.world.resource(db)
     assert (plan.steps, plan.status["phase"]) == ((), phase)
     assert cluster is not None
     assert pending_requests(db, cluster, there.world, (), {}) == []

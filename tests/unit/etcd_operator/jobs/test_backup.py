@@ -142,7 +142,8 @@ def test_key_with_a_similar_prefix_is_not_in_the_series(style: KeyStyle, prefix:
 class Shelf:
     """A fake Bucket that records deletions."""
 
-    name, keyring = "b", Keyring("")
+    name = "b"
+    keyring = Keyring("")
 
     def __init__(self, *manifests: Manifest) -> None:
         self.files = {m.key: b"x" for m in manifests} | {m.key + ".json": msgspec.json.encode(m) for m in manifests}
@@ -214,7 +215,8 @@ def test_snapshot_without_a_manifest_is_deleted_after_the_run_timeout() -> None:
     for key in keys[1:]:
         shelf.delete(key + ".json")
     request = SnapshotRequest(endpoints=(), place=BucketConfig(bucket="b"), prefix="ns/db", owner=owner, schedule="a")
-    there, keeping_five = shelf.list_("ns/db/"), msgspec.structs.replace(request, count=5)
+    there = shelf.list_("ns/db/")
+    keeping_five = msgspec.structs.replace(request, count=5)
     delete_incomplete_snapshots(shelf, request, there, AT + 1)
     delete_incomplete_snapshots(shelf, keeping_five, there, AT)
     assert set(keys) <= shelf.files.keys(), "all are kept, or it may yet be written"

@@ -9,7 +9,8 @@ from etcd_operator.jobs.backup_source import UNREACHABLE, SnapshotClient, select
 from tests.support.certificates import ca, certificate, secret_data, write_secret
 from tests.support.tls_server import tls_server
 
-ROOT, OTHER = ca("root"), ca("other")
+ROOT = ca("root")
+OTHER = ca("other")
 
 
 @pytest.mark.parametrize(

@@ -10,7 +10,8 @@ from common.snapshot.failure import Failure
 from etcd_operator.jobs.snapshot_file import BBOLT_MAGIC, NOT_AN_ETCD_SNAPSHOT, read_revision
 
 PAGE = 4096
-BRANCH, LEAF = 1, 2
+BRANCH = 1
+LEAF = 2
 
 
 def revision(main: int, sub: int = 0) -> bytes:
@@ -19,7 +20,8 @@ def revision(main: int, sub: int = 0) -> bytes:
 
 def leaf(elements: list[tuple[bytes, bytes]], number: int = 0) -> bytes:
     head = struct.pack("<QHHI", number, LEAF, len(elements), 0)
-    table, body = b"", b""
+    table = b""
+    body = b""
     for index, (key, value) in enumerate(elements):
         position = (len(elements) - index) * 16 + len(body)
         table += struct.pack("<IIII", 0, position, len(key), len(value))
@@ -29,7 +31,8 @@ def leaf(elements: list[tuple[bytes, bytes]], number: int = 0) -> bytes:
 
 def branch(children: list[tuple[bytes, int]], number: int) -> bytes:
     head = struct.pack("<QHHI", number, BRANCH, len(children), 0)
-    table, body = b"", b""
+    table = b""
+    body = b""
     for index, (key, page) in enumerate(children):
         table += struct.pack("<IIQ", (len(children) - index) * 16 + len(body), len(key), page)
         body += key
@@ -86,7 +89,8 @@ def test_newer_meta_page_is_used() -> None:
 def test_rightmost_branch_is_followed() -> None:
     root = leaf([(b"key", bucket(3)), (b"meta", bucket(inline=leaf([])))], 2)
     keys = branch([(revision(2), 4), (revision(50), 5)], 3)
-    left, right = leaf([(revision(2), b"x" * 99)], 4), leaf([(revision(50), b""), (revision(77, 3), b"y" * 99)], 5)
+    left = leaf([(revision(2), b"x" * 99)], 4)
+    right = leaf([(revision(50), b""), (revision(77, 3), b"y" * 99)], 5)
     assert read(file(meta(0, 2, 7), meta(1, 2, 6), root, keys, left, right)) == 77
 
 

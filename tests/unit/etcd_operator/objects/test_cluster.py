@@ -58,7 +58,8 @@ def test_the_member_list_never_touches_the_pod_template() -> None:
         deployed = replace(observed, stateful_set=replace(observed.stateful_set, guard=guard))
         return applied(deployed, "StatefulSet")["spec"]["template"]
 
-    settled, joining = cluster("abc"), cluster("abcde", learner="e", unstarted="e")
+    settled = cluster("abc")
+    joining = cluster("abcde", learner="e", unstarted="e")
     assert template(settled, LearnerGuard()) == template(joining, LearnerGuard())
     # The first join adds the guard to the template of an earlier release, which restarts no pod.
     assert without_guard(template(settled, None)) == without_guard(template(joining, None))

@@ -10,7 +10,8 @@ def cluster(**service):
 
 def test_only_the_client_service_is_exposed():
     objects = applied(OPERATOR, cluster(type="LoadBalancer", nodePort=30379, annotations={"a": "b\nc: d"}))
-    client, members = objects["Service/db-client"], objects["Service/db"]
+    client = objects["Service/db-client"]
+    members = objects["Service/db"]
     assert (client["spec"]["type"], client["spec"]["ports"][0]["nodePort"]) == ("LoadBalancer", 30379)
     assert client["metadata"]["annotations"]["a"] == "b\nc: d"
     assert members == applied(OPERATOR, cluster())["Service/db"]

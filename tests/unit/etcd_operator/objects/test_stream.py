@@ -44,7 +44,8 @@ def test_the_pod_has_the_access_and_placement_of_a_snapshot_job():
     assert {field for field in job if job[field] != spec[field]} == {"restartPolicy", "containers"}
     assert (spec["nodeSelector"], spec["serviceAccountName"]) == ({"pool": "db"}, "b")
     assert "runAsUser" not in spec["securityContext"]
-    (theirs,), (ours,) = job["containers"], spec["containers"]
+    (theirs,) = job["containers"]
+    (ours,) = spec["containers"]
     assert {field for field in theirs if theirs[field] != ours[field]} == {"name", "args", "resources", "env"}
     assert [v for v in ours["env"] if v["name"] != MEMORY_LIMIT_VARIABLE] == theirs["env"]
     assert ours["args"] == ["etcd_operator", "stream", *theirs["args"][2:], "--port=8080"]

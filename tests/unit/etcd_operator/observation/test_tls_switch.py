@@ -9,7 +9,8 @@ from tests.support.etcd.observations import spec
 OWN = {"mode": "Own"}
 PEER = {"mode": "Secrets", "peerSecret": "p"}
 SERVER = {"mode": "Secrets", "serverSecret": "s", "clientSecret": "c"}
-ALLOW, DENY = {"plaintextClients": "Allow"}, {"plaintextClients": "Deny"}
+ALLOW = {"plaintextClients": "Allow"}
+DENY = {"plaintextClients": "Deny"}
 
 
 def created(tls):

@@ -227,7 +227,8 @@ async def test_live_observation_ignores_cached_lookups() -> None:
 class TestRecreatedResource:
     """After `kubectl replace --force`, the previous resource's objects exist until they are garbage collected."""
 
-    MADE, BEFORE = "2026-11-25T12:00:00Z", "2026-11-25T11:00:00Z"
+    MADE = "2026-11-25T12:00:00Z"
+    BEFORE = "2026-11-25T11:00:00Z"
 
     async def plan(self, *left: tuple[Resource, Any]) -> Plan:
         world = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: 1.8e9, offline=True)

@@ -55,10 +55,8 @@ def test_stage_survives_the_loss_of_either_copy(given, expected):
 
 @pytest.mark.parametrize(("cluster_id", "revision", "same"), [(7, 50, True), (8, 50, False), (7, 1, False)])
 def test_recreated_source_is_not_mistaken_for_the_original(cluster_id, revision, same):
-    state, found = (
-        ImportState(stage="Joining", cluster_id=7, revision=50),
-        SourceReport(cluster_id=cluster_id, revision=revision),
-    )
+    state = ImportState(stage="Joining", cluster_id=7, revision=50)
+    found = SourceReport(cluster_id=cluster_id, revision=revision)
     assert (_identity_problem(state, found, checking().spec.import_from) == "") is same
 
 
@@ -94,7 +92,8 @@ async def test_objects_of_the_source_are_never_adopted(objects, conflict):
 
 @pytest.mark.parametrize(("cluster_id", "manager"), [(7, "default/old"), (8, "")])
 def test_source_that_another_resource_manages_is_recognized(cluster_id, manager):
-    there, observed = Cluster(), checking()
+    there = Cluster()
+    observed = checking()
     there.add(v1.KIND, "old", {"version": "3.6.16"})
     data = encode_record(ClusterRecord((("member-1", observed.members[0].url),), True, cluster_id))
     manifest = {"metadata": {"name": "old-members", "namespace": "default"}, "data": data}

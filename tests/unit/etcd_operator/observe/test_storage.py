@@ -14,7 +14,8 @@ from etcd_operator.observation.members import VolumeState
 from etcd_operator.observe.storage import UNSCHEDULABLE_TIMEOUT_SECONDS, PersistentVolume, find_stranded_pods
 from tests.support.etcd.observations import cluster, next_actions, reasons
 
-THEN, NOW = "2026-01-01T00:00:00Z", 1_767_225_600.0 + UNSCHEDULABLE_TIMEOUT_SECONDS
+THEN = "2026-01-01T00:00:00Z"
+NOW = 1_767_225_600.0 + UNSCHEDULABLE_TIMEOUT_SECONDS
 CLAIM = PersistentVolumeClaim(metadata=ObjectMeta(name="data-db-1"), spec=PVCSpec(volume_name="pv-1"))
 
 
@@ -25,7 +26,8 @@ class Cluster:
         terms = None if affinity is None else {"nodeSelectorTerms": [{"matchExpressions": [e]} for e in affinity]}
         spec = {} if terms is None else {"nodeAffinity": {"required": terms}}
         self.volume = msgspec.convert({"metadata": {"name": "pv-1"}, "spec": spec}, PersistentVolume)
-        self.nodes, self.allowed = nodes, allowed
+        self.nodes = nodes
+        self.allowed = allowed
 
     async def get(self, resource: Any, namespace: str | None, name: str, type_: Any) -> PersistentVolume:
         return self.volume

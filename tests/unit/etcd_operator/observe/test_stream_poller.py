@@ -23,7 +23,8 @@ HOST = "127.0.0.1"
 @asynccontextmanager
 async def serving(body: bytes, status: int = 200):
     """Yield the port, the requests so far, and an event without which no request is answered."""
-    requests, answering = [], asyncio.Event()
+    requests = []
+    answering = asyncio.Event()
 
     async def handle(request):
         requests.append(request.path)

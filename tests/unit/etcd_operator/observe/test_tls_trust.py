@@ -16,10 +16,13 @@ from tests.support.etcd.observations import applied, new, reasons
 from tests.support.etcd.tls import TlsHarness, tls_harness
 
 NAMES = ("*.db.default.svc", "db-client.default.svc")
-PEER, SERVED, OWN = "db-peer-tls", "db-server-tls", "db-client-tls"
+PEER = "db-peer-tls"
+SERVED = "db-server-tls"
+OWN = "db-client-tls"
 SECRETS = {"mode": "Secrets", "peerSecret": PEER, "serverSecret": SERVED, "clientSecret": OWN}
 SELF_SIGNED = {"mode": "CertManager", "issuerRef": {"name": "selfsigned", "kind": "ClusterIssuer"}}
-ROOT, OTHER = ca("root"), ca("other")
+ROOT = ca("root")
+OTHER = ca("other")
 
 
 def signed(issuer: KeyPair = ROOT, trusted: KeyPair = ROOT, **more: Any) -> dict[str, bytes]:

@@ -23,7 +23,8 @@ PASSWORD = {"remoteWrite": [{"url": "http://a", "authorization": {"credentials":
 
 def predict(edit, *objects, kind="Prometheus", prepare=lambda cluster: None, offline=False, annotate=(), **spec):
     """Deploy the spec twice, edit one of the two, and return the forecast."""
-    before, after = Deployed(kind, **spec), Deployed(kind, **spec)
+    before = Deployed(kind, **spec)
+    after = Deployed(kind, **spec)
     for cluster in (before, after):
         cluster.world.offline = offline
         prepare(cluster)
@@ -130,7 +131,8 @@ def test_leaving_on_delete_restarts_outdated_pods():
 
 
 def test_scale_down_deletes_pvcs_only_by_policy():
-    kept, deleted = predict({"replicas": 1}), predict({"replicas": 1, **DELETE})
+    kept = predict({"replicas": 1})
+    deleted = predict({"replicas": 1, **DELETE})
     assert (kept.removed, kept.data_loss) == (("prometheus-x-1",), ())
     assert kept.messages == ("These PVCs are kept: prometheus-x-db-prometheus-x-1.",)
     assert losses(deleted) == [("PersistentVolumeClaim", "prometheus-x-db-prometheus-x-1", False)]

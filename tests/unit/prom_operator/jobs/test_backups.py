@@ -15,10 +15,12 @@ from tests.support.storages import volume
 
 
 def test_a_copy_is_verified_and_its_newest_snapshot_is_restored_whatever_was_written_last(tmp_path):
-    source, target = open_storage(volume(tmp_path / "source")), open_storage(config := volume(tmp_path / "target"))
+    source = open_storage(volume(tmp_path / "source"))
+    target = open_storage(config := volume(tmp_path / "target"))
     for shard, day in ((0, 1), (0, 2), (1, 2)):
         source.write(key := f"p/shard-{shard}/{day}.tar", b"blocks")
-        digest, time = hashlib.sha256(b"blocks").hexdigest(), f"2026-01-0{day}T00:00:00Z"
+        digest = hashlib.sha256(b"blocks").hexdigest()
+        time = f"2026-01-0{day}T00:00:00Z"
         write_manifest(source, Manifest(key=key, time=time, size=6, sha256=digest, owner=Owner(uid="1")))
     snapshots = read_snapshots(source, ListRequest(place=config, prefix="p"))
     assert list(Copier(source, "p", target, "q").snapshots(snapshots)) == []

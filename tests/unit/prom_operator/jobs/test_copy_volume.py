@@ -37,7 +37,8 @@ def run(source, target, *more, move="a", capacity=4 << 20):
 def test_files_keep_their_contents_modes_times_and_links(source, target):
     assert run(source, target) == (0, "")
     assert [entry.path for entry in list_entries(target)] == [entry.path for entry in list_entries(source)]
-    old, new = source / "db/block/chunks", target / "db/block/chunks"
+    old = source / "db/block/chunks"
+    new = target / "db/block/chunks"
     assert new.read_bytes() == old.read_bytes()
     assert (new.stat().st_mode, new.stat().st_mtime_ns) == (old.stat().st_mode, old.stat().st_mtime_ns)
     assert new.samefile(target / "db/snapshots/chunks")

@@ -15,7 +15,8 @@ def test_a_shard_that_started_later_belongs_to_the_same_run():
 
 
 def test_the_selected_snapshot_is_restored_although_an_earlier_one_finished_later():
-    slow, fast = taken(0, "01:00:00"), taken(0, "01:00:30")
+    slow = taken(0, "01:00:00")
+    fast = taken(0, "01:00:30")
     assert restored_together(fast, [slow, fast]) == [fast]
 
 

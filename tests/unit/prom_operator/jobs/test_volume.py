@@ -12,7 +12,8 @@ from prom_operator.jobs.backup import MAX_DOWN_SECONDS, VOLUME_RELEASED, HealthG
 from prom_operator.jobs.volume import SNAPSHOTS_DIR, remove_leftovers, temporary_snapshot
 
 NOW = 1_767_322_985.6  # 2026-01-02T03:03:05.6Z
-OURS, THEIRS = "20260102T030305Z-1f2e3d4c5b6a7988", "20260102T020000Z-0000000000000001"
+OURS = "20260102T030305Z-1f2e3d4c5b6a7988"
+THEIRS = "20260102T020000Z-0000000000000001"
 
 
 class Killed(BaseException):
@@ -77,7 +78,8 @@ def test_any_job_removes_a_snapshot_older_than_the_deadline(data: Path) -> None:
 
 
 def test_volume_is_released_when_the_server_stays_down() -> None:
-    now, down_since = 0.0, 100.0
+    now = 0.0
+    down_since = 100.0
 
     def clock() -> float:
         nonlocal now

@@ -16,7 +16,11 @@ from tests.chaos.target import Target
 class World:
     """A fake Target with three members. Each test breaks one property."""
 
-    api_version, kind, namespace, name, selector = "data.triad.dev/v1", "EtcdCluster", "default", "db", "s"
+    api_version = "data.triad.dev/v1"
+    kind = "EtcdCluster"
+    namespace = "default"
+    name = "db"
+    selector = "s"
 
     def __init__(self) -> None:
         self.etcd = self.cluster = self

@@ -39,7 +39,8 @@ class Writer:
 def others(writer: Writer, monkeypatch: pytest.MonkeyPatch) -> OtherApplications:
     monkeypatch.setattr(module, "RETRY_SECONDS", 0.001)
     made: Any = OtherApplications(SimpleNamespace(elasticsearch=None, prometheus=None), 1, 0, print)
-    made._writer, made._monkey = writer, SimpleNamespace(kills={}, run=lambda seconds: None)
+    made._writer = writer
+    made._monkey = SimpleNamespace(kills={}, run=lambda seconds: None)
     found: OtherApplications = made
     return found
 

@@ -88,7 +88,8 @@ def histories(draw: st.DrawFn) -> list[Operation]:
     operations = []
     written: set[tuple[int, str]] = set()
     for moment in range(draw(st.integers(1, 6))):
-        number, token = draw(st.integers(1, 3)), draw(st.sampled_from("ab"))
+        number = draw(st.integers(1, 3))
+        token = draw(st.sampled_from("ab"))
         invoked = draw(st.integers(0, 8)) + moment / 100
         returned = invoked + draw(st.integers(1, 5))
         if draw(st.booleans()):

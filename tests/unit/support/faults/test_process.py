@@ -10,7 +10,8 @@ from tests.support.faults.process import OperatorProcess
 
 async def test_exit_is_detected_and_process_can_restart(tmp_path: Path) -> None:
     """Without an API server, the operator logs an error and exits."""
-    kubeconfig, log = tmp_path / "kubeconfig", tmp_path / "log"
+    kubeconfig = tmp_path / "kubeconfig"
+    log = tmp_path / "log"
     kubeconfig.write_text("{}")
     for _ in range(3):
         process = OperatorProcess("tests.toy.operator", kubeconfig, "a", log, "http://127.0.0.1:9")

@@ -213,7 +213,8 @@ async def test_every_watch_ending(by: Ending, error: type[ApiError] | None) -> N
 
 def test_no_upstream_connection_outlives_the_proxy(tmp_path) -> None:
     """The upstream here never answers a TLS shutdown. A busy API server answers it after the event loop has closed."""
-    pair, context = generate_ca("upstream", time.time()), ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    pair = generate_ca("upstream", time.time())
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     (tmp_path / "pair").write_bytes(pair.certificate + pair.key)
     context.load_cert_chain(tmp_path / "pair")
 

@@ -44,7 +44,8 @@ def test_watched_namespaces(arguments, watched):
 
 def test_an_available_operator_also_needs_a_current_lease():
     lease = {"spec": {"holderIdentity": "pod", "renewTime": NOON, "leaseDurationSeconds": 15}}
-    elected, noon = installation("--leader-elect"), epoch(NOON)
+    elected = installation("--leader-elect")
+    noon = epoch(NOON)
     assert judge_installation(elected, lease, noon + 10).result == "ok"
     assert judge_installation(elected, lease, noon + 20).result == "failed"
     assert judge_installation(elected, None, noon).result == "failed"

@@ -18,7 +18,8 @@ def test_list_items_are_matched_by_name():
 
 
 def test_reordered_items_are_a_change():
-    a, b = {"name": "a", "v": 1}, {"name": "b", "v": 1}
+    a = {"name": "a", "v": 1}
+    b = {"name": "b", "v": 1}
     assert diff({"env": [a, b]}, {"env": [b, a]}) == [("env (order)", ["a", "b"], ["b", "a"])]
 
 

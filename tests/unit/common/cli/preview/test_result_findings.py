@@ -12,7 +12,8 @@ from common.control.commands.plan_command import plan_for
 from common.control.reporting.status import build_status
 from tests.support.cli.mutated_manifests import disagreement, mutations, surroundings, write
 
-OURS, MONITORING = "data.triad.dev/v1", "monitoring.coreos.com/v1"
+OURS = "data.triad.dev/v1"
+MONITORING = "monitoring.coreos.com/v1"
 STORAGE = {"volumeClaimTemplate": {"spec": {"resources": {"requests": {"storage": "1Gi"}}}}}
 
 
@@ -129,7 +130,8 @@ def test_the_selecting_server_decides(plan):
 
 def test_plan_agrees_with_the_status_on_mutated_examples(plan, tmp_path):
     """tests/integration/verdicts does the same with more mutations, an API server and running operators."""
-    cases, folder = {case[0]["metadata"]["name"]: case for case in mutations(400, seed=1)}, tmp_path / "cases"
+    cases = {case[0]["metadata"]["name"]: case for case in mutations(400, seed=1)}
+    folder = tmp_path / "cases"
     folder.mkdir()
     for name, case in cases.items():
         write(folder / f"{name}.yaml", *case)
@@ -140,12 +142,14 @@ def test_plan_agrees_with_the_status_on_mutated_examples(plan, tmp_path):
     for file in {finding["file"] for finding in run()["findings"] if finding["error"]}:
         del cases[(tmp_path / file).stem]
         (tmp_path / file).unlink()
-    entries, compared = {(entry["kind"], entry["name"]): entry for entry in run()["resources"]}, 0
+    entries = {(entry["kind"], entry["name"]): entry for entry in run()["resources"]}
+    compared = 0
     for operator in (application.operator() for application in applications()):
         world, keys = load_world(operator, ["db.yaml", "cases"])
         for key in (key for key in keys if key.name in cases):
             mutated, judge = cases[key.name]
             status = build_status(operator, world.resource(key), asyncio.run(plan_for(operator, key, world)), 0)
-            entry, compared = entries[mutated["kind"], key.name], compared + 1
+            entry = entries[mutated["kind"], key.name]
+            compared = compared + 1
             assert disagreement(entry, status["conditions"], selected=judge is not mutated) == ""
     assert compared == len(cases) > 100

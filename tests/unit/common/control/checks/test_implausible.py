@@ -58,7 +58,8 @@ def reconcile(cluster, manifest):
     planned = cluster.settle()
     (key,) = cluster.world.keys_to_enqueue(cluster.operator.kinds[0].key, "default", "p")
     stored = cluster.world.resource(key)
-    status, spec = build_status(cluster.operator, stored, planned, cluster.time), accepted_spec.spec_to_store(stored)
+    status = build_status(cluster.operator, stored, planned, cluster.time)
+    spec = accepted_spec.spec_to_store(stored)
     metadata = manifest["metadata"] | {"annotations": {accepted_spec.ANNOTATION: spec}}
     return manifest | {"metadata": metadata, "status": accepted_spec.status_with_spec(stored, status, spec, 0)}
 
@@ -70,7 +71,8 @@ def edited(manifest, **spec):
 
 @pytest.mark.parametrize("has_status", [True, False])
 def test_cluster_that_runs_with_the_value_is_still_managed(monkeypatch, has_status):
-    cluster, manifest = Cluster(), prometheus(resources=MILLIBYTES)
+    cluster = Cluster()
+    manifest = prometheus(resources=MILLIBYTES)
     with monkeypatch.context() as earlier_release:
         earlier_release.setattr(implausible, "mistakes", lambda spec: ())
         stored = reconcile(cluster, manifest)

@@ -13,7 +13,8 @@ from common.kube.objects import Object
 
 @pytest.fixture
 def limits() -> Iterator[None]:
-    levels, stack = sys.getrecursionlimit(), resource.getrlimit(resource.RLIMIT_STACK)
+    levels = sys.getrecursionlimit()
+    stack = resource.getrlimit(resource.RLIMIT_STACK)
     yield
     sys.setrecursionlimit(levels)
     resource.setrlimit(resource.RLIMIT_STACK, stack)

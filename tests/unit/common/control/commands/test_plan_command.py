@@ -61,7 +61,8 @@ def test_yaml_output_is_escaped_where_stdout_is_not_unicode(planned):
 def test_yaml_and_json_output_are_equivalent(planned):
     _, as_json, _ = planned(BOX)
     _, as_yaml, _ = planned(BOX, output="yaml")
-    plan, other = json.loads(as_json), yaml.safe_load(as_yaml)
+    plan = json.loads(as_json)
+    other = yaml.safe_load(as_yaml)
     for p in (plan, other):
         for condition in p["status"]["conditions"]:
             condition.pop("lastTransitionTime")

@@ -26,7 +26,9 @@ class Installed:
     """An installation whose cache is updated, and whose writes are made, only when the test says so."""
 
     def __init__(self, api, client, namespace):
-        self.api, self.now, self.excluded = api, 0.0, set()
+        self.api = api
+        self.now = 0.0
+        self.excluded = set()
         operator = replace(OPERATOR, why_unmanaged=lambda r, _: "excluded" * (r.metadata.name in self.excluded))
         self.world = World(operator.kinds, operator.watches, clock=lambda: self.now)
         self.recorder = EventRecorder(client, operator.name)
@@ -144,7 +146,8 @@ async def test_a_resource_that_leaves_the_scope_of_its_holder_is_handed_over_at_
         await first.sweep()
         await second.sweep()
         assert (patches(api), api.objects["events"]) == (1, {})
-        first.excluded, second.excluded = {"x"}, set()
+        first.excluded = {"x"}
+        second.excluded = set()
         await first.sweep()
         await second.sweep()
         assert (first.acts_on(), second.acts_on()) == (set(), {"x"})

@@ -54,7 +54,8 @@ async def break_kopf(api: ApiServer, caplog: pytest.LogCaptureFixture) -> None:
 
 async def test_the_leader_keeps_reconciling_after_kopf_fails(caplog: pytest.LogCaptureFixture) -> None:
     """On exit, kopf cancels every task that was created after it started."""
-    api, reconciled = Discoverable(), list[Key]()
+    api = Discoverable()
+    reconciled = list[Key]()
 
     async def observe(key: Key, resource: CustomResource, world: World) -> Any:
         reconciled.append(key)
@@ -70,7 +71,8 @@ async def test_the_leader_keeps_reconciling_after_kopf_fails(caplog: pytest.LogC
 
 
 async def test_background_work_survives_when_kopf_fails(caplog: pytest.LogCaptureFixture) -> None:
-    api, children = Discoverable(), list[asyncio.Task[Any]]()
+    api = Discoverable()
+    children = list[asyncio.Task[Any]]()
 
     async def background(*_: Any) -> None:
         async with asyncio.TaskGroup() as tasks:
@@ -100,7 +102,8 @@ def holder(api):
 
 
 async def test_on_shutdown_runs_once_after_the_last_reconcile_and_before_the_lease_is_released():
-    api, events = Discoverable(), []
+    api = Discoverable()
+    events = []
 
     async def observe(*_):
         events.append("reconciling")
@@ -122,7 +125,8 @@ async def test_on_shutdown_runs_once_after_the_last_reconcile_and_before_the_lea
 
 
 async def test_on_shutdown_does_not_see_the_resources_of_another_installation():
-    api, seen = Discoverable(), []
+    api = Discoverable()
+    seen = []
 
     async def on_shutdown(world):
         seen.extend(resource.metadata.name for resource in world.custom[BOX.key])
@@ -151,7 +155,8 @@ async def test_on_shutdown_that_hangs_does_not_keep_the_lease(monkeypatch, caplo
 
 
 async def test_on_shutdown_is_skipped_in_a_standby_replica():
-    api, on_shutdown = Discoverable(), AsyncMock()
+    api = Discoverable()
+    on_shutdown = AsyncMock()
     spec = {"holderIdentity": "two", "leaseDurationSeconds": 600}
     await api.put("leases", {"metadata": {"name": "toy", "namespace": "a"}, "spec": spec})
     async with leading(api, replace(OPERATOR, kinds=(BOX,), on_shutdown=on_shutdown)) as (_, running):
@@ -162,7 +167,9 @@ async def test_on_shutdown_is_skipped_in_a_standby_replica():
 
 @pytest.mark.parametrize("error", [None, RuntimeError("election failed")], ids=["lost", "crashed"])
 async def test_on_shutdown_is_skipped_after_the_lease_is_gone(error, monkeypatch):
-    api, on_shutdown, gone = Discoverable(), AsyncMock(), asyncio.Event()
+    api = Discoverable()
+    on_shutdown = AsyncMock()
+    gone = asyncio.Event()
 
     async def hold(*_):
         await gone.wait()

@@ -30,7 +30,8 @@ OWNED = Object(metadata=ObjectMeta(name="x-contents", namespace="a"))
 async def watching(operator: Operator = OPERATOR) -> AsyncIterator[tuple[Callable[..., None], WorkQueue[Key]]]:
     """Yield the listener of a watch whose objects belong to KEY, and the queue that it fills."""
     async with ApiServer().client() as client:
-        world, recorder = live_world(operator, client), EventRecorder(client, operator.name)
+        world = live_world(operator, client)
+        recorder = EventRecorder(client, operator.name)
         controller = Controller(operator, world, client, Applier(client, operator.name, world.stores), recorder)
         manager = _Manager(
             operator, world, client, controller, ["a"], Installation("a", operator, world, client, recorder)

@@ -17,7 +17,8 @@ from tests.unit.common.control.reconcile.test_controller import box
 
 
 async def test_a_deleted_crd_does_not_stop_the_resync_of_other_kinds() -> None:
-    api, events = ApiServer(), list[Key]()
+    api = ApiServer()
+    events = list[Key]()
     world = World((BOX, OLD_BOX), (), clock=lambda: 1e9)
     gone = decode(OLD_BOX, json.dumps(box() | {"metadata": box()["metadata"] | {"uid": "u"}}).encode())
     world.custom[OLD_BOX.key].put(gone)
@@ -31,7 +32,8 @@ async def test_a_deleted_crd_does_not_stop_the_resync_of_other_kinds() -> None:
 
 async def test_resync_finds_an_edit_that_no_watch_reported() -> None:
     """A kind that was not yet served when the watches started is not watched."""
-    api, events = ApiServer(), list[Key]()
+    api = ApiServer()
+    events = list[Key]()
     world = World((BOX,), (), clock=lambda: 1e9)
     async with api.client() as client:
         source = ResourceSource(world, (BOX,), events.append)

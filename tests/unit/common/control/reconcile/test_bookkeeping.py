@@ -40,7 +40,8 @@ def one_call(act):
 
 
 async def test_an_edit_is_recorded_before_its_first_step():
-    api, at_first_step = ApiServer(), []
+    api = ApiServer()
+    at_first_step = []
 
     async def act(*_):
         at_first_step.append(live(api, VAULT)["status"][accepted_spec.FIELD])
@@ -52,7 +53,8 @@ async def test_an_edit_is_recorded_before_its_first_step():
 
 
 async def test_a_provisional_plan_does_not_replace_the_accepted_spec():
-    api, three = ApiServer(), accepted(VAULT, {"size": 3})
+    api = ApiServer()
+    three = accepted(VAULT, {"size": 3})
     operator = replace(OPERATOR, analyze=lambda _: Plan(provisional=True))
     async with running_controller(api, operator) as (controller, world):
         await submit(api, controller, world, VAULT, {"size": 5}, dict(three))
@@ -71,7 +73,8 @@ async def test_the_annotations_of_a_plan_are_written_before_the_first_status():
 
 
 async def test_a_restore_is_marked_before_its_first_step():
-    api, at_first_step = ApiServer(), []
+    api = ApiServer()
+    at_first_step = []
 
     async def act(*_):
         at_first_step.append(dict(live(api, RESTORE)["metadata"].get("annotations", {})))
@@ -96,7 +99,8 @@ async def test_a_restore_reports_its_result_without_the_permission_to_annotate()
 
 async def test_a_full_history_drops_its_oldest_entry(monkeypatch):
     monkeypatch.setattr(one_shot, "HISTORY_ENTRIES", 2)
-    api, name = ApiServer(), one_shot.history_name(RESTORE)
+    api = ApiServer()
+    name = one_shot.history_name(RESTORE)
     data = {"older": "2001-01-01T00:00:00Z", "newer": "2001-02-01T00:00:00Z"}
     async with running_controller(api, OPERATOR) as (controller, world):
         metadata = {"name": name, "namespace": "a", "labels": {"app.kubernetes.io/managed-by": OPERATOR.name}}

@@ -102,14 +102,16 @@ async def test_a_recreated_resource_replaces_the_cached_one() -> None:
 
 async def test_a_resource_that_adopts_objects_does_not_overwrite_one_that_the_cache_lacks() -> None:
     """After an import, the resource has no status, and a ConfigMap may hold state that cannot be rebuilt."""
-    api, labels = ApiServer(), {MANAGED_BY: OPERATOR.name, "triad.dev/kind": BOX.key}
+    api = ApiServer()
+    labels = {MANAGED_BY: OPERATOR.name, "triad.dev/kind": BOX.key}
 
     def manifest(name: str, state: str, **metadata: Any) -> dict[str, Any]:
         found = config_map(name, state=state)
         return found | {"metadata": {**found["metadata"], "labels": labels, **metadata}}
 
     async with running_controller(api, replace(OPERATOR, analyze=lambda _: plan())) as (controller, world):
-        store, resource = world.store(CONFIG_MAP), decode(BOX, await api.put("boxes", box()))
+        store = world.store(CONFIG_MAP)
+        resource = decode(BOX, await api.put("boxes", box()))
         owners = [{"apiVersion": "toy.triad.dev/v1", "kind": "Box", "name": "x", "uid": resource.metadata.uid}]
 
         def plan() -> Plan:
@@ -357,7 +359,8 @@ async def _add_boxes(api: ApiServer, controller: Controller, world: World, spec:
 
 async def test_concurrent_plans_are_limited() -> None:
     """A plan holds all objects of its cluster, so plans that wait for the API server would use too much memory."""
-    api, planned = ApiServer(), []
+    api = ApiServer()
+    planned = []
 
     def analyze(observed: Any) -> Plan:
         planned.append(observed)
@@ -373,7 +376,9 @@ async def test_concurrent_plans_are_limited() -> None:
 
 
 async def test_a_slow_call_does_not_block_other_clusters() -> None:
-    api, called, never = ApiServer(), [], asyncio.Event()
+    api = ApiServer()
+    called = []
+    never = asyncio.Event()
 
     async def act(call: Call, key: Key, world: World, client: Client) -> None:
         called.append(key)

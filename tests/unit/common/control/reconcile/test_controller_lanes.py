@@ -19,7 +19,9 @@ from tests.unit.common.control.reconcile.test_controller import KEY, RECONCILED,
 LAST = Step(
     Apply({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "last", "namespace": "a"}}), "Applying"
 )
-FIRST, SECOND, OTHER = Ring(1), Ring(2), Ring(3)
+FIRST = Ring(1)
+SECOND = Ring(2)
+OTHER = Ring(3)
 STEPS = (
     *in_lane("a", [Step(FIRST, "Ringing"), Step(SECOND, "Ringing")]),
     *in_lane("b", [Step(OTHER, "Ringing")]),

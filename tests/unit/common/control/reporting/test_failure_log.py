@@ -53,7 +53,8 @@ async def submit_running(api, controller, world, **status):
 
 
 async def test_denied_step_rejects_a_healthy_cluster_until_it_succeeds():
-    api, errors = ApiServer(), [QUOTA]
+    api = ApiServer()
+    errors = [QUOTA]
     async with running_controller(api, failing(errors)) as (controller, world):
         await submit_running(api, controller, world)
         await until(lambda: "ReconcileFailed" in conditions(api))
@@ -80,7 +81,9 @@ async def test_new_resource_gets_no_status_that_assumes_its_steps():
 
 @pytest.mark.parametrize(("phase", "reason"), [("act", "StepFailed"), ("observe", "ReconcileError")])
 async def test_transient_error_is_reported_only_if_it_lasts(monkeypatch, phase, reason):
-    api, calls, errors = ApiServer(), [], [ConnectionRefusedError("no route")]
+    api = ApiServer()
+    calls = []
+    errors = [ConnectionRefusedError("no route")]
     async with running_controller(api, failing(errors, calls, phase)) as (controller, world):
         await submit_running(api, controller, world, observedGeneration=1)
         await until(lambda: len(calls) > 2)
@@ -96,7 +99,9 @@ async def test_transient_error_is_reported_only_if_it_lasts(monkeypatch, phase, 
 
 
 async def test_unmet_precondition_is_reported_only_if_it_lasts(monkeypatch):
-    api, calls, errors = ApiServer(), [], [Conflict(409, "Unmet", "the leader has no running pod")]
+    api = ApiServer()
+    calls = []
+    errors = [Conflict(409, "Unmet", "the leader has no running pod")]
     async with running_controller(api, failing(errors, calls)) as (controller, world):
         await submit_running(api, controller, world)
         await until(lambda: len(calls) > 2)
@@ -109,7 +114,8 @@ async def test_unmet_precondition_is_reported_only_if_it_lasts(monkeypatch):
 
 
 async def test_restart_does_not_clear_a_lasting_failure():
-    api, calls = ApiServer(), []
+    api = ApiServer()
+    calls = []
     failed = {"type": "ReconcileFailed", "status": "True", "reason": "StepFailed", "message": ""}
     async with running_controller(api, failing([OSError()], calls)) as (controller, world):
         await submit_running(api, controller, world, conditions=[failed])
@@ -130,7 +136,8 @@ async def test_programming_error_is_reported_without_its_text(monkeypatch):
 
 
 async def test_tolerated_denial_keeps_the_cluster_ready():
-    api, error = ApiServer(), Tolerated()
+    api = ApiServer()
+    error = Tolerated()
     error.__cause__ = QUOTA
     async with running_controller(api, failing([error])) as (controller, world):
         await submit_running(api, controller, world)

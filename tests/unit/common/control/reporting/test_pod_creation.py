@@ -26,7 +26,8 @@ NOTE = 'Error creating: pods "job-x7" is forbidden: failed quota: team: must spe
 
 @asynccontextmanager
 async def rejected_job(annotations=None, **status):
-    api, clock = ApiServer(), [1e9]
+    api = ApiServer()
+    clock = [1e9]
     watches = [Watch(JOB, Job, key_of=lambda _: KEY), Watch(POD, Pod)]
     world = World([VAULT], watches, clock=lambda: clock[0])
     world.store(JOB).decode = codec_for(Job).decode

@@ -13,7 +13,8 @@ from tests.support.etcd import observations as etcd
 from tests.support.readiness import ES, ETCD, NOW, PROM, Stored, cases
 
 CASES = cases()
-READY, ROLLING = CASES["ready"].stored, CASES["rolling"].stored
+READY = CASES["ready"].stored
+ROLLING = CASES["rolling"].stored
 KINDS = [kind for operator in (ETCD, ES, PROM) for kind in operator.kinds]
 DEFRAGMENTING = Plan(
     conditions=(

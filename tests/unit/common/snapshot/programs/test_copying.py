@@ -191,7 +191,9 @@ def test_retention_deletes_what_killed_runs_have_left(copy):
     take(copy, 1, 2)
     copy.run()
     copy.run_failing(lambda *call: call == ("delete", "q/1.db.json"), keep=1)
-    abandoned, running, foreign = ("q/20260101T000000Z-daily.db", "q/20260102T000000Z-daily.db", "q/notes.db")
+    abandoned = "q/20260101T000000Z-daily.db"
+    running = "q/20260102T000000Z-daily.db"
+    foreign = "q/notes.db"
     for key in (abandoned, running, foreign):
         copy.target.write(key, b"data")
     for key in (abandoned, foreign):

@@ -25,22 +25,24 @@ class Scenario:
     """The manifests of one cluster, and what Kubernetes adds to them."""
 
     def __init__(self, application, folder, *, optional, buckets=("backups",)):
-        self.file, self.objects = folder / "world.yaml", {}
+        self.file = folder / "world.yaml"
+        self.objects = {}
         schedules = [{"name": b, "schedule": "@daily", "destination": {"bucket": b}} for b in buckets]
         restore = {"restoreFrom": {"optional": True}} if optional else {}
         if application == "etcd":
             spec = {"version": "3.6.16", "tls": {"mode": "Off"}, "snapshots": schedules, **restore}
-            self.operator, self.cluster = ETCD, resource("EtcdCluster", "db", spec)
+            self.operator = ETCD
+            self.cluster = resource("EtcdCluster", "db", spec)
         elif application == "es":
             spec = {"version": "8.19.0", "nodeSets": [{"name": "all", "count": 1}], "snapshots": schedules, **restore}
-            self.operator, self.cluster = ELASTICSEARCH, resource("ElasticsearchCluster", "db", spec)
+            self.operator = ELASTICSEARCH
+            self.cluster = resource("ElasticsearchCluster", "db", spec)
         else:
             annotations = {"triad.dev/restore-from": "optional"} if optional else {}
-            spec, version = {"storage": STORAGE}, "monitoring.coreos.com/v1"
-            self.operator, self.cluster = (
-                prometheus(),
-                resource("Prometheus", "db", spec, version, annotations=annotations),
-            )
+            spec = {"storage": STORAGE}
+            version = "monitoring.coreos.com/v1"
+            self.operator = prometheus()
+            self.cluster = resource("Prometheus", "db", spec, version, annotations=annotations)
             for schedule in schedules:
                 name = schedule.pop("name")
                 self.objects[name] = resource("PrometheusSnapshot", name, {"prometheusName": "db", **schedule})
@@ -80,7 +82,8 @@ class Scenario:
         await self.reconcile()
         ended = timestamp(time.time() - seconds_ago)
         for job, result in zip(self.searches(), results, strict=False):
-            name, outcome = job["metadata"]["name"], "Failed" if "reason" in result else "Complete"
+            name = job["metadata"]["name"]
+            outcome = "Failed" if "reason" in result else "Complete"
             status = {"conditions": [{"type": outcome, "status": "True", "lastTransitionTime": ended}]}
             self.objects[name] = {**job, "metadata": {**job["metadata"], "uid": name}, "status": status}
             owner = {"apiVersion": "batch/v1", "kind": "Job", "name": name, "uid": name, "controller": True}

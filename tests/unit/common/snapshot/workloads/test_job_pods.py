@@ -86,7 +86,8 @@ def env(container):
 def test_jobs_inherit_identity_placement_and_mesh_opt_outs_but_no_other_metadata(jobs_of):
     template = {"metadata": {"labels": LABELS, "annotations": ANNOTATIONS}, "spec": PLACED}
     for pod in pod_templates(jobs_of(template)).values():
-        spec, metadata = pod["spec"], pod["metadata"]
+        spec = pod["spec"]
+        metadata = pod["metadata"]
         assert spec["affinity"]["nodeAffinity"] == NODE_AFFINITY
         assert all(spec[field] == PLACED[field] for field in PLACED.keys() - {"affinity"})
         assert spec["automountServiceAccountToken"] is False

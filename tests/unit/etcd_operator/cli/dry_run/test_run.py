@@ -181,7 +181,8 @@ def test_revert_restarts_only_the_pod_that_the_rollout_reached():
     def stored(template):
         return {**template, "spec": {**template["spec"], "dnsPolicy": "ClusterFirst"}}
 
-    good, bad = cluster(), cluster(down="c", outdated="ab", complaints={"c": "CrashLoopBackOff"}, etcd=DEBUG)
+    good = cluster()
+    bad = cluster(down="c", outdated="ab", complaints={"c": "CrashLoopBackOff"}, etcd=DEBUG)
     earlier = dict.fromkeys(("db-0", "db-1"), stored(deployed_template(good)))
     templates = Templates(deployed_template(bad), stored(deployed_template(bad)), earlier)
     assert restarts(dry_run(replace(bad, spec=good.spec), templates)) == "2"

@@ -27,7 +27,8 @@ def test_pages_are_numbered_in_place_and_no_branch_has_one_child(
     tmp_path: Path, key_bytes: int, value_bytes: int
 ) -> None:
     for count in (*range(40), 500):
-        content, number = written(tmp_path, count, key_bytes, value_bytes), 0
+        content = written(tmp_path, count, key_bytes, value_bytes)
+        number = 0
         while number * PAGE_BYTES < len(content) - DIGEST_BYTES:
             recorded, flags, children, overflow = PAGE.unpack_from(content, number * PAGE_BYTES)
             assert recorded == number

@@ -82,7 +82,8 @@ def test_failure_while_writing_leaves_the_base(file: Path) -> None:
 
 
 def test_overwritten_and_deleted_values_need_no_space() -> None:
-    once, often = Growth(), Growth()
+    once = Growth()
+    often = Growth()
     once.add(Revision(2, [put(b"a")], 0, 0))
     often.add(Revision(2, [put(b"a"), put(b"b"), put(b"a"), delete(b"b")], 0, 0))
     assert often.bytes == once.bytes > 0

@@ -7,7 +7,8 @@ import pytest
 from etcd_operator.jobs.stream.chain import _Chain
 from etcd_operator.jobs.stream.segment import Event, Revision, encode_block, next_digest
 
-PUT, DELETE = Event(b"put", False, 7, 60), Event(b"delete", True)
+PUT = Event(b"put", False, 7, 60)
+DELETE = Event(b"delete", True)
 DIGEST = next_digest(0, [PUT, DELETE])
 BEGUN = encode_block([Revision(2, [PUT], 1, 1000, partial=True)])
 

@@ -8,7 +8,8 @@ from hypothesis import strategies as st
 
 from etcd_operator.jobs.stream.segment import CorruptSegment, Event, Revision, decode_chunks, decode_parts, encode_block
 
-PUT, DELETE = Event(b"put", False, 7, 60), Event(b"delete", True)
+PUT = Event(b"put", False, 7, 60)
+DELETE = Event(b"delete", True)
 SEGMENT = encode_block([Revision(2, [PUT], 1, 1000, 900)]) + encode_block([Revision(3, [PUT, DELETE], 2, 2000)])
 VERSION_1 = (
     "545249414453454700010000002a1de39837b3e29b4dcc7a4ee46b6af904baa1498ff809fb6d15e9f0443c010996"

@@ -28,7 +28,8 @@ def test_reason_for_a_snapshot(runs, stored, auth, reason) -> None:
 
 
 def test_frequent_snapshots_are_spaced_out_until_they_stop() -> None:
-    backoff, taken = Backoff(10), []
+    backoff = Backoff(10)
+    taken = []
     for now in [*range(0, 2000, 30), *range(5000, 5015)]:
         if backoff.is_due(now):
             backoff.record(now)

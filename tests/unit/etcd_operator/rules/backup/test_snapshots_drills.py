@@ -47,7 +47,8 @@ def condition(observed: Observation) -> tuple[str, str]:
 
 
 def test_etcd_of_a_drill_gets_the_resources_of_a_member_if_the_job_has_some() -> None:
-    member, job = {"limits": {"cpu": "2", "memory": "4Gi"}}, {"limits": {"cpu": "1", "memory": "256Mi"}}
+    member = {"limits": {"cpu": "2", "memory": "4Gi"}}
+    job = {"limits": {"cpu": "1", "memory": "256Mi"}}
 
     def limits(**jobs: Any) -> dict[str, Any]:
         schedules = msgspec.to_builtins(drilled().spec.snapshots)

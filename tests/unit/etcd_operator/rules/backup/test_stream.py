@@ -14,7 +14,8 @@ from etcd_operator.rules.backup.stream import stream_steps
 from tests.support.etcd.observations import new
 from tests.support.etcd.streams import schedule, streaming
 
-APPLIED, DELETED = "Applied Deployment/db-stream-hourly", "Deleted Deployment/db-stream-hourly"
+APPLIED = "Applied Deployment/db-stream-hourly"
+DELETED = "Deleted Deployment/db-stream-hourly"
 
 
 def steps(observed: Observation, kind: str = "Deployment") -> list[str]:

@@ -78,7 +78,8 @@ def test_an_idle_cluster_changes_nothing():
     ("reported", "most"), [(lambda s: report(10 + s, START + s), 6), (lambda s: report(lag_seconds=s), 11)]
 )
 def test_a_busy_or_stalled_stream_changes_the_status_a_few_times_a_minute(reported, most):
-    last, writes = plan(report()), 0
+    last = plan(report())
+    writes = 0
     for second in range(1, 121):
         result = plan(reported(second), last, START + second)
         writes += (result.status, result.conditions) != (last.status, last.conditions)

@@ -15,7 +15,8 @@ from etcd_operator.observation.state import decode_record
 from tests.support.etcd.imports import checking, importing, source_member
 from tests.support.etcd.observations import applied, next_actions, spec
 
-X, Y = source_member("x"), source_member("y")
+X = source_member("x")
+Y = source_member("y")
 AUTH = {"rootPasswordSecret": {"name": "old-root"}}
 SNAPSHOT = {"skipSnapshot": False, "destination": {"bucket": "backups"}}
 OUR_URL = "http://db-0.db.default.svc:2380"

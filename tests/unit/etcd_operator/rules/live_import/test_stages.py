@@ -15,7 +15,8 @@ from etcd_operator.observation.tls import TlsObservation, desired_tls_config
 from tests.support.etcd.imports import checking, importing, source_member
 from tests.support.etcd.observations import applied, cluster, next_actions, reasons
 
-CUTOVER, ABORT = {"cutover": True}, {"abort": True}
+CUTOVER = {"cutover": True}
+ABORT = {"abort": True}
 POD_NAME = "statefulset.kubernetes.io/pod-name"
 
 
@@ -153,7 +154,8 @@ def test_abort_wins_before_the_cutover_and_is_ignored_after_it_began():
 
 
 def test_abort_deletes_volumes_only_once_the_source_lists_no_new_member():
-    empty, before = importing("", stage="Aborting"), importing("a", stage="Aborting")
+    empty = importing("", stage="Aborting")
+    before = importing("a", stage="Aborting")
     left = replace(empty, claims=before.claims)
     assert next_actions(replace(left, members=())) == []
     assert next_actions(left) == ["Delete PersistentVolumeClaim data-db-0"]

@@ -24,10 +24,8 @@ from tests.unit.etcd_operator.rules.restore.test_stages import chosen, confirmat
 
 ALLOWED: dict[str, Any] = {"recovery": {"quorumLoss": "Rebuild"}}
 SCHEDULE: dict[str, Any] = {"snapshots": [{"name": "h", "schedule": "@hourly", "destination": {"bucket": "backups"}}]}
-A, B = (
-    Survivor(pod="db-0", id=0x100, raft_index=10, revision=5),
-    Survivor(pod="db-1", id=0x101, raft_index=12, revision=7),
-)
+A = Survivor(pod="db-0", id=0x100, raft_index=10, revision=5)
+B = Survivor(pod="db-1", id=0x101, raft_index=12, revision=7)
 
 
 def lost(which: str, *survivors: Survivor, since: float = 0.0, now: float = 1000.0, **fields: Any) -> Observation:

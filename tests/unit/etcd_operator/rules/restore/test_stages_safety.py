@@ -250,7 +250,8 @@ def test_rebuild_waits_only_for_the_node_of_its_survivor():
 
 
 def test_stateful_set_may_count_only_the_stuck_pods():
-    spec, status = msgspec.Raw(b'{"replicas": 0}'), StatefulSetStatus(replicas=1)
+    spec = msgspec.Raw(b'{"replicas": 0}')
+    status = StatefulSetStatus(replicas=1)
     scaled_down = StatefulSet(metadata=ObjectMeta(name="db"), spec=spec, status=status)
     assert (_is_scaled_to_zero(scaled_down, 0), _is_scaled_to_zero(scaled_down, 1)) == (False, True)
 

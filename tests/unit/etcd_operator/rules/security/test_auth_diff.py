@@ -44,7 +44,9 @@ ROOT_ONLY = LiveAuth(enabled=True, users={"root": frozenset({"root"})}, roles={"
 
 def apply_changes(live: LiveAuth, todo: tuple[AuthChange, ...]) -> LiveAuth:  # noqa: C901 - one case per change
     """Apply the changes to a model of etcd's users and roles."""
-    users, roles, enabled = dict(live.users), dict(live.roles), live.enabled
+    users = dict(live.users)
+    roles = dict(live.roles)
+    enabled = live.enabled
     for change in todo:
         match change:
             case AddRole(role=role):
@@ -115,7 +117,8 @@ def auth_specs(draw: st.DrawFn) -> Auth:
 
 @given(auth_specs(), auth_specs())
 def test_changes_converge_from_any_spec_to_any_other(before: Auth, after: Auth) -> None:
-    live, managed = LiveAuth(), ManagedAuth()
+    live = LiveAuth()
+    managed = ManagedAuth()
     for auth in (before, after):
         desired = desired_auth("db", auth)
         secrets = {name: "uid/1" for name, user in desired.users.items() if user.password is not None}
@@ -178,7 +181,8 @@ def test_user_deleted_after_a_snapshot_is_deleted_again_after_a_restore() -> Non
 
 
 def test_auth_disabled_after_a_snapshot_is_disabled_again_after_a_restore() -> None:
-    desired, managed = desired_auth("db", Auth(enabled=False)), ManagedAuth(users=frozenset({"root"}), enabled=True)
+    desired = desired_auth("db", Auth(enabled=False))
+    managed = ManagedAuth(users=frozenset({"root"}), enabled=True)
     todo = diff_auth(desired, ROOT_ONLY, managed, {}, enabled=False)
     restored = managed_auth_after_restore(
         decode_managed_auth(encode_managed_auth(managed_after_changes(managed, todo, {}), ""))

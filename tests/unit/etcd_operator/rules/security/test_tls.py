@@ -82,7 +82,8 @@ async def test_certificate_is_renewed_after_two_thirds_without_a_restart() -> No
     async with tls_harness(mode="Own", validity="2160h") as harness:
         await harness.turn()
         harness.start()
-        template, before = harness.template, await fingerprints(harness)
+        template = harness.template
+        before = await fingerprints(harness)
         harness.now += 59 * DAY
         assert await harness.turn() == []
         harness.now += 2 * DAY

@@ -189,7 +189,9 @@ class Classes:
     """A Lookup that has one StorageClass, or is forbidden to read any."""
 
     def __init__(self, found: StorageClass | None, *, allowed: bool = True) -> None:
-        self.found, self.allowed, self.asked = found, allowed, 0
+        self.found = found
+        self.allowed = allowed
+        self.asked = 0
 
     async def get(self, resource: Any, namespace: str | None, name: str, type_: Any) -> Any:
         self.asked += 1

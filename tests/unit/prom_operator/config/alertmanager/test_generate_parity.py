@@ -8,7 +8,8 @@ from tests.parity.alertmanager import fields
 from tests.parity.alertmanager.cases import Case, cases
 from tests.parity.alertmanager.outputs import planned, recorded, unexplained
 
-CASES, RECORDED = cases(), recorded()
+CASES = cases()
+RECORDED = recorded()
 
 
 @pytest.mark.parametrize("case", CASES, ids=lambda case: case.title)

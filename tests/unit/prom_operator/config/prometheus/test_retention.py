@@ -20,7 +20,8 @@ from tests.support.prom.observations import (
 )
 from tests.unit.prom_operator.server.rules.test_rollout import Running, sets
 
-NEW, OLD = "v3.14.0", "v3.5.0"
+NEW = "v3.14.0"
+OLD = "v3.5.0"
 VERSION_LABEL = "app.kubernetes.io/version"
 RETAIN = {"shardRetentionPolicy": {"whenScaled": "Retain"}}
 

@@ -67,7 +67,8 @@ def test_each_part_has_a_reloader_with_the_user_overrides() -> None:
     volumes = {v["name"]: v.get("secret", {}).get("secretName") for v in pod(plan)["volumes"]}
     assert volumes["config"] == PARTS[0]
     for n, file in zip((1, 2), parsed_config(plan, "p-part-0-of-2")["scrape_config_files"], strict=True):
-        first, sidecar = containers[f"init-config-reloader-{n}"], containers[f"config-reloader-{n}"]
+        first = containers[f"init-config-reloader-{n}"]
+        sidecar = containers[f"config-reloader-{n}"]
         for container in (first, sidecar):
             assert f"--config-envsubst-file={file}" in container["args"]
             assert volumes[container["volumeMounts"][0]["name"]] == PARTS[n]

@@ -43,7 +43,8 @@ def test_pods_of_0_1_0_get_the_new_flags_with_their_next_rollout() -> None:
     spec = {"version": "v0.30.0", "replicas": 2, "minReadySeconds": 60, "hostNetwork": True}
     world = cluster(**spec)
     live = find_applied(world.plan("a", kind="Alertmanager"), "StatefulSet", "alertmanager-a")
-    pod, annotations = live["spec"]["template"]["spec"], live["metadata"]["annotations"]
+    pod = live["spec"]["template"]["spec"]
+    annotations = live["metadata"]["annotations"]
     server, *reloaders = *pod["containers"], *pod["initContainers"]
     server["args"].remove("--cluster.peer-name=$(POD_NAME)")
     server["args"].remove("--dispatch.start-delay=60s")

@@ -147,7 +147,8 @@ def test_restore_recognizes_its_prometheus_by_uid() -> None:
 def test_command_restores_the_snapshots_that_it_showed_although_an_earlier_upload_may_still_finish() -> None:
     keys = [f"default/p/shard-{shard}/x.tar" for shard in (0, 1)]
     shown = [StoredSnapshot(name="x", prefix="default/p", key=k, time="2026-01-31T12:00:00Z", state="") for k in keys]
-    place, template = Place(msgspec.convert(PLACE, Destination), ""), TEMPLATE | {"shards": 2}
+    place = Place(msgspec.convert(PLACE, Destination), "")
+    template = TEMPLATE | {"shards": 2}
     source = BACKUP.restore_fields(RestoreRequest(None, place, shown, "q", template, {}, 0.0))["source"]
     jobs = applied(reconcile(world(restore(source=source, shards=2, replicas=1))))
     selectors = [a for j in jobs for a in pod_of(j)["containers"][0]["args"] if a.startswith(("--key", "--before"))]

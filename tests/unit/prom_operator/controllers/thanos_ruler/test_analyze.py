@@ -66,7 +66,8 @@ def test_user_secrets_are_mounted_directly() -> None:
     made = Cluster(ruler(queryConfig={"name": "ask", "key": "q.yaml"}, objectStorageConfig={"name": "s3", "key": "o"}))
     made.secret("ask", q_yaml="- http_config: {}")
     made.secret("s3", o="type: S3")
-    line, template = arguments(made), pod(made)
+    line = arguments(made)
+    template = pod(made)
     assert "--query.config-file=/etc/thanos/config/query-config/q.yaml" in line
     assert not [word for word in line if word.startswith("--query=")]
     assert {"query-config", "objstorage-config"} <= {v["name"] for v in template["volumes"]}

@@ -17,7 +17,8 @@ def passes(total: int, failed: int) -> Reading:
 
 def outcomes(*readings: Reading | None) -> str:
     """Return the outcome after each check. None is a check without an answer."""
-    history, found = ReloadHistory(PodReload("a")), []
+    history = ReloadHistory(PodReload("a"))
+    found = []
     for reading in readings:
         history = history.missed("no answer") if reading is None else history.answered(reading)
         found.append(history.result.outcome.value)

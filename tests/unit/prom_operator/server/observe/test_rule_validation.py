@@ -39,7 +39,8 @@ def test_each_revision_is_validated_once_in_a_worker(kind, spec, on_render):
 
 
 def test_other_servers_are_planned_during_a_validation(on_render):
-    other_is_planned, released = threading.Event(), []
+    other_is_planned = threading.Event()
+    released = []
     on_render(lambda: released.append(other_is_planned.wait(TIMEOUT_SECONDS)))
     cluster = Cluster(prometheus("busy", ruleSelector={}), prometheus("other"), rules("a", ALERT))
 

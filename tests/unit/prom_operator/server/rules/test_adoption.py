@@ -146,7 +146,8 @@ def mount(world: AdoptedCluster, kind: str, name: str) -> None:
 
 def add_second(world: AdoptedCluster, kind: str, first: str, data: dict[str, str]) -> str:
     """Add the next ConfigMap or Secret, as if prometheus-operator had needed two, and return its name."""
-    live, name = world.live[kind, first], first.removesuffix("0") + "1"
+    live = world.live[kind, first]
+    name = first.removesuffix("0") + "1"
     metadata = {"name": name, "namespace": "default", "labels": {MANAGED_BY_LABEL: "prometheus-operator"}}
     world.write({**live, "metadata": metadata, "data": data})
     mount(world, kind, name)

@@ -6,7 +6,8 @@ from common.control.objects.storage import GrowClaim
 from prom_operator.server.observation.writes import PodWrites, WriteCounters
 from tests.support.prom.deployed import CLOSED, Deployed, actions, condition
 
-MAX_SIZE, ROOM = "triad.dev/storage-max-size", "VolumesHaveRoom"
+MAX_SIZE = "triad.dev/storage-max-size"
+ROOM = "VolumesHaveRoom"
 
 
 def plan(*mebibytes, kind="Prometheus", annotations=None, **fields):

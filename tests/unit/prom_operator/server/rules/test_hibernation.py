@@ -72,7 +72,8 @@ def test_no_pod_stops_while_a_pvc_is_being_deleted():
 
 
 def test_a_retained_shard_stops_and_starts_too():
-    spec, name = {"shards": 2, "shardRetentionPolicy": {"whenScaled": "Retain"}}, "prometheus-x-shard-1"
+    spec = {"shards": 2, "shardRetentionPolicy": {"whenScaled": "Retain"}}
+    name = "prometheus-x-shard-1"
     world = Deployed(**spec)
     world.edit(shards=1)
     assert actions(world.annotate({ANNOTATION: "true"}), ScaleShard) == [ScaleShard(name, name, 0, 2)]

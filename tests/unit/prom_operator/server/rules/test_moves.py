@@ -9,7 +9,8 @@ from prom_operator.server.observation.moves import RECORD_ANNOTATION
 from tests.support.prom.deployed import CLOSED, SPECS, UNTIL_OPEN_SECONDS, actions, condition
 from tests.support.prom.simulated import PVC, Simulated, storage
 
-OLD, NEW = ("1Gi", "standard"), ("512Mi", "fast")
+OLD = ("1Gi", "standard")
+NEW = ("512Mi", "fast")
 POD = "prometheus-x-1"
 CLAIM = f"prometheus-x-db-{POD}"
 STAGING = f"{CLAIM}-staging"
@@ -40,7 +41,8 @@ def assert_settled(world, volume, pods=2):
 
 @pytest.mark.parametrize("kind", SPECS)
 def test_the_replicas_move_one_at_a_time(kind):
-    world, down = moving(kind), set()
+    world = moving(kind)
+    down = set()
     world.run(until=lambda: down.add(2 - len(world.running())))
     assert_settled(world, NEW)
     assert down == {0, 1}
@@ -48,7 +50,8 @@ def test_the_replicas_move_one_at_a_time(kind):
 
 @pytest.mark.parametrize(("spec", "pods"), [({"replicas": 1}, 1), ({"replicas": 3, "shards": 2}, 6)])
 def test_any_number_of_replicas_and_shards_moves(spec, pods):
-    world, down = moving(**spec), set()
+    world = moving(**spec)
+    down = set()
     world.run(until=lambda: down.add(pods - len(world.running())))
     assert_settled(world, NEW, pods)
     assert down == {0, 1}
@@ -76,7 +79,8 @@ def test_a_revert_moves_back_only_the_replica_that_has_moved():
 
 
 def test_data_that_does_not_fit_stops_no_pod():
-    world, down = moving(), set()
+    world = moving()
+    down = set()
     world.failures["check"] = "VolumeTooSmall"
     world.run(until=lambda: down.add(2 - len(world.running())))
     reconciled = condition(world.last_plan, "Reconciled")
@@ -191,7 +195,8 @@ def test_storage_cannot_be_removed_while_only_the_staging_pvc_has_the_data():
 
 
 def test_a_shard_is_removed_only_when_it_has_a_stateful_set_again():
-    world, pod = moving(shards=2), "prometheus-x-shard-1-1"
+    world = moving(shards=2)
+    pod = "prometheus-x-shard-1-1"
     world.run(until=lambda: pod not in world.running())
     assert condition(world.edit(shards=1), "Accepted").reason == "VolumeMoveInProgress"
     world.run(until=lambda: "prometheus-x-shard-1" in world.names("StatefulSet"))
@@ -216,7 +221,8 @@ def test_an_unbound_pvc_is_replaced_without_a_copy(phase, deleted):
     world.step()
     world.step()
     world.tick()
-    pod, stateful_set = world.objects["Pod", POD], world.objects["StatefulSet", "prometheus-x"]
+    pod = world.objects["Pod", POD]
+    stateful_set = world.objects["StatefulSet", "prometheus-x"]
     pod["metadata"]["ownerReferences"][0]["uid"] = stateful_set["metadata"]["uid"]  # it has adopted the pod
     world.write({**pod, "status": {"phase": phase}})
     assert [item.name for item in actions(world.next_plan(), Delete)] == deleted

@@ -86,6 +86,7 @@ def test_no_pod_is_restarted_while_anything_else_happens(disturb):
 
 
 def test_the_restart_is_predicted():
-    before, after = placed(), placed()
+    before = placed()
+    after = placed()
     edit = Edit(after.operator, after.key, before.world, after.world, after.annotate(MOVE))
     assert [restart.pod for restart in asyncio.run(forecast(edit)).restarts] == ["prometheus-x-1"]

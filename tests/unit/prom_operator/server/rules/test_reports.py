@@ -190,7 +190,8 @@ def test_binding_names_the_fields_until_they_are_removed() -> None:
         steps = Cluster(server("Prometheus"), stored).plan().steps
         return [update for s in steps if isinstance(s.action, TellVerdicts) for update in s.action.verdicts]
 
-    ref, future = ResourceRef("ServiceMonitor", "default", "m"), service_monitor(spec={"future": 1})
+    ref = ResourceRef("ServiceMonitor", "default", "m")
+    future = service_monitor(spec={"future": 1})
     named = BindingState(True, "NotActedOn", f"{IGNORES}spec.future")
     assert updates(future, None) == [(ref, named)]
     assert updates(future, named) == []

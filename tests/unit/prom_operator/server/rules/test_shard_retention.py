@@ -21,7 +21,8 @@ class ScaledDown(Cluster):
 
     def __init__(self, policy: dict[str, Any]) -> None:
         super().__init__(prometheus(shards=2))
-        self.surplus, self.policy = find_applied(self.settle(), "StatefulSet", SURPLUS), policy
+        self.surplus = find_applied(self.settle(), "StatefulSet", SURPLUS)
+        self.policy = policy
         self.edit(2)
 
     def edit(self, generation: int) -> None:

@@ -24,7 +24,8 @@ def rolling(pods: str, kind: str = "Prometheus", status: Any = None, **spec: Any
     manifest = resource(kind, "p", {"replicas": len(pods), **spec})
     cluster = Cluster(manifest | {"apiVersion": "monitoring.coreos.com/v1alpha1"} if "Agent" in kind else manifest)
     (live,) = (item for item in applied(cluster.plan(kind=kind)) if item["kind"] == "StatefulSet")
-    name, labels = live["metadata"]["name"], live["spec"]["template"]["metadata"]["labels"]
+    name = live["metadata"]["name"]
+    labels = live["spec"]["template"]["metadata"]["labels"]
     counts = {"availableReplicas": sum(map(str.isupper, pods)), "currentReplicas": pods.lower().count("a")}
     counts |= {"replicas": len(pods), "observedGeneration": 1}
     reported = {"currentRevision": "a", "updateRevision": "c", **counts, **(status or {})}
@@ -82,7 +83,8 @@ def test_a_pod_is_not_deleted_while_it_would_return_with_the_previous_template()
 
 
 def test_a_pod_stays_while_its_pvc_is_terminating() -> None:
-    cluster, claim = rolling("Ab", storage=storage_of("1Gi")), "prometheus-p-db-prometheus-p-1"
+    cluster = rolling("Ab", storage=storage_of("1Gi"))
+    claim = "prometheus-p-db-prometheus-p-1"
     check = cluster.plan().steps[-2].action
     assert isinstance(check, ConfirmClaims)
     assert claim in check.claims

@@ -69,7 +69,8 @@ def test_arguments(spec: dict[str, Any], argument: str) -> None:
 
 
 def test_out_of_order_blocks_are_not_compacted_with_thanos() -> None:
-    late, flag = {"tsdb": {"outOfOrderTimeWindow": "1h"}}, "--no-storage.tsdb.allow-overlapping-compaction"
+    late = {"tsdb": {"outOfOrderTimeWindow": "1h"}}
+    flag = "--no-storage.tsdb.allow-overlapping-compaction"
     uploading = {"thanos": {"objectStorageConfig": {"name": "s3", "key": "o"}}}
     assert flag in arguments(**late, **uploading)
     assert flag not in arguments(**late) + arguments(**uploading) + arguments(**late, **uploading, version="v2.54.0")

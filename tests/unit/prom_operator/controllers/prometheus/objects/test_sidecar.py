@@ -17,7 +17,8 @@ def containers(**thanos: Any) -> dict[str, Manifest]:
 
 def test_uploads_mount_the_data_and_disable_compaction() -> None:
     made = containers(**STORE, version="v0.36.1", logLevel="debug")
-    sidecar, server = made["thanos-sidecar"], made["prometheus"]
+    sidecar = made["thanos-sidecar"]
+    server = made["prometheus"]
     assert sidecar["image"] == "quay.io/thanos/thanos:v0.36.1"
     assert sidecar["args"] == [
         "sidecar", "--prometheus.url=http://localhost:9090/", "--grpc-address=:10901", "--http-address=:10902",

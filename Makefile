@@ -12,7 +12,7 @@ INSTALLED := $(VENV)/.installed-$(LOCK)
 OUT := .out
 SITE_VENV := $(OUT)/site-venv
 SITE_INSTALLED := $(SITE_VENV)/.installed-$(firstword $(shell cksum requirements/docs.lock))
-MKDOCS := $(SITE_VENV)/bin/python -m mkdocs
+SITE := $(SITE_VENV)/bin/python -m tests.site
 TOOL := $(PYTHON3) -m deploy.local tool
 # Names of the control-plane-only clusters for integration tests and parity tests.
 INTEGRATION := triad-it
@@ -106,11 +106,11 @@ docs: venv ## Regenerate the pages under docs/reference, and the picture of `tri
 
 .PHONY: site
 site: $(SITE_INSTALLED) ## Build the manual into .out/site; a broken link or anchor is an error
-	$(MKDOCS) build --strict
+	$(SITE) build
 
 .PHONY: site-serve
 site-serve: $(SITE_INSTALLED) ## Serve the manual on http://127.0.0.1:8000 (PORT), and rebuild it after each edit
-	$(MKDOCS) serve --livereload --dev-addr 127.0.0.1:$(PORT)
+	$(SITE) serve 127.0.0.1:$(PORT)
 
 .PHONY: version
 version: ## Copy the version in common/version.py into the chart, the manifests and the docs

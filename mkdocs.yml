@@ -1,19 +1,14 @@
-# The manual. `make site` builds it, and `make site-serve` serves it.
+# The manual. `make site` builds it with Zensical, and `make site-serve` serves it.
+# Both first copy this file and the converted pages to .out/ (tests/site), so these two folders are in there.
+docs_dir: site-source
+site_dir: site
+
 site_name: triad
 site_description: Kubernetes operators for etcd, Elasticsearch and Prometheus
-site_dir: .out/site
 use_directory_urls: false
-hooks: [tests/site/hooks.py]
 extra_css: [stylesheets/manual.css]
 
-validation:
-  omitted_files: warn
-  absolute_links: warn
-  unrecognized_links: warn
-  anchors: warn
-
 theme:
-  name: material
   font: false # Web fonts would come from another host.
   icon: {logo: material/triangle-outline}
   favicon: images/favicon.svg
@@ -45,6 +40,7 @@ markdown_extensions:
   - pymdownx.escapeall
   - pymdownx.highlight
   - pymdownx.superfences
+  - tests.site.wrapping:FieldNames
 
 # A path under repository/ is a file outside docs/ that some page links to.
 nav:

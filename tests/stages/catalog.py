@@ -61,7 +61,7 @@ CI = (
             "Found 0 errors in 2 files",
         ),
     ),
-    Stage("site", "make site", output=(r"Documentation built in [\d.]+ seconds",)),
+    Stage("site", "make site", output=("^No issues found", "^Build finished in ")),
     Stage(
         "test",
         "make --keep-going test",

@@ -48,10 +48,7 @@ class World:
         offline: bool = False,
         hold: Callable[[World], SpecHold] | None = None,
     ) -> None:
-        self.custom: dict[str, Store[CustomResource]] = {
-            k.key: Store(lambda r: r.metadata.namespace, *((_cluster_of_run, _if_pending) if k.one_shot else ()))
-            for k in kinds
-        }
+        self.custom: dict[str, Store[CustomResource]] = {kind.key: _store_for(kind) for kind in kinds}
         """Custom resources by kind, indexed by namespace."""
         self.stores: dict[Resource, Store[Any]] = {w.resource: Store(w.key_of, compact=w.compact) for w in watches}
         self.offline = offline
@@ -219,6 +216,16 @@ class World:
                 candidates.append((other.metadata.creation_timestamp, Key(kind, key.namespace, key.name)))
         oldest = min(candidates)[1]
         return None if oldest == key else oldest
+
+
+def _store_for(kind: Kind) -> Store[CustomResource]:
+    if kind.one_shot:
+        return Store(_namespace, _cluster_of_run, _if_pending)
+    return Store(_namespace)
+
+
+def _namespace(resource: CustomResource) -> str:
+    return resource.metadata.namespace
 
 
 def _cluster_of_run(run: CustomResource) -> tuple[str, str] | None:

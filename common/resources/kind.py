@@ -54,16 +54,24 @@ class ValidationRule:
     message: str
 
 
+def _phase(status: JsonMapping) -> str:
+    return str(status.get("phase", ""))
+
+
 @dataclass(frozen=True)
 class OneShot:
     """Marks a kind whose resources run once: snapshots and restores."""
 
-    phase: Callable[[JsonMapping], str] = lambda status: str(status.get("phase", ""))
+    phase: Callable[[JsonMapping], str] = _phase
     """The phase in a stored status. `Succeeded` and `Failed` are final."""
     overwrites: Callable[[CustomResource], str] | None = None
     """For restores: the name of the cluster whose data it replaces. The operator must watch ConfigMaps and PVCs."""
     reuses_name: bool = False
     """Every restore of a cluster must have the same name, so re-creating one manually is a deliberate repeat."""
+
+
+def _never(status: JsonMapping) -> bool:
+    return False
 
 
 @dataclass(frozen=True)
@@ -78,10 +86,14 @@ class Readiness:
     """Reasons of Degraded that do not affect Ready."""
     conditions: tuple[str, ...] = ()
     """The application's own condition types that report what blocks the spec."""
-    scheduled: Callable[[JsonMapping], bool] = lambda status: False
+    scheduled: Callable[[JsonMapping], bool] = _never
     """For snapshots: whether a status is that of a schedule that is in effect."""
     follows: str = ""
     """For a kind without Available and Progressing: the type of the condition that makes it Ready."""
+
+
+def _nothing_ignored(spec: object) -> Iterable[str]:
+    return ()
 
 
 @dataclass(frozen=True)
@@ -94,7 +106,7 @@ class LegacyAPI:
     """Paths that an admission policy reads. It sees only the exact key, so no other spelling may take effect."""
     without_rollout: frozenset[str] = frozenset()
     """For clusters: the top-level fields whose edits restart no pod. Their complement is stored as a digest."""
-    ignored_fields: Callable[[Any], Iterable[str]] = lambda spec: ()
+    ignored_fields: Callable[[Any], Iterable[str]] = _nothing_ignored
     """For backups and restores: describes the fields of a spec that are set but have no effect."""
 
 

@@ -11,7 +11,7 @@ import os
 from collections.abc import AsyncIterator, Awaitable, Iterable
 from contextlib import asynccontextmanager, suppress
 from types import ModuleType
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import replace
 
@@ -35,6 +35,9 @@ from etcd_operator.client.responses import MemberStatus as MemberStatus
 from etcd_operator.observation.login import PasswordCredentials
 from etcd_operator.observation.members import Alarm
 from etcd_operator.observation.tls import Credentials
+
+if TYPE_CHECKING:
+    from google.protobuf.message import Message
 
 os.environ.setdefault("GRPC_VERBOSITY", "NONE")
 """gRPC's core bypasses logging and writes to stderr. The same information arrives in its errors."""
@@ -101,7 +104,7 @@ class Session:
             downgrade_to=downgrade_to,
         )
 
-    def _unknown_status_fields(self, response: Any) -> tuple[str, str]:
+    def _unknown_status_fields(self, response: Message) -> tuple[str, str]:
         """Return the storage version and the downgrade target, which the generated stubs predate."""
         from google.protobuf.unknown_fields import UnknownFieldSet
 

@@ -183,7 +183,11 @@ def command_line(
             raise Refused("InvalidSpec", "spec.additionalArgs: an argument has no name; set one such as web.timeout")
         if name.removeprefix("no-") in used:
             raise Refused("ArgumentTaken", f"spec.additionalArgs: the operator sets --{name}; use its spec field")
-    return [f"--{name}" if value is None else f"--{name}={value}" for name, value in (*kept, *additional)]
+    return [_flag(name, value) for name, value in (*kept, *additional)]
+
+
+def _flag(name: str, value: str | None) -> str:
+    return f"--{name}" if value is None else f"--{name}={value}"
 
 
 def log_flags(spec: ServerSpec) -> Arguments:

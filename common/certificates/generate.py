@@ -27,7 +27,11 @@ def issue_certificate(ca: KeyPair, subject: Subject, now: float, lifetime: float
     from cryptography.x509.oid import ExtendedKeyUsageOID
 
     issuer = x509.load_pem_x509_certificate(ca.certificate)
-    uses = [ExtendedKeyUsageOID.CLIENT_AUTH] * subject.client + [ExtendedKeyUsageOID.SERVER_AUTH] * subject.server
+    uses = []
+    if subject.client:
+        uses.append(ExtendedKeyUsageOID.CLIENT_AUTH)
+    if subject.server:
+        uses.append(ExtendedKeyUsageOID.SERVER_AUTH)
     extensions: list[x509.ExtensionType] = [x509.ExtendedKeyUsage(uses)]
     if names := [x509.IPAddress(ip_address(n)) if is_ip_address(n) else x509.DNSName(n) for n in subject.names]:
         extensions.append(x509.SubjectAlternativeName(names))
@@ -109,9 +113,16 @@ def _generate(
     attributes = {x509.NameOID.ORGANIZATION_NAME: identity.organization, x509.NameOID.COMMON_NAME: identity.common_name}
     subject = x509.Name([x509.NameAttribute(oid, value) for oid, value in attributes.items() if value])
     usage = x509.KeyUsage(
-        digital_signature=True, key_cert_sign=is_ca, crl_sign=is_ca, content_commitment=False,
-        key_encipherment=False, data_encipherment=False, key_agreement=False, encipher_only=False, decipher_only=False,
-    )  # fmt: skip
+        digital_signature=True,
+        key_cert_sign=is_ca,
+        crl_sign=is_ca,
+        content_commitment=False,
+        key_encipherment=False,
+        data_encipherment=False,
+        key_agreement=False,
+        encipher_only=False,
+        decipher_only=False,
+    )
     builder = (
         x509.CertificateBuilder()
         .subject_name(subject)

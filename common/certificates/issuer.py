@@ -58,9 +58,15 @@ class Issuer:
     """Executes the certificate calls of one cluster."""
 
     def __init__(
-        self, operator: str, key: Key, resource: CustomResource, desired: DesiredCertificates,
-        build_secret: SecretBuilder, world: World, client: Client,
-    ) -> None:  # fmt: skip
+        self,
+        operator: str,
+        key: Key,
+        resource: CustomResource,
+        desired: DesiredCertificates,
+        build_secret: SecretBuilder,
+        world: World,
+        client: Client,
+    ) -> None:
         self._operator = operator
         self._key = key
         self._resource = resource

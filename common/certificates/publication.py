@@ -31,9 +31,13 @@ async def is_unpublished(call: PublishAuthority, resource: CustomResource, world
 
 
 async def publish(
-    call: PublishAuthority, operator: str, resource: CustomResource, labels: Mapping[str, str], world: World,
+    call: PublishAuthority,
+    operator: str,
+    resource: CustomResource,
+    labels: Mapping[str, str],
+    world: World,
     client: Client,
-) -> None:  # fmt: skip
+) -> None:
     """Write the ConfigMap. No pod needs it, so a failure raises Tolerated."""
     bundle = await _read_bundle(call, resource, world)
     if not bundle:

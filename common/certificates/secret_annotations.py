@@ -39,9 +39,12 @@ REMOVE_PREVIOUS_CA = user_keys.DROP_FORMER_AUTHORITY
 def ca_annotations(info: CertificateInfo, trusted: tuple[str, ...], trust: int, rotation: str) -> dict[str, str]:
     """Return the annotations of a CA Secret."""
     return {
-        **_validity(info), KEY_ID: info.key_id, TRUSTED_KEY_IDS: ",".join(trusted),
-        TRUST_REVISION: str(trust), ROTATION: rotation,
-    }  # fmt: skip
+        **_validity(info),
+        KEY_ID: info.key_id,
+        TRUSTED_KEY_IDS: ",".join(trusted),
+        TRUST_REVISION: str(trust),
+        ROTATION: rotation,
+    }
 
 
 def overlap_annotations(ca: ObservedCA) -> dict[str, str]:
@@ -58,9 +61,12 @@ def overlap_annotations(ca: ObservedCA) -> dict[str, str]:
 def leaf_annotations(info: CertificateInfo, subject: str, trust: int) -> dict[str, str]:
     """Return the annotations of a leaf certificate's Secret."""
     return {
-        **_validity(info), ISSUER: info.issuer_key_id, FINGERPRINT: info.fingerprint, SUBJECT: subject,
+        **_validity(info),
+        ISSUER: info.issuer_key_id,
+        FINGERPRINT: info.fingerprint,
+        SUBJECT: subject,
         TRUST_REVISION: str(trust),
-    }  # fmt: skip
+    }
 
 
 def parse_ca(annotations: Mapping[str, str]) -> ObservedCA | None:

@@ -117,7 +117,8 @@ def table(
     text_width = widths.popitem()[1] if prose and widths else 0
     width = (width or terminal_width() or sys.maxsize) - len(indent)
     gap = COLUMN_GAP
-    if sum(widths.values()) + gap * (len(widths) - (not prose)) + min(text_width, MIN_PROSE_WIDTH) > width:
+    gaps = len(widths) if prose else len(widths) - 1
+    if sum(widths.values()) + gap * gaps + min(text_width, MIN_PROSE_WIDTH) > width:
         gap -= 1
         for name in (name for name in optional if name in header):
             if sum(widths.values()) + gap * (len(widths) - 1) > width:

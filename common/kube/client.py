@@ -103,9 +103,13 @@ class Client:
         return True
 
     async def list_(
-        self, resource: Resource, namespace: str | None, type_: type[T], label_selector: str = "",
+        self,
+        resource: Resource,
+        namespace: str | None,
+        type_: type[T],
+        label_selector: str = "",
         only_metadata: bool = False,
-    ) -> tuple[list[T], str]:  # fmt: skip
+    ) -> tuple[list[T], str]:
         """Return all objects and the list's resourceVersion. Objects that do not fit the type are
         logged and skipped.
         """
@@ -118,9 +122,13 @@ class Client:
         return codec_for(type_).page(found)[0]
 
     async def listing(
-        self, resource: Resource, namespace: str | None, codec: Codec[T], label_selector: str = "",
+        self,
+        resource: Resource,
+        namespace: str | None,
+        codec: Codec[T],
+        label_selector: str = "",
         only_metadata: bool = False,
-    ) -> Listing[T]:  # fmt: skip
+    ) -> Listing[T]:
         """List all objects in pages, or in a single request if the continue token expires.
 
         This avoids resourceVersion=0, which can return older state than the process has already seen
@@ -132,9 +140,14 @@ class Client:
             return await _joined(self.pages(resource, namespace, codec, label_selector, only_metadata, 0))
 
     async def pages(
-        self, resource: Resource, namespace: str | None, codec: Codec[T], label_selector: str, only_metadata: bool,
+        self,
+        resource: Resource,
+        namespace: str | None,
+        codec: Codec[T],
+        label_selector: str,
+        only_metadata: bool,
         limit: int,
-    ) -> AsyncIterator[Listing[T]]:  # fmt: skip
+    ) -> AsyncIterator[Listing[T]]:
         """Yield a consistent list page by page, or whole if `limit` is 0. Raises Gone if the continue token expires."""
         query = _selector_query(label_selector)
         if limit:
@@ -150,9 +163,15 @@ class Client:
             query["continue"] = meta.continue_
 
     async def watch(
-        self, resource: Resource, namespace: str | None, type_: type[T], resource_version: str,
-        label_selector: str = "", only_metadata: bool = False, codec: Codec[T] | None = None,
-    ) -> AsyncGenerator[WatchEvent[T] | Bookmark, None]:  # fmt: skip
+        self,
+        resource: Resource,
+        namespace: str | None,
+        type_: type[T],
+        resource_version: str,
+        label_selector: str = "",
+        only_metadata: bool = False,
+        codec: Codec[T] | None = None,
+    ) -> AsyncGenerator[WatchEvent[T] | Bookmark, None]:
         """Yield the changes after `resource_version` until the server ends the watch, which takes a few minutes.
 
         Raises Gone if that version is too old, and another ApiError if the watch fails.
@@ -180,9 +199,13 @@ class Client:
         return await self._transport.request("POST", resource, namespace, body=self._rewrite(manifest))
 
     async def apply(
-        self, manifest: Manifest, field_manager: str, force: bool = True, resource: Resource | None = None,
+        self,
+        manifest: Manifest,
+        field_manager: str,
+        force: bool = True,
+        resource: Resource | None = None,
         dry_run: bool = False,
-    ) -> bytes:  # fmt: skip
+    ) -> bytes:
         """Create or update the object by server-side apply. With `dry_run`, return the result without storing it."""
         resource = resource or resource_of(manifest)
         manifest = self._rewrite(manifest)
@@ -191,14 +214,23 @@ class Client:
         if dry_run:
             query["dryRun"] = "All"
         return await self._transport.request(
-            "PATCH", resource, metadata.get("namespace"), metadata["name"],
-            query=query, body=yaml_safe(msgspec.json.encode(manifest)), content_type=APPLY_PATCH,
-        )  # fmt: skip
+            "PATCH",
+            resource,
+            metadata.get("namespace"),
+            metadata["name"],
+            query=query,
+            body=yaml_safe(msgspec.json.encode(manifest)),
+            content_type=APPLY_PATCH,
+        )
 
     async def merge_patch(
-        self, resource: Resource, namespace: str | None, name: str, patch: Mapping[str, object],
+        self,
+        resource: Resource,
+        namespace: str | None,
+        name: str,
+        patch: Mapping[str, object],
         subresource: str | None = None,
-    ) -> bytes:  # fmt: skip
+    ) -> bytes:
         """Send a JSON merge patch. Raises Conflict if the patch has an outdated metadata.resourceVersion."""
         return await self._transport.request(
             "PATCH", resource, namespace, name, subresource, body=patch, content_type=MERGE_PATCH
@@ -209,9 +241,14 @@ class Client:
         await self._transport.request("PATCH", POD, namespace, name, "resize", body=patch, content_type=STRATEGIC_PATCH)
 
     async def delete(
-        self, resource: Resource, namespace: str | None, name: str, uid: str | None = None,
-        resource_version: str | None = None, propagation: Propagation = "Background",
-    ) -> bool:  # fmt: skip
+        self,
+        resource: Resource,
+        namespace: str | None,
+        name: str,
+        uid: str | None = None,
+        resource_version: str | None = None,
+        propagation: Propagation = "Background",
+    ) -> bool:
         """Delete the object and return whether it existed. Raises Conflict if `uid` or `resource_version` differs."""
         preconditions = {"uid": uid, "resourceVersion": resource_version}
         options = {

@@ -268,9 +268,14 @@ class Informer(Generic[T]):
     async def _watch_changes(self, namespace: str | None) -> None:
         watch = self.watch
         events = self._client.watch(
-            watch.resource, namespace, watch.view, self._position[namespace], watch.label_selector,
-            watch.only_metadata, self._codec,
-        )  # fmt: skip
+            watch.resource,
+            namespace,
+            watch.view,
+            self._position[namespace],
+            watch.label_selector,
+            watch.only_metadata,
+            self._codec,
+        )
         async with aclosing(events):
             async for event in events:
                 if isinstance(event, Bookmark):

@@ -57,10 +57,18 @@ class Transport:
             self._session = None
 
     async def request(
-        self, method: str, resource: Resource, namespace: str | None, name: str | None = None,
-        subresource: str | None = None, *, query: Mapping[str, str] | None = None, body: object = None,
-        content_type: str = JSON, accept: str | None = None,
-    ) -> bytes:  # fmt: skip
+        self,
+        method: str,
+        resource: Resource,
+        namespace: str | None,
+        name: str | None = None,
+        subresource: str | None = None,
+        *,
+        query: Mapping[str, str] | None = None,
+        body: object = None,
+        content_type: str = JSON,
+        accept: str | None = None,
+    ) -> bytes:
         """Send a request and return the response body. Raises ApiError."""
         url = self._url(resource, namespace, name, subresource, query)
         payload = body if body is None or isinstance(body, bytes) else msgspec.json.encode(body)
@@ -138,9 +146,13 @@ class Transport:
         return self._session
 
     def _url(
-        self, resource: Resource, namespace: str | None, name: str | None, subresource: str | None,
+        self,
+        resource: Resource,
+        namespace: str | None,
+        name: str | None,
+        subresource: str | None,
         query: Mapping[str, str] | None,
-    ) -> URL:  # fmt: skip
+    ) -> URL:
         # Names can come from user input, so one such as `../../secrets/x` must not change the path.
         at = resource.path(_segment(namespace), _segment(name), subresource)
         query_string = "" if not query else "?" + "&".join(f"{k}={quote(v, safe='')}" for k, v in query.items())

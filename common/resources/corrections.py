@@ -18,7 +18,7 @@ _TIME_UNITS = {
         ("y", "y yr year"),
     )
     for word in words.split()
-    for plural in ("", "s")[: 1 + (len(word) > 1)]
+    for plural in (("", "s") if len(word) > 1 else ("",))
 }  # fmt: skip
 _CPU_UNITS = ("", "core", "cores", "m", "mcpu", "millicores")
 _HOURS = {"d": 24, "w": 168, "y": 8760}

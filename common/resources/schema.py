@@ -141,7 +141,11 @@ def _lengths(type_: types.StrType | types.CollectionType | types.DictType, of_wh
 
 def _pattern(pattern: str | None) -> Schema:
     r"""Go's `$` is Python's `\Z`: the end of the string and nothing else."""
-    return {} if pattern is None else {"pattern": pattern.removesuffix(r"\Z") + "$" * pattern.endswith(r"\Z")}
+    if pattern is None:
+        return {}
+    if pattern.endswith(r"\Z"):
+        pattern = pattern.removesuffix(r"\Z") + "$"
+    return {"pattern": pattern}
 
 
 def _enum(values: Sequence[object], path: tuple[str, ...]) -> Schema:

@@ -227,7 +227,8 @@ def _broken_constraint(value: Any, type_: types.Type, name: FieldPath = ()) -> s
 def _wrong_length(value: Sized, type_: types.StrType | types.CollectionType | types.DictType, unit: str) -> str:
     for limit, words, holds in ((type_.min_length, "least", operator.ge), (type_.max_length, "most", operator.le)):
         if limit is not None and not holds(len(value), limit):
-            return f"Expected at {words} {limit} {unit}{'s' * (limit != 1)}, but got {len(value)}"
+            units = unit if limit == 1 else f"{unit}s"
+            return f"Expected at {words} {limit} {units}, but got {len(value)}"
     return ""
 
 

@@ -37,7 +37,8 @@ def expired(good: Sequence[T], count: int | None, max_age: float | None, now: fl
 def after_retention(full: Failure, deleted: int, warning: str) -> Failure:
     """Add the result of retention to the failure of an upload into a full bucket."""
     if deleted:
-        outcome = f"Retention deleted {deleted} expired snapshot{'s' * (deleted > 1)} to make room"
+        snapshots = "snapshots" if deleted > 1 else "snapshot"
+        outcome = f"Retention deleted {deleted} expired {snapshots} to make room"
     else:
         outcome = f"Retention could not make room ({warning})" if warning else "Retention found no expired snapshot"
     return Failure(full.reason, f"{full.message.removesuffix('.')}. {outcome}")

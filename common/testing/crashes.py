@@ -84,9 +84,14 @@ def _run(target: str, journal: Path, arguments: list[str]) -> int:
         os.kill(os.getpid(), signal.SIGKILL)
 
     async def request(
-        self: Transport, method: str, resource: Resource, namespace: str | None, name: str | None = None,
-        subresource: str | None = None, **options: Any,
-    ) -> bytes:  # fmt: skip
+        self: Transport,
+        method: str,
+        resource: Resource,
+        namespace: str | None,
+        name: str | None = None,
+        subresource: str | None = None,
+        **options: Any,
+    ) -> bytes:
         response = await send(self, method, resource, namespace, name, subresource, **options)
         routine = resource in (LEASE, EVENT, CRD) or subresource == "status" or "dryRun" in (options.get("query") or ())
         step = f"{method} {resource.kind} {name or ''}".strip()

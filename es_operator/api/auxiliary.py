@@ -28,7 +28,8 @@ class DisruptionBudget(Struct, rename="camel", frozen=True, kw_only=True):
     ] = None
 
     def __post_init__(self) -> None:
-        if (not self.enabled) + (self.max_unavailable is not None) + (self.min_available is not None) > 1:
+        choices = (not self.enabled, self.max_unavailable is not None, self.min_available is not None)
+        if choices.count(True) > 1:
             raise ValueError("set only one of maxUnavailable, minAvailable and enabled: false")
 
 

@@ -150,7 +150,9 @@ class Client:
 
     async def copies(self, *, with_reasons: bool = False) -> tuple[ShardCopy, ...]:
         """Return all shard copies, including unassigned ones and optionally the reasons for them."""
-        columns = "index,shard,prirep,state,node" + ",unassigned.reason,unassigned.at" * with_reasons
+        columns = "index,shard,prirep,state,node"
+        if with_reasons:
+            columns += ",unassigned.reason,unassigned.at"
         body = await self.request("GET", f"/_cat/shards?format=json&h={columns}", timeout=ALL_SHARDS_TIMEOUT_SECONDS)
         # A relocating copy has the node `source -> ip id target`.
         places = ((c["node"] or "").partition(" -> ") for c in body)
@@ -318,9 +320,15 @@ class Client:
         try:
             async with asyncio.timeout(timeout * 2):  # the pool may try other nodes
                 response = await self._transport.perform_request(
-                    method, path, body=body, headers=headers, request_timeout=timeout, max_retries=RETRIES,
-                    retry_on_status=retry_on_status, retry_on_timeout=idempotent,
-                )  # fmt: skip
+                    method,
+                    path,
+                    body=body,
+                    headers=headers,
+                    request_timeout=timeout,
+                    max_retries=RETRIES,
+                    retry_on_status=retry_on_status,
+                    retry_on_timeout=idempotent,
+                )
         except (TransportError, TimeoutError, OSError) as error:
             parts = (path.split("?")[0], type(error).__name__, describe_handshake_errors(self.handshake_errors))
             raise Unreachable(": ".join(filter(None, parts))) from error
@@ -380,7 +388,11 @@ class _ServerNameContext(ssl.SSLContext):
     server_name: str
 
     def wrap_bio(
-        self, incoming: ssl.MemoryBIO, outgoing: ssl.MemoryBIO, server_side: bool = False,
-        server_hostname: str | bytes | None = None, session: ssl.SSLSession | None = None,
-    ) -> ssl.SSLObject:  # fmt: skip
+        self,
+        incoming: ssl.MemoryBIO,
+        outgoing: ssl.MemoryBIO,
+        server_side: bool = False,
+        server_hostname: str | bytes | None = None,
+        session: ssl.SSLSession | None = None,
+    ) -> ssl.SSLObject:
         return super().wrap_bio(incoming, outgoing, server_side, self.server_name, session)

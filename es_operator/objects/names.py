@@ -65,7 +65,8 @@ def settings_file(group: str, config: str) -> str:
 
 def distribute(count: int, parts: int) -> list[int]:
     """Split `count` evenly: 4 over 3 parts is 2, 1, 1."""
-    return [count // parts + (i < count % parts) for i in range(parts)]
+    share, remainder = divmod(count, parts)
+    return [share + 1 if i < remainder else share for i in range(parts)]
 
 
 def _v1_layout(name: str, hub: ElasticsearchClusterSpec) -> Layout:
@@ -159,14 +160,21 @@ def _companions(name: str, legacy: ClusterSpec) -> Iterator[Companion]:
     cerebro = legacy.cerebro
     if kibana is not None and kibana.image:
         yield Companion(
-            kind="kibana", name=f"kibana-{name}", image=kibana.image, pull_policy=kibana.image_pull_policy,
+            kind="kibana",
+            name=f"kibana-{name}",
+            image=kibana.image,
+            pull_policy=kibana.image_pull_policy,
             service_account=kibana.service_account_name,
-        )  # fmt: skip
+        )
     if cerebro is not None and cerebro.image:
         yield Companion(
-            kind="cerebro", name=f"cerebro-{name}", image=cerebro.image, pull_policy=cerebro.image_pull_policy,
-            service_account=cerebro.service_account_name, configuration=cerebro.configuration,
-        )  # fmt: skip
+            kind="cerebro",
+            name=f"cerebro-{name}",
+            image=cerebro.image,
+            pull_policy=cerebro.image_pull_policy,
+            service_account=cerebro.service_account_name,
+            configuration=cerebro.configuration,
+        )
 
 
 def _groups_by_zone(

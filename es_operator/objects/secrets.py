@@ -20,9 +20,14 @@ OPAQUE_SECRET_TYPE = "Opaque"  # noqa: S105
 
 
 def secret_manifest(
-    key: Key, resource: CustomResource, layout: Layout, kind: str, name: str, annotations: Mapping[str, str],
+    key: Key,
+    resource: CustomResource,
+    layout: Layout,
+    kind: str,
+    name: str,
+    annotations: Mapping[str, str],
     data: Mapping[str, str],
-) -> dict[str, object]:  # fmt: skip
+) -> dict[str, object]:
     """Build a Secret from base64-encoded `data`. Secrets that have to outlive the cluster get no owner."""
     owner = owner_reference(resource.kind.resource, resource.metadata)
     if name == layout.secrets.legacy_certificates:

@@ -248,7 +248,7 @@ class KeepKeys(Call, frozen=True):
     @property
     def removed_providers(self) -> tuple[str, ...]:
         """The providers whose keys are removed."""
-        return (*("s3",) * self.remove_s3_keys, *self.remove_cloud_keys)
+        return ("s3", *self.remove_cloud_keys) if self.remove_s3_keys else self.remove_cloud_keys
 
 
 class MoveKeys(Call, frozen=True):

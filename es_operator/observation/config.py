@@ -129,9 +129,14 @@ def desired_items(spec: ElasticsearchConfigSpec) -> dict[Item, object]:
     }
     remotes = {name: settings.flatten_settings(body) for name, body in spec.remote_clusters.items()}
     bodies: tuple[Mapping[str, object], ...] = (
-        flat, remotes, spec.lifecycle_policies, spec.ingest_pipelines, spec.component_templates, spec.index_templates,
+        flat,
+        remotes,
+        spec.lifecycle_policies,
+        spec.ingest_pipelines,
+        spec.component_templates,
+        spec.index_templates,
         spec.role_mappings,
-    )  # fmt: skip
+    )
     return {Item(type_, name): body for type_, named in zip(TYPES, bodies, strict=True) for name, body in named.items()}
 
 

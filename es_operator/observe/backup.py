@@ -37,9 +37,14 @@ def _parse_snapshot_result(message: str, schedule: str) -> SnapshotOutcome[Snaps
 
     def taken(one: SnapshotEntry) -> SnapshotSummary:
         return SnapshotSummary(
-            key=one.name, repository=result.repository, schedule=schedule, time=one.time, indices=one.indices,
-            size=one.size, version=one.version,
-        )  # fmt: skip
+            key=one.name,
+            repository=result.repository,
+            schedule=schedule,
+            time=one.time,
+            indices=one.indices,
+            size=one.size,
+            version=one.version,
+        )
 
     return snapshot_outcome(result, taken)
 

@@ -154,10 +154,12 @@ def unavailable_zones(observed: Observation) -> Condition | None:
     required = any(g.zone in absent and g.node_set.zone_placement == "Required" for g in observed.layout.groups)
     outcome = "stay pending until one is labeled" if required else "run on any node instead"
     return Condition(
-        "ZonesFound", "False", "NoMachineInZone",
+        "ZonesFound",
+        "False",
+        "NoMachineInZone",
         f"No Kubernetes node has the label topology.kubernetes.io/zone with the value {format_names(absent)}. The "
         f"affected pods {outcome}, and shard copies are spread across zones in name only.",
-    )  # fmt: skip
+    )
 
 
 def manual_exclusions(observed: Observation) -> Condition | None:
@@ -169,10 +171,12 @@ def manual_exclusions(observed: Observation) -> Condition | None:
     if not manual:
         return None
     return Condition(
-        "NodesTakeShards", "False", "ExcludedByHand",
+        "NodesTakeShards",
+        "False",
+        "ExcludedByHand",
         f"No shards are allocated to {format_names(manual)} because of a manual entry in {EXCLUDE_SETTING}. Set "
         "it to null to allow them again.",
-    )  # fmt: skip
+    )
 
 
 def unmet_volume_spec(observed: Observation) -> Condition | None:
@@ -183,10 +187,12 @@ def unmet_volume_spec(observed: Observation) -> Condition | None:
     if pvc is None:
         return None
     return Condition(
-        "VolumesAsAsked", "False", "VolumesCannotGrow",
+        "VolumesAsAsked",
+        "False",
+        "VolumesCannotGrow",
         f"PVC {pvc.name} is too small, and StorageClass {pvc.storage_class} does not allow expansion. Set "
         "allowVolumeExpansion if the driver supports it, or revert the size.",
-    )  # fmt: skip
+    )
 
 
 def unbounded_memory(observed: Observation) -> Condition | None:
@@ -207,10 +213,12 @@ def mmap_disabled(observed: Observation) -> Condition | None:
         return None
     field = "spec.allowMmap" if observed.resource == v1.RESOURCE else "spec.allowMmap of data.triad.dev/v1"
     return Condition(
-        "MemoryMapped", "False", "NotAllowed",
+        "MemoryMapped",
+        "False",
+        "NotAllowed",
         "Memory mapping is disabled, so no kernel setting is needed. If vm.max_map_count is at least 262144 "
         f"(1048576 from 8.16) on every Kubernetes node, set {field} for faster searches.",
-    )  # fmt: skip
+    )
 
 
 def untested_version(observed: Observation) -> Condition | None:
@@ -236,13 +244,12 @@ def plaintext_credentials(observed: Observation) -> Condition | None:
     if not observed.legacy_options.plaintext_credentials:
         return None
     fields = observed.legacy_options.plaintext_credentials
-    needed = any("repo-authentication" in key for key in fields)
-    instead = " Snapshots work without keys if the nodes have an instance role; otherwise move to data.triad.dev/v1."
-    return Condition(
-        "CredentialsInSecrets", "False", "PlainText",
-        f"Anyone who can read the resource can read {', '.join(fields)} in plain "
-        f"text. Remove and rotate the credentials.{instead * needed}",
-    )  # fmt: skip
+    message = f"Anyone who can read the resource can read {', '.join(fields)} in plain text."
+    message += " Remove and rotate the credentials."
+    if any("repo-authentication" in key for key in fields):
+        message += " Snapshots work without keys if the nodes have an instance role;"
+        message += " otherwise move to data.triad.dev/v1."
+    return Condition("CredentialsInSecrets", "False", "PlainText", message)
 
 
 def encryption(observed: Observation) -> Condition:

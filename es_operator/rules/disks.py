@@ -41,10 +41,12 @@ def disk_condition(observed: Observation) -> Condition | None:
     if not (pvcs := [usage.pvc.name for usage in exhausted(volume_usages(observed))]):
         return None
     return Condition(
-        "DisksHaveRoom", "False", "LowWatermark",
+        "DisksHaveRoom",
+        "False",
+        "LowWatermark",
         f"PVC {format_names(pvcs)} is nearly full and cannot be expanded. Increase storage.maxSize if its "
         "StorageClass has allowVolumeExpansion, add nodes or delete indices.",
-    )  # fmt: skip
+    )
 
 
 def _pvcs(observed: Observation, nodes: Collection[str]) -> list[str]:

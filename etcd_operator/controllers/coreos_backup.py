@@ -198,9 +198,11 @@ def _with_status(observed: EtcdBackupObservation, steps: tuple[Step, ...], *, pe
             return Plan(steps, status=status, conditions=(_condition(status),))
         message = (run.complaint if run is not None else "") or "No backup has been taken yet"
         return Plan(
-            steps, status=status, conditions=(Condition("Succeeded", "Unknown", "NoneYet", message),),
+            steps,
+            status=status,
+            conditions=(Condition("Succeeded", "Unknown", "NoneYet", message),),
             reasons=(Reason("Waiting", message),),
-        )  # fmt: skip
+        )
     if run.succeeded and run.taken is not None:
         taken = run.taken
         status |= {"succeeded": True, "reason": "", "version": taken.version, "revision": taken.revision}

@@ -133,12 +133,17 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdResto
     template = None if old or resource.spec.template is None else resource.spec.template
     request = request_for(resource, (), taken)
     observed = EtcdRestoreObservation(
-        key=key, meta=resource.metadata, status=resource.status, now=world.now, cluster=name,
-        name_mismatch=old and name != key.name, request=request,
+        key=key,
+        meta=resource.metadata,
+        status=resource.status,
+        now=world.now,
+        cluster=name,
+        name_mismatch=old and name != key.name,
+        request=request,
         template=None
         if template is None
         else {**to_unstructured(template), "restoreFrom": to_unstructured(resource.spec.source)},
-    )  # fmt: skip
+    )
     if found is None:
         return observed
     cluster_key, cluster = found

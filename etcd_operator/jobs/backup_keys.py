@@ -16,7 +16,8 @@ def snapshot_key(style: KeyStyle, prefix: str, moment: float, revision: int, ver
     time = datetime.fromtimestamp(moment, UTC)
     match style:
         case "plain":
-            return f"{prefix}/{time:%Y%m%dT%H%M%SZ}-{revision}{'-' * bool(schedule)}{schedule}.db"
+            suffix = f"-{schedule}" if schedule else ""
+            return f"{prefix}/{time:%Y%m%dT%H%M%SZ}-{revision}{suffix}.db"
         case "backup":
             return f"{prefix}_v{revision}_{time:%Y-%m-%d-%H:%M:%S}"
         case "once":

@@ -249,10 +249,17 @@ class ClusterObjects:
         observed = self._observed
         urls = [names.peer_url(observed, i) for i in range(len(active.members))]
         return restore_containers.with_restore_containers(
-            pod, active, name=observed.key.name, image=self._image, operators_image=self._restore_image(),
-            version=self._version, urls=urls, own_url=urls[0].replace(observed.pod_name(0), "$(POD_NAME)", 1),
-            user=self._restore_user(), resources=self._restore_resources(),
-        )  # fmt: skip
+            pod,
+            active,
+            name=observed.key.name,
+            image=self._image,
+            operators_image=self._restore_image(),
+            version=self._version,
+            urls=urls,
+            own_url=urls[0].replace(observed.pod_name(0), "$(POD_NAME)", 1),
+            user=self._restore_user(),
+            resources=self._restore_resources(),
+        )
 
     @property
     def _member_user(self) -> Mapping[str, object]:

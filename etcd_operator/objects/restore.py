@@ -93,9 +93,16 @@ def job_context(observed: Observation) -> JobContext:
     restores = observed.restores
     owner = observed.owner
     return JobContext(
-        key.kind, key.namespace, key.name, restores.image, owner, spec.pod_template, restores.registry, spec.jobs,
+        key.kind,
+        key.namespace,
+        key.name,
+        restores.image,
+        owner,
+        spec.pod_template,
+        restores.registry,
+        spec.jobs,
         job_etcd_resources(spec),
-    )  # fmt: skip
+    )
 
 
 def member_version(observed: Observation) -> str:

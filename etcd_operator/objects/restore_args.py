@@ -58,10 +58,17 @@ def fetch_args(active: ActiveRestore) -> list[str]:
     selected = active.chosen
     replay = [] if selected.replay is None else [f"--replay={msgspec.json.encode(selected.replay).decode()}"]
     return subcommand_args(
-        "fetch", *bucket_args(active.destination), f"--key={selected.key}", f"--size={selected.size}",
-        f"--sha256={selected.sha256}", f"--folder={DATA_DIR}", f"--id={active.id}", "--pod=$(POD_NAME)",
-        "--pending=$(RESTORE_PENDING)", *replay,
-    )  # fmt: skip
+        "fetch",
+        *bucket_args(active.destination),
+        f"--key={selected.key}",
+        f"--size={selected.size}",
+        f"--sha256={selected.sha256}",
+        f"--folder={DATA_DIR}",
+        f"--id={active.id}",
+        "--pod=$(POD_NAME)",
+        "--pending=$(RESTORE_PENDING)",
+        *replay,
+    )
 
 
 def swap_args(active: ActiveRestore) -> list[str]:

@@ -24,9 +24,18 @@ CLEANUP_CONTAINER = "restore-tidy"
 
 
 def with_restore_containers(
-    pod: Manifest, active: ActiveRestore, *, name: str, image: str, operators_image: str, version: Version,
-    urls: list[str], own_url: str, user: Mapping[str, object], resources: Mapping[str, object],
-) -> Manifest:  # fmt: skip
+    pod: Manifest,
+    active: ActiveRestore,
+    *,
+    name: str,
+    image: str,
+    operators_image: str,
+    version: Version,
+    urls: list[str],
+    own_url: str,
+    user: Mapping[str, object],
+    resources: Mapping[str, object],
+) -> Manifest:
     """Add the restore init containers to a pod template. Each restore gets a new cluster token and cluster ID."""
     token = f"{name}-{active.id}"
     added = TEMPLATES.render(

@@ -199,10 +199,15 @@ def cert_manager_certificates(
 def issuance_fields(subject: Subject, validity: str, issuer: IssuerReference) -> dict[str, object]:
     """Return the fields of a Certificate's spec that do not name its holder."""
     seconds = milliseconds(validity) // 1000
+    usages = ["digital signature"]
+    if subject.server:
+        usages.append("server auth")
+    if subject.client:
+        usages.append("client auth")
     return {
         "duration": f"{seconds}s",
         "renewBefore": f"{seconds // 3}s",
         "privateKey": {"algorithm": "ECDSA", "size": 256, "rotationPolicy": "Always"},
-        "usages": ["digital signature", *["server auth"] * subject.server, *["client auth"] * subject.client],
+        "usages": usages,
         "issuerRef": {"name": issuer.name, "kind": issuer.kind, "group": issuer.group},
     }

@@ -223,4 +223,5 @@ def describe_data(key: str, revision: int, timeline: str = "", time: str = "") -
     """Describe a snapshot, or a revision of a continuous backup that starts from it."""
     if not timeline:
         return f"{key} at revision {revision}"
-    return f"{key} and timeline {timeline} up to revision {revision}" + f" ({time})" * bool(time)
+    description = f"{key} and timeline {timeline} up to revision {revision}"
+    return f"{description} ({time})" if time else description

@@ -24,9 +24,15 @@ from etcd_operator.rules.state.first_data import awaits_restore
 def _parse_report(message: str, schedule: str) -> SnapshotOutcome[SnapshotTaken] | None:
     def to_status(entry: SnapshotSummary) -> SnapshotTaken:
         return SnapshotTaken(
-            key=entry.key, schedule=schedule, time=entry.time, revision=entry.revision, size=entry.size,
-            version=entry.version, hash=entry.sha256, verified=True,
-        )  # fmt: skip
+            key=entry.key,
+            schedule=schedule,
+            time=entry.time,
+            revision=entry.revision,
+            size=entry.size,
+            version=entry.version,
+            hash=entry.sha256,
+            verified=True,
+        )
 
     return snapshot_outcome(decode_result(message, SnapshotResult), to_status)
 

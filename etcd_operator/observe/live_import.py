@@ -125,9 +125,14 @@ async def _with_learner_status(report: ClusterReport, pod: str, address: str, me
     With authentication, a learner may not report it otherwise: it accepts no login, and may reject the source's tokens.
     """
     status = report.answers.get(pod) or MemberStatus(
-        address="", member_id=metrics.id, cluster_id=report.cluster_id, leader_id=int(metrics.has_leader),
-        version=metrics.version, raft_index=0, learner=True,
-    )  # fmt: skip
+        address="",
+        member_id=metrics.id,
+        cluster_id=report.cluster_id,
+        leader_id=int(metrics.has_leader),
+        version=metrics.version,
+        raft_index=0,
+        learner=True,
+    )
     status = replace(status, raft_index=max(status.raft_index, metrics.applied_index))
     if pod not in report.answers and metrics.has_leader and not report.alarms:
         status = replace(status, cut_off=await fails_health_check(address, METRICS_PORT, READ_TIMEOUT_SECONDS))

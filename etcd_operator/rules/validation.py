@@ -78,11 +78,10 @@ def validate_storage_size(observed: Observation) -> None:
     template = template_volume(observed)
     grown = observed.spec.storage.max_size is not None and template is not None and template.size == desired
     if desired is not None and desired < least.least and not grown:
-        raise Refused(
-            "StorageShrinks",
-            f"spec.storage.size: volumes cannot shrink to {desired} bytes; request at least the {least.least} "
-            f"bytes of PVC {least.name}" + ", or edit the spec again to move to new volumes" * can_move(observed),
-        )
+        remedy = f"request at least the {least.least} bytes of PVC {least.name}"
+        if can_move(observed):
+            remedy += ", or edit the spec again to move to new volumes"
+        raise Refused("StorageShrinks", f"spec.storage.size: volumes cannot shrink to {desired} bytes; {remedy}")
 
 
 def validate_move_target(observed: Observation) -> None:

@@ -98,7 +98,8 @@ def choose_place(subject: Subject, places: Sequence[Place], flags: DestinationFl
     if flags.schedule:
         places = [place for place in (*schedules, *copy_places(schedules)) if place.schedule == flags.schedule]
         if not places:
-            raise CommandError(f"{subject} has no schedule {flags.schedule}." + f" Use {names}." * bool(names))
+            advice = f" Use {names}." if names else ""
+            raise CommandError(f"{subject} has no schedule {flags.schedule}.{advice}")
     elif len({url_of(subject, place) for place in schedules}) > 1:
         raise CommandError(f"The schedules of {subject} have different destinations. Add --schedule {names}.", USAGE)
     if not places:

@@ -144,8 +144,12 @@ def describe_snapshots(request: RestoreRequest) -> list[Row]:
     rows = []
     for one in request.snapshots:
         details = [f"{one.time} ({units.duration(request.now - epoch(one.time))} ago)"]
-        details += [f"revision {one.revision}"] * bool(one.revision) + [f"version {one.version}"] * bool(one.version)
-        details += [units.size(one.size)] if one.size else []
+        if one.revision:
+            details.append(f"revision {one.revision}")
+        if one.version:
+            details.append(f"version {one.version}")
+        if one.size:
+            details.append(units.size(one.size))
         key = one.key if one.key.startswith(one.prefix) else f"{one.prefix}/{one.key}"
         rows += [("Snapshot", request.place.destination.url(key)), ("Taken", ", ".join(details))]
         if one.samples_from:

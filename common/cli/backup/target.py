@@ -53,7 +53,9 @@ def choose_target(subject: Subject, into: str | None) -> Target:
     spec = {field: value for field, value in v1_spec(subject, source).items() if field not in _NOT_INHERITED}
     origin = f"the manifest of {source.metadata.name}" if own or original else f"the spec of {subject}"
     omitted = [] if own else [field for field in subject.feature.NOT_COPIED if spec.pop(field, None)]
-    return Target(name, spec, origin + f", without {', '.join(omitted)}" * bool(omitted))
+    if omitted:
+        origin += f", without {', '.join(omitted)}"
+    return Target(name, spec, origin)
 
 
 def v1_spec(subject: Subject, resource: CustomResource) -> Object:

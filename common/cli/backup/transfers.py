@@ -72,12 +72,11 @@ class Transfer:
             rows: list[list[Part]] = [[c.name, Styled(c.result, _STYLES[c.result]), c.message] for c in report.checks]
             terminal.show(terminal.table(("NAME", "RESULT", "DETAILS"), rows))
         skipped = sum(check.result == "Skipped" for check in report.checks)
-        terminal.note(
-            f"{failed} of {len(report.checks)} checks failed."
-            if failed
-            else summary + f" {skipped} skipped." * bool(skipped)
-        )
-        return FAILED if failed else 0
+        if failed:
+            terminal.note(f"{failed} of {len(report.checks)} checks failed.")
+            return FAILED
+        terminal.note(f"{summary} {skipped} skipped." if skipped else summary)
+        return 0
 
 
 def verify_backups(transfer: Transfer, snapshot: str) -> int:

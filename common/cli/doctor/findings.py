@@ -51,7 +51,7 @@ class Check:
 
 def count(number: int, noun: str) -> str:
     """Return such as `1 PVC` or `3 PVCs`."""
-    return f"{number} {noun}{'s' * (number != 1)}"
+    return f"1 {noun}" if number == 1 else f"{number} {noun}s"
 
 
 def some(names: Iterable[str], limit: int = 4) -> str:

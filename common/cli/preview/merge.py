@@ -76,7 +76,9 @@ def merge_locally(live: JsonDict, patch: JsonDict, schema: JsonDict) -> JsonDict
     if merged["kind"] == "Secret" and isinstance(texts := merged.pop("stringData", None), dict):
         encoded = {name: base64.b64encode(str(text).encode()).decode() for name, text in texts.items()}
         merged["data"] = merge_patch(merged.get("data"), encoded)
-    generation = live["metadata"].get("generation", 0) + (_content(merged) != _content(live))
+    generation = live["metadata"].get("generation", 0)
+    if _content(merged) != _content(live):
+        generation += 1
     kept = {name: live["metadata"][name] for name in ("uid", "creationTimestamp")}
     return {**merged, "metadata": {**merged["metadata"], **kept, "generation": generation}}
 

@@ -148,7 +148,10 @@ def summary_text(report: Report) -> str:
     """Return the counts as a sentence."""
     counts = summary(report.previews)
     objects = ", ".join(text.format(counts[name]) for name, text in _COUNTS.items() if counts[name])
-    effects = [text.format(counts[name], "s" * (counts[name] > 1)) for name, text in _EFFECTS.items() if counts[name]]
+    effects = []
+    for name, text in _EFFECTS.items():
+        if count := counts[name]:
+            effects.append(text.format(count, "s" if count > 1 else ""))
     if counts["dataLoss"]:
         effects.append("data is lost")
     if counts["unknown"]:

@@ -30,7 +30,8 @@ class Log(NamedTuple):
     @property
     def path(self) -> tuple[str, ...]:
         """Its place in the archive."""
-        return "namespaces", self.namespace, "logs", self.pod, self.container + ".previous" * self.previous
+        name = f"{self.container}.previous" if self.previous else self.container
+        return "namespaces", self.namespace, "logs", self.pod, name
 
 
 def logs_of(pod: Object) -> Iterator[Log]:
@@ -46,7 +47,7 @@ def logs_of(pod: Object) -> Iterator[Log]:
 def read_log(api: Api, log: Log) -> tuple[str, bool]:
     """Return the end of a log, and whether it was cut. Raises Unreadable."""
     query = {"container": log.container, "tailLines": str(MAX_LINES), "limitBytes": str(MAX_READ_BYTES)}
-    query["previous"] = "true" * log.previous
+    query["previous"] = "true" if log.previous else ""
     try:
         raw = api.request("GET", POD.path(log.namespace, log.pod, "log"), query=query)
     except Unreachable as error:  # a node that is down must not cost the rest of the archive

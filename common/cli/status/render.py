@@ -35,7 +35,8 @@ _MEMBER_COLUMNS: dict[str, tuple[str, Callable[[Any], Part]]] = {
 
 def overview_lines(items: Sequence[Data], now: float, *, namespaces: bool, width: int | None = None) -> list[Line]:
     """Return a header and a row for each cluster. Messages are shortened to fit into `width`."""
-    header = ("NAMESPACE", "NAME", "STATE", "READY", "VERSION", "LAST BACKUP", "AGE")
+    first_column = 0 if namespaces else 1
+    header = ("NAMESPACE", "NAME", "STATE", "READY", "VERSION", "LAST BACKUP", "AGE")[first_column:]
     rows = [
         (
             item["namespace"],
@@ -45,19 +46,19 @@ def overview_lines(items: Sequence[Data], now: float, *, namespaces: bool, width
             item["version"] or "-",
             _last_backup(item, now),
             duration(now - seconds(item["created"])),
-        )[not namespaces :]
+        )[first_column:]
         for item in items
     ]
     messages = [". ".join(filter(None, (copy_note(item), _headline(item)))) for item in items]
     optional = ("AGE", "VERSION", "READY")
     if not any(messages):
-        return table(header[not namespaces :], rows, optional=optional, width=width)
+        return table(header, rows, optional=optional, width=width)
     if width is not None:
-        room = width - len(plain([*table(header[not namespaces :], rows, width=sys.maxsize)[0], "|"]))
+        room = width - len(plain([*table(header, rows, width=sys.maxsize)[0], "|"]))
         room = room if room >= MIN_PROSE_WIDTH else max(MIN_PROSE_WIDTH, width - 2)  # on a line of its own
         messages = [text if len(text) <= room else text[: room - 3] + "..." for text in messages]
     with_messages = ((*row, message) for row, message in zip(rows, messages, strict=True))
-    return table((*header[not namespaces :], "MESSAGE"), with_messages, optional=optional, prose=True, width=width)
+    return table((*header, "MESSAGE"), with_messages, optional=optional, prose=True, width=width)
 
 
 def detail_lines(data: Data, now: float) -> list[Line]:

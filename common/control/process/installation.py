@@ -65,9 +65,15 @@ class Installation:
     """Acquires resources for the installation in one namespace. Only its leader runs this."""
 
     def __init__(
-        self, namespace: str, operator: Operator, world: World, client: Client, recorder: EventRecorder,
-        clock: Callable[[], float] = time.monotonic, failures: FailureLog | None = None,
-    ) -> None:  # fmt: skip
+        self,
+        namespace: str,
+        operator: Operator,
+        world: World,
+        client: Client,
+        recorder: EventRecorder,
+        clock: Callable[[], float] = time.monotonic,
+        failures: FailureLog | None = None,
+    ) -> None:
         self._namespace = namespace
         self._operator = operator
         self._world = world
@@ -208,9 +214,11 @@ class Installation:
         return {HOLDER: f"{self._namespace}/{resource.metadata.uid}", PROBE: None}
 
     def _start(
-        self, resource: CustomResource, annotations: Mapping[str, str | None],
+        self,
+        resource: CustomResource,
+        annotations: Mapping[str, str | None],
         then_acquire: Sequence[CustomResource] = (),
-    ) -> None:  # fmt: skip
+    ) -> None:
         """Write in the background, once at a time for each resource."""
         meta = resource.metadata
 

@@ -95,9 +95,14 @@ class _Manager:
     """Supervises the tasks of an operator process."""
 
     def __init__(
-        self, operator: Operator, world: World, client: Client, controller: Controller,
-        namespaces: Sequence[str | None], installation: Installation,
-    ) -> None:  # fmt: skip
+        self,
+        operator: Operator,
+        world: World,
+        client: Client,
+        controller: Controller,
+        namespaces: Sequence[str | None],
+        installation: Installation,
+    ) -> None:
         self.ready = False
         self._operator = operator
         self._world = world

@@ -28,9 +28,15 @@ class WatchedNamespaces:
     """Maintains `World.inaccessible`. An operator that watches all namespaces has none to skip."""
 
     def __init__(
-        self, names: Sequence[str | None], world: World, client: Client, source: ResourceSource,
-        informers: Sequence[Informer[HasMeta]], enqueue: Callable[[Key], None], on_synced: Callable[[], None],
-    ) -> None:  # fmt: skip
+        self,
+        names: Sequence[str | None],
+        world: World,
+        client: Client,
+        source: ResourceSource,
+        informers: Sequence[Informer[HasMeta]],
+        enqueue: Callable[[Key], None],
+        on_synced: Callable[[], None],
+    ) -> None:
         """`on_synced` is called once the caches of at least one namespace are filled."""
         self._names = names
         self._world = world

@@ -56,9 +56,13 @@ class Bookkeeper:
     """Writes the records. Methods that write to the resource return its new state."""
 
     def __init__(
-        self, operator: Operator, world: World, client: Client, requeue: Callable[[Key], None],
+        self,
+        operator: Operator,
+        world: World,
+        client: Client,
+        requeue: Callable[[Key], None],
         on_denied: Callable[[Key, ApiError], None] = lambda key, error: None,
-    ) -> None:  # fmt: skip
+    ) -> None:
         """`on_denied` is called for each record that cannot be written, which blocks nothing."""
         self._operator = operator
         self._world = world

@@ -55,9 +55,14 @@ class Controller:
     """Runs an operator's reconciles, each in its own task, so that no cluster waits for another."""
 
     def __init__(
-        self, operator: Operator, world: World, client: Client, applier: Applier, recorder: EventRecorder,
+        self,
+        operator: Operator,
+        world: World,
+        client: Client,
+        applier: Applier,
+        recorder: EventRecorder,
         failures: FailureLog | None = None,
-    ) -> None:  # fmt: skip
+    ) -> None:
         self.queue: WorkQueue[Key] = WorkQueue(operator.name)
         self._operator = operator
         self._world = world

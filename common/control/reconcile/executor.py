@@ -71,11 +71,15 @@ class Executor:
     """Executes the steps of one operator's plans."""
 
     def __init__(
-        self, operator: Operator, world: World, client: Client, applier: Applier,
+        self,
+        operator: Operator,
+        world: World,
+        client: Client,
+        applier: Applier,
         on_skipped: Callable[[Key, NameTaken | Invalid], None] = lambda key, error: None,
         on_result: Callable[[Key, Step, Exception | None], None] = lambda key, step, error: None,
         before_delete: Callable[[Key, Delete], Awaitable[None]] | None = None,
-    ) -> None:  # fmt: skip
+    ) -> None:
         """`on_result` is called after each step, and `on_skipped` for each optional object that cannot be applied."""
         self._operator = operator
         self._world = world

@@ -33,9 +33,14 @@ class StatusWriter:
     """Writes a status only if it has changed, and caches the response."""
 
     def __init__(
-        self, operator: Operator, world: World, client: Client, recorder: EventRecorder, bookkeeper: Bookkeeper,
+        self,
+        operator: Operator,
+        world: World,
+        client: Client,
+        recorder: EventRecorder,
+        bookkeeper: Bookkeeper,
         failures: FailureLog,
-    ) -> None:  # fmt: skip
+    ) -> None:
         self._operator = operator
         self._world = world
         self._client = client

@@ -69,7 +69,8 @@ class Volume(Storage):
         """Return the keys in the prefix's folder that start with it, sorted. Those of folders end with a slash."""
         folder = prefix[: prefix.rfind("/") + 1]
         with self._translate_errors(folder), suppress(*_MISSING), os.scandir(self._path(folder)) as entries:
-            keys = (folder + entry.name + "/" * entry.is_dir(follow_symlinks=False) for entry in entries)
+            names = (f"{entry.name}/" if entry.is_dir(follow_symlinks=False) else entry.name for entry in entries)
+            keys = (folder + name for name in names)
             return sorted(key for key in keys if key.startswith(prefix) and key != "lost+found/")
         return []
 

@@ -86,7 +86,9 @@ def copy_location(key: Key, original: Location, copy: CopySchedule) -> Location:
 def _has_earlier_objects(key: Key, resource: CustomResource, world: World) -> bool:
     """Whether a PVC or StatefulSet is older than the resource, or arrived while its import was awaited."""
     meta = resource.metadata
-    cutoff = epoch(meta.creation_timestamp) + inventory.IMPORT_TIMEOUT_SECONDS * inventory.was_imported(resource)
+    cutoff = epoch(meta.creation_timestamp)
+    if inventory.was_imported(resource):
+        cutoff += inventory.IMPORT_TIMEOUT_SECONDS
     return any(
         epoch(found.creation_timestamp) < cutoff and not (found.deletion_timestamp or has_previous_owner(found, meta))
         for found in (one.metadata for kind in (PVC, STATEFUL_SET) for one in world.owned(key, kind))

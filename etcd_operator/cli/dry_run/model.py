@@ -205,9 +205,14 @@ class Model:
             if stateful_set.claim_spec is not None and self.observed.pvc_of(name) is None:
                 volume = VolumeSpec.of(stateful_set.claim_spec)
                 pvc = ObservedPvc(
-                    name=f"{DATA_VOLUME}-{name}", uid=pod.uid, pod=name, ordinal=ordinal, requested=volume.size,
-                    capacity=volume.size, storage_class=volume.storage_class,
-                )  # fmt: skip
+                    name=f"{DATA_VOLUME}-{name}",
+                    uid=pod.uid,
+                    pod=name,
+                    ordinal=ordinal,
+                    requested=volume.size,
+                    capacity=volume.size,
+                    storage_class=volume.storage_class,
+                )
                 self._set(claims=(*self.observed.claims, pvc))
 
     def _missing_pods(self, replicas: int) -> Iterator[tuple[int, str]]:

@@ -148,9 +148,14 @@ class LocalCopy:
         finally:
             remove(file)
         generation = Generation(
-            base=base, cluster_id=cluster_id, page_bytes=log.page_bytes, buckets=buckets, floor=base.revision,
-            floor_pages=log.pages, leased=leased,
-        )  # fmt: skip
+            base=base,
+            cluster_id=cluster_id,
+            page_bytes=log.page_bytes,
+            buckets=buckets,
+            floor=base.revision,
+            floor_pages=log.pages,
+            leased=leased,
+        )
         head = Head(
             generation=number,
             pages=log.pages,

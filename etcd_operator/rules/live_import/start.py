@@ -71,7 +71,7 @@ def _snapshot_key(observed: Observation, requested: ImportFrom) -> str | Plan:
         job = source_snapshot_job(observed, requested, name)
         return proceed("ImportSnapshot", message, Apply(job), requeue_after=REQUEUE_WAIT_SECONDS)
     if run.running:
-        return wait("ImportSnapshot", message + f": {run.complaint}" * bool(run.complaint))
+        return wait("ImportSnapshot", f"{message}: {run.complaint}" if run.complaint else message)
     if not run.succeeded:
         return wait(
             "ImportSnapshotFailed",

@@ -96,7 +96,9 @@ def replace_lost_member(observed: Observation) -> Plan | None:
     lost = next((m for m in observed.members if is_lost(m) and not is_out_of_space(observed, m)), None)
     if lost is None:
         return None
-    message = f"{lost.pod} lost its volume" + "; its node no longer exists" * (lost.volume is VolumeState.STRANDED)
+    message = f"{lost.pod} lost its volume"
+    if lost.volume is VolumeState.STRANDED:
+        message += "; its node no longer exists"
     if not lost.learner and not observed.has_quorum_without(lost):
         return wait("QuorumAtRisk", f"{message}. Cannot replace it: the remaining members have no quorum")
     plan = proceed("Replacing", message, RemoveMember(lost.pod, lost.id, lost=True))

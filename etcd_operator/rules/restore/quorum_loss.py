@@ -113,8 +113,9 @@ def _rebuild_from_survivor(observed: Observation, gone: tuple[str, ...], message
         who = join_names(unresponsive) or "another member"
         waiting = f"{message}; waiting for {who} to respond{observed.pod_problems}"
         # Nothing shows that the backup is ahead of a member that does not respond.
-        advice = ". To restore the continuous backup instead, create an EtcdRestore with source.toLatest"
-        return wait("QuorumLost", waiting + advice * bool(streaming_schedules(observed.spec.snapshots)))
+        if streaming_schedules(observed.spec.snapshots):
+            waiting += ". To restore the continuous backup instead, create an EtcdRestore with source.toLatest"
+        return wait("QuorumLost", waiting)
     if unresponsive and observed.now - observed.recovery_state.doubted_since < SURVIVOR_TIMEOUT_SECONDS:
         who = join_names(unresponsive)
         return wait("QuorumLost", f"{message}; waiting for {who}, which may have newer data{observed.pod_problems}")
@@ -178,7 +179,8 @@ def _stream_problem(run: ObservedRestoreJob, now: float) -> str:
     timeout = STREAM_START_TIMEOUT_SECONDS if run.complaint else STREAM_TIMEOUT_SECONDS
     if run.outcome.chosen is not None or now - run.started_at < timeout:
         return ""
-    return f"Job {run.name} reported no result in {timeout:g} s" + f": {run.complaint}" * bool(run.complaint)
+    message = f"Job {run.name} reported no result in {timeout:g} s"
+    return f"{message}: {run.complaint}" if run.complaint else message
 
 
 def _is_ahead(observed: Observation, selected: SelectedSnapshot, best: Survivor) -> bool:

@@ -31,7 +31,9 @@ def describe_recovery(done: FinishedRecovery) -> str:
         # A difference this large includes the bump of an earlier restore, so it does not count writes.
         count = "all later" if lost > DEFAULT_REVISION_BUMP // 2 else lost or "no"
         message += f"; it was at revision {done.before} before, so {count} revisions are lost"
-    return message + f". {done.warning}" * bool(done.warning) + undo_advice(done.safety)
+    if done.warning:
+        message += f". {done.warning}"
+    return message + undo_advice(done.safety)
 
 
 def recovery_status(state: RecoveryState) -> dict[str, object]:

@@ -201,7 +201,9 @@ def _defragment_next(observed: Observation, due: list[Member], code: str, why: s
     if observed.must_transfer_leadership(member) and observed.best_successor(member) is not None:
         return transfer_leadership(observed, member, code)
     free = (member.db_size - member.db_size_in_use) // MEBIBYTE
-    message = f"{why}. " * bool(why) + f"Defragmenting {member.pod} to free {free} MiB"
+    message = f"Defragmenting {member.pod} to free {free} MiB"
+    if why:
+        message = f"{why}. {message}"
     defragmented = {**observed.maintenance_state.defragmented, member.pod: observed.now}
     state = replace(observed.maintenance_state, defragmented=defragmented)
     plan = proceed(code, message, Defragment(member.pod, member.id))

@@ -93,7 +93,9 @@ def _days(spec: DayOfMonthRange, path: str) -> str:
     last = spec.end
     if not (0 < abs(first) <= 31 and 0 < abs(last) <= 31) or first < 0 < last:
         raise _invalid(path, f"{first}:{last}", "a range of days from 1 to 31, or from -31 to -1")
-    if first + MIN_MONTH_DAYS * (first < 0) > last + MIN_MONTH_DAYS * (last < 0):
+    first_from_start = first + MIN_MONTH_DAYS if first < 0 else first
+    last_from_start = last + MIN_MONTH_DAYS if last < 0 else last
+    if first_from_start > last_from_start:
         raise ConfigError("InvalidTimeInterval", f"{path}: end day {last} is before start day {first}")
     return str(first) if first == last else f"{first}:{last}"
 

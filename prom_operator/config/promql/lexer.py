@@ -102,4 +102,6 @@ class Tokens:
 
 def shown(text: str) -> str:
     """Quote and shorten a part of an expression for a message."""
-    return repr(text[:MAX_SHOWN_CHARS]) + "..." * (len(text) > MAX_SHOWN_CHARS)
+    if len(text) > MAX_SHOWN_CHARS:
+        return f"{text[:MAX_SHOWN_CHARS]!r}..."
+    return repr(text)

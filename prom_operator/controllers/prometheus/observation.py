@@ -107,9 +107,15 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True, metaclass=Rena
             own |= ZONE_VARIABLES
         oldest = min((version for item in self.running if (version := parse(item.version)) is not None), default=None)
         return PrometheusContext(
-            self.meta.namespace, self.valid_version, self.shard_count, self.spec, own,
-            agent=self.is_agent, pods_have_zones=self.pods_have_zones, oldest_running=oldest,
-        )  # fmt: skip
+            self.meta.namespace,
+            self.valid_version,
+            self.shard_count,
+            self.spec,
+            own,
+            agent=self.is_agent,
+            pods_have_zones=self.pods_have_zones,
+            oldest_running=oldest,
+        )
 
     @cached_property
     def version_without_retention_flags(self) -> Version | None:

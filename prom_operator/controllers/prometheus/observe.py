@@ -69,10 +69,17 @@ async def observe(key: Key, resource: CustomResource, world: World, cache: Refer
 
 def _references(key: Key, spec: PrometheusSpec, monitors: Iterable[Monitor]) -> frozenset[Reference]:
     own = (
-        spec.scrape_classes, spec.api_server_config, spec.alerting, spec.remote_write, spec.remote_read,
-        spec.additional_scrape_configs, spec.additional_alert_relabel_configs, spec.additional_alert_manager_configs,
-        spec.tracing_config, spec.web,
-    )  # fmt: skip
+        spec.scrape_classes,
+        spec.api_server_config,
+        spec.alerting,
+        spec.remote_write,
+        spec.remote_read,
+        spec.additional_scrape_configs,
+        spec.additional_alert_relabel_configs,
+        spec.additional_alert_manager_configs,
+        spec.tracing_config,
+        spec.web,
+    )
     return frozenset(references_in(own, key.namespace)).union(*(monitor.references for monitor in monitors))
 
 

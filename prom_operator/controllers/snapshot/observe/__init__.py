@@ -137,9 +137,14 @@ def _parse_message(message: str, _: str) -> SnapshotOutcome[SnapshotInfo] | None
 
     def to_status(item: SnapshotSummary) -> SnapshotInfo:
         return SnapshotInfo(
-            key=item.key, shard=result.shard, time=item.time, size=item.size, version=item.version,
-            samples_from=timestamp(item.min_time / 1000), samples_until=timestamp((item.max_time - 1) / 1000),
-        )  # fmt: skip
+            key=item.key,
+            shard=result.shard,
+            time=item.time,
+            size=item.size,
+            version=item.version,
+            samples_from=timestamp(item.min_time / 1000),
+            samples_until=timestamp((item.max_time - 1) / 1000),
+        )
 
     return snapshot_outcome(result, to_status)
 

@@ -13,7 +13,7 @@ RUN python3 -m pip install --quiet --no-cache-dir --no-compile --no-deps --requi
 
 FROM ${BASE_IMAGE} AS source
 USER 0
-COPY LICENSE /opt/triad/src/
+COPY LICENSE pyproject.toml /opt/triad/src/
 COPY common /opt/triad/src/common
 COPY etcd_operator /opt/triad/src/etcd_operator
 COPY es_operator /opt/triad/src/es_operator

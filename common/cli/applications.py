@@ -1,95 +1,68 @@
-"""The applications that the command knows: triad's own, and those that installed packages register."""
+"""The registry of applications. triad's own and those of other packages are entry points in the same group."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from dataclasses import dataclass, field
+import tomllib
 from functools import cache
-from importlib import import_module
-from typing import TYPE_CHECKING, Any, cast
+from pathlib import Path
+from typing import TYPE_CHECKING
 
 from common.cli.errors import CommandError
+from common.cli.features.application import Application
 from common.cli.terminal import Styled, note
 
 if TYPE_CHECKING:
-    from common.control.operator import Operator
-    from common.kube.resource import Resource
+    from importlib.metadata import EntryPoint
 
-PACKAGES = ("etcd_operator", "es_operator", "prom_operator")
-"""Imported by name and on demand, because the core does not depend on them and a whole operator is slow to import."""
 ENTRY_POINT_GROUP = "triad.applications"
-RESTARTED_AT = "kubectl.kubernetes.io/restartedAt"
-"""The pod annotation that `kubectl rollout restart` sets."""
-IN_POD_TEMPLATE = ("podTemplate", "metadata", "annotations", RESTARTED_AT)
-
-
-@dataclass(frozen=True)
-class ClusterKind:
-    """A kind whose resources run pods."""
-
-    resource: Resource
-    names: tuple[str, ...]
-    """What a user may write before `/NAME`, besides the kind and its plural. The first is used in output."""
-    restart_field: tuple[str, ...] = ()
-    """The path in the spec of a time that changes all pod templates, and that a later apply leaves in place."""
-    pausable: bool = True
-
-    @property
-    def key(self) -> str:
-        """Kind and group, as in the label that owned objects carry."""
-        return f"{self.resource.kind}.{self.resource.group}"
-
-
-@dataclass(frozen=True)
-class Application:
-    """One operator, as the command sees it."""
-
-    title: str
-    package: str
-    operator_name: str
-    """The value of the managed-by label of its objects."""
-    clusters: tuple[ClusterKind, ...]
-    snapshot: Resource
-    restore: Resource
-    has_backups: bool = True
-    """False if the two kinds above are not served."""
-    registered: Mapping[str, Any] | None = field(default=None, compare=False)
-    """For an entry point: its `operator`, and what stands in for each module of a `cli` package."""
-    cluster_field: str = "clusterName"
-    """The field of the snapshot, restore and rehearsal resources that names the cluster."""
-    user: ClusterKind | None = None
-    """The kind of its user resources, whose `POLICY` is in the module `users`."""
-    rehearsal: ClusterKind | None = None
-
-    def feature(self, name: str) -> Any:
-        """Import the module of its `cli` package that a command needs, such as `connect`. Raises CommandError."""
-        if self.registered is None:
-            return import_module(f"{self.package}.cli.{name}")
-        if name not in self.registered:
-            raise CommandError(f"triad {name} does not support {self.title}.")
-        return self.registered[name]
-
-    def operator(self) -> Operator:
-        """Import the whole operator."""
-        if self.registered is not None:
-            return cast("Operator", self.registered["operator"])
-        operator: Operator = import_module(f"{self.package}.operator").OPERATOR
-        return operator
+_PROJECT_FILE = Path(__file__).parents[2] / "pyproject.toml"
 
 
 @cache
 def applications() -> tuple[Application, ...]:
-    """Return all applications. A registered one that cannot be loaded is reported, and disables no other."""
-    from importlib.metadata import entry_points
-
-    found: list[Application] = [import_module(f"{package}.cli").APPLICATION for package in PACKAGES]
-    for entry in sorted(entry_points(group=ENTRY_POINT_GROUP), key=lambda entry: entry.name):
+    """Return all applications. One that cannot be loaded is reported, and disables no other. Raises CommandError."""
+    loaded: list[tuple[EntryPoint, Application]] = []
+    for entry in _entry_points():
         try:
-            added = import_module("common.cli.registered.application").adapt(entry.name, entry.module, entry.load())
-            if taken := {k.key for k in added.clusters} & {k.key for other in found for k in other.clusters}:
-                raise ValueError(f"another application already has the kind {min(taken)}")
-            found.append(added)
+            loaded.append((entry, _load(entry)))
         except Exception as error:
-            problem = f"Skipping application {entry.name} ({entry.value}): {type(error).__name__}: {error}"
-            note(Styled("warning: ", "bold yellow"), f"{problem}. Upgrade or uninstall its package.")
+            _warn_skipped(entry, f"{type(error).__name__}: {error}")
+
+    found: list[Application] = []
+    known_kinds: set[str] = set()
+    for entry, application in sorted(loaded, key=lambda pair: pair[1].position):
+        kinds = {kind.key for kind in application.clusters}
+        if taken := kinds & known_kinds:
+            _warn_skipped(entry, f"another application already has the kind {min(taken)}")
+        else:
+            found.append(application)
+            known_kinds |= kinds
+    if not found:
+        raise CommandError(f"No application is registered under {ENTRY_POINT_GROUP}. Reinstall triad.")
     return tuple(found)
+
+
+def _entry_points() -> list[EntryPoint]:
+    """Return the entry points by name. A source tree has no package metadata, so its pyproject.toml counts too."""
+    from importlib.metadata import EntryPoint, entry_points
+
+    declared = {(entry.name, entry.value) for entry in entry_points(group=ENTRY_POINT_GROUP)}
+    if _PROJECT_FILE.is_file():
+        project = tomllib.loads(_PROJECT_FILE.read_text(encoding="utf-8")).get("project", {})
+        if project.get("name") == "triad":
+            declared.update(project["entry-points"][ENTRY_POINT_GROUP].items())
+    return [EntryPoint(name, value, ENTRY_POINT_GROUP) for name, value in sorted(declared)]
+
+
+def _load(entry: EntryPoint) -> Application:
+    target = entry.load()
+    if isinstance(target, Application):
+        return target
+    from common.cli.registered.application import adapt  # slow to import
+
+    return adapt(entry.name, entry.module, target)
+
+
+def _warn_skipped(entry: EntryPoint, problem: str) -> None:
+    message = f"Skipping application {entry.name} ({entry.value}): {problem}. Upgrade or uninstall its package."
+    note(Styled("warning: ", "bold yellow"), message)

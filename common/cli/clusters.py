@@ -6,10 +6,12 @@ import re
 from collections.abc import Iterable
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
-from common.cli.applications import Application, ClusterKind, applications
+from common.cli.applications import applications
 from common.cli.errors import USAGE, CommandError
+from common.cli.features.application import Application, ClusterKind
+from common.cli.features.cluster import Cluster
 from common.kube.errors import Forbidden
 from common.kube.resource import POD
 from common.resources.typos import corrected
@@ -24,53 +26,6 @@ _NAME = re.compile(r"[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?")
 
 class ClusterNotFound(CommandError):
     """No readable cluster has the name."""
-
-
-@dataclass(frozen=True)
-class Cluster:
-    """A live resource that runs pods."""
-
-    application: Application
-    kind: ClusterKind
-    object: Object
-
-    @property
-    def name(self) -> str:
-        """The name of the resource."""
-        return str(self.object["metadata"]["name"])
-
-    @property
-    def namespace(self) -> str:
-        """The namespace of the resource."""
-        return str(self.object["metadata"]["namespace"])
-
-    @property
-    def spec(self) -> dict[str, Any]:
-        """The spec as submitted. A legacy kind has no schema, so its values can be of any type."""
-        spec = self.object.get("spec")
-        return spec if isinstance(spec, dict) else {}
-
-    @property
-    def status(self) -> dict[str, Any]:
-        """The status, which is empty until an operator has reconciled the resource."""
-        return self.object.get("status") or {}
-
-    def condition(self, type_: str) -> dict[str, Any]:
-        """Return a condition, or an empty mapping."""
-        return next((c for c in self.status.get("conditions") or () if c.get("type") == type_), {})
-
-    @property
-    def selector(self) -> str:
-        """The label selector of the objects that it owns, including its Jobs and their pods."""
-        return f"{KIND}={self.kind.key},{INSTANCE}={self.name}"
-
-    @property
-    def argument(self) -> str:
-        """How a suggested command names it."""
-        return f"-n {self.namespace} {self}"
-
-    def __str__(self) -> str:
-        return f"{self.kind.names[0]}/{self.name}"
 
 
 @dataclass(frozen=True)

@@ -8,10 +8,11 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from common.cli.clusters import Cluster, is_ready, member_pods
+from common.cli.clusters import is_ready, member_pods
 from common.cli.errors import CommandError
+from common.cli.features.cluster import Cluster
+from common.cli.features.values import value
 from common.cli.status.state import State, cluster_state, conditions
-from common.cli.status.values import value
 from common.cli.terminal import note
 from common.control.verdict import HIBERNATED, HIBERNATION_REFUSED, MAINTENANCE_PENDING
 from common.kube.errors import Conflict

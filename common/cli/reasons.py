@@ -14,7 +14,7 @@ from typing import Any, NamedTuple
 
 import yaml
 
-from common.cli.applications import PACKAGES
+from common.cli.applications import applications
 
 _LINK = re.compile(r"\[([^\]]+)\]\(([^)]+)\)")
 
@@ -28,8 +28,9 @@ class Explanation(NamedTuple):
 
 @cache
 def sections(package: str) -> list[dict[str, Any]]:
-    """Return the sections of `common` or of one of triad's operators. A registered application has none."""
-    if package not in ("common", *PACKAGES):
+    """Return the sections of `common` or of an application's package. One without a `cli` package has none."""
+    with_cli = {application.package for application in applications() if application.registered is None}
+    if package != "common" and package not in with_cli:
         return []
     text = files(f"{package}.cli").joinpath("reasons.yaml").read_text(encoding="utf-8")
     return list(yaml.load(text, getattr(yaml, "CSafeLoader", yaml.SafeLoader)))  # noqa: S506

@@ -134,8 +134,8 @@ from common.certificates.observation import ObservedCA as ObservedCA
 from common.certificates.observation import ObservedCertificate as ObservedCertificate
 from common.certificates.observation import ObservedCertificates as ObservedCertificates
 from common.certificates.observation import PreviousCA as PreviousCA
-from common.cli.applications import Application as Application
-from common.cli.applications import ClusterKind as ClusterKind
+from common.cli.features.application import Application as Application
+from common.cli.features.application import ClusterKind as ClusterKind
 from common.control.admission import Admission as Admission
 from common.control.commands.job_commands import JobCommand as JobCommand
 from common.control.metrics import Instrumentation as Instrumentation

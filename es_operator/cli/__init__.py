@@ -1,6 +1,6 @@
 """What the `triad` command knows about Elasticsearch. Each command imports only the module that it needs."""
 
-from common.cli.applications import RESTARTED_AT
+from common.cli.features.application import RESTARTED_AT
 from common.sdk import Application, ClusterKind, Resource
 
 APPLICATION = Application(
@@ -30,4 +30,5 @@ APPLICATION = Application(
         Resource("data.triad.dev", "v1", "ElasticsearchUser", "elasticsearchusers"),
         ("esuser", "elasticsearchuser", "user"),
     ),
+    position=2,
 )

@@ -5,9 +5,9 @@ from __future__ import annotations
 import msgspec
 
 from common.cli.api import Api, Object
-from common.cli.backup.model import Backup, JobPod, Place, RestoreRequest, Row, Subject
 from common.cli.connection.endpoint import choose_pod, read_endpoint
 from common.cli.errors import CommandError
+from common.cli.features.backup import Backup, JobPod, Place, RestoreRequest, Row, Subject
 from common.cli.status.probe import get
 from common.kube.errors import Forbidden
 from common.sdk import CustomResource, Destination, JobSettings, Key, format_names

@@ -6,9 +6,9 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE
-from common.cli.clusters import Cluster
 from common.cli.connection.endpoint import Endpoint, deployed_stateful_set, read_data
 from common.cli.connection.resource import resource_in_effect
+from common.cli.features.cluster import Cluster
 from common.sdk import Key
 from es_operator.api import enterprises_v1, v1
 from es_operator.client.cluster import PORT

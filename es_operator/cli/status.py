@@ -7,10 +7,10 @@ from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from typing import TYPE_CHECKING
 
-from common.cli.clusters import Cluster
 from common.cli.errors import CommandError
-from common.cli.status.facts import Facts, Summary, known
-from common.cli.status.values import mappings, value
+from common.cli.features.cluster import Cluster
+from common.cli.features.status import Facts, Summary, known
+from common.cli.features.values import mappings, value
 from common.keys import label_keys
 from common.sdk import ClusterKind
 from es_operator.cli import APPLICATION

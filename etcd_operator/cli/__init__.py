@@ -1,6 +1,6 @@
 """What the `triad` command knows about etcd. Each command imports only the module that it needs."""
 
-from common.cli.applications import IN_POD_TEMPLATE, RESTARTED_AT
+from common.cli.features.application import IN_POD_TEMPLATE, RESTARTED_AT
 from common.keys import label_keys
 from common.sdk import Application, ClusterKind, Resource
 
@@ -27,4 +27,5 @@ APPLICATION = Application(
         Resource("data.triad.dev", "v1", "EtcdRehearsal", "etcdrehearsals"), ("etcdrehearsal", "rehearsal")
     ),
     user=ClusterKind(Resource("data.triad.dev", "v1", "EtcdUser", "etcdusers"), ("etcduser", "user")),
+    position=1,
 )

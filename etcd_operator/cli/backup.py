@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from common.cli.api import Api, Object
-from common.cli.backup.model import Backup, JobPod, Place, RestoreRequest, Row, Subject
 from common.cli.backup.places import live_and_manifests
-from common.cli.clusters import Cluster, is_ready, member_pods
+from common.cli.clusters import is_ready, member_pods
 from common.cli.connection.endpoint import Endpoint
 from common.cli.errors import CommandError
+from common.cli.features.backup import Backup, JobPod, Place, RestoreRequest, Row, Subject
+from common.cli.features.cluster import Cluster
 from common.cli.status.probe import scrape
 from common.resources.decode import decode_spec
 from common.sdk import CustomResource, JobSettings

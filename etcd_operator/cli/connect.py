@@ -6,9 +6,9 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from common.certificates.parse import InvalidCertificate, parse_certificate
-from common.cli.clusters import Cluster
 from common.cli.connection.endpoint import Endpoint, deployed_stateful_set, read_data
 from common.cli.errors import CommandError
+from common.cli.features.cluster import Cluster
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.api.v1 import KIND
 from etcd_operator.observation.auth import ROOT

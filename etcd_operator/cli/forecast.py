@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.cli.preview.forecast import HIBERNATION_NOTE, DataLoss, Edit, Forecast, Restart
+from common.cli.features.forecast import HIBERNATION_NOTE, DataLoss, Edit, Forecast, Restart
 from common.cli.preview.retention import newly_expired, retention_losses
 from common.control.spec import accepted_spec
 from common.control.verdict import HIBERNATION_REFUSED

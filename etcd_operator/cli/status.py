@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
-from common.cli.clusters import Cluster
-from common.cli.status.facts import Facts, Summary, known
-from common.cli.status.values import mappings, value
+from common.cli.features.cluster import Cluster
+from common.cli.features.status import Facts, Summary, known
+from common.cli.features.values import mappings, value
 from common.sdk import ClusterKind, Resource
 from etcd_operator.cli import APPLICATION
 

@@ -1,6 +1,6 @@
 """What the `triad` command knows about Prometheus. Each command imports only the module that it needs."""
 
-from common.cli.applications import RESTARTED_AT
+from common.cli.features.application import RESTARTED_AT
 from common.sdk import Application, ClusterKind, Resource
 
 
@@ -26,4 +26,5 @@ APPLICATION = Application(
         ("prometheusrehearsal", "promrehearsal", "rehearsal"),
     ),
     cluster_field="prometheusName",
+    position=3,
 )

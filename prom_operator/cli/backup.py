@@ -5,8 +5,8 @@ from __future__ import annotations
 import msgspec
 
 from common.cli.api import Api, Object
-from common.cli.backup.model import Backup, JobPod, Place, RestoreRequest, Row, Subject, destination_fields
 from common.cli.errors import CommandError
+from common.cli.features.backup import Backup, JobPod, Place, RestoreRequest, Row, Subject, destination_fields
 from common.resources.decode import decode_spec
 from common.sdk import Key, ObjectMeta
 from common.snapshot.workloads.arguments import without_empty

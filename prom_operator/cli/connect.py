@@ -6,9 +6,9 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 from urllib.parse import quote
 
-from common.cli.clusters import Cluster
 from common.cli.connection.endpoint import Endpoint, read_data
 from common.cli.connection.resource import resource_in_effect
+from common.cli.features.cluster import Cluster
 from prom_operator.api import agent, alertmanager, thanos_ruler, v1
 from prom_operator.api.web import ServerTls
 from prom_operator.server.objects.pod import route_prefix

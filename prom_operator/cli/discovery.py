@@ -9,9 +9,9 @@ from collections.abc import Iterable
 
 import yaml
 
-from common.cli.clusters import Cluster
 from common.cli.doctor.permissions import Permission, permissions
 from common.cli.doctor.survey import Survey, fields, inflate
+from common.cli.features.cluster import Cluster
 from common.kube import resource as kinds
 from common.sdk import JsonDict, Resource
 from common.workload.pod_template import as_mapping, as_mappings

@@ -7,12 +7,12 @@ from contextlib import suppress
 
 import msgspec
 
-from common.cli.clusters import Cluster
 from common.cli.doctor.findings import Check, Finding
 from common.cli.doctor.permissions import Account, Permission, denied, describe, permissions, where
 from common.cli.doctor.profile import Alerts, Profile
 from common.cli.doctor.secrets import selected_keys
 from common.cli.doctor.survey import Namespace, Unreadable, fields, owns
+from common.cli.features.cluster import Cluster
 from common.kube import resource as kinds
 from common.sdk import CustomResource
 from common.workload.names import APPLICATION

@@ -8,7 +8,7 @@ from contextlib import suppress
 
 from msgspec.structs import replace
 
-from common.cli.preview.forecast import Edit, Forecast
+from common.cli.features.forecast import Edit, Forecast
 from common.cli.preview.retention import retention_losses
 from common.control.objects.storage import AnnotateClaim, GrowClaim
 from common.control.spec import accepted_spec

@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 from collections.abc import Iterator
 
-from common.cli.preview.forecast import DataLoss
+from common.cli.features.forecast import DataLoss
 from common.cli.units import size
 from common.sdk import Apply, Delete, JsonMapping
 from prom_operator.api.thanos_ruler import ThanosRulerSpec

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 import msgspec
 from msgspec.structs import replace
 
-from common.cli.preview.forecast import HIBERNATION_NOTE, DataLoss, Forecast, Restart
+from common.cli.features.forecast import HIBERNATION_NOTE, DataLoss, Forecast, Restart
 from common.cli.units import duration
 from common.operations.gate import CLOSED_WINDOW
 from common.sdk import POD, PVC, JsonDict, JsonMapping, Manifest, PersistentVolumeClaim, Pod, Reason, StatefulSet

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
-from common.cli.clusters import Cluster
-from common.cli.status.facts import Facts, Summary, known
-from common.cli.status.values import value
+from common.cli.features.cluster import Cluster
+from common.cli.features.status import Facts, Summary, known
+from common.cli.features.values import value
 from common.sdk import ClusterKind
 from prom_operator.cli import APPLICATION
 

@@ -3,7 +3,7 @@
 import json
 from contextlib import contextmanager
 
-from common.cli.clusters import Cluster
+from common.cli.features.cluster import Cluster
 from common.cli.status.state import cluster_state
 from common.kube.errors import Forbidden
 from common.kube.resource import STATEFUL_SET

@@ -14,11 +14,11 @@ import msgspec
 
 from common.cli.api import Api, Object
 from common.cli.backup.image import job_defaults
-from common.cli.backup.model import Place, Subject
 from common.cli.backup.outages import OUTAGE_SECONDS, despite_outage
 from common.cli.backup.places import require_references, url_of
 from common.cli.clusters import member_pods
 from common.cli.errors import CommandError
+from common.cli.features.backup import Place, Subject
 from common.control.metadata.sources import own_entries
 from common.kube.errors import ApiError, Forbidden
 from common.kube.objects import Job, ObjectMeta, Pod

@@ -10,8 +10,8 @@ from common.cli import terminal, units
 from common.cli.api import Api
 from common.cli.backup.bucket import DEFAULT_TIMEOUT_SECONDS, read_bucket
 from common.cli.backup.flags import DestinationFlags
-from common.cli.backup.model import Subject, destination_fields
 from common.cli.backup.places import choose_place, find_places, url_of
+from common.cli.features.backup import Subject, destination_fields
 from common.cli.terminal import Line, Part, Styled
 from common.control.condition import epoch
 from common.control.outcome import format_names

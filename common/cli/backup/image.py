@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from common.cli.api import Api, Object
-from common.cli.applications import Application
+from common.cli.features.application import Application
 from common.control.process.platform import OPENSHIFT_GROUP
 from common.kube.errors import Forbidden, NotFound
 from common.kube.resource import CRON_JOB, JOB, Resource

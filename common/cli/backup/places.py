@@ -10,8 +10,8 @@ import msgspec
 
 from common.cli.api import Api, Object
 from common.cli.backup.flags import FLAGS, DestinationFlags
-from common.cli.backup.model import Place, Subject, destination_fields
 from common.cli.errors import USAGE, CommandError
+from common.cli.features.backup import Place, Subject, destination_fields
 from common.kube.errors import Forbidden
 from common.kube.resource import PVC, SECRET, Resource
 from common.resources.decode import decode_spec, format_validation_error

@@ -8,7 +8,6 @@ from common.cli import terminal, units
 from common.cli.api import Api, Object
 from common.cli.backup.bucket import read_bucket
 from common.cli.backup.flags import DestinationFlags
-from common.cli.backup.model import Place, RestoreRequest, Row, Subject
 from common.cli.backup.places import choose_place, find_places, place_of, snapshot_resources, url_of
 from common.cli.backup.point_in_time import parse_target
 from common.cli.backup.run import RunOptions, one_shot, run, validate
@@ -16,6 +15,7 @@ from common.cli.backup.subject import require_elasticsearch
 from common.cli.backup.target import Target, check_target, choose_target, volumes
 from common.cli.clusters import member_pods
 from common.cli.errors import USAGE, CommandError
+from common.cli.features.backup import Place, RestoreRequest, Row, Subject
 from common.control.condition import epoch
 from common.control.outcome import format_names
 from common.snapshot.formats.listing import COMPLETE, LATEST, PARTIAL, Listing

@@ -7,12 +7,14 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from common.cli.api import Api, Object
-from common.cli.applications import Application, ClusterKind, applications
-from common.cli.backup.model import Backup, Subject
+from common.cli.applications import applications
 from common.cli.backup.places import snapshot_resources
-from common.cli.clusters import Cluster, ClusterNotFound, find_cluster, list_clusters, parse_reference
+from common.cli.clusters import ClusterNotFound, find_cluster, list_clusters, parse_reference
 from common.cli.connection.resource import resource_in_effect
 from common.cli.errors import USAGE, CommandError
+from common.cli.features.application import Application, ClusterKind
+from common.cli.features.backup import Backup, Subject
+from common.cli.features.cluster import Cluster
 from common.control.plan import Refused
 from common.manifests.check import check
 from common.manifests.document import Document, InputError

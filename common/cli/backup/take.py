@@ -7,12 +7,12 @@ from collections.abc import Sequence
 from common.cli import terminal, units
 from common.cli.api import Api, Object
 from common.cli.backup.flags import DestinationFlags
-from common.cli.backup.model import Place, Subject, destination_fields
 from common.cli.backup.places import choose_place, find_places, require_references
 from common.cli.backup.run import RunOptions, one_shot, run, validate
 from common.cli.backup.subject import live_subject, require_elasticsearch
 from common.cli.editing import is_hibernated
 from common.cli.errors import CommandError
+from common.cli.features.backup import Place, Subject, destination_fields
 from common.snapshot.workloads.arguments import without_empty
 
 

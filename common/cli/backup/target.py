@@ -7,11 +7,11 @@ from dataclasses import dataclass
 import msgspec
 
 from common.cli.api import Api, Object
-from common.cli.backup.model import Subject
 from common.cli.backup.subject import manifest_of
-from common.cli.clusters import Cluster
 from common.cli.editing import require_active
 from common.cli.errors import USAGE, CommandError
+from common.cli.features.backup import Subject
+from common.cli.features.cluster import Cluster
 from common.control.outcome import format_names
 from common.control.spec.accepted_spec import json_in_effect
 from common.kube.resource import PVC

@@ -20,9 +20,9 @@ from common.cli import terminal, units
 from common.cli.api import Api
 from common.cli.backup.bucket import POLL_SECONDS, BucketJob, bucket_job
 from common.cli.backup.flags import DestinationFlags
-from common.cli.backup.model import Place, Subject, destination_fields
 from common.cli.backup.places import choose_place, find_places, parse_destination, url_of
 from common.cli.errors import FAILED, USAGE, CommandError
+from common.cli.features.backup import Place, Subject, destination_fields
 from common.cli.terminal import Part, Styled
 from common.cli.tunnel import open_stream
 from common.kube.errors import ApiError

@@ -13,7 +13,7 @@ from common.cli.terminal import confirm, say, show, warn, write_data
 
 if TYPE_CHECKING:
     from common.cli.api import Object
-    from common.cli.clusters import Cluster
+    from common.cli.features.cluster import Cluster
 
 cluster_name = click.argument("name", type=CLUSTER_NAME)
 dry_run_flag = click.option("--dry-run", is_flag=True, help="Show the effects, and change nothing.")

@@ -7,8 +7,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Literal, Protocol
 
-from common.cli.clusters import Cluster, is_ready, member_pods
+from common.cli.clusters import is_ready, member_pods
 from common.cli.errors import CommandError
+from common.cli.features.cluster import Cluster
 from common.kube.resource import CONFIG_MAP, SECRET, STATEFUL_SET
 
 if TYPE_CHECKING:

@@ -13,10 +13,11 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
 
 from common.cli.api import Api
-from common.cli.clusters import Cluster, member_pods
+from common.cli.clusters import member_pods
 from common.cli.connection.client_files import URL_VARIABLE, ClientFiles, client_files
 from common.cli.connection.endpoint import Endpoint, choose_pod
 from common.cli.errors import CommandError
+from common.cli.features.cluster import Cluster
 from common.cli.terminal import note, say, warn, write_data
 from common.cli.tunnel import Tunnel, open_stream
 

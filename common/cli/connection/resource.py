@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from common.cli.clusters import Cluster
 from common.cli.errors import CommandError
+from common.cli.features.cluster import Cluster
 from common.control.spec import accepted_spec
 from common.control.verdict import UPGRADE_REHEARSED
 from common.resources.decode import decode

@@ -6,12 +6,12 @@ from collections.abc import Iterator
 
 from common.cli.backup.bucket import BucketError, read_bucket
 from common.cli.backup.image import job_defaults
-from common.cli.backup.model import Place, Subject
 from common.cli.backup.places import MissingReference, find_places, url_of
 from common.cli.backup.subject import subject_of
 from common.cli.doctor.findings import Check, Finding
 from common.cli.doctor.survey import Namespace, explain
 from common.cli.errors import CommandError
+from common.cli.features.backup import Place, Subject
 from common.cli.terminal import note
 from common.kube.errors import ApiError
 

@@ -6,16 +6,16 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.cli.applications import Application
-from common.cli.clusters import Cluster
 from common.cli.doctor.findings import Check, Finding, some
 from common.cli.doctor.survey import Namespace, Survey, Unreadable
-from common.cli.status.facts import status_module
+from common.cli.features.application import Application
+from common.cli.features.cluster import Cluster
+from common.cli.features.status import status_module
+from common.cli.features.values import value
 from common.cli.status.overview import Data, schedule_warnings
 from common.cli.status.rehearsals import copy_data, copy_note, is_unfinished
 from common.cli.status.render import for_resource
 from common.cli.status.users import is_user_of
-from common.cli.status.values import value
 from common.kube.resource import POD
 
 HEALTH = Check("Health")

@@ -8,11 +8,11 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from common.cli.applications import Application
-from common.cli.clusters import Cluster
 from common.cli.doctor.findings import Check, Finding, count, some
 from common.cli.doctor.permissions import Account
 from common.cli.doctor.survey import Survey, Unreadable, clusters_of, name_of
+from common.cli.features.application import Application
+from common.cli.features.cluster import Cluster
 from common.cli.status.causes import Cause, Events, edit_time, pod_causes
 from common.cli.units import duration
 from common.control.condition import epoch

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
-from common.cli.applications import Application
 from common.cli.doctor.findings import Finding
-from common.cli.doctor.permissions import Permission
+from common.cli.doctor.permissions import Permission, permissions
 from common.cli.doctor.survey import Namespace, Survey
+from common.cli.features.application import Application
 from common.resources.kind import CustomResource
 
 
@@ -42,6 +42,9 @@ class Profile:
 
 
 def profile_of(application: Application) -> Profile:
-    """Import the profile of an application."""
-    profile: Profile = application.feature("doctor").PROFILE
+    """Import the profile of an application, or build it for one that has no `cli` package."""
+    feature = application.feature("doctor")
+    if application.registered is not None:
+        return Profile(feature.secret_names, permissions("delete", *feature.DELETES))
+    profile: Profile = feature.PROFILE
     return profile

@@ -6,12 +6,12 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 
-from common.cli.applications import Application
 from common.cli.doctor.findings import Check, Finding, some
 from common.cli.doctor.operators import deployment_name, installations, installed
 from common.cli.doctor.permissions import Account, Permission, denied, describe, permissions, where
 from common.cli.doctor.profile import profile_of
 from common.cli.doctor.survey import Survey, Unreadable
+from common.cli.features.application import Application
 from common.kube.resource import (
     CONFIG_MAP,
     CORE_EVENT,

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.cli.clusters import Cluster
 from common.cli.connection.resource import resource_in_effect
 from common.cli.doctor.findings import Check, Finding, count, some
 from common.cli.doctor.profile import profile_of
 from common.cli.doctor.survey import Namespace, fields
 from common.cli.errors import CommandError
+from common.cli.features.cluster import Cluster
 from common.control.plan import Refused
 
 SECRETS = Check("Secrets")

@@ -9,11 +9,13 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
-from common.cli.applications import Application, applications
+from common.cli.applications import applications
 from common.cli.backup.image import published_defaults
-from common.cli.clusters import Cluster, ClusterNotFound, find_cluster, list_clusters
+from common.cli.clusters import ClusterNotFound, find_cluster, list_clusters
 from common.cli.doctor.findings import Check, Finding
 from common.cli.errors import CommandError
+from common.cli.features.application import Application
+from common.cli.features.cluster import Cluster
 from common.cli.status import explain as why
 from common.cli.status.overview import Data
 from common.kube.errors import ApiError, Forbidden, Unauthorized, Unreachable

@@ -10,10 +10,10 @@ from dataclasses import dataclass, field
 
 from msgspec.structs import replace
 
-from common.cli.applications import Application
+from common.cli.features.application import Application
+from common.cli.features.forecast import Edit, Forecast
 from common.cli.preview.dry_run import Outcome
 from common.cli.preview.effects import predict
-from common.cli.preview.forecast import Edit, Forecast
 from common.cli.preview.merge import merge_patch
 from common.control.plan import Refused
 from common.kube.client import Client

@@ -9,7 +9,7 @@ from typing import Literal
 
 import msgspec
 
-from common.cli.status.values import value
+from common.cli.features.values import value
 from common.manifests.document import Document
 from common.manifests.read import Skipped
 from common.workload.mounts import walk

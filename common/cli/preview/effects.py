@@ -13,8 +13,8 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from common.cli.applications import Application
-from common.cli.preview.forecast import Edit, Forecast, unknown_effect
+from common.cli.features.application import Application
+from common.cli.features.forecast import Edit, Forecast, unknown_effect
 from common.cli.preview.held_upgrade import after_rehearsal, with_rehearsal
 from common.cli.preview.protection import assume_protection
 from common.cli.preview.rehearsals import rehearsal_notes, suggest_rehearsal

@@ -10,20 +10,21 @@ from contextlib import suppress
 from msgspec.structs import replace
 
 from common.cli.api import MAX_CONNECTIONS, Api
-from common.cli.applications import Application, applications
+from common.cli.applications import applications
+from common.cli.features.application import Application
+from common.cli.features.forecast import Edit, Forecast
+from common.cli.features.values import value
 from common.cli.preview.annotations import annotation_findings
 from common.cli.preview.assumptions import Assumptions
 from common.cli.preview.coverage import Ledger
 from common.cli.preview.dry_run import Outcome, dry_run
 from common.cli.preview.effects import predict, prepared_operator, submitted
-from common.cli.preview.forecast import Edit, Forecast
 from common.cli.preview.live import preview_outcomes
 from common.cli.preview.namesakes import with_namesakes
 from common.cli.preview.pod_references import with_pod_references
 from common.cli.preview.references import LiveClusters, mounts, removed_keys
 from common.cli.preview.result import Preview, with_findings
 from common.cli.session import Session
-from common.cli.status.values import value
 from common.control.commands.offline import build_world
 from common.control.key import Key
 from common.control.plan import Refused, SpecFinding

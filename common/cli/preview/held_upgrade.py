@@ -7,7 +7,7 @@ import dataclasses
 
 from msgspec.structs import replace
 
-from common.cli.preview.forecast import Edit, Forecast
+from common.cli.features.forecast import Edit, Forecast
 from common.control import verdict
 from common.control.admission import OperationType
 from common.control.plan import Plan, Reason

@@ -10,18 +10,19 @@ import msgspec
 from msgspec.structs import replace
 
 from common.cli.api import Object
-from common.cli.applications import Application, applications
+from common.cli.applications import applications
+from common.cli.features.application import Application
+from common.cli.features.forecast import Edit, Forecast
+from common.cli.features.values import mappings
 from common.cli.preview.assumptions import Assumptions
 from common.cli.preview.diff import changes
 from common.cli.preview.dry_run import Outcome
 from common.cli.preview.effects import all_findings, prepared_operator, submitted
-from common.cli.preview.forecast import Edit, Forecast
 from common.cli.preview.merge import visible
 from common.cli.preview.result import Action, Preview, Rejection
 from common.cli.preview.users import load_related
 from common.cli.preview.worlds import Overlay, Worlds, is_watched, load_worlds
 from common.cli.session import Session
-from common.cli.status.values import mappings
 from common.cli.tunnel import Tunnels
 from common.control import verdict
 from common.control.key import Key

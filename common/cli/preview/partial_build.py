@@ -11,8 +11,8 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 
+from common.cli.features.values import value
 from common.cli.preview.coverage import Unchecked
-from common.cli.status.values import value
 from common.kube.json_types import JsonDict
 from common.manifests.document import Document, InputError
 from common.manifests.limits import Usage

@@ -5,7 +5,7 @@ from __future__ import annotations
 import msgspec
 from msgspec.structs import replace
 
-from common.cli.preview.forecast import Edit
+from common.cli.features.forecast import Edit
 from common.control.retention import observe
 from common.control.spec.retained import protected
 from common.kube.json_types import JsonDict

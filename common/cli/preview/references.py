@@ -7,8 +7,8 @@ from contextlib import suppress
 
 from common.cli.api import Api, Object
 from common.cli.applications import applications
+from common.cli.features.values import value
 from common.cli.preview.dry_run import Outcome
-from common.cli.status.values import value
 from common.control.checks.missing_mounts import missing_reason
 from common.control.plan import SpecFinding
 from common.kube.errors import Forbidden

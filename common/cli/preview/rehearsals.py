@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.cli.applications import Application
-from common.cli.preview.forecast import Edit
+from common.cli.features.application import Application
+from common.cli.features.forecast import Edit
 from common.control.plan import Plan
 from common.rehearsal.api import PENDING
 from common.rehearsal.upgrade.api import is_required

@@ -7,8 +7,8 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from itertools import groupby
 
+from common.cli.features.forecast import Forecast
 from common.cli.preview.diff import Change
-from common.cli.preview.forecast import Forecast
 from common.cli.preview.result import Preview, Report, gates_of, summary
 from common.cli.terminal import Line, Styled
 

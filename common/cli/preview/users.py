@@ -8,8 +8,8 @@ from collections.abc import Iterable, Iterator
 from functools import partial
 from typing import Any
 
-from common.cli.applications import Application
-from common.cli.preview.forecast import Edit
+from common.cli.features.application import Application
+from common.cli.features.forecast import Edit
 from common.cli.preview.worlds import Worlds
 from common.control.key import Key
 from common.control.operator import World

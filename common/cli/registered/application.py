@@ -5,14 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 
 from common.cli.api import Api, Object
-from common.cli.applications import IN_POD_TEMPLATE, Application, ClusterKind
-from common.cli.backup.model import Backup, JobPod, Place, Subject
-from common.cli.clusters import Cluster
-from common.cli.doctor.permissions import permissions
-from common.cli.doctor.profile import Profile
+from common.cli.features.application import IN_POD_TEMPLATE, Application, ClusterKind
+from common.cli.features.backup import Backup, JobPod, Place, Subject
+from common.cli.features.cluster import Cluster
+from common.cli.features.status import Facts, Summary
+from common.cli.features.values import value
 from common.cli.registered.forecast import Forecaster
-from common.cli.status.facts import Facts, Summary
-from common.cli.status.values import value
 from common.control.key import Key
 from common.control.operator import Operator
 from common.kube.resource import CRON_JOB, POD, PVC
@@ -73,7 +71,11 @@ class _Features:
         self.BACKUP = _ReplicatedBackups(app) if app else None
         runs = (kind for kind in operator.kinds if not kind.is_cluster and kind.family != REHEARSAL)
         self.RUN_KINDS = tuple(map(_run_kind, runs))
-        self.PROFILE = Profile(_secret_names, permissions("delete", POD, PVC, CRON_JOB) if app else ())
+        self.DELETES = (POD, PVC, CRON_JOB) if app else ()
+
+    def secret_names(self, resource: CustomResource[object]) -> Iterable[str]:
+        schedules = resource.spec.snapshots if isinstance(resource.spec, ClusterSpec) else ()
+        return {name for schedule in schedules for name in schedule.destination.secret_names}
 
     def summary(self, cluster: Cluster) -> Summary:
         size = value(cluster.spec, int, "size") or value(cluster.spec, int, "replicas")
@@ -98,8 +100,3 @@ class _ReplicatedBackups(Backup):
         spec = subject.resource.spec if subject.resource else ClusterSpec(version="")
         labels = objects.labels(self._app, Key(subject.kind.key, subject.namespace, subject.name), "snapshot")
         return JobPod(labels, objects.job_inheritance(self._app, spec.pod_template), spec.jobs)
-
-
-def _secret_names(resource: CustomResource[object]) -> Iterable[str]:
-    schedules = resource.spec.snapshots if isinstance(resource.spec, ClusterSpec) else ()
-    return {name for schedule in schedules for name in schedule.destination.secret_names}

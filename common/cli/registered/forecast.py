@@ -8,8 +8,8 @@ from msgspec.structs import replace
 
 from common.certificates import overlap
 from common.certificates.rules import rotation_reason
-from common.cli.preview.forecast import HIBERNATION_NOTE, DataLoss, Edit, Forecast, Restart, unknown_effect
-from common.cli.preview.resizes import with_resizes
+from common.cli.features.forecast import HIBERNATION_NOTE, DataLoss, Edit, Forecast, Restart, unknown_effect
+from common.cli.features.resizes import with_resizes
 from common.cli.registered.resizes import with_predicted_resizes
 from common.control.plan import Call, Reason, SpecFinding
 from common.control.reconcile.executor import needed_steps

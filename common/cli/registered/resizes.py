@@ -6,8 +6,8 @@ from functools import partial
 
 from msgspec.structs import replace
 
-from common.cli.preview.forecast import Edit
-from common.cli.preview.resizes import predict_resizes
+from common.cli.features.forecast import Edit
+from common.cli.features.resizes import predict_resizes
 from common.control.spec import accepted_spec
 from common.operations.resize.observation import Resizes
 from common.replicated import objects

@@ -7,10 +7,11 @@ from dataclasses import dataclass
 
 from common.cli import terminal
 from common.cli.api import Object
-from common.cli.backup.model import Subject
 from common.cli.backup.subject import subject_of
-from common.cli.clusters import Cluster, all_kinds, parse_reference
+from common.cli.clusters import all_kinds, parse_reference
 from common.cli.errors import CommandError
+from common.cli.features.backup import Subject
+from common.cli.features.cluster import Cluster
 from common.cli.preview import files, kustomize
 from common.cli.preview.coverage import Coverage, Ledger
 from common.cli.preview.diff import changes

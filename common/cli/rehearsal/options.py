@@ -9,7 +9,7 @@ import msgspec
 from common.cli import terminal
 from common.cli.api import Object
 from common.cli.errors import USAGE, CommandError
-from common.cli.status.values import mappings, value
+from common.cli.features.values import mappings, value
 from common.kube.resource import JOB
 from common.manifests.read import read_manifests
 from common.rehearsal.api import CHECK_CONTAINER, RehearsalOptions

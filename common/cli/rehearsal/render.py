@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from common.cli import units
 from common.cli.api import Object
-from common.cli.status.values import seconds
+from common.cli.features.values import seconds
 from common.cli.terminal import Line, Part, Styled, table
 from common.rehearsal.api import FAILED, SUCCEEDED
 

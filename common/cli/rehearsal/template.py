@@ -6,10 +6,10 @@ from collections.abc import Iterator
 from contextlib import suppress
 
 from common.cli.api import Object
-from common.cli.backup.model import Subject
 from common.cli.backup.target import v1_spec
 from common.cli.errors import CommandError
-from common.cli.status.values import value
+from common.cli.features.backup import Subject
+from common.cli.features.values import value
 from common.control.plan import Refused
 from common.resources.decode import decode
 from common.resources.kind import CustomResource, InvalidResource

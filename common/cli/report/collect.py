@@ -8,13 +8,13 @@ from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from common.cli.clusters import Cluster
 from common.cli.doctor.findings import as_data
 from common.cli.doctor.operators import deployment_name, installations, installed
 from common.cli.doctor.profile import profile_of
 from common.cli.doctor.run import run_checks
 from common.cli.doctor.survey import Namespace, Survey, Unreadable, event_time, fields, name_of
 from common.cli.errors import CommandError
+from common.cli.features.cluster import Cluster
 from common.cli.report import logs
 from common.cli.report.archive import Archive, new_tar
 from common.cli.report.redaction import Redactor, without_quoted_output

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import TYPE_CHECKING, NamedTuple
 
 from common.cli.clusters import MEMBER_LABEL, is_ready
-from common.cli.status.values import mappings, seconds, value
+from common.cli.features.values import mappings, seconds, value
 
 if TYPE_CHECKING:
     from common.cli.api import Object

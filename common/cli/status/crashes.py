@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
+from common.cli.features.values import mappings, seconds, value
 from common.cli.status.state import Finding, State
-from common.cli.status.values import mappings, seconds, value
 
 if TYPE_CHECKING:
     from common.cli.api import Object

@@ -8,15 +8,16 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from common.cli.clusters import Cluster, is_ready
+from common.cli.clusters import is_ready
 from common.cli.errors import CommandError
+from common.cli.features.cluster import Cluster
+from common.cli.features.status import Facts, known, status_module
+from common.cli.features.values import mappings, value
 from common.cli.status.causes import claim_names, pod_status
 from common.cli.status.crashes import find_crashes
-from common.cli.status.facts import Facts, known, status_module
 from common.cli.status.overview import Data, Reader, Workload, summarize
 from common.cli.status.rehearsals import current_rehearsals, is_unfinished
 from common.cli.status.users import read_users
-from common.cli.status.values import mappings, value
 from common.kube.errors import ApiError
 from common.kube.resource import PVC, Resource
 

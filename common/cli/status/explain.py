@@ -8,12 +8,14 @@ from typing import TYPE_CHECKING
 
 from common.cli import reasons
 from common.cli.applications import applications
-from common.cli.clusters import Cluster, find_cluster, is_ready, list_clusters, parse_reference
+from common.cli.clusters import find_cluster, is_ready, list_clusters, parse_reference
 from common.cli.errors import CommandError
+from common.cli.features.cluster import Cluster
+from common.cli.features.status import known, status_module
+from common.cli.features.values import seconds, value
 from common.cli.status import causes
 from common.cli.status.causes import Cause, Events, event_time, is_member
 from common.cli.status.crashes import find_crashes
-from common.cli.status.facts import known, status_module
 from common.cli.status.overview import Data, Reader
 from common.cli.status.rehearsals import copy_data
 from common.cli.status.state import (
@@ -27,7 +29,6 @@ from common.cli.status.state import (
     user_state,
     warnings,
 )
-from common.cli.status.values import seconds, value
 from common.kube.errors import Forbidden
 from common.kube.resource import CORE_EVENT, JOB, POD, PVC, STATEFUL_SET
 

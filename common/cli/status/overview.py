@@ -8,12 +8,13 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from common.cli.applications import applications
-from common.cli.clusters import MEMBER_LABEL, Cluster, list_clusters, member_pods, members_among
+from common.cli.clusters import MEMBER_LABEL, list_clusters, member_pods, members_among
+from common.cli.features.cluster import Cluster
+from common.cli.features.status import status_module
+from common.cli.features.values import mappings, seconds, value
 from common.cli.status.crashes import Crashes, find_crashes
-from common.cli.status.facts import status_module
 from common.cli.status.rehearsals import copy_data
 from common.cli.status.state import Finding, cluster_state, conditions, warnings
-from common.cli.status.values import mappings, seconds, value
 from common.control.verdict import OPERATIONS
 from common.kube.errors import Forbidden
 from common.kube.resource import POD, STATEFUL_SET, Resource

@@ -6,9 +6,9 @@ from collections.abc import Iterable
 
 import msgspec
 
-from common.cli.clusters import Cluster
-from common.cli.status.facts import known
-from common.cli.status.values import value
+from common.cli.features.cluster import Cluster
+from common.cli.features.status import known
+from common.cli.features.values import value
 from common.kube.json_types import JsonDict
 from common.kube.objects import ObjectMeta
 from common.workload.rehearsal_copy import REHEARSAL_UID, is_copy

@@ -9,9 +9,9 @@ from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
 from common.cli.clusters import all_kinds
+from common.cli.features.values import seconds, value
 from common.cli.status.overview import Data
 from common.cli.status.rehearsals import copy_note
-from common.cli.status.values import seconds, value
 from common.cli.terminal import MIN_PROSE_WIDTH, Line, Part, Styled, plain, table
 from common.cli.units import duration, size
 

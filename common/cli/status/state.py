@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Literal, NamedTuple
 
-from common.cli.clusters import Cluster
-from common.cli.status.facts import status_module
-from common.cli.status.values import mappings, value
+from common.cli.features.cluster import Cluster
+from common.cli.features.status import status_module
+from common.cli.features.values import mappings, value
 from common.control.verdict import HIBERNATED, MAINTENANCE_PENDING, STANDBY, UPGRADE_REHEARSED, reports_problem
 from common.kube.json_types import JsonDict
 

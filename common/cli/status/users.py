@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from common.cli.clusters import Cluster
-from common.cli.status.facts import known
+from common.cli.features.cluster import Cluster
+from common.cli.features.status import known
+from common.cli.features.values import mappings, value
 from common.cli.status.overview import Data, Reader
 from common.cli.status.state import user_state
-from common.cli.status.values import mappings, value
 
 if TYPE_CHECKING:
     from common.cli.api import Api

@@ -10,8 +10,8 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
 from common.cli import terminal
-from common.cli.clusters import Cluster
 from common.cli.errors import CommandError
+from common.cli.features.cluster import Cluster
 from common.cli.status import render
 from common.cli.status.detail import Live, ask_pods, describe
 from common.cli.status.overview import Data, overview

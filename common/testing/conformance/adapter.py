@@ -6,7 +6,7 @@ from abc import abstractmethod
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
 
-from common.cli.applications import IN_POD_TEMPLATE, RESTARTED_AT, Application
+from common.cli.features.application import IN_POD_TEMPLATE, RESTARTED_AT, Application
 from common.control.admission import OperationType
 from common.control.operator import Operator
 from common.kube.json_types import JsonDict

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
+from common.cli.features.forecast import Edit, Forecast
 from common.cli.preview.dry_run import Outcome
 from common.cli.preview.effects import predict, prepared_operator
-from common.cli.preview.forecast import Edit, Forecast
 from common.cli.preview.worlds import Overlay, load_worlds
 from common.control.key import Key
 from common.control.plan import Refused

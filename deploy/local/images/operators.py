@@ -94,6 +94,7 @@ def _dependencies_layer(version: str) -> Layer:
 
 def _code_layer(version: str) -> Layer:
     files = [path for package in PACKAGES for path in sorted((TREE / package).rglob("*")) if _is_source(path)]
+    files.append(TREE / "pyproject.toml")  # declares the applications of the triad command
     digest = hashlib.sha256()
     for path in files:
         digest.update(f"{path.relative_to(TREE)}\0{path.stat().st_size}\0".encode() + path.read_bytes())

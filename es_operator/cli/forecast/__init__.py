@@ -7,7 +7,7 @@ import dataclasses
 import msgspec
 from msgspec.structs import replace
 
-from common.cli.preview.forecast import Edit, Forecast, Restart
+from common.cli.features.forecast import Edit, Forecast, Restart
 from common.cli.preview.retention import retention_losses
 from common.sdk import CustomResource, Reason, Refused, Window
 from common.snapshot.recovery.search import OPTIONAL_RESTORE_NOTE

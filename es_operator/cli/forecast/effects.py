@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from common.certificates.calls import Certify, RotateAuthority
-from common.cli.preview.forecast import HIBERNATION_NOTE, DataLoss, Forecast, Restart
+from common.cli.features.forecast import HIBERNATION_NOTE, DataLoss, Forecast, Restart
 from common.control.objects.storage import GrowClaim
 from common.sdk import POD, PVC, Call, Reason, format_names
 from es_operator.cli.forecast.start import Start

@@ -8,7 +8,7 @@ from itertools import takewhile
 import msgspec
 from msgspec.structs import replace
 
-from common.cli.preview.forecast import Forecast, unknown_effect
+from common.cli.features.forecast import Forecast, unknown_effect
 from common.cli.revisions import Template, is_equivalent
 from common.kube.objects import Deployment
 from common.operations.hibernation import hibernation_blocker

@@ -10,8 +10,8 @@ import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.cli.preview.forecast import Edit
-from common.cli.preview.resizes import predict_resizes
+from common.cli.features.forecast import Edit
+from common.cli.features.resizes import predict_resizes
 from common.cli.revisions import Template
 from common.control.spec import accepted_spec
 from common.kube.resource import DEPLOYMENT

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from common.certificates.calls import Certify, RotateAuthority
-from common.cli.preview.forecast import DataLoss, Forecast, Restart
+from common.cli.features.forecast import DataLoss, Forecast, Restart
 from common.control.objects.storage import GrowClaim
 from common.sdk import POD, PVC, STATEFUL_SET, Apply, Delete, Step
 from etcd_operator.cli.dry_run.known_calls import CertificateCall, InertCall, KnownCall, MembershipCall

@@ -5,7 +5,7 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.certificates.calls import PublishAuthority, TlsCall
-from common.cli.preview.forecast import Forecast, unknown_effect
+from common.cli.features.forecast import Forecast, unknown_effect
 from common.control.objects.storage import AnnotateClaim
 from common.control.plan import refused_plan
 from common.sdk import Action, Apply, Call, Delete, Plan, Reason, Refused

@@ -10,10 +10,10 @@ from functools import cached_property
 
 from msgspec.structs import replace
 
-from common.cli.clusters import Cluster
 from common.cli.doctor.findings import Finding, some
 from common.cli.doctor.operators import deployment_name, installations
 from common.cli.doctor.survey import Namespace, Survey, Unreadable, guarded
+from common.cli.features.cluster import Cluster
 from prom_operator.api.v1 import KIND
 from prom_operator.cli import APPLICATION
 from prom_operator.cli.monitoring.gaps import gaps

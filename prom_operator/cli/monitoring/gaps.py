@@ -5,9 +5,9 @@ from __future__ import annotations
 import shlex
 from collections.abc import Iterator
 
-from common.cli.clusters import Cluster
 from common.cli.doctor.findings import Finding
-from common.cli.status.values import value
+from common.cli.features.cluster import Cluster
+from common.cli.features.values import value
 from common.kube.resource import NAMESPACE
 from common.sdk import CustomResource
 from prom_operator.api.shared import LabelSelector

@@ -7,11 +7,11 @@ from dataclasses import dataclass
 from functools import cache, cached_property
 from typing import TYPE_CHECKING
 
-from common.cli.clusters import Cluster
 from common.cli.doctor.operators import Installation
 from common.cli.doctor.profile import profile_of
 from common.cli.doctor.survey import Namespace, Survey, containers, name_of, owns
-from common.cli.status.values import mappings, value
+from common.cli.features.cluster import Cluster
+from common.cli.features.values import mappings, value
 from common.kube import resource as kinds
 from common.resources.decode import decode
 from common.sdk import CustomResource, Kind

@@ -9,13 +9,13 @@ from collections.abc import Iterator
 from functools import cache, cached_property
 from typing import TYPE_CHECKING
 
-from common.cli.clusters import Cluster
 from common.cli.connection.resource import resource_in_effect
 from common.cli.doctor.findings import Check, Finding
 from common.cli.doctor.permissions import Account, Permission, denied, describe, where
 from common.cli.doctor.survey import Survey, Unreadable
 from common.cli.errors import CommandError
-from common.cli.status.values import mappings, value
+from common.cli.features.cluster import Cluster
+from common.cli.features.values import mappings, value
 from common.kube import resource as kinds
 from common.sdk import CustomResource, Version
 from prom_operator.api.v1 import KIND, PrometheusSpec

@@ -12,8 +12,8 @@ from concurrent.futures import ProcessPoolExecutor
 from contextlib import redirect_stderr, redirect_stdout
 from pathlib import Path
 
-from common.cli.applications import PACKAGES
 from common.cli.main import main
+from tests.support.cli.imports import PACKAGES
 
 PRELOADED = [
     __name__,

@@ -6,7 +6,7 @@ from dataclasses import replace
 from unittest.mock import patch
 from urllib.parse import urlsplit
 
-from common.cli.applications import RESTARTED_AT
+from common.cli.features.application import RESTARTED_AT
 from common.control.admission import OperationType as Type
 from common.kube.resource import NODE, POD, PVC, STATEFUL_SET
 from common.operations.api import HIBERNATED_ANNOTATION, REBALANCING_ANNOTATION, WINDOWS_ANNOTATION

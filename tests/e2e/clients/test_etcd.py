@@ -6,7 +6,7 @@ from contextlib import closing
 import grpc
 import pytest
 
-from common.cli.applications import RESTARTED_AT
+from common.cli.features.application import RESTARTED_AT
 from deploy.install.waiting import State, eventually
 from deploy.local import containerd, settings
 from tests.e2e.certificates.cert_manager import await_served

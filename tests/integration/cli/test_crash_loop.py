@@ -9,9 +9,9 @@ from common.cli.api import Api
 from common.cli.applications import applications
 from common.cli.doctor.run import run_checks
 from common.cli.doctor.survey import Survey
+from common.cli.features.status import Facts
 from common.cli.status.detail import Live, describe
 from common.cli.status.explain import explain
-from common.cli.status.facts import Facts
 from common.cli.status.overview import overview
 from common.control.condition import timestamp
 from common.kube.config import load_client_config

@@ -12,12 +12,11 @@ from contextlib import closing, contextmanager, suppress
 import pytest
 
 from common.cli.api import Api
-from common.cli.applications import PACKAGES
 from common.cli.clusters import parse_reference
 from common.cli.status import watch
 from common.kube.config import load_client_config
 from tests.support.cli import Triad, samples
-from tests.support.cli.imports import operator_modules
+from tests.support.cli.imports import PACKAGES, operator_modules
 from tests.support.relay import ApiServerRelay
 from tests.support.waiting import eventually
 

@@ -9,7 +9,7 @@ import time
 import msgspec
 import pytest
 
-from common.cli.backup.model import Place, RestoreRequest, Subject
+from common.cli.features.backup import Place, RestoreRequest, Subject
 from common.snapshot.api import Destination
 from common.snapshot.failure import Failure
 from common.snapshot.formats.listing import from_log

@@ -3,9 +3,10 @@
 import subprocess
 import sys
 
-from common.cli.applications import PACKAGES
+from common.cli.applications import applications
 from tests.support.cli import ROOT
 
+PACKAGES = tuple(application.package for application in applications())
 SCRIPT = "import sys; from common.cli.main import main; assert not main(sys.argv[1:]); print('\\0', *sys.modules)"
 
 

@@ -6,7 +6,8 @@ from pathlib import Path
 
 import yaml
 
-from common.cli.clusters import Cluster, parse_reference
+from common.cli.clusters import parse_reference
+from common.cli.features.cluster import Cluster
 
 CREATED = "2026-12-26T13:44:21Z"
 

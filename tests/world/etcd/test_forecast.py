@@ -5,7 +5,7 @@ import random
 
 import pytest
 
-from common.cli.preview.forecast import Edit
+from common.cli.features.forecast import Edit
 from common.control.operator import World
 from common.kube.resource import POD, PVC
 from etcd_operator.api import v1

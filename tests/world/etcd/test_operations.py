@@ -5,8 +5,8 @@ import itertools
 import pytest
 
 from common.cli.applications import applications
+from common.cli.features.forecast import Edit
 from common.cli.preview.effects import predict
-from common.cli.preview.forecast import Edit
 from common.kube.resource import POD, PVC, STATEFUL_SET
 from etcd_operator.operator import OPERATOR
 from tests.support.simulation.etcd.scenario import ETCD

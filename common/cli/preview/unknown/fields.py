@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
 
+from common.cli.features.values import value
 from common.cli.preview.coverage import flux_owner
 from common.cli.preview.unknown.syntax import Variables, is_encrypted, may_be_literal
-from common.cli.status.values import value
 from common.kube.json_types import JsonDict
 from common.resources.validate import FieldPath
 

@@ -8,8 +8,8 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from typing import Any
 
+from common.cli.features.values import value
 from common.cli.preview.unknown.syntax import STAND_IN, Variables, is_encrypted
-from common.cli.status.values import value
 from common.kube.json_types import JsonDict
 from common.manifests.document import Document, Finding, Position
 from common.manifests.scalars import resolve

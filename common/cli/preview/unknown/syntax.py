@@ -10,8 +10,8 @@ import re
 from collections.abc import Sequence
 from fnmatch import fnmatchcase
 
+from common.cli.features.values import value
 from common.cli.preview.coverage import FLUX_GROUP
-from common.cli.status.values import value
 from common.kube.json_types import JsonDict
 from common.resources.validate import FieldPath
 from common.workload.mounts import walk

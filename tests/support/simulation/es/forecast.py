@@ -8,7 +8,7 @@ from typing import Any
 
 import msgspec
 
-from common.cli.preview.forecast import Edit, Forecast
+from common.cli.features.forecast import Edit, Forecast
 from common.control.operator import World
 from common.kube.resource import CONTROLLER_REVISION, POD, PVC, SECRET, Resource
 from common.kube.secrets import SecretCache

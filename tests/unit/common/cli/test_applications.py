@@ -28,3 +28,16 @@ def test_malformed_names_are_usage_errors(reference):
     with pytest.raises(CommandError) as raised:
         parse_reference(reference)
     assert raised.value.exit_code == 2
+
+
+def test_the_applications_of_the_source_tree_keep_their_order():
+    assert [application.package for application in applications()] == ["etcd_operator", "es_operator", "prom_operator"]
+
+
+def test_no_registered_application_is_an_error(monkeypatch, tmp_path):
+    other_project = tmp_path / "pyproject.toml"
+    other_project.write_text('[project]\nname = "other"\n')
+    monkeypatch.setattr("common.cli.applications._PROJECT_FILE", other_project)
+    monkeypatch.setattr("importlib.metadata.entry_points", lambda group: ())
+    with pytest.raises(CommandError, match="No application is registered"):
+        applications.__wrapped__()

@@ -6,7 +6,7 @@ import zlib
 import msgspec
 import pytest
 
-from common.cli.preview.forecast import DataLoss, Edit, Forecast
+from common.cli.features.forecast import DataLoss, Edit, Forecast
 from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Apply

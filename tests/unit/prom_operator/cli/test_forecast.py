@@ -4,7 +4,7 @@ import asyncio
 
 import pytest
 
-from common.cli.preview.forecast import Edit
+from common.cli.features.forecast import Edit
 from common.control.key import Key
 from common.control.plan import Refused
 from common.kube.resource import NAMESPACE as NAMESPACES

@@ -2,9 +2,9 @@ import pytest
 
 from common.cli.applications import applications
 from common.cli.backup.flags import DestinationFlags
-from common.cli.backup.model import Place, Subject
 from common.cli.backup.places import choose_place
 from common.cli.errors import CommandError
+from common.cli.features.backup import Place, Subject
 from common.snapshot.api import Destination
 
 ETCD = applications()[0]

@@ -6,11 +6,12 @@ from pathlib import Path
 import pytest
 
 from common.cli.backup.bucket import listing_job
-from common.cli.backup.model import Place
 from common.cli.backup.subject import subject_of
 from common.cli.backup.target import choose_target
-from common.cli.clusters import Cluster, all_kinds
+from common.cli.clusters import all_kinds
 from common.cli.errors import CommandError
+from common.cli.features.backup import Place
+from common.cli.features.cluster import Cluster
 from common.manifests.check import check
 from common.manifests.document import Document, Position
 from common.manifests.read import read_manifests

@@ -4,8 +4,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from common.cli.clusters import Cluster
 from common.cli.doctor.operators import Installation, check_kinds, judge_installation, judge_statuses, judge_version
+from common.cli.features.cluster import Cluster
 from common.cli.status.causes import Events, pod_causes
 from common.control.condition import epoch
 from etcd_operator.cli import APPLICATION

@@ -2,8 +2,9 @@
 
 import pytest
 
-from common.cli.clusters import Cluster, parse_reference
+from common.cli.clusters import parse_reference
 from common.cli.doctor.secrets import secret_references
+from common.cli.features.cluster import Cluster
 
 SCHEDULE = {"name": "daily", "schedule": "@daily", "destination": {"bucket": "backups", "secretName": "s3"}}
 PROMETHEUS = {

@@ -1,7 +1,7 @@
 import pytest
 
 from common.cli.commands.plan import GATE_NAMES
-from common.cli.preview.forecast import DataLoss, Forecast, Resize, Restart
+from common.cli.features.forecast import DataLoss, Forecast, Resize, Restart
 from common.cli.preview.result import GATES, INPUT_GATES, Preview, matched_gates
 from common.control.plan import Reason
 

@@ -3,7 +3,7 @@
 import pytest
 from msgspec.structs import replace
 
-from common.cli.preview.forecast import DataLoss, Forecast, Restart
+from common.cli.features.forecast import DataLoss, Forecast, Restart
 from common.cli.preview.result import Preview, Rejection, Report
 from common.cli.preview.review import MARKER, MAX_COMMENT_LENGTH, markdown, workflow_commands
 from common.manifests.document import Finding

@@ -35,6 +35,11 @@ def test_a_registered_application_is_planned_and_validated(plan):
     assert "priority" in done.stdout + done.stderr
 
 
+def test_installed_entry_points_of_triad_are_not_duplicates_of_those_in_the_source_tree(plan):
+    entries = [f"cache = {MODULE}:CACHE", "etcd = etcd_operator.cli:APPLICATION"]
+    assert "Skipping" not in plan(entries, "CacheCluster", {"version": "1"}).stderr
+
+
 def test_a_broken_entry_point_is_reported_and_disables_no_other(plan):
     entries = [
         f"cache = {MODULE}:CACHE",

@@ -1,7 +1,7 @@
 import pytest
 
+from common.cli.features.values import seconds
 from common.cli.status.causes import Events, claim_causes, connection_causes, creation_causes, denials, pod_causes
-from common.cli.status.values import seconds
 
 NOW = seconds("2027-01-01T12:00:00Z")
 METADATA = {"name": "db-0", "namespace": "shop", "uid": "u"}

@@ -1,8 +1,8 @@
 import pytest
 
+from common.cli.features.values import seconds
 from common.cli.status.crashes import find_crashes
 from common.cli.status.state import State
-from common.cli.status.values import seconds
 
 EXITED = "2027-01-01T12:00:00Z"
 KILLED = {"reason": "OOMKilled", "exitCode": 137}

@@ -1,11 +1,11 @@
 import pytest
 
+from common.cli.features.values import seconds
 from common.cli.status.causes import Events
 from common.cli.status.explain import blocker_data
 from common.cli.status.overview import summarize
 from common.cli.status.render import detail_lines, overview_lines, why_lines
 from common.cli.status.state import cluster_state
-from common.cli.status.values import seconds
 from common.cli.terminal import plain
 from etcd_operator.cli.status import facts
 from tests.support.cli.samples import CREATED, sample

@@ -5,7 +5,7 @@ import dataclasses
 import pytest
 from msgspec.structs import replace
 
-from common.cli.preview.forecast import Forecast
+from common.cli.features.forecast import Forecast
 from common.cli.registered.forecast import Forecaster
 from common.control.admission import OperationStatus
 from common.control.admission import OperationType as Type

@@ -8,7 +8,7 @@ from typing import Any
 import msgspec
 import pytest
 
-from common.cli.backup.model import Place, RestoreRequest
+from common.cli.features.backup import Place, RestoreRequest
 from common.control.plan import Plan
 from common.snapshot.api import Destination
 from common.snapshot.formats.listing import StoredSnapshot

@@ -5,7 +5,7 @@ import asyncio
 import msgspec
 import pytest
 
-from common.cli.preview.forecast import Edit
+from common.cli.features.forecast import Edit
 from common.control.plan import Delete
 from common.kube.resource import POD
 from common.operations.balance import ANNOTATION

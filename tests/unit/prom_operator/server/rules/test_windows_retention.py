@@ -5,8 +5,8 @@ import asyncio
 import pytest
 
 from common.cli.applications import applications
+from common.cli.features.forecast import Edit
 from common.cli.preview.effects import predict
-from common.cli.preview.forecast import Edit
 from common.control.plan import Delete
 from prom_operator.server.names import RETAINED_ANNOTATION
 from tests.support.prom.deployed import CLOSED, STORAGE, Deployed, actions, condition

@@ -10,8 +10,8 @@ from typing import Any
 import msgspec
 
 from common.cli.api import Api, Object
-from common.cli.applications import Application, ClusterKind
-from common.cli.clusters import Cluster
+from common.cli.features.application import Application, ClusterKind
+from common.cli.features.cluster import Cluster
 from common.manifests.document import Document
 from common.resources.kind import CustomResource, Kind
 from common.snapshot.api import CopySchedule, Destination

@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING, NamedTuple, Protocol
 
 if TYPE_CHECKING:
     from common.cli.api import Api, Object
-    from common.cli.applications import ClusterKind
-    from common.cli.clusters import Cluster
+    from common.cli.features.application import ClusterKind
+    from common.cli.features.cluster import Cluster
 
 
 class Summary(NamedTuple):

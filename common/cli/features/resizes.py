@@ -6,7 +6,7 @@ from collections.abc import Collection, Mapping
 
 from msgspec.structs import replace
 
-from common.cli.preview.forecast import Edit, Forecast, Resize
+from common.cli.features.forecast import Edit, Forecast, Resize
 from common.cli.revisions import Template, is_equivalent
 from common.kube.json_types import JsonDict
 from common.kube.quantity import QuantityError

@@ -1,12 +1,24 @@
 # `make` lists the targets. They use the cluster in KUBECONFIG if it is set, and otherwise start a local cluster.
-PYTHON3 ?= python3
-SHELL := bash
-.SHELLFLAGS := -euo pipefail -c
+# This file also works with GNU make 3.81 and bash 3.2, which macOS has. That make ignores .SHELLFLAGS.
+SHELL := bash -euo pipefail
 .DEFAULT_GOAL := help
 .DELETE_ON_ERROR:
 
 VENV := .venv
 BIN := $(VENV)/bin
+
+# Succeeds if the interpreter $(1) is Python 3.$(2) or later.
+is_python = $(1) -c 'import sys; sys.exit(sys.version_info < (3, $(2)))' 2>/dev/null
+PYTHONS := python3 python3.11 python3.12 python3.13 python3.14 python3.15 $(abspath $(BIN))/python
+ifndef PYTHON3
+PYTHON3 := $(shell for python in $(PYTHONS); do if $(call is_python,$$python,11); then echo $$python; exit; fi; done; echo python3)
+endif
+export PYTHON3
+NO_PYTHON := Python 3.11 or later is required. Install it on the PATH, or select it with PYTHON3=/path/to/python3.
+require_python = $(call is_python,$(PYTHON3),$(1)) || { echo "$(NO_PYTHON)" >&2; exit 1; }
+# The prerequisite checks run on Python 3.9 too, so that they can list it with the other problems.
+CHECK = $(call require_python,9); $(PYTHON3) -m
+
 LOCK := $(firstword $(shell cksum requirements/dev.lock))
 INSTALLED := $(VENV)/.installed-$(LOCK)
 OUT := .out
@@ -62,13 +74,17 @@ include deploy/local/local.mk
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z][a-z0-9-]*:.*## / {printf "  %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
+.PHONY: python
+python:
+	@$(call require_python,11)
+
 .PHONY: venv
 venv: $(INSTALLED) ## Create .venv with the locked dependencies
 
 # Creates the virtual environment that contains the marker $@. $(1): its lock file.
 # The marker's name contains the lock file's checksum, so pip runs only when the lock file changes.
 define locked_venv
-@$(PYTHON3) -c 'import sys; sys.exit(sys.version_info < (3, 11) and "Python 3.11 or later is required. Select an interpreter with PYTHON3=...")'
+@$(call require_python,11)
 @$(PYTHON3) -c 'import ensurepip' 2>/dev/null || { echo "python3 cannot create virtual environments. Run: apt-get install python3-venv" >&2; exit 1; }
 @echo "Installing the locked dependencies into $(@D)" >&2
 @test -x $(@D)/bin/python || $(PYTHON3) -m venv $(@D)
@@ -113,7 +129,7 @@ site-serve: $(SITE_INSTALLED) ## Serve the manual on http://127.0.0.1:8000 (PORT
 	$(SITE) serve 127.0.0.1:$(PORT)
 
 .PHONY: version
-version: ## Copy the version in common/version.py into the chart, the manifests and the docs
+version: python ## Copy the version in common/version.py into the chart, the manifests and the docs
 	@$(PYTHON3) -m deploy.version
 
 # Runs tests that need no cluster, network or downloaded program.
@@ -154,8 +170,12 @@ endef
 # Downloads and builds the programs of the integration tests, and prints their names. The tests can get no others.
 TEST_PROGRAMS := $(BIN)/python -m tests.integration.programs
 
-.PHONY: test-programs
-test-programs: venv
+.PHONY: preflight-test test-programs
+preflight-test:
+	@$(CHECK) tests.prerequisites $(if $(filter integration,$(MAKECMDGOALS)),integration,test)
+
+test-programs: preflight-test
+	@$(MAKE) -s --no-print-directory venv
 	@$(TEST_PROGRAMS) >/dev/null
 
 .PHONY: integration
@@ -175,7 +195,8 @@ parity-record: venv ## Record the output of prometheus-operator for tests/parity
 	@$(call on_control_plane,$(PARITY),$(BIN)/python -m tests.parity record && $(BIN)/python -m tests.parity.alertmanager)
 
 .PHONY: test test-unit test-overlapped test-conformance
-test: test-programs test-unit test-overlapped ## Run the unit and integration tests, with all their set-up
+test: preflight-test ## Run the unit tests, then set up and run the integration tests
+	@$(MAKE) --no-print-directory -j 1 test-unit test-overlapped
 
 test-unit: venv
 	$(OFFLINE_PYTEST) tests/unit tests/world
@@ -195,14 +216,20 @@ push: ## Build the Dockerfile and push it as IMAGE (PLATFORMS, BASE_IMAGE, BUILD
 
 .PHONY: preflight-install preflight-demo
 preflight-install preflight-demo: preflight-%:
-	@$(PYTHON3) -m deploy.install.preflight $*
+	@$(CHECK) deploy.install.preflight $* >/dev/null
 
 .PHONY: install
-install: preflight-install venv ## Install the three operators; set IMAGE for your own cluster
+install: preflight-install ## Install the three operators; set IMAGE for your own cluster
+	@$(MAKE) -s --no-print-directory venv
 	$(BIN)/python -m deploy.install
 
-.PHONY: demo
-demo: preflight-demo venv ## Create, scale, snapshot and restore each application; ARGS=--full adds upgrades and recovery
+.PHONY: demo run-demo
+demo: ## Create, scale, snapshot and restore each application (ARGS=--full adds upgrades and recovery; DEMO_ON=local or kind)
+	@export DEMO_STARTED=$$(date +%s); \
+	place=$$($(CHECK) deploy.install.preflight demo $(ARGS)); \
+	$(MAKE) --no-print-directory run-demo DEMO_ON=$$place
+
+run-demo: venv
 	@$(BIN)/python -m deploy.demo $(ARGS)
 
 # Runs pytest on a new local cluster, whatever KUBECONFIG says, and removes it. $(1): its images, $(2): the tests.
@@ -292,7 +319,7 @@ bench: venv ## Run the benchmarks on new local clusters, and print JSON with eac
 	@$(BIN)/python -m tests.bench $(ARGS)
 
 .PHONY: lock
-lock: ## Regenerate the lock files from pyproject.toml (needs uv)
+lock: python ## Regenerate the lock files from pyproject.toml (needs uv)
 	uv pip compile --quiet --upgrade --generate-hashes --no-emit-index-url --no-annotate --python-version 3.11 --universal pyproject.toml -o requirements/runtime.lock
 	uv pip compile --quiet --upgrade --generate-hashes --no-emit-index-url --no-annotate --python-version 3.11 --universal --extra dev -c requirements/runtime.lock pyproject.toml -o requirements/dev.lock
 	$(PYTHON3) -c 'import tomllib; print(*tomllib.load(open("pyproject.toml", "rb"))["project"]["optional-dependencies"]["docs"], sep="\n")' | \

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import argparse
+import os
 import shlex
 import sys
 import time
@@ -18,20 +19,21 @@ from deploy.demo.full import FullDemo
 from deploy.demo.script import Demo, Step
 from deploy.demo.short import ShortDemo
 from deploy.demo.tour import TIMEOUT_SECONDS
+from deploy.install import preflight
 from deploy.install.cluster import Cluster
 from deploy.install.images import compiling
 from deploy.install.kubeconfig import kubeconfig
 from deploy.local import settings
+from deploy.local.kind import KindCluster
+from deploy.local.shell import Trouble
 
 
 def main() -> int:
     """Run the steps in order, then print a summary."""
     options = _parser().parse_args()
     console = Console()
-    title = "Use the cluster in KUBECONFIG" if settings.given_kubeconfig() else "Start a local cluster"
-    _print_heading(console, f"1. {title}")
     started = time.monotonic()
-    cluster = Cluster(kubeconfig(images=False))
+    cluster = Cluster(_start_cluster(console))
     rows = [("cluster", "up", time.monotonic() - started)]
     write_scripts()
     demo: Demo
@@ -51,6 +53,30 @@ def main() -> int:
     _print_summary(console, rows, time.monotonic() - started)
     _print_hints(demo)
     return 0
+
+
+def _start_cluster(console: Console) -> str:
+    """Start the cluster that `make demo` has chosen, and return its kubeconfig path."""
+    if os.environ.get(preflight.VARIABLE) != preflight.KIND:
+        title = "Use the cluster in KUBECONFIG" if settings.given_kubeconfig() else "Start a local cluster"
+        _print_heading(console, f"1. {title}")
+        return kubeconfig(images=False)
+    _print_heading(console, "1. Start a kind cluster, and load the operator image")
+    kind = KindCluster.chosen()
+    path = kind.up()
+    console.print(_removal_hint(str(path)), highlight=False)
+    if not os.environ.get("IMAGE"):
+        os.environ["IMAGE"] = kind.load_operators()
+    return str(path)
+
+
+def _removal_hint(kubeconfig: str) -> str:
+    """How to delete the cluster, or an empty string if it is the user's own."""
+    if instance := settings.instance_of(kubeconfig):
+        return f"To delete the cluster: make cluster-down CLUSTER={instance.name}"
+    if kubeconfig == str(KindCluster.chosen().kubeconfig):
+        return f"To delete the cluster: make cluster-down CLUSTER={settings.instance_name()}"
+    return ""
 
 
 def _parser() -> argparse.ArgumentParser:
@@ -88,8 +114,8 @@ def _print_hints(demo: Demo) -> None:
     demo.say("\nEverything keeps running. Try these commands:")
     for line in (_exports(demo), *demo.hints()):
         demo.say(f"  {line}")
-    if instance := settings.instance_of(demo.cluster.kubeconfig):
-        demo.say(f"To delete the cluster: make cluster-down CLUSTER={instance.name}")
+    if hint := _removal_hint(demo.cluster.kubeconfig):
+        demo.say(hint)
 
 
 def _report_failure(demo: Demo, problem: str) -> int:
@@ -115,5 +141,5 @@ if __name__ == "__main__":
         sys.exit(main())
     except CalledProcessError as failed:  # the build has printed its own error
         sys.exit(failed.returncode)
-    except ConfigError as error:
+    except (ConfigError, Trouble) as error:
         sys.exit(str(error))

@@ -7,9 +7,9 @@ import shutil
 import tempfile
 from pathlib import Path
 
-from . import declared
+from . import declared, toolchains
 from .settings import cache_folder, locked
-from .shell import Trouble, run
+from .shell import run
 
 NAME = "azurite"
 PACKAGE = Path(__file__).with_name("azurite_package")
@@ -18,14 +18,13 @@ FLAGS = ("--disableTelemetry", "--skipApiVersionCheck", "--disableProductStyleUr
 
 
 def fetch() -> Path:
-    """Return the folder that contains PROGRAM, and download the locked packages on first use."""
+    """Return the folder that contains PROGRAM, download the locked packages on first use, and provide `node`."""
     declared.check(NAME)
+    toolchains.NODE.provide()
     digest = hashlib.sha256((PACKAGE / "package-lock.json").read_bytes()).hexdigest()[:16]
     folder = cache_folder() / "prebuilt" / f"{NAME}-{digest}"
     with locked(NAME, cache_folder() / "locks"):
         if not folder.is_dir():
-            if not shutil.which("npm"):
-                raise Trouble("Azurite comes from npm: install Node.js 20 or later")
             folder.parent.mkdir(parents=True, exist_ok=True)
             with tempfile.TemporaryDirectory(prefix=".", dir=folder.parent) as scratch:
                 copy = Path(shutil.copytree(PACKAGE, Path(scratch, NAME)))

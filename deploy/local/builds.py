@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from functools import cache, partial
 from pathlib import Path
 
-from . import conda, declared
+from . import conda, declared, toolchains
 from .progress import Schedule, say
 from .settings import KUBERNETES_RELEASES, MODULES, cache_folder, locked
 from .shell import Trouble, run
@@ -169,9 +169,7 @@ _GARBAGE = {"GOGC": "800", "GOMEMLIMIT": "3GiB"}
 @cache
 def go_version() -> str:
     """Return the compiler version, such as `go1.26.8`."""
-    if not shutil.which("go"):
-        raise Trouble("Go is not installed; the local cluster's programs are built with it (1.26 or later)")
-    return run(["go", "env", "GOVERSION"]).strip()
+    return toolchains.go_version()
 
 
 def build_all(requested: Iterable[Build]) -> None:
@@ -235,6 +233,7 @@ def _sources(build: Build) -> Iterator[tuple[Path, tuple[str, ...]]]:
 
 def _build(build: Build) -> None:
     """Build in a temporary directory and rename it, so that an interrupted build never looks complete."""
+    toolchains.GO.provide()
     parent = build.output.parent
     parent.mkdir(parents=True, exist_ok=True)
     prefix = f".{build.module}+"  # with a hyphen, it would also match running builds of other releases

@@ -13,6 +13,7 @@ from .builds import EVERYDAY, build_all
 from .check import check
 from .down import down
 from .images import catalogue
+from .kind import KindCluster
 from .progress import say
 from .settings import Host, Instance
 from .shell import Trouble
@@ -102,7 +103,7 @@ def _run(options: argparse.Namespace) -> int:
             print(_user_kubeconfig() or up(chosen_parts(), chosen_nodes()))
         case "down":
             for each in [instance.name for instance in settings.every()] if options.all else [name]:
-                down(each)
+                _down(each)
         case "status":
             return _status()
         case "check":
@@ -119,6 +120,17 @@ def _run(options: argparse.Namespace) -> int:
         case "kubeconfig":
             print(_user_kubeconfig() or _existing_instance(name).kubeconfig)
     return 0
+
+
+def _down(name: str) -> None:
+    """Delete the local cluster of this name, and the kind cluster that the demo created in its place."""
+    kind = KindCluster.of(name)
+    if not kind.is_owned():
+        down(name)
+        return
+    kind.down()
+    if settings.find(name):
+        down(name)
 
 
 def _exec(command: str, argv: Sequence[str]) -> int:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import shutil
 
 from . import cgroups, disks, network, node, settings
@@ -11,6 +12,9 @@ from .settings import Instance
 
 def down(name: str) -> None:
     """Stop the instance and delete its directory. This is a no-op if it does not exist."""
+    if os.geteuid() != 0 and not settings.find(name):  # only root can take the lock
+        say(f"cluster {name}: not found")
+        return
     with settings.locked(name):
         instance = settings.find(name)
         if not instance:

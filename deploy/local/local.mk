@@ -1,22 +1,21 @@
 # Targets for the local cluster. CLUSTER selects a cluster by name (default: triad). PARTS=control-plane omits the node,
 # and NODES=3 starts three workers and a control plane node. If KUBECONFIG is set, no cluster is started.
-PYTHON3 ?= python3
 
 .PHONY: cluster cluster-down cluster-status image programs
 
-cluster: ## Start a local cluster and print its kubeconfig path (CLUSTER, PROFILE, KUBERNETES, NODES, PARTS, IMAGES)
+cluster: python ## Start a local cluster and print its kubeconfig path (CLUSTER, PROFILE, KUBERNETES, NODES, PARTS, IMAGES)
 	@$(PYTHON3) -m deploy.local up
 
-cluster-down: ## Stop the local cluster and delete its state
+cluster-down: python ## Delete the local cluster, or the demo's kind cluster
 	@$(PYTHON3) -m deploy.local down
 
-programs: ## Build the binaries for clusters and tests in advance; other targets build them on demand
+programs: python ## Build the binaries for clusters and tests in advance; other targets build them on demand
 	@$(PYTHON3) -m deploy.local build
 
-image: ## Build the operator image from this checkout and load it into the local cluster
+image: python ## Build the operator image from this checkout and load it into the local cluster
 	@$(PYTHON3) -m deploy.local images operators
 
-cluster-status: ## List the components of the local clusters and their logs
+cluster-status: python ## List the components of the local clusters and their logs
 	@$(PYTHON3) -m deploy.local status
 
 .PHONY: nodes-test

@@ -11,6 +11,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from ipaddress import IPv4Address, IPv4Network
 from pathlib import Path
+from typing import Union
 
 from .shell import Trouble
 
@@ -38,6 +39,11 @@ def cache_folder() -> Path:
 def state_root() -> Path:
     """Return the parent of all instance directories. It holds containerd's overlays, so it cannot be on overlayfs."""
     return Path(os.environ.get("TRIAD_STATE") or "/var/lib/triad")
+
+
+def kind_root() -> Path:
+    """Return the parent of the kind clusters' directories, which a user without root can write to."""
+    return Path(os.environ.get("XDG_STATE_HOME") or "~/.local/state").expanduser() / "triad" / "kind"
 
 
 @dataclass(frozen=True)
@@ -183,7 +189,7 @@ class Worker:
         return IPv4Network((self.cluster.worker_network[256 * self.slot], 24))
 
 
-Host = Instance | Worker
+Host = Union[Instance, Worker]  # noqa: UP007  # the prerequisite checks import this on Python 3.9
 """Has its own namespaces, control group and folder, and can run a kubelet."""
 
 
@@ -259,9 +265,12 @@ def instance_of(kubeconfig: str) -> Instance | None:
 
 
 def given_kubeconfig() -> str | None:
-    """$KUBECONFIG, unless it is left over from a local cluster that was taken down."""
+    """$KUBECONFIG, unless it is left over from a local cluster or the demo's kind cluster that was taken down."""
     path = os.environ.get("KUBECONFIG")
-    if not path or (Path(path).is_relative_to(state_root()) and not any(map(os.path.exists, path.split(os.pathsep)))):
+    if not path:
+        return None
+    is_generated = any(Path(path).is_relative_to(root) for root in (state_root(), kind_root()))
+    if is_generated and not any(map(os.path.exists, path.split(os.pathsep))):
         return None
     return path
 

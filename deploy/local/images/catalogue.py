@@ -38,6 +38,8 @@ DEFAULT = (
     "alertmanager",
     "config-reloader",
 )
+DEMO_LATER = ("config-reloader", "etcd-3.6.16")
+"""The images that the default demo compiles in the background, once its first cluster is ready."""
 
 
 def chosen() -> list[str]:

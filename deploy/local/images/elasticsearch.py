@@ -15,7 +15,7 @@ from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
-from .. import debian
+from .. import debian, toolchains
 from ..settings import cache_folder, locked
 from ..shell import Trouble, run, succeeds
 from .base import account_entries, certificate_entries
@@ -207,6 +207,7 @@ def downloaded(group: str, artifact: str, pinned: str, packaging: str = "zip") -
     with locked("downloads", cache_folder() / "locks"):
         if not path.exists() or file_digest(path) != pinned:
             folder.mkdir(parents=True, exist_ok=True)
+            toolchains.MAVEN.provide()
             coordinates = f"-Dartifact={group}:{artifact}:{packaging}"
             run(["mvn", "-q", "-B", "dependency:copy", coordinates, f"-DoutputDirectory={folder}"], timeout=900)
             if (digest := file_digest(path)) != pinned:

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import re
 import tempfile
 import zipfile
 from pathlib import Path
 
-from ..shell import Trouble, run
+from .. import toolchains
+from ..shell import run
 
 OPENSEARCH = "opensearch"
 RELEASE = 17  # the Java release; every server since 7.17 runs on it
@@ -66,9 +68,12 @@ def compile_plugin(sources: Path, classname: str, server: Path, version: str, pr
 
 def _compiler() -> Path:
     """Return the newest javac, because a server may target a newer Java than this machine's default."""
-    found = {path.resolve() for path in Path("/usr/lib/jvm").glob("*/bin/javac")}
-    if not found:
-        raise Trouble(
-            "No Java compiler is installed. The Elasticsearch image needs one: install openjdk-17-jdk-headless."
-        )
-    return max(found, key=lambda path: int("".join(c for c in path.parents[1].name if c.isdigit())[:2] or 0))
+    toolchains.JDK.provide()
+    return max(toolchains.java_compilers(), key=_release)
+
+
+def _release(compiler: Path) -> int:
+    """Return the Java release from the JDK's own record, or 0 if it has none."""
+    record = compiler.parents[1] / "release"
+    found = re.search(r'JAVA_VERSION="(\d+)', record.read_text()) if record.exists() else None
+    return int(found[1]) if found else 0

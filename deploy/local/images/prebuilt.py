@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from .. import azurite as azurite_package
-from .. import debian, tools
+from .. import debian, toolchains, tools
 from ..shell import Trouble, run
 from .base import account_entries, static_layer
 from .oci import Entry, Image, folder_entries
@@ -44,13 +44,18 @@ def minio() -> Image:
 
 
 def azurite() -> Image:
-    """Build an image with Azurite's blob service and this machine's Node.js."""
+    """Build an image with Azurite's blob service and the Node.js that the tests use."""
     package = azurite_package.fetch()
 
     def entries(scratch: Path) -> Iterator[Entry]:
         yield from folder_entries(debian.unpack(("libstdc++6",), scratch), "")
         yield from account_entries()
-        yield Entry("usr/bin/node", debian.installed_program("node"))
+        node = debian.installed_program("node")
+        if node.is_relative_to(toolchains.NODE.folder.resolve()):  # it links to the libraries of its environment
+            yield from folder_entries(node.parents[1], "opt/node")
+            yield Entry("usr/bin/node", link="/opt/node/bin/node")
+        else:
+            yield Entry("usr/bin/node", node)
         yield from folder_entries(package, "opt/azurite")
 
     command = ("/usr/bin/node", f"/opt/azurite/{azurite_package.PROGRAM}", *azurite_package.FLAGS)

@@ -17,6 +17,7 @@ def modules(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     monkeypatch.setenv(declared.VARIABLE, "thing thing=1")
     monkeypatch.setattr(builds, "MODULES", tmp_path)
     monkeypatch.setattr(builds, "go_version", lambda: "go1.0")
+    monkeypatch.setattr(builds.toolchains.Toolchain, "provide", lambda _: None)
     (tmp_path / "thing").mkdir()
     (tmp_path / "thing" / "go.mod").write_text("module x")
     return tmp_path / "thing"

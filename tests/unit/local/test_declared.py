@@ -43,7 +43,10 @@ def test_program_that_only_a_node_installs_is_refused(tmp_path):
     assert b"Trouble: `make test` does not set up busybox" in done.stdout
 
 
-def test_make_test_sets_up_its_programs_before_the_first_test():
+def test_make_test_runs_the_unit_tests_between_its_checks_and_its_downloads():
     planned = subprocess.check_output(["make", "--dry-run", "test"], cwd=TREE, text=True)
-    assert "-m tests.integration.programs" in planned.partition("-m pytest")[0]
+    before, _, after = planned.partition(" tests/unit ")
+    assert "-m tests.prerequisites" in before.splitlines()[0]
+    assert "tests.integration.programs" not in before
+    assert "-m tests.integration.programs" in after.partition("-m pytest")[0]
     assert planned.count(f"{declared.VARIABLE}=") == 3, "for the unit, integration and conformance tests"

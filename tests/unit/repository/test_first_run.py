@@ -2,13 +2,11 @@
 
 import json
 import os
-import platform
 import subprocess
 import sys
 
 import pytest
 
-from deploy.install import preflight
 from deploy.install.cluster import api_client, manifests_of
 from deploy.install.images import with_image
 from deploy.install.kubeconfig import ROOT
@@ -52,19 +50,6 @@ def test_unusable_kubeconfig_is_reported_in_one_line(module, content, remedy, tm
 @pytest.mark.parametrize("image", ["", "triad", "/triad:1", "https://localhost/triad", "localhost/a b"])
 def test_push_needs_a_repository(image):
     assert "Set IMAGE to" in refusal("push", f"IMAGE={image}", BUILDER="none")
-
-
-@pytest.mark.parametrize(
-    ("system", "distribution", "uid", "needed"),
-    [("Linux", "debian", 1000, "root"), ("Linux", "ubuntu", 0, "Debian"), ("Darwin", "", 0, "Debian")],
-)
-def test_unsupported_machine_is_sent_to_kind(monkeypatch, system, distribution, uid, needed):
-    monkeypatch.delenv("KUBECONFIG", raising=False)
-    monkeypatch.setattr(platform, "system", lambda: system)
-    monkeypatch.setattr(platform, "freedesktop_os_release", lambda: {"ID": distribution})
-    monkeypatch.setattr(os, "geteuid", lambda: uid)
-    with pytest.raises(SystemExit, match=f"(?s)needs {needed}.*kind create cluster"):
-        preflight.check("demo")
 
 
 def test_kubeconfig_of_a_removed_local_cluster_is_ignored(monkeypatch, tmp_path):

@@ -9,9 +9,10 @@ from typing import Any
 
 from msgspec import inspect
 
-from tests.reference.markdown import codes, escape, link, table
+from tests.reference.markdown import codes, escape, link, table, table_with_details
 from tests.reference.operators import OPERATORS, Resource, Schema, element, resources
 
+COLUMNS = ("Field", "Type", "Default", "Allowed values", "Description")
 INTRODUCTION = """\
 This page lists the fields of every resource that the {name} operator registers. `python -m {package} crds` prints the
 full schemas, including string patterns and length limits, and `kubectl explain` shows them in a cluster.
@@ -101,10 +102,12 @@ def _section(heading: str, schema: Schema, homes: dict[str, str]) -> Iterator[st
     if (home := homes[_shape(schema)]) != heading:
         yield f"The fields are those of {link(home, home)}."
         return
-    yield table(("Field", "Type", "Default", "Allowed values", "Description"), _rows(schema, "", homes))
+    fields, *details = table_with_details(heading, COLUMNS, _rows(schema, "", homes))
+    yield fields
     if rules := schema.get("x-kubernetes-validations"):
         yield "The API server also enforces these rules:"
         yield "\n".join(f"- {escape(rule['message'])}" for rule in rules)
+    yield from details
 
 
 def _rows(parent: Schema, prefix: str, homes: dict[str, str]) -> Iterator[tuple[str, ...]]:

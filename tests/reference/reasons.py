@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from functools import cache
 
 from common.cli.reasons import sections
-from tests.reference.markdown import link, table
+from tests.reference.markdown import link, table_with_details
 from tests.reference.operators import OPERATORS, ROOT
 
 FILES = {package: f"{package}/cli/reasons.yaml" for package in ("common", *OPERATORS.values())}
@@ -35,7 +35,8 @@ def page() -> Iterator[str]:
     for section in (section for package in FILES for section in sections(package)):
         yield f"## {section['title']}"
         yield section.get("text", "")
-        yield table(
+        yield from table_with_details(
+            section["title"],
             (section.get("column", "Reason"), "Meaning", "What to do"),
             ((f"`{name}`", *text.partition(" | ")[::2]) for name, text in section["entries"].items()),
         )

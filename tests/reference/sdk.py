@@ -3,7 +3,7 @@
 import ast
 import re
 
-from tests.reference.markdown import codes, escape, table
+from tests.reference.markdown import codes, escape, table, table_with_details
 from tests.reference.operators import ROOT
 from tests.support.signatures import parse
 
@@ -77,7 +77,7 @@ def section(node, text):
     if isinstance(node, ast.ClassDef):
         if "StrEnum" in map(ast.unparse, node.bases):
             yield f"Values: {codes(name for name, _ in definitions(node) if name.isupper())}."
-        yield table(("Member", "Description"), members(node))
+        yield from table_with_details(node.name, ("Member", "Description"), members(node))
 
 
 def members(parent):

@@ -59,7 +59,7 @@ class ObservedCA(Struct, frozen=True, kw_only=True):
     spent_removal: str = ""
     """A value of the removal annotation that was meant for an earlier rotation."""
     lacks_schedule: bool = False
-    """Whether `previous` is incomplete, as after a rotation that an earlier release started."""
+    """Whether a trusted CA other than the newest is missing from `previous`."""
 
 
 class ObservedCertificate(Struct, frozen=True, kw_only=True):

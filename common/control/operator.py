@@ -106,7 +106,7 @@ class World:
         return self.reading(key, accepted or self.hold.in_effect(key, found))
 
     def reading(self, key: Key, resource: CustomResource) -> CustomResource:
-        """Return the resource, or for a legacy cluster whose corrections are deferred, what 0.1.0 made of it."""
+        """Return the resource as it is in effect: for a legacy cluster, without the corrections that are deferred."""
         return legacy.in_effect(resource, lambda: self.owned(key, STATEFUL_SET))
 
     def knows(self, kind: Kind, namespace: str) -> bool:

@@ -17,13 +17,13 @@ ORIGINAL_IMAGE = record(
     "original-image", ["StatefulSet"], ValueType.TEXT, "The image before the registry mirror was applied."
 )
 TEMPLATE_HASH = record(
-    "template-hash", ["StatefulSet"], ValueType.DIGEST, "A pod template that still has earlier defaults."
+    "template-hash", ["StatefulSet"], ValueType.DIGEST, "A pod template that keeps its defaults until the next rollout."
 )
 UNSIZED_TEMPLATE_HASH = record(
     "unsized-template-hash",
     ["StatefulSet"],
     ValueType.DIGEST,
-    "A pod template with earlier defaults, without its resources.",
+    "The pod template of `template-hash`, without its resources.",
 )
 CREATED_FOR_VOLUME = record(
     "created-for-volume", ["StatefulSet"], ValueType.TEXT, "The StorageClass and size that it was created for."

@@ -127,7 +127,7 @@ class CustomResource(Object, Generic[SpecT], kw_only=True):
     ignored_keys: tuple[str, ...] = ()
     """For legacy kinds: describes the keys of the spec that set no field."""
     corrections_deferred: bool = False
-    """For legacy kinds: whether the spec keeps the meaning that it had in 0.1.0, so that no pod restarts."""
+    """For legacy kinds: whether some fields take effect only with the next edit that restarts the pods."""
 
     def __post_init__(self) -> None:
         if self.status == DEFAULT_STATUS:
@@ -194,7 +194,7 @@ class Kind(Generic[SpecT]):
     operations: Literal["spec", "annotations"] | None = None
     """Where maintenance windows, hibernation and rebalancing are set, if the kind has them."""
     optional: bool = False
-    """Whether the operator also runs without this kind, since the RBAC and the CRDs of earlier releases lack it."""
+    """Whether the operator also runs if the CRD of this kind, or the RBAC rules for it, are not installed."""
     metadata_keys: tuple[MetadataKey, ...] = ()
     """The application's own labels and annotations, which are checked along with triad's."""
 

@@ -252,7 +252,7 @@ class Destination(StorageLocation, rename="camel", frozen=True, kw_only=True):
         return self.path_style is False
 
     def digest_fields(self) -> dict[str, object]:
-        """Return the fields for a digest: as 0.1.0 encoded them, followed by the later ones that are set."""
+        """Return the fields for a stored digest, in a form that stays the same when an optional field is added."""
         fields: dict[str, object] = msgspec.to_builtins(self) | {"pathStyle": bool(self.path_style)}
         return {name: value for name, value in fields.items() if value is not None or name in _ALWAYS_IN_DIGEST}
 

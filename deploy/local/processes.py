@@ -12,6 +12,7 @@ from . import cgroups
 from .settings import TREE, Host, Instance
 from .shell import Trouble
 
+PROC = Path("/proc")
 # The shell joins the cgroup before exec, so that no child process escapes it. It also raises the open file limit, which
 # containers inherit.
 ENTER = """
@@ -103,7 +104,7 @@ def _pid_file(host: Host, name: str) -> Path:
 def _start_time(pid: int) -> str:
     """Return a process's start time in clock ticks since boot, or an empty string if it has exited."""
     try:
-        fields = Path(f"/proc/{pid}/stat").read_text().rsplit(")", 1)[1].split()
+        fields = Path(PROC, str(pid), "stat").read_text().rsplit(")", 1)[1].split()
     except (FileNotFoundError, ProcessLookupError):
         return ""
     return "" if fields[0] in "ZX" else fields[19]

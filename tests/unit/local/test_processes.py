@@ -30,6 +30,23 @@ def record(instance: Instance, pid: int, started: str) -> None:
     (instance.folder / "pid" / "etcd.pid").write_text(f"{pid} {started}\n")
 
 
+needs_procfs = pytest.mark.skipif(not Path("/proc/self/stat").exists(), reason="compares with Linux's /proc")
+
+
+@pytest.mark.parametrize(
+    ("state", "started", "expected"), [("S", "777", 42), ("S", "778", None), ("Z", "777", None)], ids=str
+)
+def test_only_a_live_process_with_the_recorded_start_time_is_running(instance, monkeypatch, state, started, expected):
+    """/proc is a fake here. The name in parentheses may contain anything."""
+    monkeypatch.setattr(processes, "PROC", instance.folder)
+    (instance.folder / "42").mkdir()
+    stat = f"42 (a) b) {state} 1 42 42 0 -1 4194304 90 0 0 0 0 0 0 0 20 0 1 0 {started} 2990080 224"
+    (instance.folder / "42" / "stat").write_text(stat)
+    record(instance, 42, "777")
+    assert processes.running(instance, "etcd") == expected
+
+
+@needs_procfs
 def test_process_is_identified_by_pid_and_start_time(instance: Instance, child: subprocess.Popen[bytes]) -> None:
     started = Path(f"/proc/{child.pid}/stat").read_text().rsplit(")", 1)[1].split()[19]
     record(instance, child.pid, started)
@@ -38,6 +55,7 @@ def test_process_is_identified_by_pid_and_start_time(instance: Instance, child: 
     assert processes.running(instance, "etcd") is None, "the PID was reused"
 
 
+@needs_procfs
 def test_zombie_process_is_not_running(instance: Instance) -> None:
     process = subprocess.Popen(["sleep", "60"])
     started = Path(f"/proc/{process.pid}/stat").read_text().rsplit(")", 1)[1].split()[19]

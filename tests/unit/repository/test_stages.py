@@ -78,7 +78,8 @@ def test_stage_without_pytest_needs_its_output_and_exit_code(tmp_path, command, 
 
 
 def test_background_stage_has_the_lowest_priority_and_prints_at_its_end(tmp_path, capfd):
-    result = run(Stage("stage", "nice; exit 3", output=("^19$",), background=True), tmp_path, ENVIRONMENT)
+    command = f"{shlex.quote(sys.executable)} -c 'import os; print(os.nice(0))'; exit 3"
+    result = run(Stage("stage", command, output=("^19$",), background=True), tmp_path, ENVIRONMENT)
     assert (result.problems, capfd.readouterr().out) == (["exit code 3"], "19\n")
 
 

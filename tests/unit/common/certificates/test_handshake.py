@@ -47,7 +47,7 @@ async def test_pods_with_outdated_certificates_are_reported(tmp_path: Path) -> N
 @pytest.mark.parametrize("has_memfd", [True, False], ids=["Linux", "macOS"])
 async def test_handshakes_use_the_forwarded_port(has_memfd: bool, monkeypatch: pytest.MonkeyPatch) -> None:
     if not has_memfd:
-        monkeypatch.delattr(os, "memfd_create")
+        monkeypatch.delattr(os, "memfd_create", raising=False)
     now = time.time()
     ca = generate_ca("db", now)
     pair = issue_certificate(ca, Subject(common_name="db", names=("db",), server=True, client=True), now, 3600)

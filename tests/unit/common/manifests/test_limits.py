@@ -14,12 +14,17 @@ MEMORY_BYTES = 256 << 20
 CLUSTER = "apiVersion: data.triad.dev/v1\nkind: EtcdCluster\nmetadata: {name: a}\nspec:\n  version: 3.6.16\n"
 
 
+def cap_memory(memory_bytes):
+    if sys.platform == "linux":  # elsewhere this limit does not cover mmap, and macOS rejects so low a value
+        resource.setrlimit(resource.RLIMIT_DATA, (memory_bytes, memory_bytes))
+
+
 def plan(path, memory_bytes=MEMORY_BYTES, **options):
     return subprocess.run(
         [sys.executable, "-m", "etcd_operator", "plan", "-f", str(path)],
         capture_output=True,
         text=True,
-        preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_DATA, (memory_bytes, memory_bytes)),
+        preexec_fn=lambda: cap_memory(memory_bytes),
         **options,
     )
 

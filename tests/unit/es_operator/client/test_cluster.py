@@ -61,9 +61,9 @@ async def test_hung_node_fails_over_for_idempotent_requests(
 
     app = web.Application()
     app.router.add_route("*", "/{path:.*}", answer)
-    async with TestServer(app, host="127.0.0.1") as one, TestServer(app, host="127.0.0.2", port=one.port or 0):
-        monkeypatch.setattr(module, "PORT", one.port)
-        async with connect(["127.0.0.1", "127.0.0.2"], None) as client:
+    async with TestServer(app, host="127.0.0.1") as server:
+        monkeypatch.setattr(module, "PORT", server.port)
+        async with connect(["127.0.0.1", "localhost"], None) as client:  # two nodes, for the client
             if answered:
                 assert await client.send(method, path, timeout=0.5) == (200, {})
             else:

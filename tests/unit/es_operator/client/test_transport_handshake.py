@@ -7,6 +7,7 @@ from msgspec.structs import replace
 
 from common.certificates.handshake_error import Cause, HandshakeError
 from common.certificates.spec import KeyPair
+from common.kube.address import pod_address
 from es_operator.analyze import analyze
 from es_operator.client import cluster as module
 from es_operator.client.cluster import Unreachable, connect
@@ -66,9 +67,10 @@ async def test_intermediate_ca_is_a_trust_anchor(monkeypatch):
 async def test_failover_does_not_hide_a_handshake_error(monkeypatch):
     monkeypatch.setattr("random.shuffle", lambda nodes: None)
     good = certificate("search", ROOT, names=["search"])
-    with tls_server(UNTRUSTED) as port, tls_server(good, HEALTH, address=("127.0.0.2", port)):
+    with tls_server(UNTRUSTED) as port, tls_server(good, HEALTH) as good_port:
         monkeypatch.setattr(module, "PORT", port)
-        async with connect(["127.0.0.1", "127.0.0.2"], trusting(ROOT)) as client:
+        second = pod_address(lambda *_: ("127.0.0.1", good_port), "ns", "a-1", "127.0.0.2")  # macOS cannot bind it
+        async with connect(["127.0.0.1", second], trusting(ROOT)) as client:
             assert await client.health() is not None
             assert list(client.handshake_errors) == ["127.0.0.1"]
 

@@ -1,6 +1,7 @@
 """The table of node labels, the script that reads it, and the affinity."""
 
 import os
+import shutil
 import subprocess
 
 import pytest
@@ -27,6 +28,8 @@ def table(observed):
 
 def start(observed, host, root):
     """Run the init container's script below `root`, and return the settings that the node would read."""
+    if subprocess.run(["bash", "-c", "((BASH_VERSINFO >= 4))"]).returncode or not shutil.which("sha256sum"):
+        pytest.skip("The script is for the image's bash and coreutils. On macOS: brew install bash coreutils")
     pod = pod_spec(observed)
     container = pod["initContainers"][0]
     program = observed.hub.distribution

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import resource
 import socket
+import sys
 from collections.abc import Iterator
 from threading import Thread
 
@@ -50,7 +51,8 @@ def ending() -> Iterator[int]:
 
 def most_memory() -> int:
     """Return the peak memory of this process in KiB."""
-    return resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
+    peak = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
+    return peak // 1024 if sys.platform == "darwin" else peak  # macOS reports bytes
 
 
 async def test_call_to_a_stopping_member_is_not_retried(ending: int) -> None:

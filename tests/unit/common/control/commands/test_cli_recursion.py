@@ -17,7 +17,8 @@ def limits() -> Iterator[None]:
     stack = resource.getrlimit(resource.RLIMIT_STACK)
     yield
     sys.setrecursionlimit(levels)
-    resource.setrlimit(resource.RLIMIT_STACK, stack)
+    if resource.getrlimit(resource.RLIMIT_STACK) != stack:  # Python on macOS cannot set it, even to the same value
+        resource.setrlimit(resource.RLIMIT_STACK, stack)
 
 
 def test_a_resource_at_the_api_servers_nesting_limit_is_decoded(limits: None) -> None:

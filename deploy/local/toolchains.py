@@ -47,20 +47,24 @@ class Toolchain:
 
     def is_obtainable(self) -> bool:
         """Whether `provide` has a source. This downloads nothing."""
-        return self.is_installed() or self.is_cached() or conda.client() is not None or self._can_use_apt()
+        return self.is_installed() or self._can_use_conda() or self._can_use_apt()
 
     def provide(self) -> None:
         """Put the programs on the PATH of this process and its children. Raises Trouble if there is no source."""
         if self.is_installed():
             return
-        if self.is_cached() or conda.client():
+        if self._can_use_conda():
             self._download()
             os.environ["PATH"] = os.pathsep.join((str(self.folder / "bin"), os.environ["PATH"]))
             os.environ.update(self.variables)
         elif self._can_use_apt():
             debian.install({self.programs[0]: self.debian_package})
         else:
-            raise Trouble(f"{self.title} is not installed. Install it, or a conda client such as micromamba.")
+            alternative = ", or a conda client such as micromamba" if self.conda_packages else ""
+            raise Trouble(f"{self.title} is not installed. Install it{alternative}.")
+
+    def _can_use_conda(self) -> bool:
+        return bool(self.conda_packages) and (self.is_cached() or conda.client() is not None)
 
     def _can_use_apt(self) -> bool:
         return bool(self.debian_package) and shutil.which("apt-get") is not None and os.geteuid() == 0
@@ -125,9 +129,7 @@ GO = Toolchain(
     (f"go-nocgo={CONDA_GO_VERSION}",),
     variables=(("GOTOOLCHAIN", "auto"), ("GOROOT", "")),  # some modules require a later patch release
 )
-_JAVA_PACKAGES = ("openjdk=21.0.10", "maven=3.9.16")  # one download serves both
-MAVEN = Toolchain("Maven", ("mvn", "java", "javac"), lambda: shutil.which("mvn") is not None, _JAVA_PACKAGES, "maven")
-JDK = Toolchain(
-    "A JDK", ("javac", "java", "mvn"), lambda: bool(java_compilers()), _JAVA_PACKAGES, "default-jdk-headless"
-)
+# conda-forge's Java has its own list of CAs, so its Maven would fail behind a proxy that this machine trusts.
+MAVEN = Toolchain("Maven", ("mvn",), lambda: shutil.which("mvn") is not None, (), "maven")
+JDK = Toolchain("A JDK", ("javac",), lambda: bool(java_compilers()), ("openjdk=21.0.10",), "default-jdk-headless")
 NODE = Toolchain("Node.js 20 or later", ("node", "npm"), _has_node, ("nodejs=22.22.3",))

@@ -146,6 +146,12 @@ def test_maven_and_the_jdk_come_from_debian_without_a_conda_client(host):
         toolchains.NODE.provide()
 
 
+def test_maven_comes_from_debian_even_with_a_conda_client(host):
+    host.script("micromamba", "exit 1")
+    toolchains.MAVEN.provide()
+    assert (host.folder / "apt.log").read_text().split()[-1] == "maven"
+
+
 def test_checks_import_only_what_python_3_9_can_run():
     script = (
         "import sys, tests.prerequisites; print(*(getattr(m, '__file__', '') for m in sys.modules.values()), sep='\\n')"

@@ -1,7 +1,8 @@
 """What each condition type and reason means, and its remedy. `triad why` and the conditions reference share them.
 
 Each `cli` package has a reasons.yaml with a list of sections. An entry is `Name: meaning` or `Name: meaning | remedy`.
-The `remedy` of a section applies to its entries that have none.
+The `remedy` of a section applies to its entries that have none. In a command of a remedy, `{cluster}` and `{namespace}`
+stand for the arguments that select them.
 """
 
 from __future__ import annotations
@@ -26,6 +27,24 @@ class Explanation(NamedTuple):
     remedy: str
 
 
+class Arguments(NamedTuple):
+    """What completes the commands of a remedy. The reference page leaves them out."""
+
+    cluster: str = ""
+    """Such as `-n shop etcd/db`."""
+    namespace: str = ""
+    """Such as `-n shop`."""
+
+    def fill(self, template: str) -> str:
+        """Replace the placeholders."""
+        for name, argument in self._asdict().items():
+            template = template.replace(f" {{{name}}}", f" {argument}".rstrip())
+        return template
+
+
+NO_ARGUMENTS = Arguments()
+
+
 @cache
 def sections(package: str) -> list[dict[str, Any]]:
     """Return the sections of `common` or of an application's package. One without a `cli` package has none."""
@@ -37,7 +56,13 @@ def sections(package: str) -> list[dict[str, Any]]:
 
 
 def explain(
-    package: str, reason: str, *, of_run: bool = False, of_user: bool = False, of_rehearsal: bool = False
+    package: str,
+    reason: str,
+    arguments: Arguments = NO_ARGUMENTS,
+    *,
+    of_run: bool = False,
+    of_user: bool = False,
+    of_rehearsal: bool = False,
 ) -> Explanation:
     """Return the entry of a reason of an operator. It is empty for a reason that this release does not know.
 
@@ -53,7 +78,7 @@ def explain(
     for section in sorted((*sections(package), *sections("common")), key=rank):
         if reason in section["entries"]:
             meaning, _, remedy = _LINK.sub(_plain_link, section["entries"][reason]).partition(" | ")
-            return Explanation(meaning, remedy or section.get("remedy", ""))
+            return Explanation(meaning, arguments.fill(remedy or section.get("remedy", "")))
     return Explanation("", "")
 
 

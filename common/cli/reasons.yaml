@@ -30,14 +30,14 @@
       is `Unknown` until the destinations of its schedules have been read.
     MaintenancePending: Set to `True` while work waits for a [maintenance window](../maintenance-windows.md). The message
       lists it, and says when the window opens. Only resources with windows have it. It is also the reason of `Ready`
-      meanwhile. | To start the work now, run `triad maintain`.
+      meanwhile. | To start the work now, run `triad maintain {cluster}`.
     UpgradeRehearsed: Whether the requested upgrade has passed its [rehearsal](../rehearsal.md). Only a cluster with
       `rehearsal.beforeUpgrade` has it, until the upgrade begins.
     RehearsalConfigured: Set to `False` when a rehearsal annotation of a Prometheus is invalid.
     ResizedInPlace: Whether the pods got new CPU or memory [without a restart](../resize.md). It is set from such an edit
       until the pods are recreated.
     Hibernated: Set to `True` while all pods are stopped by [hibernation](../hibernation.md), and to `False` on the way
-      there or back. | To start the pods, run `triad resume`.
+      there or back. | To start the pods, run `triad resume {cluster}`.
     OperationsInProgress: Set to `True` on the `monitoring.coreos.com` kinds while an [operation](../operations.md) runs or
       waits. The message lists them. The reason is the [type](operations.md#types) of a running one, or `Waiting`.
     Balanced: Set to `False` when losing one node would be an outage, although another node could take a pod. See
@@ -49,7 +49,7 @@
 - title: Reasons of all operators
   entries:
     Settled: The cluster matches the spec.
-    Paused: Reconciliation is paused by `spec.paused`. | To continue, run `triad resume`.
+    Paused: Reconciliation is paused by `spec.paused`. | To continue, run `triad resume {cluster}`.
     Scheduled: The snapshot schedule is in effect.
     PodsNotReady: The spec is applied, but some pods are not ready yet. | If it lasts, check their events and logs.
     Valid: The spec is accepted.
@@ -134,11 +134,11 @@
     WindowOpen: A maintenance window is open.
     Hibernating: The pods are being stopped, or hibernation waits for an operation to finish. | If it lasts, read the
       message.
-    HibernationRefused: The pods have no PVCs, so stopping them would delete the data. | Run `triad resume`.
+    HibernationRefused: The pods have no PVCs, so stopping them would delete the data. | Run `triad resume {cluster}`.
     VolumesMissing: The PVC of a member was deleted while the cluster is hibernated. | Recreate the PVC if its volume was
       retained. Otherwise resume the cluster, and restore a backup unless the other members have the data.
     Resuming: The certificates are renewed before the pods of a hibernated cluster start.
-    ClusterHibernated: The snapshot or restore waits, because its cluster is hibernated. | Run `triad resume`.
+    ClusterHibernated: The snapshot or restore waits, because its cluster is hibernated. | Run `triad resume {cluster}`.
     MaxSizeReached: A nearly full volume has its maximum size, or its StorageClass does not allow expansion. | Raise the
       maximum, delete data, or move to another class.
     MovingVolumes: The data is being moved to volumes of another StorageClass or a smaller size.
@@ -229,7 +229,7 @@
       resume or unpause the cluster.
     BackupCopyFailed: A scheduled copy failed (event). | The message gives the cause.
     CopyIncomplete: A backup is damaged or could not be decrypted, and was not copied. The others were. | Run `triad backups
-      verify` on both sides, and delete what is damaged.
+      verify {cluster}` on both sides, and delete what is damaged.
     ChecksSkipped: A scheduled copy succeeded, but a backup is archived or partial. | The message names it.
     CopyDiffers: An object of a copy differs from its original. | Verify both, and delete the damaged one.
     DownloadInterrupted: The `triad` command did not receive the whole file. | Run it again.
@@ -266,7 +266,7 @@
     CheckFailed: The Job of `spec.check` failed. | Read its output in the message.
     CheckNotStarted: The Job of `spec.check` could not run. | Correct `spec.check`.
     NoBackup: The cluster has no backup to restore. | Take a snapshot, and rehearse again.
-    NothingToRehearse: The edit changes only fields that the copy does not have. | Preview it with `triad plan`.
+    NothingToRehearse: The edit changes only fields that the copy does not have. | Preview it with `triad plan {namespace}`.
     CopyNotIsolated: A Service or PodDisruptionBudget would select the copy's pods. | Narrow its selector.
     QuotaExceeded: A ResourceQuota does not admit the copy. | Raise the quota, or lower `spec.members`.
     Unschedulable: A pod could not be scheduled for 10 minutes. | Add capacity, or lower `spec.members`.
@@ -320,7 +320,7 @@
     ClusterUnreadable: The namespace of the user's cluster cannot be read. | Let one installation of the operator watch
       both namespaces.
     ClusterStopped: The user's cluster is paused, hibernated or a standby, so the user cannot be applied or checked.
-    ClusterUnreachable: The cluster does not respond. | Run `triad status` for the cluster.
+    ClusterUnreachable: The cluster does not respond. | Run `triad status {cluster}` for the cluster.
     RevocationPending: A user that was deleted or restricted still has its previous access. | Resume the cluster, bring
       its pods back, or correct its spec.
     UsersUnreadable: The operator cannot read the user resources of an allowed namespace, so their accounts stay as they
@@ -365,7 +365,7 @@
     RanOutOfMemory: A container ran out of memory within the last day. | Give the container more memory in the spec's
       `resources`, or reduce its load.
     RepeatedCrashes: A container that has restarted at least three times failed within the last 15 minutes. | Read the
-      log of its previous run with `kubectl logs --previous`.
+      log of its previous run with `kubectl {namespace} logs --previous`.
     UpdatingPods: A StatefulSet is replacing its pods.
     BeingDeleted: The resource was deleted, but finalizers keep it. | If it lasts, check the controllers of the finalizers
       and the objects that the resource owns.

@@ -83,7 +83,7 @@
     WaitingForPodToGo: The pod of a removed node is terminating.
     PasswordSpreads: The nodes have not loaded the new password of the operator, or OpenSearch's security index, yet.
     SecureSettingsChanged: Secure settings are being written to the keystore.
-    SpecPaused: Reconciliation is paused by `spec.paused`. | To continue, run `triad resume`.
+    SpecPaused: Reconciliation is paused by `spec.paused`. | To continue, run `triad resume {cluster}`.
     ByTLS: Connections use TLS.
     PlainHTTP: Clients connect without TLS, as `spec.tls.plainHTTP` requests. The nodes use TLS between them.
     AwaitingCluster: Kibana starts after the restore or the takeover.

@@ -8,7 +8,7 @@ from common.cli.doctor.findings import Check, Finding
 from common.cli.doctor.permissions import permissions
 from common.cli.doctor.profile import Alerts, Profile
 from common.cli.doctor.survey import Namespace
-from common.cli.reasons import explain
+from common.cli.reasons import Arguments, explain
 from common.cli.status.state import conditions
 from common.kube.resource import CRON_JOB
 from common.sdk import JOB, POD, PVC, CustomResource, Key
@@ -32,7 +32,8 @@ def check_continuous_backups(namespace: Namespace) -> Iterator[Finding]:
         if (found := conditions(cluster).get(STREAM_CONDITION)) is None:
             continue
         message = f"{cluster.name}: {found.message}"
-        remedy = explain("etcd_operator", found.reason, of_run=True).remedy
+        arguments = Arguments(cluster.argument, f"-n {namespace.name}")
+        remedy = explain("etcd_operator", found.reason, arguments, of_run=True).remedy
         if found.status == "False":
             yield STREAMS.failed(message, remedy or "Read the log of the streamer's pod.")
         elif found.reason == "Streaming":

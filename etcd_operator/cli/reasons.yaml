@@ -164,7 +164,7 @@
     ChainBroken: A segment of the continuous backup is missing or corrupt. | Restore to the last reachable revision that
       the message names, or to a later window. Take a snapshot to start a new window.
     TargetNotRecoverable: The revision or time is outside the recoverable windows. | Choose one from the windows that
-      the message or `triad backups` lists.
+      the message or `triad backups {cluster}` lists.
     TimelineAmbiguous: Several timelines have the revision. | Set `timeline` to one that the message lists.
     RestoreNotPending: A pod started for a restore that the member record does not list as pending.
     NotRestored: The new cluster started from retained volumes instead of the snapshot. | Create another EtcdRestore to

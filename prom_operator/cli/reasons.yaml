@@ -54,7 +54,7 @@
     ConfigurationWaits: The configuration needs pods with a new template, and their rollout waits for a snapshot or
       another operation. The pods keep their configuration until then.
     ConfigurationNeedsRestart: The configuration is written, but may need something that the pods get only with a
-      restart, such as a mount or a sidecar. | Run `triad maintain`, delete the outdated pods under `OnDelete`, or
+      restart, such as a mount or a sidecar. | Run `triad maintain {cluster}`, delete the outdated pods under `OnDelete`, or
       lower the partition. See [Edits that wait](../prometheus/upgrades.md#edits-that-wait).
     ReplacingStuckPod: A pod with an outdated template is not ready and blocks the rollout, so it is deleted. | If it
       lasts, let the operator delete pods, or delete that pod yourself.

@@ -5,7 +5,7 @@ import re
 from collections.abc import Iterable, Iterator
 from functools import cache
 
-from common.cli.reasons import sections
+from common.cli.reasons import NO_ARGUMENTS, sections
 from tests.reference.markdown import link, table_with_details
 from tests.reference.operators import OPERATORS, ROOT
 
@@ -38,7 +38,10 @@ def page() -> Iterator[str]:
         yield from table_with_details(
             section["title"],
             (section.get("column", "Reason"), "Meaning", "What to do"),
-            ((f"`{name}`", *text.partition(" | ")[::2]) for name, text in section["entries"].items()),
+            (
+                (f"`{name}`", *NO_ARGUMENTS.fill(text).partition(" | ")[::2])
+                for name, text in section["entries"].items()
+            ),
         )
 
 

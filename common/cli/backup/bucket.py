@@ -50,10 +50,10 @@ S = TypeVar("S", bound=msgspec.Struct)
 class BucketError(CommandError):
     """The bucket could not be read."""
 
-    def __init__(self, message: str, *, checked: bool = False) -> None:
+    def __init__(self, message: str, *, reason: str = "") -> None:
         super().__init__(message)
-        self.checked = checked
-        """True if the Job tried and failed. False if it could not run, which says nothing about the bucket."""
+        self.reason = reason
+        """Why the Job failed, such as AccessDenied. Empty if it could not run, which says nothing about the bucket."""
 
 
 def read_bucket(
@@ -178,7 +178,7 @@ class BucketJob:
         pod = self._await(lambda state: "terminated" in state)
         result = read_result([_typed(pod, Pod)], BaseResult)
         if result.reason:
-            raise BucketError(f"Cannot {action}: {result.reason}: {result.message}", checked=True)
+            raise BucketError(f"Cannot {action}: {result.reason}: {result.message}", reason=result.reason)
         path = POD.path(self.namespace, pod["metadata"]["name"])
         log = self.read(partial(self._api.request, "GET", f"{path}/log", query={"container": self._program}))
         if (found := from_log(log, type_)) is not None:
@@ -205,9 +205,11 @@ class BucketJob:
                 if reached(self._state(pod)):
                     return pod
             problem = pod_start_error([_typed(pod, Pod) for pod in pods]) or problem
-            if problem.startswith(_PULL_ERRORS):
+            if pull_error := _pull_error(pods):
                 remedy = "Give the operator's image with --image, and check the namespace's pull secrets."
-                raise BucketError(f"Cannot pull {self._image} for the Job that reads the bucket ({problem}). {remedy}")
+                raise BucketError(
+                    f"Cannot pull {self._image} for the Job that reads the bucket ({pull_error}). {remedy}"
+                )
             fields = f"involvedObject.uid={self._uid},reason=FailedCreate"
             for event in () if pods else self.read(partial(api.list_, CORE_EVENT, namespace, fields=fields)):
                 raise BucketError(f"The pod that reads the bucket was rejected: {event.get('message', '')}")
@@ -221,6 +223,15 @@ class BucketJob:
 
     def _state(self, pod: Object) -> Object:
         return next((c["state"] for c in pod["status"].get("containerStatuses", ()) if c["name"] == self._program), {})
+
+
+def _pull_error(pods: list[Object]) -> str:
+    for pod in pods:
+        for container in (*pod["status"].get("initContainerStatuses", ()), *pod["status"].get("containerStatuses", ())):
+            waiting = container["state"].get("waiting", {})
+            if waiting.get("reason") in _PULL_ERRORS:
+                return f"{waiting['reason']}: {waiting.get('message', '')}"[:300]
+    return ""
 
 
 def _typed(found: Object, type_: type[T]) -> T:

@@ -14,6 +14,7 @@ from common.cli.errors import CommandError
 from common.cli.features.backup import Place, Subject
 from common.cli.terminal import note
 from common.kube.errors import ApiError
+from common.snapshot.failure import CREDENTIALS_MISSING
 
 BUCKETS = Check("Buckets")
 TIMEOUT_SECONDS = 120.0
@@ -39,7 +40,7 @@ def check_buckets(namespace: Namespace, images: set[str], *, jobs: bool) -> Iter
             if jobs:
                 yield _probe(namespace, subject, place, images)
             else:
-                remedy = "Run triad doctor without --no-jobs."
+                remedy = f"Run triad doctor -n {namespace.name} without --no-jobs."
                 yield BUCKETS.not_checked(f"{url_of(subject, place)} of {subject}: the check needs a Job", remedy)
     if namespace.clusters and not checked:
         yield BUCKETS.not_checked("No cluster has a snapshot destination", "Add a snapshot schedule to take backups.")
@@ -54,18 +55,22 @@ def _probe(namespace: Namespace, subject: Subject, place: Place, images: set[str
         read_bucket(api, subject, place, probe=True, timeout=TIMEOUT_SECONDS)
         finding = BUCKETS.ok(f"{subject} can list {url}")
     except BucketError as error:
-        if not error.checked:
-            return BUCKETS.not_checked(
-                f"{url} of {subject}: {error}", f"Run `triad backup {subject.argument}` to try it."
-            )
-        finding = BUCKETS.failed(f"{subject}: {error}", remedy)
-        if "CredentialsMissing" in str(error) and subject.application.package == "es_operator":
-            finding = BUCKETS.not_checked(
-                finding.message, f"If only the nodes have a role, try `triad backup {subject.argument}`."
-            )
+        finding = judge_error(subject, url, error, remedy)
+        if not error.reason:  # no evidence that its image can be pulled
+            return finding
     except MissingReference as error:
         return BUCKETS.failed(f"{subject}: {error.name} for {url} does not exist", remedy)
     except ApiError as error:
         return BUCKETS.not_checked(f"{url} of {subject}: {explain(error, 'read the result of the Job')}")
     images.add(job_defaults(api, subject.application, namespace.name).image)
     return finding
+
+
+def judge_error(subject: Subject, url: str, error: BucketError, remedy: str) -> Finding:
+    """Judge a Job that did not list a destination. `remedy` is for a fault of the destination."""
+    command = f"`triad backup {subject.argument}`"
+    if not error.reason:
+        return BUCKETS.not_checked(f"{url} of {subject}: {error}", f"Run {command} to try it.")
+    if error.reason == CREDENTIALS_MISSING and subject.application.package == "es_operator":
+        return BUCKETS.not_checked(f"{subject}: {error}", f"If only the nodes have a role, try {command}.")
+    return BUCKETS.failed(f"{subject}: {error}", remedy)

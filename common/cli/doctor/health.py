@@ -14,7 +14,6 @@ from common.cli.features.status import status_module
 from common.cli.features.values import value
 from common.cli.status.overview import Data, schedule_warnings
 from common.cli.status.rehearsals import copy_data, copy_note, is_unfinished
-from common.cli.status.render import for_resource
 from common.cli.status.users import is_user_of
 from common.kube.resource import POD
 
@@ -40,8 +39,9 @@ def _judge_copy(cluster: Cluster, copy: Data) -> Finding:
     """A copy that breaks is the result of its rehearsal, and no fault of the setup."""
     message = f"{cluster}: {copy_note(copy)}"
     if rehearsal := copy["copy"]["rehearsal"]:
-        return HEALTH.not_checked(message, f"Run `triad why rehearsal/{rehearsal}`.")
-    return HEALTH.warning(message, f"Run `kubectl delete {cluster.kind.resource.qualified_name} {cluster.name}`.")
+        return HEALTH.not_checked(message, f"Run `triad why -n {cluster.namespace} rehearsal/{rehearsal}`.")
+    command = f"kubectl -n {cluster.namespace} delete {cluster.kind.resource.qualified_name} {cluster.name}"
+    return HEALTH.warning(message, f"Run `{command}`.")
 
 
 def check_rehearsals(namespace: Namespace) -> Iterator[Finding]:
@@ -89,7 +89,7 @@ def _check_schedules(namespace: Namespace, cluster: Cluster) -> Iterator[Finding
         return
     for snapshot in namespace.all(cluster.application.snapshot):
         if value(snapshot, str, "spec", cluster.application.cluster_field) == cluster.name:
-            remedy = f"Run `triad why snapshot/{snapshot['metadata']['name']}`."
+            remedy = f"Run `triad why -n {namespace.name} snapshot/{snapshot['metadata']['name']}`."
             for warning in schedule_warnings(cluster, [snapshot]):
                 yield HEALTH.warning(f"{cluster}: {warning.reason}: {warning.message}", remedy)
 
@@ -99,5 +99,5 @@ def _described(problem: Data) -> str:
 
 
 def _remedy(problems: list[Data], verdict: Data) -> str:
-    remedies = (for_resource(problem["remedy"], verdict) for problem in problems if "remedy" in problem)
+    remedies = (problem["remedy"] for problem in problems if "remedy" in problem)
     return " ".join(remedies) or f"Run `triad why -n {verdict['namespace']} {verdict['reference']}`."

@@ -31,7 +31,7 @@ _FIX = "Correct the image or version, or give the pods a pull Secret or a regist
 def check_images(namespace: Namespace, probed: Collection[str]) -> Iterator[Finding]:
     """Check the images and pull Secrets of pods and workloads. `probed` are the images that doctor's own Jobs ran."""
     specs = list(namespace.pod_specs())
-    yield from judge_images(specs, namespace.events, probed)
+    yield from judge_images(namespace.name, specs, namespace.events, probed)
     users = defaultdict(list)
     for found, spec in specs:
         for reference in spec.get("imagePullSecrets", ()):
@@ -43,12 +43,12 @@ def check_images(namespace: Namespace, probed: Collection[str]) -> Iterator[Find
         secret = namespace.secret(name)
         if secret is None or secret.get("type") not in PULL_SECRET_TYPES:
             problem = "does not exist" if secret is None else f"has type {secret.get('type')}, which kubelets ignore"
-            remedy = f"Create it with `kubectl create secret docker-registry {name}`."
+            remedy = f"Create it with `kubectl -n {namespace.name} create secret docker-registry {name}`."
             yield IMAGES.warning(f"Pull Secret {name} of {some(users[name], 2)} {problem}", remedy)
 
 
 def judge_images(
-    specs: Sequence[tuple[Object, Object]], events: Sequence[Object], probed: Collection[str]
+    namespace: str, specs: Sequence[tuple[Object, Object]], events: Sequence[Object], probed: Collection[str]
 ) -> Iterator[Finding]:
     """Judge each image by the containers that use it."""
     users = defaultdict(list)
@@ -75,13 +75,17 @@ def judge_images(
         elif image not in pulled:
             scheduled = all(name.startswith("CronJob ") for name in names)
             remedy = (
-                "Run `triad backup NAME` to try it now." if scheduled else "Run triad doctor again once a pod starts."
+                f"Run `triad backup -n {namespace} NAME` to try it now."
+                if scheduled
+                else f"Run triad doctor -n {namespace} again once a pod starts."
             )
             yield IMAGES.not_checked(f"No pod has pulled {image}, which {names[-1]} will need", remedy)
     if working := (pulled & users.keys()) - failing.keys():
         yield IMAGES.ok(f"{count(len(working), 'image')} pulled")
     elif not users:
-        yield IMAGES.not_checked("No pod or workload exists yet", "Run triad doctor again after creating a cluster.")
+        yield IMAGES.not_checked(
+            "No pod or workload exists yet", f"Run triad doctor -n {namespace} again after creating a cluster."
+        )
 
 
 def _cause(message: str) -> str:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 
 from msgspec.structs import replace
@@ -12,8 +11,6 @@ from common.cli.doctor import buckets, health, images, operators, rbac, secrets,
 from common.cli.doctor.findings import Check, Finding
 from common.cli.doctor.profile import profile_of
 from common.cli.doctor.survey import Namespace, Survey, guarded
-
-_COMMAND = re.compile(r"`(?:triad \w+|kubectl)(?![^`]* -n )(?=[ `])|(?<=Run )triad doctor")
 
 
 def run_checks(survey: Survey, *, jobs: bool) -> list[Finding]:
@@ -26,19 +23,13 @@ def run_checks(survey: Survey, *, jobs: bool) -> list[Finding]:
         *rbac.check_operator_accounts(survey),
     ]
     for namespace in survey.namespaces:
-        findings += (_in_namespace(finding, namespace.name) for finding in _check_namespace(namespace, jobs=jobs))
+        findings += (replace(found, namespace=namespace.name) for found in _check_namespace(namespace, jobs=jobs))
     for application in survey.applications:
         findings += guarded(health.HEALTH, health.check_users(survey, application))
     for application in applications():
         for check in profile_of(application).shared_checks:
             findings += check(survey)
     return findings
-
-
-def _in_namespace(finding: Finding, namespace: str) -> Finding:
-    """Also add the namespace to the commands of the remedy that lack it."""
-    remedy = _COMMAND.sub(rf"\g<0> -n {namespace}", finding.remedy)
-    return replace(finding, namespace=namespace, remedy=remedy)
 
 
 def _check_namespace(namespace: Namespace, *, jobs: bool) -> Iterator[Finding]:

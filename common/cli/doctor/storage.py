@@ -131,6 +131,7 @@ def _problem(claim: Object, events: Sequence[Object], now: float) -> tuple[bool,
     """Return whether it is a failure, the message and the remedy."""
     errors = [event for event in events if event.get("type") == "Warning" or event.get("reason") == "FailedBinding"]
     detail = "".join(f": {event.get('message', '')}" for event in (errors or events)[-1:])
+    namespace = claim["metadata"]["namespace"]
     driver = "Ask an administrator to check the storage driver."
     if _phase(claim) == "Lost":
         return True, "the volume is lost", "Restore the PersistentVolume, or see the application's failure modes."
@@ -138,9 +139,10 @@ def _problem(claim: Object, events: Sequence[Object], now: float) -> tuple[bool,
         capacity = to_bytes(claim["status"].get("capacity", {}).get("storage", 0))
         return (False, f"expansion has not finished{detail}", driver) if capacity < _requested(claim) else None
     if not errors and events and events[-1].get("reason") in ("WaitForFirstConsumer", "WaitForPodScheduled"):
-        return False, "Pending until a pod is scheduled", "If this lasts, run `kubectl describe pod` for the reason."
+        remedy = f"If this lasts, run `kubectl -n {namespace} describe pod` for the reason."
+        return False, "Pending until a pod is scheduled", remedy
     if not errors and now - epoch(claim["metadata"]["creationTimestamp"]) < PROVISIONING_SECONDS:
-        return False, f"Pending{detail}", "Run triad doctor again in a few minutes."
+        return False, f"Pending{detail}", f"Run triad doctor -n {namespace} again in a few minutes."
     unknown_class = "not found" in detail or not _class_of(claim)
     return True, f"Pending{detail}", _CHOOSE if unknown_class else driver
 

@@ -136,11 +136,22 @@ def _explained(resource: Cluster, finding: Finding) -> Data:
     explanation = reasons.explain(
         application.package,
         finding.reason,
+        _arguments(resource),
         of_run=_is_run(resource),
         of_user=is_user,
         of_rehearsal=resource.kind == application.rehearsal,
     )
     return {"reason": finding.reason, "message": finding.message, **known(explanation._asdict())}
+
+
+def _arguments(resource: Cluster) -> reasons.Arguments:
+    """The commands of a remedy take the cluster, also where a snapshot, restore, rehearsal or user has the finding."""
+    namespace = f"-n {resource.namespace}"
+    if resource.kind in resource.application.clusters:
+        return reasons.Arguments(resource.argument, namespace)
+    name = value(resource.spec, str, resource.application.cluster_field) or "NAME"
+    cluster_namespace = value(resource.spec, str, "clusterNamespace") or resource.namespace
+    return reasons.Arguments(f"-n {cluster_namespace} {name}", namespace)
 
 
 def _notable_warnings(resource: Cluster, state: State) -> list[Finding]:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 import sys
 import time
 from collections.abc import Callable, Iterator, Sequence
@@ -99,7 +98,7 @@ def why_lines(data: Data, now: float) -> list[Line]:
     for cause in data["causes"]:
         lines += _section("Cause: ", cause, {"Objects": ", ".join(cause["objects"]), "Remedy": cause.get("remedy")})
     for warning in data["warnings"]:
-        lines += _section("Warning: ", warning, {"Remedy": for_resource(warning.get("remedy", ""), data)})
+        lines += _section("Warning: ", warning, {"Remedy": warning.get("remedy")})
     return lines
 
 
@@ -245,14 +244,9 @@ def _argument(data: Data) -> str:
     return f"-n {data['namespace']} {data['reference']}"
 
 
-def for_resource(remedy: str, data: Data) -> str:
-    """Complete a command that a general remedy names."""
-    return re.sub(r"`triad (resume|restart|status)`", lambda found: f"`triad {found[1]} {_argument(data)}`", remedy)
-
-
 def _remedy(blocker: Data, data: Data) -> str:
     if "remedy" in blocker or "meaning" not in blocker:
-        return for_resource(blocker.get("remedy", ""), data)
+        return value(blocker, str, "remedy")
     if data["causes"]:
         return "If it lasts, fix the cause below."
     return "Wait. The operator continues by itself when it can." if data["state"] == "Progressing" else ""

@@ -1,4 +1,6 @@
-from common.cli.reasons import explain
+import re
+
+from common.cli.reasons import Arguments, explain, sections
 
 
 def test_a_name_with_several_entries_gets_the_one_for_its_resource():
@@ -17,3 +19,13 @@ def test_a_section_can_have_one_remedy_for_all_entries():
 
 def test_a_reason_of_a_newer_operator_has_no_entry():
     assert explain("etcd_operator", "FromTheFuture") == ("", "")
+
+
+def test_every_placeholder_of_a_remedy_is_filled():
+    arguments = Arguments("-n shop etcd/db", "-n shop")
+    assert explain("etcd_operator", "Paused", arguments).remedy == "To continue, run `triad resume -n shop etcd/db`."
+    for package in ("common", "etcd_operator", "es_operator", "prom_operator"):
+        for section in sections(package):
+            for entry in section["entries"].values():
+                meaning, _, remedy = entry.partition(" | ")
+                assert not re.search(r"\{(cluster|namespace)\}", meaning + arguments.fill(remedy)), entry

@@ -10,7 +10,7 @@ NOON = "2026-01-01T12:00:00Z"
 
 def claim(phase, capacity="2Gi"):
     return {
-        "metadata": {"name": "data-db-0", "creationTimestamp": NOON},
+        "metadata": {"name": "data-db-0", "namespace": "shop", "creationTimestamp": NOON},
         "spec": {"storageClassName": "fast", "resources": {"requests": {"storage": "2Gi"}}},
         "status": {"phase": phase, "capacity": {"storage": capacity}},
     }
@@ -43,3 +43,8 @@ def test_the_newest_default_class_wins():
     marked = {"annotations": {DEFAULT_ANNOTATIONS[0]: "true"}}
     classes = [("old", "2024", marked), ("new", "2025", marked), ("unmarked", "2026", {})]
     assert default_class([{"metadata": {"name": n, "creationTimestamp": t, **m}} for n, t, m in classes]) == "new"
+
+
+def test_suggested_command_has_the_namespace():
+    (finding,) = judge_claims([(claim("Pending"), [{"type": "Normal", "reason": "WaitForFirstConsumer"}])], epoch(NOON))
+    assert "`kubectl -n shop describe pod`" in finding.remedy

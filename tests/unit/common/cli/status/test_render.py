@@ -1,11 +1,12 @@
 import pytest
 
+from common.cli.clusters import Cluster
 from common.cli.features.values import seconds
 from common.cli.status.causes import Events
 from common.cli.status.explain import blocker_data
 from common.cli.status.overview import summarize
 from common.cli.status.render import detail_lines, overview_lines, why_lines
-from common.cli.status.state import cluster_state
+from common.cli.status.state import Finding, cluster_state
 from common.cli.terminal import plain
 from etcd_operator.cli.status import facts
 from tests.support.cli.samples import CREATED, sample
@@ -120,3 +121,20 @@ def test_operations_are_shown_from_the_status_or_the_condition():
     waiting = {"type": "Hibernate", "state": "Waiting", "message": "Hibernation waits for snapshot s"}
     assert section(sample("etcd", operations=[waiting])) == ["  Waiting: Hibernation waits for snapshot s"]
     assert section(sample("prometheus", "OperationsInProgress=True Snapshot Snapshot s.")) == ["  Snapshot s."]
+
+
+@pytest.mark.parametrize(
+    ("kind", "spec", "reason", "command"),
+    [
+        ("EtcdSnapshot", {}, "ClusterHibernated", "`triad resume -n shop db`"),
+        ("EtcdUser", {"clusterNamespace": "data"}, "ClusterUnreachable", "`triad status -n data db`"),
+    ],
+)
+def test_suggested_command_names_the_cluster_of_the_resource(kind, spec, reason, command):
+    etcd = sample("etcd")
+    kinds = (*etcd.application.feature("status").RUN_KINDS, etcd.application.user)
+    found = {"metadata": etcd.object["metadata"] | {"name": "one"}, "spec": {"clusterName": "db", **spec}}
+    resource = Cluster(etcd.application, next(k for k in kinds if k.resource.kind == kind), found)
+    blocker = blocker_data(resource, Finding(reason, "The message of any release"), Events([]))
+    assert command in blocker["remedy"]
+    assert blocker["message"] == "The message of any release"

@@ -39,9 +39,16 @@ class Finding:
     reason: str = ""
     """The reason in the operator's condition; empty if the finding does not come from an operator."""
 
+    @property
+    def text(self) -> str:
+        """The field and the message, unless the field is the first word of that anyway."""
+        if not self.field or self.message.startswith(f"{self.field} "):
+            return self.message
+        return ": ".join(filter(None, (self.field, self.message)))
+
     def __str__(self) -> str:
         place = f"{self.file}:{self.line}" if self.line else self.file
-        return ": ".join(part for part in (place, self.field, self.message) if part)
+        return ": ".join(part for part in (place, self.text) if part)
 
 
 class InputError(Exception):
@@ -122,19 +129,24 @@ class Document:
         return Finding(self.file, self.line(path), field, message, error, reason)
 
     def locate(self, message: str, field: str = "", *, error: bool = True, reason: str = "") -> Finding:
-        """Place a message at its field, else at the first one that it names, else at the start of the document.
-
-        A legacy kind does not have the field, which is that of the current version.
-        """
-        if len(self.nearest(field)[0]) < 2:
-            named = _FIELD_IN_MESSAGE.search(message)
-            field = named[0] if named else ""
-            shown = bool(named and message.startswith(f"{named[0]}: "))
-        else:
-            shown = True
-        for prefix in (field, field.removeprefix("spec.")) if shown else ():
+        """Place a message at its field, without repeating that in the text."""
+        is_in_text = bool(field) and message.startswith(f"{field}: ")
+        if not is_in_text and len(self.nearest(field)[0]) < 2:
+            return self._locate_by_text(message, error=error, reason=reason)
+        for prefix in (field, field.removeprefix("spec.")):
             message = message.removeprefix(f"{prefix}: ")
-        return self.finding(field, field if shown else "", message, error=error, reason=reason)
+        return self.finding(field, field, message, error=error, reason=reason)
+
+    def _locate_by_text(self, message: str, *, error: bool, reason: str) -> Finding:
+        """Place a message at the first field that it names, else at the start of the document.
+
+        The API server and a registered application may name a field only there. A legacy kind does not have the
+        field of a rule, which is that of the current version.
+        """
+        named = _FIELD_IN_MESSAGE.search(message)
+        if named and message.startswith(f"{named[0]}: "):
+            return self.locate(message, named[0], error=error, reason=reason)
+        return self.finding(named[0] if named else "", "", message, error=error, reason=reason)
 
 
 def value_at(node: object, *path: str) -> object:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from typing import Any, TypeVar
+from typing import Any, NamedTuple, TypeVar
 
 import msgspec
 
@@ -29,6 +29,18 @@ _UNPRINTABLE = re.compile(r"[\x00-\x1f\x7f-\x9f\u2028\u2029]+")
 class Malformed(ValueError):
     """The object has no usable metadata. The API server never returns such an object."""
 
+    field = "metadata"
+
+
+class FieldError(NamedTuple):
+    """A value that does not fit its type."""
+
+    field: str
+    problem: str
+
+    def __str__(self) -> str:
+        return _one_line(f"{self.field}: {self.problem}" if self.field else self.problem)
+
 
 def decode(kind: Kind, raw: bytes | msgspec.Raw | JsonMapping) -> CustomResource:
     """Decode a resource, ignoring unknown fields. Raises Malformed if it has no usable metadata.
@@ -39,7 +51,10 @@ def decode(kind: Kind, raw: bytes | msgspec.Raw | JsonMapping) -> CustomResource
         manifest = msgspec.json.decode(raw) if isinstance(raw, bytes | msgspec.Raw) else raw
         metadata = _convert(manifest.get("metadata"), ObjectMeta)
     except (msgspec.MsgspecError, AttributeError) as error:
-        raise Malformed(format_validation_error(str(error), "metadata")) from None
+        invalid = parse_validation_error(str(error), "metadata")
+        malformed = Malformed(str(invalid))
+        malformed.field = invalid.field
+        raise malformed from None
     status = manifest.get("status")
     spec, problem, ignored_keys = _decode_spec(kind, manifest.get("spec"))
     return CustomResource(
@@ -53,9 +68,9 @@ def decode(kind: Kind, raw: bytes | msgspec.Raw | JsonMapping) -> CustomResource
     )
 
 
-def decode_spec(kind: Kind, raw: object) -> tuple[Any, Problem | None]:
-    """Return the spec as an instance of `kind.spec`, or None and the problem."""
-    return _decode_spec(kind, raw)[:2]
+def decode_spec(kind: Kind, raw: object, *, root: tuple[str, ...] = ("spec",)) -> tuple[Any, Problem | None]:
+    """Return the spec as an instance of `kind.spec`, or None and the problem. `root` is the field that holds it."""
+    return _decode_spec(kind, raw, root=root)[:2]
 
 
 def decode_uncorrected(resource: CustomResource, raw: object) -> CustomResource | None:
@@ -68,16 +83,20 @@ def decode_uncorrected(resource: CustomResource, raw: object) -> CustomResource 
     )
 
 
-def _decode_spec(kind: Kind, raw: object, *, exact: bool = False) -> tuple[object, Problem | None, tuple[str, ...]]:
+def _decode_spec(
+    kind: Kind, raw: object, *, exact: bool = False, root: tuple[str, ...] = ("spec",)
+) -> tuple[object, Problem | None, tuple[str, ...]]:
     ignored_keys: tuple[str, ...] = ()
     if kind.legacy is not None:
         raw, ignored_keys = normalize(raw, kind.spec, kind.legacy, exact=exact)
     try:
         return _convert(raw, kind.spec), None, ignored_keys
     except msgspec.ValidationError as error:
-        fault = next(find_faults({} if raw is None else raw, kind.spec, ("spec",), unknown=False), None)
-        message = _one_line(f"{fault.field}: {fault.message}") if fault else format_validation_error(str(error), "spec")
-        return None, Problem("InvalidSpec", message), ignored_keys
+        fault = next(find_faults({} if raw is None else raw, kind.spec, root, unknown=False), None)
+        invalid = (
+            FieldError(fault.field, fault.message) if fault else parse_validation_error(str(error), ".".join(root))
+        )
+        return None, Problem("InvalidSpec", str(invalid), invalid.field), ignored_keys
 
 
 def _canonical(spec: object) -> bytes:
@@ -132,18 +151,22 @@ def _drop_null(raw: object, steps: list[re.Match[str]]) -> object:
 
 def format_validation_error(error: str, root: str) -> str:
     """Rewrite a msgspec error as one line, such as `spec.size: Expected an integer, but got a string`."""
+    return str(parse_validation_error(error, root))
+
+
+def parse_validation_error(error: str, root: str) -> FieldError:
+    """Return the field below `root` and the problem of a msgspec error, which has both only in its text."""
     location = _ERROR_LOCATION.match(error)
     what, path, key = (location["what"], location["path"] or "$", location["key"]) if location else (error, "$", None)
     where = root + path[1:]
     if missing := _MISSING.match(what):
-        line = f"{where}.{missing['name']}: Required, but missing"
-    else:
-        if pattern := _PATTERN.match(what):
-            what = "Expected " + describe_pattern(
-                next((p for p in PATTERN_DESCRIPTIONS if repr(p) == pattern["regex"]), "")
-            )
-        line = f"{where}: {'Invalid key: ' if key else ''}{in_plain_words(what)}"
-    return _one_line(line)
+        return FieldError(f"{where}.{missing['name']}".removeprefix("."), "Required, but missing")
+    if pattern := _PATTERN.match(what):
+        what = "Expected " + describe_pattern(
+            next((p for p in PATTERN_DESCRIPTIONS if repr(p) == pattern["regex"]), "")
+        )
+    problem = f"{'Invalid key: ' if key else ''}{in_plain_words(what)}"
+    return FieldError(_one_line(where.removeprefix(".")), _one_line(problem))
 
 
 def _one_line(message: str) -> str:

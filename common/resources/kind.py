@@ -218,11 +218,13 @@ class Problem(msgspec.Struct, frozen=True):
 
     code: str
     message: str
+    field: str = ""
+    """Such as `spec.snapshots[0].schedule`; empty if it is not about one field."""
 
 
 class InvalidResource(Exception):
     """The user must fix the resource. Retrying does not help."""
 
-    def __init__(self, code: str, message: str) -> None:
+    def __init__(self, code: str, message: str, *, field: str = "") -> None:
         super().__init__(message)
-        self.problem = Problem(code, message)
+        self.problem = Problem(code, message, field)

@@ -76,7 +76,7 @@ def analyze(seen: Seen) -> Plan:
     meta = seen.resource.metadata
     kind = seen.resource.kind
     if spec.label == "fragile":
-        raise Refused("Fragile", "a fragile box is not filled; write something else on it")
+        raise Refused("Fragile", "a fragile box is not filled; write something else on it", field="spec.label")
     steps = [Step(Apply(_contents(seen)), "the box is to hold what its spec says")]
     if spec.ring:
         steps.append(Step(Ring(spec.size), "the bell is to ring"))

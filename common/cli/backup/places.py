@@ -14,7 +14,7 @@ from common.cli.errors import USAGE, CommandError
 from common.cli.features.backup import Place, Subject, destination_fields
 from common.kube.errors import Forbidden
 from common.kube.resource import PVC, SECRET, Resource
-from common.resources.decode import decode_spec, format_validation_error
+from common.resources.decode import decode_spec, parse_validation_error
 from common.snapshot.api import Destination
 from common.snapshot.job_settings import JobSettings
 from common.snapshot.schedules.copy_names import COPY_SUFFIX
@@ -117,10 +117,10 @@ def parse_destination(fields: Object, url_flag: str = "--destination") -> Destin
     try:
         return msgspec.convert(fields, Destination)
     except msgspec.ValidationError as error:
-        path, _, problem = format_validation_error(str(error), "").partition(": ")
-        flag = (FLAGS | {"encryption": "--kms-key-id"}).get(path.lstrip("."), "")
+        field, problem = parse_validation_error(str(error), "")
+        flag = (FLAGS | {"encryption": "--kms-key-id"}).get(field, "")
         flag = flag.replace("--", "--to-") if url_flag == "--to" else flag
-        raise CommandError(f"{flag or url_flag}: {problem or path}", USAGE) from None
+        raise CommandError(f"{flag or url_flag}: {problem}", USAGE) from None
 
 
 def url_of(subject: Subject, place: Place) -> str:

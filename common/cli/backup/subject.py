@@ -82,9 +82,9 @@ def _decode(document: Document, kind: Kind, namespace: str) -> CustomResource:
     try:
         resource = decode(kind, {**document.object, "metadata": metadata})
     except Malformed as error:
-        raise CommandError(str(document.locate(str(error)))) from None
+        raise CommandError(str(document.locate(str(error), error.field))) from None
     if resource.problem is not None:
-        raise CommandError(str(document.locate(resource.problem.message)))
+        raise CommandError(str(document.locate(resource.problem.message, resource.problem.field)))
     return resource
 
 

@@ -18,6 +18,7 @@ from common.cli.features.forecast import Edit, Forecast, unknown_effect
 from common.cli.preview.held_upgrade import after_rehearsal, with_rehearsal
 from common.cli.preview.protection import assume_protection
 from common.cli.preview.rehearsals import rehearsal_notes, suggest_rehearsal
+from common.cli.preview.result import ResultRejected
 from common.cli.preview.users import revocations, without_login
 from common.control import verdict
 from common.control.checks.missing_mounts import missing_mounts, required_mounts
@@ -41,7 +42,6 @@ from common.rehearsal.upgrade.api import is_required
 from common.resources.kind import CustomResource
 from common.users.rules import PROVISIONING
 
-REJECTED_RESULT = "The API server rejects the resulting"
 _REPEATED_RESTORE = ("AlreadyRestored", "Imported")
 _VALIDATED_KINDS = frozenset(resource.kind for resource in (SERVICE, DEPLOYMENT, CRON_JOB, STORAGE_CLASS))
 """The other kinds into which the operators copy values that only the API server can judge."""
@@ -170,10 +170,12 @@ async def _validate_objects(client: Client, plan: Plan, edit: Edit, resource: Cu
                 await check()
         except Invalid as error:
             if accepted_spec.stored_spec(resource) and (rejection := service_rejection(error)) is not None:
-                raise Refused(rejection.code, rejection.message) from None
+                raise ResultRejected(rejection.code, rejection.message, error) from None
             # The operator checks the StatefulSets of an edit first. Anything else is a failed write.
             reason = "InvalidSpec" if kind == STATEFUL_SET.kind and accepted_spec.stored_spec(resource) else INVALID
-            raise Refused(reason, f"{REJECTED_RESULT} {kind}: {error.message}") from None
+            raise ResultRejected(
+                reason, f"The API server rejects the resulting {kind}: {error.message}", error
+            ) from None
         except Forbidden:
             return (f"You may not patch the resulting {kind}, so the API server has not validated it.",)
     return ()

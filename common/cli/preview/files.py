@@ -120,7 +120,7 @@ def errors_alone(document: Document) -> list[Finding]:
     try:
         previews = preview_offline([document], "default")
     except Refused as refused:
-        return [document.locate(str(refused))]
+        return [document.locate(refused.reason.message, refused.reason.field)]
     errors += (preview.rejection.finding for preview in previews if preview.rejection)
     return [*errors, *(finding for preview in previews for finding in preview.findings if finding.error)]
 

@@ -14,6 +14,7 @@ from common.cli.features.forecast import Forecast
 from common.cli.preview.coverage import Coverage, Unchecked
 from common.cli.preview.diff import Change
 from common.control.plan import Refused, SpecFinding
+from common.kube.errors import Invalid
 from common.kube.resource import PVC
 from common.manifests.document import Document, Finding
 
@@ -37,11 +38,21 @@ INPUT_GATES: dict[str, Callable[[Unchecked], bool]] = {
 }
 
 
+class ResultRejected(Refused):
+    """The API server rejects an object that the operator makes from the manifest."""
+
+    def __init__(self, code: str, message: str, error: Invalid) -> None:
+        super().__init__(code, message)
+        self.error = error
+
+
 class Rejection(msgspec.Struct, frozen=True):
     """Why a manifest would not take effect."""
 
     by: Literal["API server", "operator"]
     finding: Finding
+    result_error: str = ""
+    """What the API server said about an object that the operator makes from the manifest."""
 
 
 class Preview(msgspec.Struct, frozen=True):
@@ -73,7 +84,8 @@ class Preview(msgspec.Struct, frozen=True):
     def rejected(self, refused: Refused) -> Preview:
         """Return the preview of an object that the operator rejects."""
         code, message, field = msgspec.structs.astuple(refused.reason)
-        rejection = Rejection("operator", _located(SpecFinding(code, message, field), self.document))
+        result_error = refused.error.message if isinstance(refused, ResultRejected) else ""
+        rejection = Rejection("operator", _located(SpecFinding(code, message, field), self.document), result_error)
         return replace(self, action="rejected", rejection=rejection)
 
     def __str__(self) -> str:

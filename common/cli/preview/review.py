@@ -145,7 +145,7 @@ def _command(level: str, title: str, finding: Finding) -> str:
     in_file = finding.file not in ("", STDIN)
     place = {"file": finding.file.removeprefix("./"), "line": str(finding.line or 1)} if in_file else {}
     properties = ",".join(f"{name}={_escape(value, ':,')}" for name, value in {**place, "title": title}.items())
-    message = ": ".join(filter(None, (finding.field, finding.message)))
+    message = finding.text
     return f"::{level} {properties}::{_escape(message)}"
 
 

@@ -18,9 +18,9 @@ from common.kube.informer import Watch
 from common.kube.objects import Object
 from common.kube.store import HasMeta, Store
 from common.kube.unstructured import Unstructured, decode_unstructured
-from common.manifests.document import Document, InputError, Unreadable
+from common.manifests.document import Document, Finding, InputError, Unreadable
 from common.manifests.read import read_manifests
-from common.resources.decode import Malformed, decode, format_validation_error
+from common.resources.decode import Malformed, decode, parse_validation_error
 from common.resources.kind import CustomResource, Kind
 from common.workload import assigned_uids
 from common.workload.monitor_labels import configured_monitor_labels
@@ -28,6 +28,14 @@ from common.workload.pod_template import as_mapping
 from common.workload.registry import Registry
 
 _DEFAULT_CREATION_TIME = "2024-01-01T00:00:00Z"  # fixed, so that objects without one are equally old
+
+
+class InvalidFile(Refused):
+    """A document cannot be loaded."""
+
+    def __init__(self, finding: Finding) -> None:
+        super().__init__("FileInvalid", str(finding))
+        self.finding = finding
 
 
 def load_world(operator: Operator, paths: Sequence[str]) -> tuple[World, list[Key]]:
@@ -104,7 +112,8 @@ def _decode_watched(document: Document, manifest: dict[str, Any], watch: Watch[A
             decode_unstructured(text) if watch.view is Unstructured else msgspec.json.decode(text, type=watch.view)
         )
     except msgspec.ValidationError as error:
-        raise _invalid(document, format_validation_error(str(error), "").lstrip(".")) from None
+        invalid = parse_validation_error(str(error), "")
+        raise InvalidFile(document.locate(str(invalid), invalid.field)) from None
     return observed
 
 
@@ -112,11 +121,7 @@ def _decode_own(document: Document, manifest: dict[str, Any], kind: Kind) -> Cus
     try:
         return decode(kind, manifest)
     except Malformed as error:
-        raise _invalid(document, str(error)) from None
-
-
-def _invalid(document: Document, message: str) -> Refused:
-    return Refused("FileInvalid", str(document.finding(message.partition(": ")[0], "", message, error=True)))
+        raise InvalidFile(document.locate(str(error), error.field)) from None
 
 
 def _owner_uids(documents: Iterable[Document], namespace: str) -> dict[str, str]:
@@ -137,7 +142,8 @@ def _identity(of: Mapping[str, Any], namespace: Any, name: Any) -> str:
 def _as_stored(document: Document, owners: Mapping[str, str], namespace: str) -> dict[str, Any]:
     """Fill in what the API server would, and drop the null metadata that `kubectl --dry-run` and charts write."""
     if not document.name:
-        raise _invalid(document, "metadata.name: Required. Set it to a name such as my-cluster")
+        message = "Required. Set it to a name such as my-cluster"
+        raise InvalidFile(document.finding("metadata.name", "metadata.name", message, error=True))
     metadata = {name: value for name, value in document.object["metadata"].items() if value is not None}
     manifest = {**document.object, "metadata": metadata}
     if document.kind != "Namespace" and metadata.get("namespace", "") == "":

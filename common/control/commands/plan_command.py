@@ -10,7 +10,7 @@ from typing import Literal
 import msgspec
 import yaml
 
-from common.control.commands.offline import build_world, read_documents
+from common.control.commands.offline import InvalidFile, build_world, read_documents
 from common.control.key import Key
 from common.control.operator import Operator, World
 from common.control.plan import Apply, Call, Delete, Plan, Reason, Refused, Step
@@ -46,14 +46,15 @@ async def show_plan(
             raise Refused("NothingToPlan", f"The files contain no resource that {operator.name} serves: {kinds}")
         plans = {key: await _printable_plan(operator, key, world) for key in sources}
     except Refused as refused:
-        _warn(operator, findings, [refused.reason.message])
+        _warn(operator, findings, [refused.finding] if isinstance(refused, InvalidFile) else [])
         print_error(operator, refused.reason.code, refused.reason.message)
         return 1
     write_output(describe_plans(operator, plans, world), form)
-    rejections = {key: sources[key].locate(plan.reasons[0].message) for key, plan in plans.items() if plan.rejects_spec}
-    _warn(operator, findings, [str(rejection) for rejection in rejections.values()])
+    reasons = {key: plan.reasons[0] for key, plan in plans.items() if plan.rejects_spec}
+    rejections = {key: sources[key].locate(reason.message, reason.field) for key, reason in reasons.items()}
+    _warn(operator, findings, list(rejections.values()))
     for key, rejection in rejections.items():
-        print_error(operator, plans[key].reasons[0].code, f"{key.namespace}/{key.name}: {rejection}")
+        print_error(operator, reasons[key].code, f"{key.namespace}/{key.name}: {rejection}")
     return 1 if rejections else 0
 
 
@@ -62,16 +63,21 @@ def _check(operator: Operator, documents: Sequence[Document]) -> list[Finding]:
     kinds = (*operator.kinds, *operator.dependents)
     untyped = [document for document in documents if not (document.api_version and document.kind)]
     for finding in check_documents(untyped, kinds, complete=False):
-        raise Refused("FileInvalid", str(finding))
+        raise InvalidFile(finding)
     return check_documents(documents, kinds, complete=False)
 
 
-def _warn(operator: Operator, findings: Sequence[Finding], errors: Sequence[str]) -> None:
+def _warn(operator: Operator, findings: Sequence[Finding], errors: Sequence[Finding]) -> None:
     """Print the findings, except those that one of the errors repeats."""
     for finding in findings:
-        place = f"{finding.file}:{finding.line}: "
-        if not (finding.error and any(error.startswith(place) and finding.field in error for error in errors)):
+        if not any(_repeats(error, finding) for error in errors):
             print_error(operator, "Warning", str(finding))
+
+
+def _repeats(error: Finding, finding: Finding) -> bool:
+    is_same_line = (error.file, error.line) == (finding.file, finding.line)
+    is_within = error.field == finding.field or error.field.startswith((f"{finding.field}.", f"{finding.field}["))
+    return finding.error and is_same_line and (is_within or not finding.field)
 
 
 def write_output(output: dict[str, object], form: Literal["yaml", "json"]) -> None:

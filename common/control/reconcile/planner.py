@@ -121,7 +121,7 @@ async def _observe_and_analyze(
 ) -> Plan:
     resource = world.reading(key, resource)
     if resource.problem is not None:
-        return refused_plan(Reason(resource.problem.code, resource.problem.message))
+        return refused_plan(Reason(resource.problem.code, resource.problem.message, resource.problem.field))
     try:
         implausible.refuse_new_mistakes(key, resource, world)
         refuse_missed_restore(key, resource, world)

@@ -11,7 +11,7 @@ import json
 from common.keys import prom_keys, user_keys
 from common.rehearsal.isolation import CopySpec, Isolation
 from common.rehearsal.values import CheckAccess
-from common.resources.decode import decode
+from common.resources.decode import decode_spec
 from common.sdk import JsonDict, JsonMapping, ObjectMeta, Refused
 from common.workload.pod_template import as_mapping
 from prom_operator.api import v1
@@ -99,10 +99,10 @@ def _limit_selection(spec: JsonDict, isolation: Isolation) -> None:
 
 def _decoded(spec: JsonMapping) -> PrometheusSpec:
     """The schema does not validate a template."""
-    decoded = decode(v1.KIND, {"metadata": {"name": "template"}, "spec": spec})
-    if decoded.problem is not None:
-        raise Refused("InvalidTemplate", decoded.problem.message.replace("spec", "spec.template", 1))
-    typed: PrometheusSpec = decoded.spec
+    typed: PrometheusSpec
+    typed, problem = decode_spec(v1.KIND, spec, root=("spec", "template"))
+    if problem is not None:
+        raise Refused("InvalidTemplate", problem.message, field=problem.field)
     return typed
 
 

@@ -11,8 +11,7 @@ from msgspec.structs import replace
 from common.cli.api import Object
 from common.cli.preview import files
 from common.cli.preview.coverage import ENCRYPTED_FILE, RENDERING_PAGE, Cause, Ledger, Unchecked
-from common.cli.preview.effects import REJECTED_RESULT
-from common.cli.preview.result import Preview
+from common.cli.preview.result import Preview, Rejection
 from common.cli.preview.unknown import contents
 from common.cli.preview.unknown.fields import UnknownField, unknown_fields
 from common.cli.preview.unknown.stand_ins import OMITTED, candidates, choose, edited, inner_names, is_about
@@ -68,7 +67,7 @@ class Resolver:
         """Drop what is only wrong with a stand-in."""
         paths = self._guessed.get(preview.document, ())
         kept = tuple(finding for finding in preview.findings if not _is_false(finding, paths))
-        rejected = preview.rejection is not None and _is_false(preview.rejection.finding, paths)
+        rejected = preview.rejection is not None and _is_false_rejection(preview.rejection, paths)
         if preview.document is not None and (rejected or any(f.error and f not in kept for f in preview.findings)):
             self._give_up(preview.document)
         if rejected:
@@ -186,8 +185,12 @@ def _may_differ(document: Document) -> bool:
     return any("${" in text or "$$" in text or is_encrypted(text) for text in texts)
 
 
+def _is_false_rejection(rejection: Rejection, guessed: Sequence[FieldPath]) -> bool:
+    if rejection.result_error:  # the field has another path there
+        return any(f".{path[-1]}: " in rejection.result_error for path in guessed)
+    return _is_false(rejection.finding, guessed)
+
+
 def _is_false(finding: Finding, guessed: Sequence[FieldPath]) -> bool:
-    if finding.message.startswith(REJECTED_RESULT):  # the field has another path there
-        return any(f".{path[-1]}: " in finding.message for path in guessed)
     names_stand_in = not finding.error and STAND_IN in finding.message
     return any(names_stand_in or is_about(finding, path) for path in guessed)

@@ -193,3 +193,11 @@ def test_a_path_that_cannot_be_read_is_refused(path, message):
     with pytest.raises(InputError) as raised:
         files(path)
     assert str(raised.value) == message
+
+
+def test_a_given_field_is_used_whatever_the_message_names():
+    [document] = read("kind: A\nspec:\n  size: 1\n  sets: []\n")
+    assert str(document.locate("Too many for spec.sets", "spec.size")) == "f.yaml:3: spec.size: Too many for spec.sets"
+    assert str(document.locate("spec.size is too small", "spec.size")) == "f.yaml:3: spec.size is too small"
+    absent = document.locate('spec.labels["a]b"]: see spec.sets', 'spec.labels["a]b"]')
+    assert (absent.line, absent.field, absent.message) == (2, 'spec.labels["a]b"]', "see spec.sets")

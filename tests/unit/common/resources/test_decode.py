@@ -11,7 +11,14 @@ import pytest
 from hypothesis import assume, given
 from hypothesis import strategies as st
 
-from common.resources.decode import MAX_MESSAGE_LENGTH, Malformed, decode, format_validation_error
+from common.resources.decode import (
+    MAX_MESSAGE_LENGTH,
+    Malformed,
+    decode,
+    decode_spec,
+    format_validation_error,
+    parse_validation_error,
+)
 from common.resources.kind import CustomResource
 from common.resources.schema import structural_schema
 from tests.support.kube.sample_types import KIND, OLD_KIND, RIGHT, WRONG, Mode, Set, Spec, Storage
@@ -211,3 +218,18 @@ def test_decode_never_raises_for_a_spec(spec: Any) -> None:
 def test_pattern_without_a_description_is_not_shown() -> None:
     message = format_validation_error("Expected `str` matching regex '^x+$' - at `$.name`", "spec")
     assert message == "spec.name: Expected a string in the format that the field's description gives"
+
+
+def test_a_problem_has_its_field() -> None:
+    assert decoded(size="three").problem.field == "spec.size"
+    problem = decode_spec(KIND, {**VALID, "size": "three"}, root=("spec", "template"))[1]
+    assert problem.field == "spec.template.size"
+    assert problem.message.startswith("spec.template.size: Expected")
+    with pytest.raises(Malformed) as raised:
+        decode(KIND, {"metadata": {"name": 5}})
+    assert raised.value.field == "metadata.name"
+
+
+def test_a_colon_in_a_problem_does_not_make_a_field() -> None:
+    assert parse_validation_error("bucket: or volume", "") == ("", "bucket: or volume")
+    assert parse_validation_error("bad: value - at `$.a[0].b`", "") == ("a[0].b", "bad: value")

@@ -160,3 +160,9 @@ def test_a_closed_stdout_exits_without_an_error_message() -> None:
         process.stdout.close()
         assert process.stderr.read() == b""
     assert process.returncode == 128 + signal.SIGPIPE
+
+
+def test_a_rejection_is_placed_at_its_field_although_the_message_names_none(planned):
+    code, _, err = planned(box(label="fragile"))
+    assert code == 1
+    assert "world.yaml:6: spec.label: a fragile box is not filled" in err

@@ -9,6 +9,12 @@ from pathlib import Path
 import pytest
 import yaml
 
+from common.cli.preview.coverage import Ledger
+from common.cli.preview.result import Preview, ResultRejected
+from common.cli.preview.unknown.resolve import Resolver
+from common.cli.session import Session
+from common.kube.errors import Invalid
+from common.manifests.read import read_manifests
 from common.workload.mounts import walk
 from tests.support.cli.gitops import (
     ENCRYPTED,
@@ -103,3 +109,15 @@ def test_configuration_in_a_secret_is_checked_around_its_variables(plan):
         secret = document("v1", "Secret", "c", stringData={"alertmanager.yaml": config + more})
         assert plan(text(server, secret), "--offline")[0] == code
     assert plan(text(server, sops_secret("c", "alertmanager.yaml")), "--offline")[0] == 0
+
+
+@pytest.mark.parametrize(("field", "action"), [("memory", "create"), ("cpu", "rejected")])
+def test_rejection_of_a_generated_object_is_matched_to_a_stand_in_in_any_wording(tmp_path, field, action):
+    file = tmp_path / "db.yaml"
+    file.write_text(text(etcd("db", resources={"limits": {"memory": "${MEMORY}"}})))
+    resolver = Resolver(Session(), Ledger(), offline=True, assume_unchanged=False)
+    (resolved,) = resolver.resolve(read_manifests([str(file)]))
+    error = Invalid(422, "Invalid", f"spec.template.spec.containers[0].resources.limits.{field}: Invalid value")
+    preview = Preview(resolved.api_version, resolved.kind, "default", "db", "create", document=resolved)
+    rejected = preview.rejected(ResultRejected("InvalidSpec", f"Reworded: {error.message}", error))
+    assert resolver.without_false_findings(rejected).action == action

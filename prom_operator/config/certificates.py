@@ -22,10 +22,10 @@ def check_certificates(spec: SafeTlsConfig, values: Resolver, path: str) -> None
     )
     problem = ca_error(ca) if ca is not None else None
     if problem is not None:
-        raise ConfigError("InvalidTLS", f"{path}.ca: {problem}")
+        raise ConfigError.at("InvalidTLS", f"{path}.ca", problem)
     problem = key_pair_error(certificate, key) if certificate is not None and key is not None else None
     if problem is not None:
-        raise ConfigError("InvalidTLS", f"{path}.cert: {problem}")
+        raise ConfigError.at("InvalidTLS", f"{path}.cert", problem)
 
 
 @lru_cache(maxsize=CERT_CACHE_SIZE)

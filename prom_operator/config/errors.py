@@ -2,16 +2,13 @@
 
 from __future__ import annotations
 
-import re
 import traceback
 from pathlib import Path
 from typing import NamedTuple, Protocol
 
 from msgspec import Struct
 
-from common.sdk import SpecFinding
-
-_LEADING_PATH = re.compile(r"(?:spec\.)?([a-z][\w.\[\]]*): ")
+from common.sdk import Refused, SpecFinding
 
 
 class ResourceRef(NamedTuple):
@@ -43,10 +40,35 @@ class ConfigError(Exception):
     `code` is a CamelCase reason. The message says what to change and never contains a secret value.
     """
 
-    def __init__(self, code: str, message: str) -> None:
+    def __init__(self, code: str, message: str, path: str = "") -> None:
         super().__init__(message)
         self.code = code
         self.message = message
+        self.path = path
+        """The field with which the message starts, with or without `spec.`; empty if it is not about one field."""
+
+    @classmethod
+    def at(cls, code: str, path: str, problem: str) -> ConfigError:
+        """Return an error about one field. The root of a file has the empty path."""
+        path = path.removeprefix(".")
+        return cls(code, f"{path}: {problem}" if path else problem, path)
+
+    @property
+    def field(self) -> str:
+        """The path from the root of the resource; empty if it is not about one field."""
+        return self.path if self.path.partition(".")[0] in ("", "spec") else f"spec.{self.path}"
+
+    def without_traceback(self) -> ConfigError:
+        """Return a copy for a cache, which would keep the frames of the traceback."""
+        return ConfigError(self.code, self.message, self.path)
+
+    def skipping(self, ref: ResourceRef) -> Skipped:
+        """Return the record of a selected resource that is skipped because of this error."""
+        return Skipped(ref, self.code, self.message, self.field)
+
+    def refusal(self) -> Refused:
+        """Return the rejection of the server whose own spec has this error, at a path without `spec.`."""
+        return Refused(self.code, f"spec.{self.message}" if self.path else f"spec: {self.message}", field=self.field)
 
 
 def as_config_error(error: Exception) -> ConfigError:
@@ -72,6 +94,7 @@ class Skipped(NamedTuple):
     ref: ResourceRef
     code: str
     message: str
+    field: str = ""
 
     def __str__(self) -> str:
         return f"{self.ref}: {self.message}"
@@ -79,10 +102,4 @@ class Skipped(NamedTuple):
     @property
     def finding(self) -> SpecFinding:
         """The same as a finding about the skipped resource."""
-        return SpecFinding(self.code, self.message, field_of(self.message), subject=self.ref)
-
-
-def field_of(message: str) -> str:
-    """Return the field of a ConfigError, whose message starts with its path below `spec` if it has one."""
-    path = _LEADING_PATH.match(message)
-    return f"spec.{path[1]}" if path else ""
+        return SpecFinding(self.code, self.message, self.field, subject=self.ref)

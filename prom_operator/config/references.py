@@ -97,16 +97,16 @@ class Resolver:
 
     def _reference(self, key: SecretKey | SecretOrConfigMap, path: str) -> Reference:
         if isinstance(key, SecretOrConfigMap) and key.secret is not None and key.config_map is not None:
-            raise ConfigError("InvalidReference", f"{path}: set only one of secret and configMap")
+            raise ConfigError.at("InvalidReference", path, "set only one of secret and configMap")
         found = next(references_in(key, self.namespace), None)
         if found is None:
-            raise ConfigError("InvalidReference", f"{path}: must reference a Secret or a ConfigMap")
+            raise ConfigError.at("InvalidReference", path, "must reference a Secret or a ConfigMap")
         return found
 
     def _get(self, reference: Reference, path: str) -> str:
         value = self._known.get(reference)
         if value is None:
-            raise ConfigError("ReferenceMissing", f"{path}: {reference} not found; create it or remove the reference")
+            raise ConfigError.at("ReferenceMissing", path, f"{reference} not found; create it or remove the reference")
         return value
 
 

@@ -52,7 +52,7 @@ def _global_section(spec: Global, writer: SectionWriter, context: AlertmanagerCo
     for service, since in _SERVICES_SINCE.items():
         group: JsonDict = config.pop(service, {})
         if group and context.version < since:
-            raise ConfigError("UnsupportedReceiver", f"{path}.{service}: {requirement(since)} or later")
+            raise ConfigError.at("UnsupportedReceiver", f"{path}.{service}", f"{requirement(since)} or later")
         if isinstance(smarthost := group.get("smarthost"), Mapping):
             group["smarthost"] = _address(HostPort(**smarthost))
         config |= {f"{service}_{name}": value for name, value in group.items()}

@@ -137,7 +137,7 @@ def convert_config(
     )
     own = route(spec.route, am_config.qualify, "spec.route", context)
     if not own.get("receiver"):
-        raise ConfigError("InvalidRoute", "spec.route.receiver: Required, but missing")
+        raise ConfigError.at("InvalidRoute", "spec.route.receiver", "Required, but missing")
     names = check_receivers(receivers, settings, version, "spec.receivers")
     check_route(own, names, check_intervals(intervals, "spec.muteTimeIntervals"), "spec.route")
     _check_files(receivers, context, am_config.namespace, is_base=is_base)
@@ -153,16 +153,16 @@ def _receiver(
     config = writer.section(spec, path)
     for name, since in INTEGRATIONS_SINCE.items():
         if name in config and context.version < since:
-            message = f"{path}.{crd_name(spec, name)}: {requirement(since)}, not {context.version}"
-            raise ConfigError("UnsupportedReceiver", message)
+            problem = f"{requirement(since)}, not {context.version}"
+            raise ConfigError.at("UnsupportedReceiver", f"{path}.{crd_name(spec, name)}", problem)
     return {**config, "name": am_config.qualify(spec.name)}
 
 
 def _check_files(receivers: Iterable[JsonDict], context: AlertmanagerContext, namespace: str, *, is_base: bool) -> None:
     for path, reference in file_references(receivers):
         if not context.allows_file(reference, namespace, is_base=is_base):
-            message = f"spec.{path}: the Alertmanager's alertmanagerConfigFileSystemMode forbids files; use a Secret"
-            raise ConfigError("FileAccessDenied", message)
+            problem = "the Alertmanager's alertmanagerConfigFileSystemMode forbids files; use a Secret"
+            raise ConfigError.at("FileAccessDenied", f"spec.{path}", problem)
 
 
 def _enforce_namespace(config: ConfigFragment, namespace: str) -> ConfigFragment:

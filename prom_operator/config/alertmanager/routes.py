@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Iterator
 
 import msgspec
 
-from common.resources.decode import format_validation_error
+from common.resources.decode import parse_validation_error
 from common.sdk import Version
 from prom_operator.api.alertmanager_config import InhibitRule, Matcher, Route
 from prom_operator.api.notifiers import KeyValue
@@ -78,13 +78,13 @@ def unsupported_in_children(spec: Route, version: Version, path: str, depth: int
 
 def _children(spec: Route, path: str, depth: int) -> Iterator[tuple[Route, str]]:
     if spec.routes and depth >= MAX_ROUTE_DEPTH:
-        raise ConfigError("InvalidRoute", f"{path}: routes are nested more than {MAX_ROUTE_DEPTH} levels deep")
+        raise ConfigError.at("InvalidRoute", path, f"routes are nested more than {MAX_ROUTE_DEPTH} levels deep")
     for i, raw in enumerate(spec.routes):
         location = f"{path}.routes[{i}]"
         try:
             child = msgspec.convert(_normalized(raw), _ChildRoute)
         except msgspec.ValidationError as error:
-            raise ConfigError("InvalidRoute", format_validation_error(str(error), location)) from None
+            raise ConfigError.at("InvalidRoute", *parse_validation_error(str(error), location)) from None
         yield Route(*msgspec.structs.astuple(child)), location
 
 
@@ -105,17 +105,19 @@ def _labels(spec: Iterable[KeyValue], context: AlertmanagerContext, path: str) -
     for i, item in enumerate(spec):
         label_name(item.key, f"{path}[{i}].key", utf8_names=context.utf8_names)
         if problem := notification_template_error(item.value, context.version):
-            raise ConfigError("InvalidTemplate", f"{path}[{i}].value: {problem}")
+            raise ConfigError.at("InvalidTemplate", f"{path}[{i}].value", problem)
     return {item.key: item.value for item in spec}
 
 
 def group_by(spec: tuple[str, ...], path: str, *, utf8_names: bool) -> list[str]:
     """Return the labels to group by, or raise ConfigError."""
     if len(set(spec)) != len(spec):
-        raise ConfigError("InvalidRoute", f"{path}: duplicate label name")
+        raise ConfigError.at("InvalidRoute", path, "duplicate label name")
     if ALL_LABELS in spec:
         if len(spec) > 1:
-            raise ConfigError("InvalidRoute", f"{path}: {ALL_LABELS!r} groups by all labels and must be the only entry")
+            raise ConfigError.at(
+                "InvalidRoute", path, f"{ALL_LABELS!r} groups by all labels and must be the only entry"
+            )
         return [ALL_LABELS]
     return [label_name(name, path, utf8_names=utf8_names) for name in spec]
 
@@ -124,9 +126,9 @@ def duration(text: str, path: str, *, may_be_zero: bool) -> str:
     """Return a valid duration, or raise ConfigError."""
     length = duration_ms(text)
     if length == 0 and not may_be_zero:
-        raise ConfigError("InvalidDuration", f"{path}: {text!r} is not a duration above zero, such as 5m")
+        raise ConfigError.at("InvalidDuration", path, f"{text!r} is not a duration above zero, such as 5m")
     if length is None:
-        raise ConfigError("InvalidDuration", f"{path}: {not_a_duration(text, '5m')}")
+        raise ConfigError.at("InvalidDuration", path, f"{not_a_duration(text, '5m')}")
     return text
 
 
@@ -155,18 +157,20 @@ def equality_matcher(name: str, value: str) -> str:
 def label_name(name: str, path: str, *, utf8_names: bool) -> str:
     """Return `name` if it is a valid label name, or raise ConfigError."""
     if not name or not (utf8_names or _PLAIN_NAME.fullmatch(name)):
-        raise ConfigError("InvalidLabelName", f"{path}: {name!r} is not a valid label name")
+        raise ConfigError.at("InvalidLabelName", path, f"{name!r} is not a valid label name")
     return name
 
 
 def _matcher(spec: Matcher, path: str, context: AlertmanagerContext) -> str:
     kind = spec.match_type or ("=~" if spec.regex else "=")
     if kind not in _MATCH_TYPES:
-        raise ConfigError("InvalidMatcher", f"{path}.matchType: {kind!r} must be one of {', '.join(_MATCH_TYPES)}")
+        raise ConfigError.at(
+            "InvalidMatcher", f"{path}.matchType", f"{kind!r} must be one of {', '.join(_MATCH_TYPES)}"
+        )
     name = spec.name
     if not _MATCHER_NAME.fullmatch(name):
         label_name(name, f"{path}.name", utf8_names=context.utf8_names)
         name = f'"{name.translate(_ESCAPED)}"'
     if kind in ("=~", "!~") and (problem := regex_error(spec.value, go_release(context.version))) is not None:
-        raise ConfigError("InvalidRegex", f"{path}.value: {problem}")
+        raise ConfigError.at("InvalidRegex", f"{path}.value", problem)
     return f'{name}{kind}"{spec.value.translate(_ESCAPED)}"'

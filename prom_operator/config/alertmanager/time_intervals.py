@@ -79,7 +79,7 @@ def _times(spec: TimeRange, path: str) -> dict[str, object]:
         if not _TIME.fullmatch(text):
             raise _invalid(path, text, "a time such as 08:30")
     if spec.start_time >= spec.end_time:
-        raise ConfigError("InvalidTimeInterval", f"{path}: endTime {spec.end_time} must be after {spec.start_time}")
+        raise ConfigError.at("InvalidTimeInterval", path, f"endTime {spec.end_time} must be after {spec.start_time}")
     return {"start_time": spec.start_time, "end_time": spec.end_time}
 
 
@@ -96,7 +96,7 @@ def _days(spec: DayOfMonthRange, path: str) -> str:
     first_from_start = first + MIN_MONTH_DAYS if first < 0 else first
     last_from_start = last + MIN_MONTH_DAYS if last < 0 else last
     if first_from_start > last_from_start:
-        raise ConfigError("InvalidTimeInterval", f"{path}: end day {last} is before start day {first}")
+        raise ConfigError.at("InvalidTimeInterval", path, f"end day {last} is before start day {first}")
     return str(first) if first == last else f"{first}:{last}"
 
 
@@ -112,7 +112,7 @@ def _bounds(text: str, read: Callable[[str], int | None], path: str, *, wraps: b
     if len(words) > 2 or first is None or last is None:
         raise _invalid(path, text, "a range such as monday:friday, january:march or 2026:2028")
     if first > last and not wraps:
-        raise ConfigError("InvalidTimeInterval", f"{path}: range end {words[-1]} is before its start {words[0]}")
+        raise ConfigError.at("InvalidTimeInterval", path, f"range end {words[-1]} is before its start {words[0]}")
     return first, last
 
 
@@ -134,4 +134,4 @@ def _year(word: str) -> int | None:
 
 
 def _invalid(path: str, text: str, expected: str) -> ConfigError:
-    return ConfigError("InvalidTimeInterval", f"{path}: {text!r} is not {expected}")
+    return ConfigError.at("InvalidTimeInterval", path, f"{text!r} is not {expected}")

@@ -37,13 +37,15 @@ def rules(context: AlertmanagerContext) -> Mapping[str, Rule]:
 def _config(spec: JsonMapping, path: str) -> None:
     for i, pattern in enumerate(spec.get("templates", ())):
         if not _GLOB.fullmatch(pattern or ""):
-            raise ConfigError(INVALID, f"templates[{i}]: must be a pattern such as /etc/alertmanager/config/*.tmpl")
+            raise ConfigError.at(
+                INVALID, f"templates[{i}]", "must be a pattern such as /etc/alertmanager/config/*.tmpl"
+            )
 
 
 def _route(context: AlertmanagerContext, spec: JsonMapping, path: str) -> None:
     _matchers(context, spec, path, "")
     if None in spec.get("routes", ()):
-        raise ConfigError("InvalidRoute", f"{path}.routes: has an empty entry")
+        raise ConfigError.at("InvalidRoute", f"{path}.routes", "has an empty entry")
     group_by = tuple(name or "" for name in spec.get("group_by", ()))
     if set(group_by) != {routes.ALL_LABELS}:
         routes.group_by(group_by, f"{path}.group_by", utf8_names=context.utf8_names)
@@ -67,25 +69,25 @@ def _matchers(context: AlertmanagerContext, spec: JsonMapping, path: str, prefix
             routes.label_name(name, f"{path}.{field}", utf8_names=False)
     for name, regex in spec.get(f"{prefix}match_re", {}).items():
         if problem := "must not be empty" if regex is None else regex_error(regex, go_release(context.version)):
-            raise ConfigError("InvalidRegex", f"{path}.{prefix}match_re.{name}: {problem}")
+            raise ConfigError.at("InvalidRegex", f"{path}.{prefix}match_re.{name}", problem)
     for i, text in enumerate(spec.get(f"{prefix}matchers", ())):
         if text not in (None, NOT_READ) and (problem := matchers_error(text, context)):
-            raise ConfigError("InvalidMatcher", f"{path}.{prefix}matchers[{i}]: {problem}")
+            raise ConfigError.at("InvalidMatcher", f"{path}.{prefix}matchers[{i}]", problem)
 
 
 def _receiver(spec: JsonMapping, path: str) -> None:
     for name, entries in spec.items():
         if name.endswith("_configs") and None in entries:
-            raise ConfigError("InvalidReceiver", f"{path}.{name}: has an empty entry")
+            raise ConfigError.at("InvalidReceiver", f"{path}.{name}", "has an empty entry")
 
 
 def _threading(spec: JsonMapping, path: str) -> None:
     if spec.get("enabled") and spec.get("thread_by_date") not in ("none", "daily"):
-        raise ConfigError("InvalidReceiver", f"{path}.thread_by_date: must be none or daily")
+        raise ConfigError.at("InvalidReceiver", f"{path}.thread_by_date", "must be none or daily")
 
 
 def _tracing(spec: JsonMapping, path: str) -> None:
     if not spec.get("endpoint"):
-        raise ConfigError(INVALID, f"{path}.endpoint: Required, but missing")
+        raise ConfigError.at(INVALID, f"{path}.endpoint", "Required, but missing")
     if spec.get("compression", "") not in ("", "gzip"):
-        raise ConfigError(INVALID, f"{path}.compression: must be gzip")
+        raise ConfigError.at(INVALID, f"{path}.compression", "must be gzip")

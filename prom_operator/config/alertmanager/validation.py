@@ -21,9 +21,9 @@ def check_receivers(
     for i, receiver in enumerate(receivers):
         name = receiver.get("name")
         if not name or not isinstance(name, str):
-            raise ConfigError("InvalidReceiver", f"{path}[{i}].name: Required, but missing")
+            raise ConfigError.at("InvalidReceiver", f"{path}[{i}].name", "Required, but missing")
         if name in names:
-            raise ConfigError("InvalidReceiver", f"{path}[{i}]: duplicate receiver name {name!r}")
+            raise ConfigError.at("InvalidReceiver", f"{path}[{i}]", f"duplicate receiver name {name!r}")
         names.add(name)
         for integration, j, item in integrations(receiver):
             check_integration(integration, item, settings, version, f"{path}[{i}].{integration}[{j}]")
@@ -42,17 +42,17 @@ def check_intervals(intervals: Collection[JsonMapping], path: str) -> frozenset[
     """Check that the time intervals have unique names, and return the names."""
     names = [item.get("name") for item in intervals]
     if not all(names) or len(set(names)) != len(names):
-        raise ConfigError("InvalidTimeInterval", f"{path}: each time interval requires a unique name")
+        raise ConfigError.at("InvalidTimeInterval", path, "each time interval requires a unique name")
     return frozenset(map(str, names))
 
 
 def check_root_route(route: JsonMapping | None) -> JsonMapping:
     """Check that the root route has a receiver and matches every alert, and return it."""
     if not route or not route.get("receiver"):
-        raise ConfigError("InvalidRoute", "route: the root route requires a default receiver")
+        raise ConfigError.at("InvalidRoute", "route", "the root route requires a default receiver")
     for name in ("match", "match_re", "matchers", "mute_time_intervals", "active_time_intervals", "continue"):
         if route.get(name) and route[name] != [None]:
-            raise ConfigError("InvalidRoute", f"route.{name}: not allowed on the root route")
+            raise ConfigError.at("InvalidRoute", f"route.{name}", "not allowed on the root route")
     return route
 
 
@@ -62,10 +62,10 @@ def check_route(
     """Check that every receiver and time interval used by a route or its children is defined."""
     receiver = route.get("receiver")
     if receiver and receiver not in receivers:
-        raise ConfigError("InvalidRoute", f"{path}.receiver: undefined receiver {receiver!r}")
+        raise ConfigError.at("InvalidRoute", f"{path}.receiver", f"undefined receiver {receiver!r}")
     for name in ("mute_time_intervals", "active_time_intervals"):
         for interval in route.get(name) or ():
             if interval not in intervals:
-                raise ConfigError("InvalidRoute", f"{path}.{name}: undefined time interval {interval!r}")
+                raise ConfigError.at("InvalidRoute", f"{path}.{name}", f"undefined time interval {interval!r}")
     for i, child in enumerate(route.get("routes") or ()):
         check_route(child, receivers, intervals, f"{path}.routes[{i}]")

@@ -107,7 +107,7 @@ class SectionWriter:
 
     def _authorization(self, spec: SafeAuthorization, path: str) -> dict[str, object]:
         if spec.credentials is None:
-            raise ConfigError("InvalidAuthorization", f"{path}.credentials: Required, but missing")
+            raise ConfigError.at("InvalidAuthorization", f"{path}.credentials", "Required, but missing")
         token = self._values.secret(spec.credentials, f"{path}.credentials")
         return {"authorization": {"type": spec.type.strip() or "Bearer", "credentials": token}} if token else {}
 
@@ -152,5 +152,5 @@ class SectionWriter:
 def _go_duration(text: str, path: str) -> str:
     length = duration_ms(text)
     if length is None:
-        raise ConfigError("InvalidDuration", f"{path}: {text!r} is not a duration such as 30s")
+        raise ConfigError.at("InvalidDuration", path, f"{text!r} is not a duration such as 30s")
     return text if not set(text) & set("dwy") else f"{length // 1000}s"

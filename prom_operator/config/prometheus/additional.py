@@ -46,11 +46,14 @@ for _tag in (_STR_TAG, *(f"tag:yaml.org,2002:{kind}" for kind in ("int", "float"
 
 def load_entries(text: str, path: str) -> list[JsonDict]:
     """Parse a YAML list of mappings, or raise ConfigError. The list is empty if the Secret was not read."""
-    parsed = None if text == NOT_READ else load_yaml(text, path, _VerbatimLoader)
+    try:
+        parsed = None if text == NOT_READ else load_yaml(text, path, _VerbatimLoader)
+    except ConfigError as error:
+        raise ConfigError(error.code, error.message, path) from None
     if parsed is None:
         return []
     if not isinstance(parsed, list) or not all(isinstance(item, dict) for item in parsed):
-        raise ConfigError("InvalidYAML", f"{path}: must be a YAML list of mappings")
+        raise ConfigError.at("InvalidYAML", path, "must be a YAML list of mappings")
     return parsed
 
 
@@ -102,7 +105,7 @@ def alerting_entries(text: str, path: str, type_: str, review: Review) -> list[J
     for i, entry in enumerate(entries):
         if (error := review.error(entry, type_, path, f"entry {i}")) is not None:
             if textwrap.indent(dump_items([entry]), "  ") not in review.published():
-                raise ConfigError(error.code, f"{path}: {error.message}")
+                raise ConfigError.at(error.code, path, error.message)
             review.report(error.code, path, error.message)
     return entries
 
@@ -120,9 +123,9 @@ def additional_scrape_configs(
     for i, job in enumerate(jobs):
         name = job.get("job_name")
         if not isinstance(name, str) or not name:
-            raise ConfigError("InvalidScrapeConfig", f"{path}: entry {i} has no job_name")
+            raise ConfigError.at("InvalidScrapeConfig", path, f"entry {i} has no job_name")
         if name in names:
-            raise ConfigError("InvalidScrapeConfig", f"{path}: entry {i} has a duplicate job_name")
+            raise ConfigError.at("InvalidScrapeConfig", path, f"entry {i} has a duplicate job_name")
         names.add(name)
         if (error := review.error(job, _JOB, path, f"job {name[:100]!r}")) is None:
             result.append(job if context.shards == 1 else _sharded(job, context))

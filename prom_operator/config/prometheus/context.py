@@ -80,7 +80,9 @@ class PrometheusContext:
             if item.name == name or (not name and item.default):
                 return item
         if name:
-            raise ConfigError("UnknownScrapeClass", f"scrapeClass: {name!r} is not defined in the Prometheus resource")
+            raise ConfigError.at(
+                "UnknownScrapeClass", "scrapeClass", f"{name!r} is not defined in the Prometheus resource"
+            )
         return ScrapeClass(name="")
 
     def discovery_role(self, desired: str | None) -> str:

@@ -114,7 +114,7 @@ def check_scrape_classes(context: PrometheusContext, values: Resolver) -> None:
     """Raise ConfigError for an invalid scrape class, which would otherwise exclude every monitor that uses it."""
     classes = context.spec.scrape_classes
     if sum(bool(item.default) for item in classes) > 1:
-        raise ConfigError("InvalidScrapeClass", "scrapeClasses: only one class can be the default")
+        raise ConfigError.at("InvalidScrapeClass", "scrapeClasses", "only one class can be the default")
     for item in classes:
         path = f"scrapeClasses[{item.name}]"
         context.relabelings(item.relabelings, f"{path}.relabelings")

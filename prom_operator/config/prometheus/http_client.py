@@ -87,11 +87,11 @@ def proxy(
     from_environment = spec.proxy_from_environment
     proxy_url = spec.proxy_url
     if from_environment and (proxy_url or spec.no_proxy):
-        raise ConfigError("InvalidProxy", f"{path}proxyFromEnvironment conflicts with proxyUrl and noProxy")
+        raise ConfigError.at("InvalidProxy", f"{path}proxyFromEnvironment", "conflicts with proxyUrl and noProxy")
     if not proxy_url and spec.no_proxy:
-        raise ConfigError("InvalidProxy", f"{path}noProxy requires proxyUrl")
+        raise ConfigError.at("InvalidProxy", f"{path}noProxy", "requires proxyUrl")
     if spec.proxy_connect_header and not (from_environment or proxy_url):
-        raise ConfigError("InvalidProxy", f"{path}proxyConnectHeader requires proxyUrl or proxyFromEnvironment")
+        raise ConfigError.at("InvalidProxy", f"{path}proxyConnectHeader", "requires proxyUrl or proxyFromEnvironment")
     headers = {
         name: [values.secret(key, f"{path}proxyConnectHeader") for key in keys]
         for name, keys in sorted(spec.proxy_connect_header.items())
@@ -121,7 +121,7 @@ def deny_files(spec: ServiceEndpoint, path: str) -> None:
     """Raise ConfigError if an endpoint references files, which could expose the Prometheus service account token."""
     tls_ = spec.tls_config
     if spec.bearer_token_file or (tls_ is not None and (tls_.ca_file or tls_.cert_file or tls_.key_file)):
-        raise ConfigError("FileAccessDenied", f"{path}: arbitraryFSAccessThroughSMs.deny forbids files; use a Secret")
+        raise ConfigError.at("FileAccessDenied", path, "arbitraryFSAccessThroughSMs.deny forbids files; use a Secret")
 
 
 def _is_set(credentials: object) -> bool:
@@ -134,7 +134,7 @@ def _is_set(credentials: object) -> bool:
 def basic_auth(spec: BasicAuth, values: Resolver) -> dict[str, str]:
     """Return a `basic_auth` section. The values are inline because the configuration is stored in a Secret."""
     if spec.username is None or spec.password is None:
-        raise ConfigError("InvalidReference", "basicAuth: username and password must both reference a Secret key")
+        raise ConfigError.at("InvalidReference", "basicAuth", "username and password must both reference a Secret key")
     return {
         "username": values.secret(spec.username, "basicAuth.username"),
         "password": values.secret(spec.password, "basicAuth.password"),
@@ -145,10 +145,12 @@ def authorization(spec: SafeAuthorization, values: Resolver) -> dict[str, str]:
     """Return an `authorization` section."""
     kind = spec.type.strip() or "Bearer"
     if kind.lower() == "basic":
-        raise ConfigError("InvalidAuthorization", "authorization.type: cannot be Basic; use basicAuth")
+        raise ConfigError.at("InvalidAuthorization", "authorization.type", "cannot be Basic; use basicAuth")
     path = spec.credentials_file if isinstance(spec, Authorization) else None
     if spec.credentials is not None and path:
-        raise ConfigError("ConflictingCredentials", "authorization: set only one of credentials and credentialsFile")
+        raise ConfigError.at(
+            "ConflictingCredentials", "authorization", "set only one of credentials and credentialsFile"
+        )
     config = {"type": kind}
     if spec.credentials is not None:
         config["credentials"] = values.secret(spec.credentials, "authorization.credentials")
@@ -170,17 +172,17 @@ def tls(
     ):
         if key is not None and is_reference(key):
             if path:
-                raise ConfigError("InvalidTLS", f"{field_path}: {name} must be a file or a reference, not both")
+                raise ConfigError.at("InvalidTLS", field_path, f"{name} must be a file or a reference, not both")
             config[f"{name}_file"] = f"{CERTS_DIR}/{values.file(key, f'{field_path}.{name}')}"
         elif path:
             config[f"{name}_file"] = path
     if ("cert_file" in config) != ("key_file" in config):
-        raise ConfigError("InvalidTLS", f"{field_path}: the client certificate and key must be set together")
+        raise ConfigError.at("InvalidTLS", field_path, "the client certificate and key must be set together")
     check_certificates(spec, values, field_path)
     low = spec.min_version
     high = spec.max_version
     if low and high and _TLS_ORDER.index(low) > _TLS_ORDER.index(high):
-        raise ConfigError("InvalidTLS", f"{field_path}: minVersion {low} is higher than maxVersion {high}")
+        raise ConfigError.at("InvalidTLS", field_path, f"minVersion {low} is higher than maxVersion {high}")
     config |= {
         "insecure_skip_verify": spec.insecure_skip_verify,
         "server_name": spec.server_name or None,
@@ -207,16 +209,16 @@ def check_url(text: str, path: str) -> str:
     """Return `text` if Prometheus accepts it as a URL. The error omits it because it may contain a password."""
     parts = parse_url(text)
     if parts is None or not (parts.scheme and parts.netloc):
-        raise ConfigError("InvalidURL", f"{path}: must be a URL such as http://host/path")
+        raise ConfigError.at("InvalidURL", path, "must be a URL such as http://host/path")
     return text
 
 
 def sigv4(spec: Sigv4, context: PrometheusContext, values: Resolver, path: str) -> dict[str, object]:
     """Return a `sigv4` section. Without keys, Prometheus uses the credentials from its environment."""
     if (spec.access_key is None) != (spec.secret_key is None):
-        raise ConfigError("ConflictingCredentials", f"{path}: accessKey and secretKey must be set together")
+        raise ConfigError.at("ConflictingCredentials", path, "accessKey and secretKey must be set together")
     if spec.external_id and not spec.role_arn:
-        raise ConfigError("ConflictingCredentials", f"{path}.externalId: requires roleArn")
+        raise ConfigError.at("ConflictingCredentials", f"{path}.externalId", "requires roleArn")
     config = {
         "region": spec.region,
         "profile": spec.profile,

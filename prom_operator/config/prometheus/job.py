@@ -38,14 +38,14 @@ def intervals(interval: str | None, timeout: str | None, context: PrometheusCont
 def _milliseconds(text: str, path: str) -> int:
     length = duration_ms(text)
     if length is None:
-        raise ConfigError("InvalidDuration", f"{path}: {not_a_duration(text)}")
+        raise ConfigError.at("InvalidDuration", path, not_a_duration(text))
     return length
 
 
 def scheme(spec: str | None, path: str = "scheme") -> str | None:
     """Validate and return the lowercase URL scheme."""
     if spec and spec.lower() not in ("http", "https"):
-        raise ConfigError("InvalidScheme", f"{path}: {spec!r} must be http or https")
+        raise ConfigError.at("InvalidScheme", path, f"{spec!r} must be http or https")
     return spec.lower() if spec else None
 
 

@@ -55,7 +55,9 @@ def _uses_role_selector(spec: MonitorSpec, context: PrometheusContext) -> bool:
         return False
     if not context.at_least(*SELECTORS_SINCE):
         needed = ".".join(map(str, SELECTORS_SINCE))
-        raise ConfigError("InvalidSelector", f"selectorMechanism: RoleSelector requires Prometheus {needed} or later")
+        raise ConfigError.at(
+            "InvalidSelector", "selectorMechanism", f"RoleSelector requires Prometheus {needed} or later"
+        )
     return True
 
 
@@ -139,8 +141,8 @@ def check_selector(selector: LabelSelector) -> None:
     if problem is None:
         problem = next((value for value in values if not _VALUE.fullmatch(value)), None)
     if problem is not None:
-        raise ConfigError("InvalidSelector", f"selector: {problem!r} is not a valid label key or value")
+        raise ConfigError.at("InvalidSelector", "selector", f"{problem!r} is not a valid label key or value")
     for item in selector.match_expressions:
         if bool(item.values) != (item.operator in ("In", "NotIn")):
             verb = "does not allow" if item.values else "requires"
-            raise ConfigError("InvalidSelector", f"selector: operator {item.operator} {verb} values")
+            raise ConfigError.at("InvalidSelector", "selector", f"operator {item.operator} {verb} values")

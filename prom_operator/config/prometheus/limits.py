@@ -40,7 +40,7 @@ def limits(spec: ScrapeSpec, context: PrometheusContext, fallback: str | None) -
 def _limit(spec: ScrapeSpec, name: str, context: PrometheusContext) -> int | None:
     number = _effective(getattr(spec, name), getattr(context.spec, f"enforced_{name}"), context)
     if number is not None and not 0 <= number <= MAX_INT64:
-        raise ConfigError("InvalidLimit", f"{crd_name(spec, name)}: {number} is out of range")
+        raise ConfigError.at("InvalidLimit", f"{crd_name(spec, name)}", f"{number} is out of range")
     return number
 
 
@@ -55,7 +55,7 @@ def _effective(own: int | None, enforced: int | None, context: PrometheusContext
 def _histograms(spec: Histograms, context: PrometheusContext) -> dict[str, object]:
     buckets = spec.native_histogram_bucket_limit
     if buckets is not None and not 0 <= buckets <= MAX_INT64:
-        raise ConfigError("InvalidLimit", "nativeHistogramBucketLimit is out of range")
+        raise ConfigError.at("InvalidLimit", "nativeHistogramBucketLimit", "is out of range")
     classic = "always_scrape_classic_histograms" if context.at_least(3, 0) else "scrape_classic_histograms"
     return {
         "scrape_native_histograms": spec.scrape_native_histograms,
@@ -71,7 +71,7 @@ def _histograms(spec: Histograms, context: PrometheusContext) -> dict[str, objec
 def check_int64(value: int | None, path: str) -> int | None:
     """Return `value` if it fits in 64 bits, or raise ConfigError."""
     if value is not None and not -MAX_INT64 <= value <= MAX_INT64:
-        raise ConfigError("InvalidNumber", f"{path}: {value} is out of range")
+        raise ConfigError.at("InvalidNumber", path, f"{value} is out of range")
     return value
 
 
@@ -82,9 +82,9 @@ def parse_number(quantity: int | str | None, path: str) -> float | None:
     try:
         value = float(parse(quantity))
     except QuantityError as error:
-        raise ConfigError("InvalidNumber", f"{path}: {error}") from None
+        raise ConfigError.at("InvalidNumber", path, f"{error}") from None
     if math.isinf(value):
-        raise ConfigError("InvalidNumber", f"{path}: {quantity} is out of range")
+        raise ConfigError.at("InvalidNumber", path, f"{quantity} is out of range")
     return int(value) if value.is_integer() and abs(value) <= MAX_INT64 else value
 
 
@@ -92,9 +92,9 @@ def protocols(spec: tuple[str, ...], context: PrometheusContext) -> list[str]:
     """Return the protocols that this version supports. Raises ConfigError for unknown or duplicate names."""
     for name in spec:
         if name not in _PROTOCOLS:
-            raise ConfigError("InvalidScrapeProtocol", f"scrapeProtocols: unknown protocol {name!r}")
+            raise ConfigError.at("InvalidScrapeProtocol", "scrapeProtocols", f"unknown protocol {name!r}")
     if len(set(spec)) != len(spec):
-        raise ConfigError("InvalidScrapeProtocol", "scrapeProtocols: duplicate protocol")
+        raise ConfigError.at("InvalidScrapeProtocol", "scrapeProtocols", "duplicate protocol")
     return [name for name in spec if context.version >= _PROTOCOLS[name]]
 
 
@@ -108,7 +108,7 @@ def body_size(own: str | None, context: PrometheusContext) -> str | None:
     enforced = context.spec.enforced_body_size_limit
     own_bytes = size_bytes(own) if own else None
     if own and own_bytes is None:
-        raise ConfigError("InvalidLimit", f"bodySizeLimit: {not_a_size(own, '10MB')}")
+        raise ConfigError.at("InvalidLimit", "bodySizeLimit", f"{not_a_size(own, '10MB')}")
     if not enforced or own_bytes is None:
         return own or enforced or None
     enforced_bytes = size_bytes(enforced)

@@ -46,7 +46,7 @@ def jobs(spec: ProbeSpec, source: JobSource) -> list[dict[str, object]]:
         )
         targets += _ingress_steps(ingress, prober.url, source, scrape_class)
     else:
-        raise ConfigError("NoTargets", "targets: staticConfig or ingress is required")
+        raise ConfigError.at("NoTargets", "targets", "staticConfig or ingress is required")
     targets += sharding.steps(context, "__param_target")
     return [job.complete_job(config, spec, source, scrape_class, targets, spec.metric_relabelings, "metricRelabelings")]
 
@@ -55,8 +55,8 @@ def _check_prober(prober: Prober | None) -> Prober:
     """Check that the prober URL is `host[:port]`. It becomes `__address__`, where a full URL breaks every scrape."""
     if prober is None or not _PROBER.fullmatch(prober.url) or parse_url(f"//{prober.url}") is None:
         value = prober.url if prober is not None else ""
-        raise ConfigError(
-            "InvalidProber", f"prober.url: {value!r} is not an address such as blackbox-exporter:9115 or [::1]:9115"
+        raise ConfigError.at(
+            "InvalidProber", "prober.url", f"{value!r} is not an address such as blackbox-exporter:9115 or [::1]:9115"
         )
     return prober
 

@@ -44,20 +44,20 @@ def _job(context: PrometheusContext, spec: JsonMapping, path: str) -> None:
     interval = duration_ms(spec.get("scrape_interval", "")) or duration_ms(context.spec.scrape_interval or "30s")
     known = spec.get("scrape_interval") != NOT_READ
     if known and (duration_ms(spec.get("scrape_timeout", "")) or 0) > (interval or 0):
-        raise ConfigError(INVALID, "scrape_timeout: must not be longer than the scrape interval")
+        raise ConfigError.at(INVALID, "scrape_timeout", "must not be longer than the scrape interval")
     protocols = spec.get("scrape_protocols")
     if protocols is not None and not 0 < len(set(protocols)) == len(protocols):
-        raise ConfigError(INVALID, "scrape_protocols: must list at least one protocol, and none twice")
+        raise ConfigError.at(INVALID, "scrape_protocols", "must list at least one protocol, and none twice")
     supported = limits.supported_protocols(context)
     for field, names in (
         ("scrape_protocols", protocols),
         ("fallback_scrape_protocol", [spec.get("fallback_scrape_protocol") or NOT_READ]),
     ):
         if context.version[:2] <= NEWEST_KNOWN and not {*supported, NOT_READ}.issuperset(names or ()):
-            raise ConfigError(INVALID, f"{field}: must be among {', '.join(supported)}")
+            raise ConfigError.at(INVALID, field, f"must be among {', '.join(supported)}")
     scheme = {"legacy": "Legacy", "utf8": "UTF8"}.get(spec.get("metric_name_validation_scheme", ""))
     if spec.get("metric_name_validation_scheme", "") not in ("", "legacy", "utf8", NOT_READ) and context.at_least(3, 0):
-        raise ConfigError(INVALID, "metric_name_validation_scheme: must be legacy or utf8")
+        raise ConfigError.at(INVALID, "metric_name_validation_scheme", "must be legacy or utf8")
     _escaping(context, spec.get("metric_name_escaping_scheme", ""), scheme)
     _targets(context, spec, scheme)
 
@@ -65,31 +65,33 @@ def _job(context: PrometheusContext, spec: JsonMapping, path: str) -> None:
 def _escaping(context: PrometheusContext, own: str, scheme: str | None) -> None:
     shared = context.spec
     if own not in (*_ESCAPING, "", NOT_READ):
-        raise ConfigError(INVALID, f"metric_name_escaping_scheme: must be one of {', '.join(_ESCAPING)}")
+        raise ConfigError.at(INVALID, "metric_name_escaping_scheme", f"must be one of {', '.join(_ESCAPING)}")
     inherits_utf8 = shared.name_validation_scheme != "Legacy" and shared.name_escaping_scheme in (None, "AllowUTF8")
     utf8 = own == "allow-utf-8" or (not own and inherits_utf8 and (3, 5) <= context.version < (3, 6))
     if utf8 and (scheme or shared.name_validation_scheme) == "Legacy":
-        raise ConfigError(INVALID, "metric_name_escaping_scheme: set it to underscores, because the names are legacy")
+        raise ConfigError.at(
+            INVALID, "metric_name_escaping_scheme", "set it to underscores, because the names are legacy"
+        )
 
 
 def _alertmanager(context: PrometheusContext, spec: JsonMapping, path: str) -> None:
     if spec.get("api_version", "v2") not in ("v2", *(() if context.at_least(3, 0) else ("v1",))):
-        raise ConfigError(INVALID, "api_version: must be v2")
+        raise ConfigError.at(INVALID, "api_version", "must be v2")
     if "sigv4" in spec and has_credentials(spec):
-        raise ConfigError("ConflictingCredentials", "sigv4: cannot be combined with other credentials")
+        raise ConfigError.at("ConflictingCredentials", "sigv4", "cannot be combined with other credentials")
     _targets(context, spec, None)
 
 
 def _targets(context: PrometheusContext, spec: JsonMapping, scheme: str | None) -> None:
     for name, entries in spec.items():
         if name.endswith("_configs") and None in entries:
-            raise ConfigError(INVALID, f"{name}: has an empty entry")
+            raise ConfigError.at(INVALID, name, "has an empty entry")
         for i, step in enumerate(entries if name in _RELABELINGS and context.legacy_names(scheme) else ()):
             _relabeling(context, scheme or "Legacy", step, f"{name}[{i}]")
     for i, group in enumerate(() if spec.get("relabel_configs") else spec.get("static_configs", ())):
         if any("/" in (target or "") for target in group.get("targets", ())):
             remedy = "give host:port, and set the scheme and the path in their own fields"
-            raise ConfigError(INVALID, f"static_configs[{i}].targets: a target must not be a URL; {remedy}")
+            raise ConfigError.at(INVALID, f"static_configs[{i}].targets", f"a target must not be a URL; {remedy}")
 
 
 def _static_targets(context: PrometheusContext, spec: JsonMapping, path: str) -> None:
@@ -103,7 +105,7 @@ def _relabeling(context: PrometheusContext, scheme: str | None, spec: JsonMappin
     action = spec.get("action", "replace").lower() or "(empty)"
     unused = {"labeldrop": "source_labels", "labelkeep": "source_labels", "keepequal": "regex", "dropequal": "regex"}
     if unused.get(action) in spec:
-        raise ConfigError("InvalidRelabeling", f"{path}: action {action} does not accept {unused[action]}")
+        raise ConfigError.at("InvalidRelabeling", path, f"action {action} does not accept {unused[action]}")
     step = RelabelConfig(
         source_labels=tuple("_" if name in (None, NOT_READ) else name for name in spec.get("source_labels", ())),
         separator=spec.get("separator"),
@@ -116,4 +118,4 @@ def _relabeling(context: PrometheusContext, scheme: str | None, spec: JsonMappin
     if problem := relabeling.step_error(step, context.version, legacy_names=scheme == "Legacy"):
         for ours, theirs in _CRD_NAMES.items():
             problem = problem.replace(ours, theirs)
-        raise ConfigError("InvalidRelabeling", f"{path}: {problem}")
+        raise ConfigError.at("InvalidRelabeling", path, problem)

@@ -82,7 +82,7 @@ def check_labels(names: Iterable[str], path: str, *, legacy_names: bool) -> None
     """Raise ConfigError for an invalid label name."""
     bad = next((name for name in names if not name or (legacy_names and not LABEL_NAME.fullmatch(name))), None)
     if bad is not None:
-        raise ConfigError("InvalidLabelName", f"{path}: {bad!r} is not a valid label name")
+        raise ConfigError.at("InvalidLabelName", path, f"{bad!r} is not a valid label name")
 
 
 def steps(spec: Iterable[RelabelConfig], version: Version, path: str, *, legacy_names: bool = False) -> list[Step]:
@@ -92,7 +92,7 @@ def steps(spec: Iterable[RelabelConfig], version: Version, path: str, *, legacy_
 
 def _step(spec: RelabelConfig, version: Version, path: str, legacy_names: bool) -> Step:
     if (problem := step_error(spec, version, legacy_names=legacy_names)) is not None:
-        raise ConfigError("InvalidRelabeling", f"{path}: {problem}")
+        raise ConfigError.at("InvalidRelabeling", path, problem)
     step = {
         "source_labels": list(spec.source_labels) or None,
         "separator": spec.separator,

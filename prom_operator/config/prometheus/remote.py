@@ -42,14 +42,14 @@ def check_names(endpoints: Sequence[RemoteEndpoint], path: str) -> None:
     names = [endpoint.name for endpoint in endpoints if endpoint.name]
     duplicate = next((name for i, name in enumerate(names) if name in names[:i]), None)
     if duplicate is not None:
-        raise ConfigError("InvalidRemote", f"{path}: duplicate name {duplicate!r}")
+        raise ConfigError.at("InvalidRemote", path, f"duplicate name {duplicate!r}")
 
 
 def check_headers(headers: Iterable[str], path: str) -> None:
     """Raise ConfigError for a header that Prometheus reserves."""
     reserved = next((name for name in headers if name.lower() in RESERVED_HEADERS), None)
     if reserved is not None:
-        raise ConfigError("InvalidHeader", f"{path}.headers: {reserved} is reserved by Prometheus; remove it")
+        raise ConfigError.at("InvalidHeader", f"{path}.headers", f"{reserved} is reserved by Prometheus; remove it")
 
 
 def write_config(spec: RemoteWrite, i: int, context: PrometheusContext, values: Resolver) -> JsonDict:
@@ -127,15 +127,15 @@ def _check_queue(spec: QueueConfig, path: str) -> None:
     """Unset fields count with their defaults. Source: prometheus/prometheus, config/config.go, QueueConfig.Validate."""
     for name in ("capacity", "min_shards", "max_shards", "max_samples_per_send"):
         if (getattr(spec, name) or 0) < 0:
-            raise ConfigError("InvalidRemote", f"{path}.{crd_name(spec, name)}: must be positive")
+            raise ConfigError.at("InvalidRemote", f"{path}.{crd_name(spec, name)}", "must be positive")
     fewest = spec.min_shards or 1
     most = spec.max_shards or 50
     if fewest > most:
-        raise ConfigError("InvalidRemote", f"{path}: minShards {fewest} exceeds maxShards {most}")
+        raise ConfigError.at("InvalidRemote", path, f"minShards {fewest} exceeds maxShards {most}")
     shortest = spec.min_backoff or "30ms"
     longest = spec.max_backoff or "5s"
     if (duration_ms(shortest) or 0) > (duration_ms(longest) or 0):
-        raise ConfigError("InvalidRemote", f"{path}: minBackoff {shortest} exceeds maxBackoff {longest}")
+        raise ConfigError.at("InvalidRemote", path, f"minBackoff {shortest} exceeds maxBackoff {longest}")
 
 
 def _metadata(spec: MetadataConfig, remote_path: str, context: PrometheusContext) -> dict[str, object]:
@@ -174,20 +174,22 @@ def _check_azure(spec: AzureAd, path: str, context: PrometheusContext) -> None:
     methods = [name for name in ("managed_identity", "oauth", "sdk", "workload_identity") if getattr(spec, name)]
     if len(methods) != 1:
         problem = "set exactly one of managedIdentity, oauth, sdk and workloadIdentity"
-        raise ConfigError("ConflictingCredentials", f"{path}: {problem}")
+        raise ConfigError.at("ConflictingCredentials", path, problem)
     method = getattr(spec, methods[0])
     at = f"{path}.{crd_name(spec, methods[0])}"
     since = compat.AZURE.get(methods[0], ())
     if context.version < since:
-        raise ConfigError("InvalidRemote", f"{at}: requires Prometheus {since[0]}.{since[1]} or later")
+        raise ConfigError.at("InvalidRemote", at, f"requires Prometheus {since[0]}.{since[1]} or later")
     if spec.cloud not in (None, "AzureChina", "AzureGovernment", "AzurePublic"):
-        raise ConfigError("InvalidRemote", f"{path}.cloud: {spec.cloud!r} is not a cloud such as AzurePublic")
+        raise ConfigError.at("InvalidRemote", f"{path}.cloud", f"{spec.cloud!r} is not a cloud such as AzurePublic")
     if spec.scope and not _AZURE_SCOPE.fullmatch(spec.scope):
-        raise ConfigError("InvalidRemote", f"{path}.scope: must be a scope such as https://monitor.azure.com/.default")
+        raise ConfigError.at(
+            "InvalidRemote", f"{path}.scope", "must be a scope such as https://monitor.azure.com/.default"
+        )
     if isinstance(method, ManagedIdentity) and not method.client_id:
         if not context.at_least(3, 5):
-            raise ConfigError("InvalidRemote", f"{at}.clientId: required before Prometheus 3.5")
+            raise ConfigError.at("InvalidRemote", f"{at}.clientId", "required before Prometheus 3.5")
     elif not isinstance(method, AzureSdk) and not UUID.fullmatch(method.client_id):
-        raise ConfigError("InvalidRemote", f"{at}.clientId: {method.client_id!r} must be a UUID")
+        raise ConfigError.at("InvalidRemote", f"{at}.clientId", f"{method.client_id!r} must be a UUID")
     if isinstance(method, WorkloadIdentity) and not UUID.fullmatch(method.tenant_id):
-        raise ConfigError("InvalidRemote", f"{at}.tenantId: {method.tenant_id!r} must be a UUID")
+        raise ConfigError.at("InvalidRemote", f"{at}.tenantId", f"{method.tenant_id!r} must be a UUID")

@@ -53,10 +53,10 @@ def name_schemes(spec: ScrapeConfigSpec | ScrapingSpec, context: PrometheusConte
     escaping = spec.name_escaping_scheme
     shared = context.spec
     if validation and validation not in ("UTF8", "Legacy"):
-        raise ConfigError("InvalidNames", f"nameValidationScheme: {validation!r} must be UTF8 or Legacy")
+        raise ConfigError.at("InvalidNames", "nameValidationScheme", f"{validation!r} must be UTF8 or Legacy")
     if (validation or shared.name_validation_scheme) == "Legacy" and context.at_least(3, 4):
         if escaping == "AllowUTF8":
-            raise ConfigError("InvalidNames", "nameEscapingScheme: AllowUTF8 requires nameValidationScheme UTF8")
+            raise ConfigError.at("InvalidNames", "nameEscapingScheme", "AllowUTF8 requires nameValidationScheme UTF8")
         inherits_utf8 = shared.name_validation_scheme != "Legacy" and shared.name_escaping_scheme in (None, "AllowUTF8")
         if inherits_utf8 and not context.at_least(3, 14):
             escaping = escaping or "Underscores"

@@ -41,7 +41,7 @@ def sd_config(name: str, spec: Struct, path: str, source: JobSource) -> JsonDict
     """Validate and return one entry of the section `name`."""
     version = source.context.version
     if version < SD_SINCE.get(name, ()):
-        raise ConfigError("InvalidDiscovery", f"{path}: not supported by Prometheus {version}")
+        raise ConfigError.at("InvalidDiscovery", path, f"not supported by Prometheus {version}")
     check: Callable[..., None] | None = getattr(sd_validation, name, None)
     if check is not None:
         check(spec, path, version)
@@ -69,7 +69,7 @@ def _plain(value: object, path: str, source: JobSource) -> Any:
     if isinstance(value, tuple):
         return [_plain(item, path, source) for item in value]
     if isinstance(value, int) and not isinstance(value, bool) and not 0 <= value <= MAX_PORT:
-        raise ConfigError("InvalidDiscovery", f"{path}: {value} is not a valid port number")
+        raise ConfigError.at("InvalidDiscovery", path, f"{value} is not a valid port number")
     return dict(sorted(value.items())) if isinstance(value, dict) else value
 
 

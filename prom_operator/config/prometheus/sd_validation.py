@@ -40,7 +40,7 @@ _ENDPOINT_ROLES = ("endpoints", "endpointslice")
 
 
 def _invalid(path: str, what: str) -> ConfigError:
-    return ConfigError("InvalidDiscovery", f"{path}: {what}")
+    return ConfigError.at("InvalidDiscovery", path, what)
 
 
 def _check_role(role: str, path: str, of: str) -> str:

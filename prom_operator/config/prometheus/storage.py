@@ -46,7 +46,7 @@ def _threshold(spec: Tsdb) -> float | None:
     path = "tsdb.staleSeriesCompactionThreshold"
     share = parse_number(spec.stale_series_compaction_threshold, path)
     if share is not None and not 0 <= share <= 1:
-        raise ConfigError("InvalidNumber", f"{path}: {share} must be between 0 and 1")
+        raise ConfigError.at("InvalidNumber", path, f"{share} must be between 0 and 1")
     return share
 
 
@@ -55,7 +55,7 @@ def _chunk_encoding(spec: Tsdb, features: tuple[str, ...]) -> dict[str, str] | N
     if floats is None:
         return None
     if floats not in ("Xor", "Xor2"):
-        raise ConfigError("InvalidSpec", f"tsdb.chunkEncoding.floats: {floats!r} must be Xor or Xor2")
+        raise ConfigError.at("InvalidSpec", "tsdb.chunkEncoding.floats", f"{floats!r} must be Xor or Xor2")
     if floats == "Xor" and "st-storage" in features:
-        raise ConfigError("InvalidSpec", "tsdb.chunkEncoding.floats: the feature st-storage requires Xor2")
+        raise ConfigError.at("InvalidSpec", "tsdb.chunkEncoding.floats", "the feature st-storage requires Xor2")
     return {"floats": floats.lower()}

@@ -23,18 +23,22 @@ _STRATEGIES = {
 def otlp(spec: Otlp, context: PrometheusContext) -> dict[str, object] | None:
     """Return the `otlp` section, or None if nothing is configured."""
     if not context.at_least(2, 55):
-        raise ConfigError("InvalidOTLP", f"otlp: requires Prometheus 2.55 or later, not {context.version}")
+        raise ConfigError.at("InvalidOTLP", "otlp", f"requires Prometheus 2.55 or later, not {context.version}")
     strategy = spec.translation_strategy
     if strategy is not None and context.version < _STRATEGIES.get(strategy, (10**6,)):
-        raise ConfigError(
-            "InvalidOTLP", f"otlp.translationStrategy: Prometheus {context.version} does not support {strategy!r}"
+        raise ConfigError.at(
+            "InvalidOTLP", "otlp.translationStrategy", f"Prometheus {context.version} does not support {strategy!r}"
         )
     if strategy in ("NoUTF8EscapingWithSuffixes", "NoTranslation") and context.spec.name_validation_scheme == "Legacy":
-        raise ConfigError("InvalidOTLP", f"otlp.translationStrategy: {strategy} requires nameValidationScheme UTF8")
+        raise ConfigError.at(
+            "InvalidOTLP", "otlp.translationStrategy", f"{strategy} requires nameValidationScheme UTF8"
+        )
     if spec.promote_all_resource_attributes and spec.promote_resource_attributes:
-        raise ConfigError("InvalidOTLP", "otlp: promoteAllResourceAttributes conflicts with promoteResourceAttributes")
+        raise ConfigError.at(
+            "InvalidOTLP", "otlp", "promoteAllResourceAttributes conflicts with promoteResourceAttributes"
+        )
     if spec.ignore_resource_attributes and not spec.promote_all_resource_attributes:
-        raise ConfigError("InvalidOTLP", "otlp: ignoreResourceAttributes requires promoteAllResourceAttributes")
+        raise ConfigError.at("InvalidOTLP", "otlp", "ignoreResourceAttributes requires promoteAllResourceAttributes")
     config = {name: getattr(spec, name) for name in spec.__struct_fields__}
     plain = {name: list(value) or None if isinstance(value, tuple) else value for name, value in config.items()}
     return compat.supported(plain, compat.OTLP, context.version) or None
@@ -43,13 +47,15 @@ def otlp(spec: Otlp, context: PrometheusContext) -> dict[str, object] | None:
 def tracing(spec: Tracing, context: PrometheusContext, values: Resolver) -> dict[str, object]:
     """Return the `tracing` section."""
     if not spec.endpoint:
-        raise ConfigError("InvalidTracing", "tracingConfig.endpoint: Required, but missing")
+        raise ConfigError.at("InvalidTracing", "tracingConfig.endpoint", "Required, but missing")
     client_type = (spec.client_type or "").lower()
     compression = (spec.compression or "").lower()
     if client_type not in ("", "http", "grpc"):
-        raise ConfigError("InvalidTracing", f"tracingConfig.clientType: {spec.client_type!r} must be http or grpc")
+        raise ConfigError.at("InvalidTracing", "tracingConfig.clientType", f"{spec.client_type!r} must be http or grpc")
     if compression not in ("", "gzip"):
-        raise ConfigError("InvalidTracing", f"tracingConfig.compression: {spec.compression!r} must be gzip or empty")
+        raise ConfigError.at(
+            "InvalidTracing", "tracingConfig.compression", f"{spec.compression!r} must be gzip or empty"
+        )
     check_headers(spec.headers, "tracingConfig")
     tls_path = "tracingConfig.tlsConfig"
     config = {

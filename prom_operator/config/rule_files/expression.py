@@ -28,7 +28,7 @@ def checked_expression(
 ) -> str:
     """Return the expression of the rule at `path`, restricted to the `enforced` labels, or raise ConfigError."""
     if not text.strip():
-        raise ConfigError("InvalidExpression", f"{path}.expr: must not be empty")
+        raise ConfigError.at("InvalidExpression", f"{path}.expr", "must not be empty")
     dialect = Dialect(version, features)
     try:
         if not enforced:
@@ -37,5 +37,5 @@ def checked_expression(
             text = enforce_label(parse(text, dialect), label, value)
     except PromQLError as error:
         code = "NotConfined" if isinstance(error, EnforcementError) else "InvalidExpression"
-        raise ConfigError(code, f"{path}.expr: {error.located(text)}") from None
+        raise ConfigError.at(code, f"{path}.expr", error.located(text)) from None
     return text

@@ -122,8 +122,7 @@ def _render(rules: SelectedRule, reader: _Reader) -> str | ConfigError:
         groups = [_group(group, f"groups[{i}]", reader, enforced) for i, group in enumerate(rules.spec.groups)]
         text = dump_yaml({"groups": groups}) if groups else "{}\n"
     except Exception as error:
-        problem = as_config_error(error)
-        return ConfigError(problem.code, problem.message)  # without the traceback, whose frames the cache would keep
+        return as_config_error(error).without_traceback()
     if len(text.encode()) > MAX_FILE_BYTES:
         return ConfigError("TooLarge", "the rules exceed the ConfigMap size limit; split them")
     return text
@@ -133,9 +132,9 @@ def _check_group_names(spec: PrometheusRuleSpec) -> None:
     names: set[str] = set()
     for i, group in enumerate(spec.groups):
         if not group.name:
-            raise ConfigError("InvalidRuleGroup", f"groups[{i}].name: must not be empty")
+            raise ConfigError.at("InvalidRuleGroup", f"groups[{i}].name", "must not be empty")
         if group.name in names:
-            raise ConfigError("InvalidRuleGroup", f"groups[{i}].name: duplicate group name {group.name!r}")
+            raise ConfigError.at("InvalidRuleGroup", f"groups[{i}].name", f"duplicate group name {group.name!r}")
         names.add(group.name)
 
 
@@ -147,7 +146,7 @@ def _group(group: RuleGroup, path: str, reader: _Reader, enforced: Mapping[str, 
         result["query_offset"] = _duration(group.query_offset, f"{path}.query_offset")
     if group.limit is not None and reader.version >= GROUP_FIELDS_SINCE["limit"]:
         if not -(2**63) <= group.limit < 2**63:
-            raise ConfigError("InvalidRuleGroup", f"{path}.limit: {group.limit} is out of range")
+            raise ConfigError.at("InvalidRuleGroup", f"{path}.limit", f"{group.limit} is out of range")
         result["limit"] = group.limit
     if group.labels and reader.version >= GROUP_FIELDS_SINCE["labels"]:
         result["labels"] = _labels(group.labels, f"{path}.labels", reader)
@@ -161,13 +160,15 @@ def _group(group: RuleGroup, path: str, reader: _Reader, enforced: Mapping[str, 
 def _partial_response_strategy(strategy: str, path: str) -> str:
     """Return whether Thanos evaluates rules when some stores do not respond. Its default is to abort."""
     if strategy.lower() not in ("abort", "warn"):
-        raise ConfigError("InvalidRuleGroup", f"{path}.partial_response_strategy: {strategy!r} must be abort or warn")
+        raise ConfigError.at(
+            "InvalidRuleGroup", f"{path}.partial_response_strategy", f"{strategy!r} must be abort or warn"
+        )
     return strategy
 
 
 def _rule(rule: Rule, path: str, reader: _Reader, enforced: Mapping[str, str]) -> dict[str, object]:
     if bool(rule.record) == bool(rule.alert):
-        raise ConfigError("InvalidRule", f"{path}: exactly one of record and alert must be set")
+        raise ConfigError.at("InvalidRule", path, "exactly one of record and alert must be set")
     result: dict[str, object] = {"record": rule.record} if rule.record else {"alert": rule.alert}
     result["expr"] = checked_expression(str(rule.expr), path, reader.version, reader.features, enforced)
     if rule.for_:
@@ -185,11 +186,13 @@ def _rule(rule: Rule, path: str, reader: _Reader, enforced: Mapping[str, str]) -
 def _check_record(rule: JsonMapping, path: str, reader: _Reader) -> None:
     # Prometheus cannot tell a duration of zero from none, and some generators write `for: 0s` in every rule.
     if "annotations" in rule or any(duration_ms(rule.get(field, "0")) for field in ("for", "keep_firing_for")):
-        raise ConfigError("InvalidRule", f"{path}: a recording rule cannot have annotations, for or keep_firing_for")
+        raise ConfigError.at("InvalidRule", path, "a recording rule cannot have annotations, for or keep_firing_for")
     name = rule["record"]
     # Prometheus 3 accepts UTF-8 names, except with braces, which suggest a misplaced expression.
     if "{" in name or "}" in name or not (reader.utf8_names or _METRIC_NAME.fullmatch(name)):
-        raise ConfigError("InvalidRule", f"{path}.record: {name!r} is not a valid metric name, such as job:up:sum")
+        raise ConfigError.at(
+            "InvalidRule", f"{path}.record", f"{name!r} is not a valid metric name, such as job:up:sum"
+        )
 
 
 def _check_templates(rule: JsonMapping, path: str, reader: _Reader) -> None:
@@ -198,21 +201,21 @@ def _check_templates(rule: JsonMapping, path: str, reader: _Reader) -> None:
         for name, text in rule.get(kind, {}).items():
             problem = template_error(text, reader.version, rule["alert"])
             if problem is not None:
-                raise ConfigError("InvalidTemplate", f"{path}.{kind}.{name}: {problem}")
+                raise ConfigError.at("InvalidTemplate", f"{path}.{kind}.{name}", problem)
 
 
 def _labels(spec: Mapping[str, str], path: str, reader: _Reader) -> dict[str, str]:
     for name in spec:
         if name == "__name__" or not _is_label_name(name, reader):
-            raise ConfigError("InvalidLabelName", f"{path}: {name!r} is not an allowed label name, such as team_name")
+            raise ConfigError.at("InvalidLabelName", path, f"{name!r} is not an allowed label name, such as team_name")
     return dict(sorted(spec.items()))
 
 
 def _annotations(spec: Mapping[str, str], path: str, reader: _Reader) -> dict[str, str]:
     for name in spec:
         if not _is_label_name(name, reader):
-            raise ConfigError(
-                "InvalidAnnotation", f"{path}: {name!r} is not a valid annotation name, such as runbook_url"
+            raise ConfigError.at(
+                "InvalidAnnotation", path, f"{name!r} is not a valid annotation name, such as runbook_url"
             )
     return dict(sorted(spec.items()))
 
@@ -225,7 +228,7 @@ def _is_label_name(name: str, reader: _Reader) -> bool:
 
 def _duration(text: str, path: str) -> str:
     if duration_ms(text) is None:
-        raise ConfigError("InvalidDuration", f"{path}: {not_a_duration(text, '5m')}")
+        raise ConfigError.at("InvalidDuration", path, f"{not_a_duration(text, '5m')}")
     return text
 
 
@@ -237,7 +240,7 @@ def rule_files(
     for rules, reader in _with_readers(selected_rules, context, thanos):
         outcome = rule_file(rules, *reader)
         if isinstance(outcome, ConfigError):
-            skipped.append(Skipped(rules.ref, outcome.code, outcome.message))
+            skipped.append(outcome.skipping(rules.ref))
         else:
             files.append((rules.file, outcome))
     return tuple(pack_files(files))

@@ -127,7 +127,7 @@ class _Decoder:
 
     def _fail(self, path: str, problem: str, reason: str = INVALID) -> None:
         if len(self._faults) < MAX_FAULTS:
-            self._faults.setdefault(path, ConfigError(reason, f"{path}: {problem}" if path else problem))
+            self._faults.setdefault(path, ConfigError.at(reason, path, problem))
 
     def _value(self, node: yaml.Node, type_: str, path: str, name: str) -> object:
         short = type_.rpartition(".")[2]
@@ -196,7 +196,7 @@ class _Decoder:
             for rule in filter(None, map(self._format.rules.get, names)):
                 rule(struct, path)
         except ConfigError as error:
-            self._faults.setdefault(path, ConfigError(error.code, error.message.removeprefix(": ").removeprefix(".")))
+            self._faults.setdefault(path, error.without_traceback())
 
     def _unknown(self, key: str, item: yaml.Node, parent: yaml.Node, fields: Mapping[str, str]) -> str:
         def fits(name: str) -> bool:

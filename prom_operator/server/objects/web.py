@@ -96,7 +96,7 @@ def require_references(observed: Workload, part: object, path: str = "") -> None
     """Raise ConfigError for a missing Secret or ConfigMap key, which would keep the pods from starting."""
     for reference in references_in(part, observed.meta.namespace):
         if observed.values.get(reference) is None:
-            raise ConfigError("ReferenceMissing", f"{path}{reference} not found; create it or remove the reference")
+            raise ConfigError.at("ReferenceMissing", path, f"{reference} not found; create it or remove the reference")
 
 
 def _http(spec: HttpServer) -> Iterator[tuple[str, object]]:
@@ -118,7 +118,7 @@ def server_tls(spec: ServerTls, prefix: str, path: str) -> WebConfig:
         (("cert", spec.cert, spec.cert_file), ("key", spec.key_secret, spec.key_file)), prefix, path
     )
     if len(files) < 2:
-        raise ConfigError("InvalidTLS", f"{path}: both a certificate and a private key are required")
+        raise ConfigError.at("InvalidTLS", path, "both a certificate and a private key are required")
     ca, more = _files((("client_ca", spec.client_ca, spec.client_ca_file),), prefix, path)
     _check_options(spec, bool(ca), path)
     settings = {
@@ -143,16 +143,18 @@ def _check_options(spec: ServerTls, has_client_ca: bool, path: str) -> None:
         ("curvePreferences", spec.curve_preferences, _CURVE, "X25519"),
     ):
         if unknown := next((value for value in values if value and not re.fullmatch(valid, value)), None):
-            raise ConfigError("InvalidTLS", f"{path}.{field}: {unknown!r} is unknown; use a name such as {example}")
+            raise ConfigError.at(
+                "InvalidTLS", f"{path}.{field}", f"{unknown!r} is unknown; use a name such as {example}"
+            )
     if has_client_ca and spec.client_auth_type in ("", "NoClientCert"):
-        raise ConfigError("InvalidTLS", f"{path}: a client CA needs a clientAuthType, such as VerifyClientCertIfGiven")
+        raise ConfigError.at("InvalidTLS", path, "a client CA needs a clientAuthType, such as VerifyClientCertIfGiven")
 
 
 def client_tls(spec: SafeTlsConfig, prefix: str, path: str) -> WebConfig:
     """Build a tls_client_config, with file names as in `server_tls`."""
     files, sources = _files((("cert", spec.cert, ""), ("key", spec.key_secret, ""), ("ca", spec.ca, "")), prefix, path)
     if "cert_file" not in files or "key_file" not in files:
-        raise ConfigError("InvalidTLS", f"{path}: both a certificate and a private key are required")
+        raise ConfigError.at("InvalidTLS", path, "both a certificate and a private key are required")
     content: dict[str, object] = dict(files)
     if spec.server_name:
         content["server_name"] = spec.server_name
@@ -169,7 +171,7 @@ def _files(
     for name, key, path in desired:
         if key is not None and is_reference(key):
             if path:
-                raise ConfigError("InvalidTLS", f"{field_path}: set {name} as a file or as a reference, not both")
+                raise ConfigError.at("InvalidTLS", field_path, f"set {name} as a file or as a reference, not both")
             files[f"{name}_file"] = f"{prefix}{name}.pem"
             sources.append(_projection(key, f"{prefix}{name}.pem"))
         elif path:

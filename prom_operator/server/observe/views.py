@@ -70,10 +70,10 @@ class SelectableView(Object, Generic[Decoded], kw_only=True, dict=True, eq=False
         try:
             spec = msgspec.json.decode(self.spec)
         except msgspec.DecodeError:
-            return ConfigError("InvalidSpec", "spec: invalid JSON")
+            return ConfigError.at("InvalidSpec", "spec", "invalid JSON")
         resource = decode(self.KIND, {"metadata": meta, "spec": spec})
         if resource.problem is not None:
-            return ConfigError(resource.problem.code, resource.problem.message)
+            return ConfigError(resource.problem.code, resource.problem.message, resource.problem.field)
         return self._build(resource, ignored_fields(spec, self.KIND.spec))
 
     def _build(self, resource: CustomResource, ignored: tuple[str, ...]) -> Decoded:

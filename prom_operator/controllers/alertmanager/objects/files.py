@@ -55,7 +55,7 @@ class AlertmanagerFiles(Struct, frozen=True, kw_only=True):
 
 def build_files(observed: Observation) -> AlertmanagerFiles:
     """Generate the files. Invalid AlertmanagerConfigs are skipped; an invalid Alertmanager raises Refused."""
-    skipped = [Skipped(ref, why.code, why.message) for ref, why in observed.unreadable]
+    skipped = [why.skipping(ref) for ref, why in observed.unreadable]
     try:
         text, assets = _base_config(observed)
         unread = observed.user_config == NOT_READ
@@ -74,7 +74,7 @@ def build_files(observed: Observation) -> AlertmanagerFiles:
         web_config = web.web_config(observed)
         gossip = _cluster_tls(observed)
     except ConfigError as problem:
-        raise Refused(problem.code, problem.message) from None
+        raise Refused(problem.code, problem.message, field=problem.field) from None
     zipped = compress(templates.text)
     if len(zipped) > MAX_SECRET_BYTES:
         raise Refused(
@@ -124,8 +124,8 @@ def _base_config(observed: Observation) -> tuple[str, Mapping[str, str]]:
     if configured is not None:
         if isinstance(observed.base, ConfigError) or observed.base is None:
             why = observed.base or ConfigError("ReferenceMissing", "AlertmanagerConfig not found")
-            raise ConfigError(why.code, f"spec.alertmanagerConfiguration: {why.message}")
-        web.require_references(observed, configured.templates, "spec.alertmanagerConfiguration.templates: ")
+            raise ConfigError.at(why.code, "spec.alertmanagerConfiguration", why.message)
+        web.require_references(observed, configured.templates, "spec.alertmanagerConfiguration.templates")
         return base_config(configured, observed.base, observed.context, observed.values)
     return (NULL_RECEIVER_CONFIG if observed.user_config in ("", NOT_READ) else observed.user_config), {}
 
@@ -138,7 +138,7 @@ def _fragments(observed: Observation, base: BaseConfig, skipped: list[Skipped]) 
             yield fragment
         except Exception as error:
             problem = as_config_error(error)
-            skipped.append(Skipped(am_config.ref, problem.code, problem.message))
+            skipped.append(problem.skipping(am_config.ref))
 
 
 def _cluster_tls(observed: Observation) -> WebConfig | None:

@@ -8,8 +8,8 @@ from functools import cache, partial
 
 from msgspec import Struct
 
-from common.sdk import Refused, SpecFinding
-from prom_operator.config.errors import ConfigError, Skipped, field_of
+from common.sdk import SpecFinding
+from prom_operator.config.errors import ConfigError, Skipped
 from prom_operator.config.packing import pack_files
 from prom_operator.config.prometheus.additional import Review
 from prom_operator.config.prometheus.fragment import Monitor, ReferenceValues, ScrapeFragment, scrape_fragment
@@ -52,7 +52,7 @@ class PrometheusFiles(Struct, frozen=True):
 
 def build_files(observed: Observation) -> PrometheusFiles:
     """Generate the files. Invalid monitors and rules are skipped; an invalid Prometheus raises Refused."""
-    skipped = [Skipped(ref, why.code, why.message) for ref, why in observed.unreadable]
+    skipped = [why.skipping(ref) for ref, why in observed.unreadable]
     fragments = list(scrape_fragments(observed, skipped))
     rules = () if observed.spec.rule_selector is None else rule_files(observed.rule_sets, observed.context, skipped)
     values = Resolver(observed.meta.namespace, observed.values)
@@ -91,7 +91,7 @@ def _web_config(observed: Observation) -> WebConfig:
     try:
         return web.web_config(observed)
     except ConfigError as problem:
-        raise Refused(problem.code, f"spec: {problem.message}") from None
+        raise problem.refusal() from None
 
 
 def _render_config(
@@ -104,7 +104,7 @@ def _render_config(
             observed.name, observed.spec, observed.context, fragments, directories, values, observed.retention, review
         )
     except ConfigError as problem:
-        raise Refused(problem.code, f"spec.{problem.message}", field=field_of(problem.message)) from None
+        raise problem.refusal() from None
 
 
 def scrape_fragments(observed: Observation, skipped: list[Skipped]) -> Iterator[ScrapeFragment]:
@@ -114,7 +114,7 @@ def scrape_fragments(observed: Observation, skipped: list[Skipped]) -> Iterator[
     for monitor in observed.monitors:
         outcome = scrape_fragment(monitor, observed.context, _reference_values(monitor, shared, observed))
         if isinstance(outcome, ConfigError):
-            skipped.append(Skipped(monitor.ref, outcome.code, outcome.message))
+            skipped.append(outcome.skipping(monitor.ref))
         else:
             yield outcome
 

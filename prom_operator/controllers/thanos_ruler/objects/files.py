@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 
 from msgspec import Struct
 
-from common.sdk import Manifest, Refused
+from common.sdk import Manifest
 from prom_operator.config.errors import ConfigError, Skipped
 from prom_operator.config.packing import pack_files
 from prom_operator.config.prometheus import remote
@@ -44,7 +44,7 @@ class RulerFiles(Struct, frozen=True, kw_only=True):
 
 def build_files(observed: Observation) -> RulerFiles:
     """Generate the files. Invalid PrometheusRules are skipped; an invalid ThanosRuler raises Refused."""
-    skipped = [Skipped(ref, why.code, why.message) for ref, why in observed.unreadable]
+    skipped = [why.skipping(ref) for ref, why in observed.unreadable]
     rules = rule_files(observed.rule_sets, observed.rules_context, skipped, thanos=True)
     values = Resolver(observed.meta.namespace, observed.values)
     try:
@@ -52,7 +52,7 @@ def build_files(observed: Observation) -> RulerFiles:
         sent = _remote_write(observed, values)
         startup_files = dict(_startup_files(observed, values, sent))
     except ConfigError as problem:
-        raise Refused(problem.code, f"spec: {problem.message}") from None
+        raise problem.refusal() from None
     assets = tuple(pack_files(values.assets.items())) if values.assets else ()
     return RulerFiles(
         rules=rules,

@@ -114,7 +114,7 @@ def test_deleted_secret_restarts_no_ruler() -> None:
     cluster = Cluster(ruler(queryConfig={"name": "ask", "key": "q"}))
     plan = cluster.plan("r", kind="ThanosRuler")
     assert plan.refused and not applied(plan)
-    assert "spec: queryConfig: Secret default/ask, key q not found" in plan.reasons[0].message
+    assert "spec.queryConfig: Secret default/ask, key q not found" in plan.reasons[0].message
     cluster.secret("ask", q="a: 1")
     assert applied(cluster.plan("r", kind="ThanosRuler"))
 

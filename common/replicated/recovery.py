@@ -105,7 +105,7 @@ def _make_room(observed: ClusterObservation, job: ObservedJob[JobResult]) -> Pla
     if pvc is not None and pvc.storage_class not in observed.fixed_classes:
         if pvc.may_grow(job.result.volume_bytes):
             return start_expansion(pvc, objects.quantity(job.result.volume_bytes), REQUEUE_WAIT_SECONDS)
-        if pvc.growing and "FileSystemResizePending" not in pvc.complaint:  # that ends when the next pod mounts it
+        if pvc.growing and "FileSystemResizePending" not in pvc.conditions:  # that ends when the next pod mounts it
             return await_expansion([pvc], REQUEUE_WAIT_SECONDS)
     return _repeat(observed, job, "Starting the restore again, after sizing its volume")
 

@@ -7,7 +7,7 @@ from typing import Annotated
 from msgspec import Struct
 
 from common.resources.fields import CronSchedule, Period, TimeZone, doc, duration_seconds, go_duration
-from common.workload.schedule import is_never_due, schedule_error
+from common.workload.schedule import is_never_due, schedule_error, time_zone_error
 
 MIN_WINDOW_SECONDS = 60.0
 MAX_WINDOW_SECONDS = 31 * 86400.0
@@ -23,8 +23,10 @@ class MaintenanceWindow(Struct, rename="camel", frozen=True, kw_only=True):
     def __post_init__(self) -> None:
         if self.schedule.startswith("@every"):
             raise ValueError("schedule: @every has no fixed start; use a cron expression such as '0 2 * * sat'")
-        if problem := schedule_error(self.schedule, self.time_zone):
-            raise ValueError(problem if problem.startswith("timeZone") else f"schedule: {problem}")
+        if problem := time_zone_error(self.time_zone):
+            raise ValueError(problem)
+        if problem := schedule_error(self.schedule):
+            raise ValueError(f"schedule: {problem}")
         if is_never_due(self.schedule):
             raise ValueError("schedule names a day that does not exist, so the window would never open")
         if not MIN_WINDOW_SECONDS <= self.seconds <= MAX_WINDOW_SECONDS:

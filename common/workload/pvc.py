@@ -24,6 +24,13 @@ class ObservedPVC(Struct, frozen=True, kw_only=True):
     storage_class: str = ""
     complaint: str = ""
     """The types and messages of its conditions that are True, which report on an expansion."""
+    conditions: frozenset[str] = frozenset()
+    """The types of those conditions."""
+
+    @property
+    def expansion_failed(self) -> bool:
+        """Whether the storage driver reports that it cannot expand the volume."""
+        return not self.conditions.isdisjoint({"ControllerResizeError", "NodeResizeError"})
 
     @property
     def growing(self) -> bool:
@@ -61,4 +68,5 @@ def observe_pvc(pvc: PersistentVolumeClaim) -> ObservedPVC:
         capacity=to_bytes(pvc.status.capacity.get("storage", "0")),
         storage_class=pvc.spec.storage_class_name or "",
         complaint="; ".join(f"{c.type} {c.message}".strip() for c in pvc.status.conditions if c.status == "True"),
+        conditions=frozenset(c.type for c in pvc.status.conditions if c.status == "True"),
     )

@@ -24,7 +24,6 @@ from es_operator.rules.scaling import desired_workloads
 from es_operator.rules.upgrade import target_release
 
 EXPANSION_POLL_SECONDS = 15.0  # a finished expansion triggers a reconcile immediately
-_RESIZE_ERROR = "ResizeError"
 """Suffix of the PVC condition types that report a failure. Other conditions appear during every expansion."""
 MIN_FILESYSTEM_RATIO = 0.75  # of the PVC; a smaller file system has yet to follow an expansion. XFS can report 79%
 MAX_FILESYSTEM_RATIO = 1.25  # of the PVC; a larger file system is shared
@@ -40,7 +39,7 @@ def expand_volumes(observed: Observation) -> Plan | None:
     claims = ((c, volume_bytes(group)) for group in observed.layout.groups for c in _staying_pvcs(observed, group))
     growing = [c for c, desired in claims if c.growing and c.capacity < desired]
     if growing:
-        failed = any(_RESIZE_ERROR in c.complaint for c in growing)
+        failed = any(c.expansion_failed for c in growing)
         return await_expansion(growing, EXPANSION_POLL_SECONDS, "VolumesDoNotGrow" if failed else "GrowingVolumes")
     steps: list[Step] = []
     for group in observed.layout.groups:

@@ -122,6 +122,8 @@ class ObservedPod(Struct, frozen=True, kw_only=True):
     """True if the pod is stuck in Terminating because its node is dead."""
     complaint: str = ""
     """Why the pod is not running, as Kubernetes reports it."""
+    crash_looping: bool = False
+    """True if that is because the kubelet waits before it restarts a container that has exited."""
     address: str = ""
     resource_version: str = ""
     """The precondition for a deletion that is based on this observation."""

@@ -61,6 +61,14 @@ def pod_problem(pod: Pod, now: float) -> str:
     return ""
 
 
+def is_crash_looping(pod: Pod, now: float) -> bool:
+    """Whether the problem of the pod is that a container keeps exiting."""
+    containers = (*pod.status.init_container_statuses, *pod.status.container_statuses)
+    reasons = (container.state.waiting.reason for container in containers if container.state.waiting is not None)
+    first = next((reason for reason in reasons if reason not in _STARTING_REASONS), "")
+    return first == "CrashLoopBackOff" and not is_stuck_terminating(pod, now)
+
+
 def unready_seconds(pod: Pod, now: float) -> float:
     """Return how long the pod has not been ready; 0 if it is, or if that is unknown."""
     condition = pod.condition("Ready", "False")

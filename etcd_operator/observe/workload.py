@@ -99,6 +99,7 @@ def observe_pod(pod: Pod, stateful_set: ObservedStatefulSet | None, now: float) 
         serves_clients=pod.metadata.labels.get(SERVING_LABEL) == "true",
         terminating=pod.metadata.deletion_timestamp is not None,
         complaint=pods.pod_problem(pod, now),
+        crash_looping=pods.is_crash_looping(pod, now),
         overdue=pods.is_stuck_terminating(pod, now),
         address=pod.status.pod_ip,
         resource_version=pod.metadata.resource_version,

@@ -181,19 +181,22 @@ class Bucket(RemoteStorage):
                 yield Download(response["ResponseMetadata"]["HTTPHeaders"], body.read)
 
     def _put(self, key: str, body: bytes, *, only_new: bool, content_type: str) -> bool:
+        from botocore.exceptions import ClientError
+
         options = {"ContentMD5": content_md5(body), "ContentType": content_type, **self._encryption}
         if only_new:
             options["IfNoneMatch"] = "*"
-        try:
-            with self.translate_errors(key):
+        with self.translate_errors(key):
+            try:
                 response = self._clients.sending(len(body)).put_object(Bucket=self.name, Key=key, Body=body, **options)
-        except Failure as refused:
-            if only_new and "PreconditionFailed" in refused.message:
-                return False
-            if only_new and "NotImplemented" in refused.message:
-                # Many servers lack conditional writes. The caller has checked first.
-                return self._put(key, body, only_new=False, content_type=content_type)
-            raise
+            except ClientError as error:
+                code = ServerError(error.response).code
+                if only_new and code == "PreconditionFailed":
+                    return False
+                if only_new and code.endswith("NotImplemented"):
+                    # Many servers lack conditional writes. The caller has checked first.
+                    return self._put(key, body, only_new=False, content_type=content_type)
+                raise
         if not self._is_encrypted(response):
             problem = f"{self._about} ignored the request to encrypt {key} with {self._config.encryption}"
             raise Failure(failure.ENCRYPTION_FAILED, f"{problem}; enable it on the server, or remove encryption")

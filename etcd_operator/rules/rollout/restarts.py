@@ -191,7 +191,7 @@ def _is_stalled(observed: Observation, pod: ObservedPod) -> bool:
     if member is None or (member.alive and pod.ready):
         return False
     # A pod with an emptyDir can start before its member is added, and then has to wait out the kubelet's backoff.
-    early = not member.started and pod.complaint.startswith("CrashLoopBackOff")
+    early = not member.started and pod.crash_looping
     return member.pod_seconds >= (FAILING_POD_TIMEOUT_SECONDS if pod.complaint and not early else STALL_TIMEOUT_SECONDS)
 
 

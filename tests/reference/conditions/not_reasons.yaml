@@ -6,7 +6,7 @@ names of rules that can be skipped: [MigrationChecks, PreUpgradeSnapshot]
 internal API errors: [Changed, Gone, Unauthorized, Unmet]
 Kubernetes: [
   ConfigMap, CronJob, Deployment, Job, List, Node, PersistentVolumeClaim, Pod, Secret, StatefulSet, All, Always, Background,
-  ContainerCannotRun, Equal, Foreground, IfNotPresent, In, Never, Opaque, Orphan, Parallel, ResizeError, StartError,
+  ContainerCannotRun, Equal, Foreground, IfNotPresent, In, Never, Opaque, Orphan, Parallel, StartError,
   PodDisruptionBudget, PodScheduled, Service, ServiceAccount, DaemonSet, NetworkPolicy, Namespace,
 ]
 waiting containers: [

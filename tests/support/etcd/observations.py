@@ -120,6 +120,7 @@ def cluster(
                 uid=f"pod-{m}",
                 outdated=m in outdated,
                 complaint=(complaints or {}).get(m, ""),
+                crash_looping=(complaints or {}).get(m, "").startswith("CrashLoopBackOff"),
                 found_no_data=m in lost,
                 address=f"10.0.0.{_ordinal(m)}",
                 ready=m not in unready + down + lost + silent + unstarted + dirty,

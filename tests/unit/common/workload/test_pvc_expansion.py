@@ -5,9 +5,11 @@ from __future__ import annotations
 from typing import Any
 
 import msgspec
+import pytest
 
 from common.kube.objects import ObjectMeta, PersistentVolumeClaim
 from common.kube.store import Store
+from common.workload.pvc import observe_pvc
 from common.workload.pvc_expansion import expand_pvc
 
 
@@ -28,3 +30,11 @@ async def test_an_expansion_is_cached_before_the_watch_event() -> None:
     found = known.get("ns", "data-0")
     assert found is not None
     assert found.spec.resources.requests["storage"] == "20Gi"
+
+
+@pytest.mark.parametrize(("type_", "failed"), [("NodeResizeError", True), ("Resizing", False)])
+def test_expansion_fails_by_the_type_of_a_condition_and_not_by_its_message(type_, failed):
+    conditions = [{"type": type_, "status": "True", "message": "NodeResizeError, FileSystemResizePending"}]
+    claim = msgspec.convert({"metadata": {"name": "a"}, "status": {"conditions": conditions}}, PersistentVolumeClaim)
+    assert observe_pvc(claim).conditions == {type_}
+    assert observe_pvc(claim).expansion_failed is failed

@@ -70,13 +70,17 @@ def test_only_a_failed_expansion_is_degraded() -> None:
         (found,) = [c for c in analyze(observed).conditions if c.type == "Degraded"]
         return found.status, found.reason
 
-    def with_complaint(text: str) -> Observation:
+    def with_complaint(type_: str, message: str) -> Observation:
         first, *others = growing(20, (20, 10), (10, 10), (10, 10)).claims
-        claims = (msgspec.structs.replace(first, complaint=text), *others)
+        claims = (
+            msgspec.structs.replace(first, complaint=f"{type_} {message}", conditions=frozenset({type_})),
+            *others,
+        )
         return replaced(growing(20, (20, 10), (10, 10), (10, 10)), claims=claims)
 
-    assert degraded(with_complaint("FileSystemResizePending Waiting for the pod")) == ("False", "AsExpected")
-    assert degraded(with_complaint("ControllerResizeError quota exceeded")) == ("True", "VolumesDoNotGrow")
+    assert degraded(with_complaint("FileSystemResizePending", "Waiting for the pod")) == ("False", "AsExpected")
+    assert degraded(with_complaint("Resizing", "Retrying after a ResizeError")) == ("False", "AsExpected")
+    assert degraded(with_complaint("ControllerResizeError", "quota exceeded")) == ("True", "VolumesDoNotGrow")
 
 
 def test_stuck_expansion_is_not_waited_for_once_the_size_is_reverted() -> None:

@@ -21,6 +21,7 @@ from etcd_operator.client.cluster import MemberListEntry, MemberStatus
 from etcd_operator.client.members import ClusterReport
 from etcd_operator.observation.state import ClusterRecord, MemberVolume, encode_record
 from etcd_operator.observe.cluster import _observe_members, observe, observe_live, pod_for_peer_url
+from etcd_operator.observe.pods import is_crash_looping
 from etcd_operator.operator import OPERATOR
 from etcd_operator.watches import affected
 from tests.support.etcd.observations import KEY, cluster, next_actions
@@ -271,3 +272,10 @@ class TestRecreatedResource:
         assert [r.code for r in (await self.plan(pod("db-0", "old"))).reasons] == ["WaitingForFormer"]
         for other in (pod("db-snapshot-1-x", "a-job"), pod("db-0", "")):
             assert [r.code for r in (await self.plan(other)).reasons] == ["Creating"]
+
+
+@pytest.mark.parametrize(("reason", "expected"), [("CrashLoopBackOff", True), ("ImagePullBackOff", False)])
+def test_crash_loop_is_read_from_the_waiting_reason(reason: str, expected: bool) -> None:
+    status = {"containerStatuses": [{"name": "etcd", "state": {"waiting": {"reason": reason}}}]}
+    pod = msgspec.convert({"metadata": {"name": "db-0"}, "status": status}, Pod)
+    assert is_crash_looping(pod, 0.0) is expected

@@ -38,6 +38,9 @@ class Plain(BaseHTTPRequestHandler):
         if self.headers["Content-MD5"] != base64.b64encode(hashlib.md5(body).digest()).decode():
             self._answer(400, b"<Error><Code>InvalidRequest</Code><Message>Content-MD5 is required</Message></Error>")
             return
+        if self.path.startswith("/snaps/denied/"):
+            self._answer(403, f"<Error><Code>AccessDenied</Code><Message>{self.path}</Message></Error>".encode())
+            return
         if "If-None-Match" in self.headers:
             self._answer(501, b"<Error><Code>NotImplemented</Code></Error>")
             return
@@ -84,3 +87,8 @@ def test_threads_can_share_the_tls_contexts_of_this_release_of_boto3(bucket: Buc
     session = bucket._client._endpoint.http_session
     for options in (session._manager.connection_pool_kw, session._get_pool_manager_kwargs()):
         assert "set_alpn_protocols" in vars(options["ssl_context"])
+
+
+def test_a_denial_that_quotes_the_key_is_not_taken_for_an_existing_object(bucket: Bucket) -> None:
+    with pytest.raises(Failure, match="AccessDenied"):
+        claim_prefix(bucket, "denied/PreconditionFailed", Owner(uid="1"))

@@ -369,3 +369,10 @@ def test_cluster_version_is_recorded_for_outages() -> None:
     )
     assert down.record is not None
     assert line(msgspec.structs.replace(down, record=msgspec.structs.replace(down.record, line=(3, 3)))) == (3, 3)
+
+
+def test_a_crash_loop_is_recognized_in_any_wording() -> None:
+    observed = cluster("abc", unstarted="c", outdated="ab", ephemeral=True, **STUCK)
+    *others, last = observed.pods
+    crashing = msgspec.structs.replace(last, complaint="it keeps exiting", crash_looping=True)
+    assert reasons(msgspec.structs.replace(observed, pods=(*others, crashing))) == ["Upgrading"]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from contextlib import AbstractContextManager
 
 BUCKET_MISSING = "BucketMissing"
@@ -45,6 +46,7 @@ PERMANENT_REASONS = frozenset(
     }
 )
 """Reasons for which a retry cannot help."""
+_STORED = re.compile(r"(?P<reason>\w*)(?:: (?P<message>.*))?", re.DOTALL)
 
 
 class Failure(Exception):
@@ -73,3 +75,12 @@ class Ignoring(AbstractContextManager[None]):
 
     def __exit__(self, kind: object, error: BaseException | None, trace: object) -> bool:
         return isinstance(error, Failure) and error.reason in self._reasons
+
+
+def stored_failure(text: str) -> Failure:
+    """Decode `str(failure)`, the stored format of a Job's warning and of the message in a failed status.
+
+    Any other text, such as that of coreos/etcd-operator, is all message.
+    """
+    stored = _STORED.fullmatch(text)
+    return Failure(stored["reason"] or "Failed", stored["message"] or "") if stored else Failure("Failed", text)

@@ -25,6 +25,7 @@ from common.sdk import (
     World,
     admitted_steps,
 )
+from common.snapshot.failure import stored_failure
 from common.snapshot.one_time.on_demand import missing_secret_message, name_too_long, waiting_plan
 from common.snapshot.schedules.observation import OnDemandObservation
 from common.snapshot.schedules.observe import observe_snapshot_jobs
@@ -218,8 +219,8 @@ def _with_status(observed: EtcdBackupObservation, steps: tuple[Step, ...], *, pe
 def _condition(status: dict[str, object]) -> Condition:
     if status.get("succeeded"):
         return Condition("Succeeded", "True", "Verified", "")
-    reason, _, message = str(status.get("reason") or status.get("Reason") or "").partition(": ")
-    return Condition("Succeeded", "False", reason or "Failed", message)
+    failure = stored_failure(str(status.get("reason") or status.get("Reason") or ""))
+    return Condition("Succeeded", "False", failure.reason, failure.message)
 
 
 def _events(observed: EtcdBackupObservation, run: ObservedSnapshotJob, status: dict[str, object]) -> tuple[Event, ...]:

@@ -12,7 +12,7 @@ from common.control.plan import Apply, Condition, Delete, Event, Plan, SpecFindi
 from common.control.verdict import MAX_MESSAGE_LENGTH, failing
 from common.snapshot.api import CopyStatus
 from common.snapshot.copies.objects import copy_cron_job, identity_conflict
-from common.snapshot.failure import OBJECT_LOCKED
+from common.snapshot.failure import OBJECT_LOCKED, stored_failure
 from common.snapshot.formats.report import CHECKS_SKIPPED
 from common.snapshot.schedules.copy_names import COPIES_CONDITION
 from common.snapshot.schedules.observation import ObservedSnapshots, T
@@ -151,7 +151,7 @@ def _progress(copies: ObservedCopies, active: Sequence[CopyStatus]) -> Condition
     warnings = [status.message for status in active if status.message]
     reason = "Verified"
     if warnings:
-        cause = warnings[0].partition(":")[0]
+        cause = stored_failure(warnings[0]).reason
         reason = cause if cause in (OBJECT_LOCKED, CHECKS_SKIPPED) else "RetentionFailed"
     return Condition(COPIES_CONDITION, "True", reason, "; ".join((*notes, *warnings))[:MAX_MESSAGE_LENGTH])
 

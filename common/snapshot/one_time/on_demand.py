@@ -14,6 +14,7 @@ from common.control.plan import Apply, Condition, Plan, Reason, Refused, Step
 from common.operations.gate import Gate
 from common.resources.kind import MAX_LABEL_LENGTH
 from common.snapshot.api import Destination
+from common.snapshot.failure import stored_failure
 from common.snapshot.schedules.observation import (
     C,
     ObservedRun,
@@ -158,5 +159,5 @@ def final_condition(status: Mapping[str, object], reason: str, message: str) -> 
     """Return the Succeeded condition: the given reason and message on success, otherwise those in the status."""
     if status["phase"] == "Succeeded":
         return Condition("Succeeded", "True", reason, message)
-    reason, _, message = str(status.get("message", "")).partition(": ")
-    return Condition("Succeeded", "False", reason or "Failed", message)
+    failure = stored_failure(str(status.get("message", "")))
+    return Condition("Succeeded", "False", failure.reason, failure.message)

@@ -15,7 +15,7 @@ from common.control.verdict import failing
 from common.snapshot.addressing import virtual_host_error
 from common.snapshot.api import Destination, ScheduleWithDrill, SnapshotSchedule
 from common.snapshot.coverage import COVERAGE_SHRANK
-from common.snapshot.failure import OBJECT_ARCHIVED, OBJECT_LOCKED, VIRTUAL_HOST_UNUSABLE
+from common.snapshot.failure import OBJECT_ARCHIVED, OBJECT_LOCKED, VIRTUAL_HOST_UNUSABLE, stored_failure
 from common.snapshot.schedules.backup_volumes import volume_problem
 from common.snapshot.schedules.observation import (
     SNAPSHOTS_CONDITION,
@@ -81,9 +81,9 @@ def retention_warning(run: ObservedRun[T] | None) -> Event | None:
     """Return why a Job that stored its snapshot did not delete the expired ones."""
     if run is None or run.outcome is None or not run.outcome.warning:
         return None
-    reason, _, message = run.outcome.warning.partition(": ")
-    if reason in (OBJECT_LOCKED, OBJECT_ARCHIVED, COVERAGE_SHRANK):
-        return Event("Warning", reason, message)
+    warning = stored_failure(run.outcome.warning)
+    if warning.reason in (OBJECT_LOCKED, OBJECT_ARCHIVED, COVERAGE_SHRANK):
+        return Event("Warning", warning.reason, warning.message)
     return Event("Warning", "RetentionFailed", run.outcome.warning)
 
 
@@ -282,8 +282,8 @@ def drill_condition(drills: ObservedDrills, schedules: Sequence[ScheduleWithDril
         return Condition(DRILL_CONDITION, "Unknown", "NoneYet", "No restore drill has finished yet")
     if last["succeeded"]:
         return Condition(DRILL_CONDITION, "False", "Restored", f"{last['key']} passed the drill at {last['time']}")
-    reason, _, message = str(last["message"]).partition(": ")
-    return Condition(DRILL_CONDITION, "True", reason, message)
+    failure = stored_failure(str(last["message"]))
+    return Condition(DRILL_CONDITION, "True", failure.reason, failure.message)
 
 
 def drill_status(drills: ObservedDrills) -> dict[str, object]:

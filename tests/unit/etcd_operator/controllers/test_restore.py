@@ -251,3 +251,9 @@ async def test_restore_waits_for_the_end_of_a_live_import() -> None:
     plan = await there.plan(there.add(v1_restore.KIND, "back", {"clusterName": "db", "source": {}}))
     assert (plan.steps, plan.status["phase"]) == ((), "Pending")
     assert "is importing" in plan.status["message"]
+
+
+@pytest.mark.parametrize("text", ["failed to read backup file: no such key", "no such key"])
+def test_free_text_of_the_legacy_operator_is_a_message_and_not_a_reason(text: str) -> None:
+    (condition,) = analyze(observation(status={"succeeded": False, "reason": text})).conditions
+    assert (condition.status, condition.reason, condition.message) == ("False", "Failed", text)

@@ -178,6 +178,11 @@ class Refused(Exception):
         self.reason = Reason(code, message, field)
         self.requeue_after = requeue_after
 
+    @classmethod
+    def at(cls, code: str, field: str, problem: str, requeue_after: float | None = None) -> Refused:
+        """Return the rejection of one field, such as `spec.size`. The message is the field and the problem."""
+        return cls(code, f"{field}: {problem}", requeue_after, field=field)
+
 
 class Tolerated(Exception):
     """Raised by a call whose request was denied, if later steps do not depend on it. Its cause is reported."""

@@ -49,7 +49,7 @@ def pinned(app: RehearsalApplication, observed: RehearsalObservation, original: 
     meta = observed.resource.metadata
     if observed.resource.spec.check is not None and len(meta.name) > MAX_LABEL_LENGTH:
         message = f"metadata.name is a label of the check. Use a name of at most {MAX_LABEL_LENGTH} characters."
-        raise Refused("NameTooLong", message)
+        raise Refused("NameTooLong", message, field="metadata.name")
     template = app.plain_spec(observed.resource.spec.template)
     current = without_nulls(original.spec)
     edited = without_nulls(template)

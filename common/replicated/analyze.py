@@ -63,7 +63,11 @@ def analyze(app: ReplicatedApplication, observed: ClusterObservation) -> Plan[Cl
 def _validate(app: ReplicatedApplication, observed: ClusterObservation) -> None:
     check_name(observed.key.name)
     if app.backups is None and (observed.spec.snapshots or observed.spec.restore_from):
-        raise Refused("InvalidSpec", f"{app.operator_name} has no backups; remove spec.snapshots and spec.restoreFrom")
+        raise Refused(
+            "InvalidSpec",
+            f"{app.operator_name} has no backups; remove spec.snapshots and spec.restoreFrom",
+            field="spec.snapshots",
+        )
     if app.validate is not None:
         app.validate(observed.spec)
 

@@ -39,10 +39,12 @@ def check_name(name: str, max_length: int = MAX_NAME_LENGTH) -> None:
             "NameTooLong",
             f"metadata.name has {len(name)} characters, but pod labels limit it to {max_length}. Recreate the "
             "resource with a shorter name.",
+            field="metadata.name",
         )
     if not _SERVICE_NAME.fullmatch(name):
         raise InvalidResource(
             "NameNotUsable",
             f"metadata.name {name!r} is not a valid Service name. Recreate the resource with a name that starts "
             "with a letter and has only lowercase letters, digits and '-', such as db-1.",
+            field="metadata.name",
         )

@@ -133,10 +133,10 @@ def _require_support(observed: Observation, requested: RestoreFrom) -> None:
         return
     if {name.lower() for name in requested.feature_states} - {NO_FEATURE_STATES} and not version.has_feature_states:
         message = "spec.restoreFrom.featureStates needs Elasticsearch 7.12 or later; use spec.restoreFrom.indices"
-        raise Refused("InvalidSpec", message)
+        raise Refused("InvalidSpec", message, field="spec.restoreFrom.featureStates")
     if requested.include_global_state and version.is_opensearch and observed.tls.config.secured:
         message = "OpenSearch's security plugin does not allow spec.restoreFrom.includeGlobalState; remove the field"
-        raise Refused("InvalidSpec", message)
+        raise Refused("InvalidSpec", message, field="spec.restoreFrom.includeGlobalState")
 
 
 def _resolve_source(observed: Observation, requested: RestoreFrom) -> RestoreFrom:
@@ -148,7 +148,11 @@ def _resolve_source(observed: Observation, requested: RestoreFrom) -> RestoreFro
         return replace(requested, before=before)
     destination = default_destination(observed.hub.snapshots)
     if destination is None:
-        raise Refused("InvalidSpec", "spec.restoreFrom.destination is required when the cluster has no schedule")
+        raise Refused(
+            "InvalidSpec",
+            "spec.restoreFrom.destination is required when the cluster has no schedule",
+            field="spec.restoreFrom.destination",
+        )
     return replace(requested, destination=destination, before=before)
 
 

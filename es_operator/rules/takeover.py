@@ -107,7 +107,7 @@ def _await_checks(observed: Observation, release: Release) -> Plan | None:
     _refuse(checks.object_problems(observed, release))
     if observed.rejected:
         message = "The source rejects the user elastic. Check spec.auth.elasticPasswordSecret and spec.tls.mode."
-        raise Refused("SourceRejectsPassword", message, SOURCE_POLL_SECONDS)
+        raise Refused("SourceRejectsPassword", message, SOURCE_POLL_SECONDS, field="spec.auth.elasticPasswordSecret")
     cluster = observed.cluster
     if cluster is None or cluster.health is None:
         cause = handshake_failure(observed)

@@ -49,7 +49,7 @@ def check_name_lengths(observed: Observation) -> None:
     try:
         check_name(observed.key.name, MAX_NAME_LENGTH - own_part)
     except InvalidResource as error:
-        raise Refused(error.problem.code, error.problem.message) from None
+        raise Refused(error.problem.code, error.problem.message, field=error.problem.field) from None
     duplicate = duplicate_group_name(layout)
     if duplicate:
         raise Refused("NamesCollide", f"Two node sets or zones would both be named {duplicate}. Rename one of them.")

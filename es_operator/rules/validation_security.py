@@ -24,10 +24,14 @@ def check_tls_supported(observed: Observation) -> None:
     )
     why = tls_unsupported_reason(observed.version, observed.hub.image)
     if requested and why and not observed.workloads:
-        raise Refused("SecurityNotPossible", f"spec.tls and spec.auth: {why}. Use another version, or mode Disabled.")
+        raise Refused(
+            "SecurityNotPossible",
+            f"spec.tls and spec.auth: {why}. Use another version, or mode Disabled.",
+            field="spec.tls",
+        )
     if observed.hub.auth is not None and not observed.tls.config.secured:
         remedy = "restore a snapshot into a new cluster with" if observed.workloads else "set"
-        raise Refused("AuthNotPossible", f"spec.auth: authentication requires TLS; {remedy} spec.tls.mode: Own.")
+        raise Refused.at("AuthNotPossible", "spec.auth", f"authentication requires TLS; {remedy} spec.tls.mode: Own.")
 
 
 def check_security_plugin(observed: Observation) -> None:
@@ -44,7 +48,7 @@ def check_security_plugin(observed: Observation) -> None:
         message = (
             f"spec.tls.transportSecret requires OpenSearch {OLDEST_WITH_HOT_RELOAD}. Remove it, or use that version."
         )
-        raise Refused("SecurityNotPossible", message)
+        raise Refused("SecurityNotPossible", message, field="spec.tls.transportSecret")
     if auth is not None and (problem := next(unsupported_auth(auth), None)):
         raise Refused("AuthNotPossible", problem)
 
@@ -53,23 +57,27 @@ def check_tls_spec(observed: Observation) -> None:
     """Reject a spec.tls that is inconsistent or incomplete."""
     tls = observed.hub.tls
     if tls.mode == "Secrets" and not (tls.http_secret or tls.transport_secret):
-        raise Refused("InvalidSpec", "spec.tls: mode Secrets requires httpSecret or transportSecret")
+        raise Refused.at("InvalidSpec", "spec.tls", "mode Secrets requires httpSecret or transportSecret")
     if tls.mode != "Secrets" and (tls.http_secret or tls.transport_secret):
-        raise Refused("InvalidSpec", "spec.tls: httpSecret and transportSecret require mode Secrets")
+        raise Refused.at("InvalidSpec", "spec.tls", "httpSecret and transportSecret require mode Secrets")
     if tls.issuer_secret and not tls.http_secret:
         message = "spec.tls.issuerSecret renews the certificate in httpSecret. Remove it, or name the CA in httpSecret."
-        raise Refused("InvalidSpec", message)
+        raise Refused("InvalidSpec", message, field="spec.tls.issuerSecret")
     if tls.plain_http and (tls.mode == "Off" or tls.http_secret):
-        raise Refused("InvalidSpec", "spec.tls.plainHTTP conflicts with mode Disabled and with httpSecret. Remove one.")
+        raise Refused(
+            "InvalidSpec",
+            "spec.tls.plainHTTP conflicts with mode Disabled and with httpSecret. Remove one.",
+            field="spec.tls.plainHTTP",
+        )
     if tls.plain_http and observed.hub.distribution == "opensearch":
         message = "the operator administers OpenSearch with a client certificate, which needs HTTPS. Remove the field."
-        raise Refused("SecurityNotPossible", f"spec.tls.plainHTTP: {message}")
+        raise Refused.at("SecurityNotPossible", "spec.tls.plainHTTP", message)
     for name in tls.names:
         if not is_ip_address(name) and not re.match(SUBDOMAIN_PATTERN, name.removeprefix("*.")):
             message = f"spec.tls.names: {name[:80]!r} is not a valid DNS name or IP address, such as search.example.com"
-            raise Refused("InvalidSpec", message)
+            raise Refused("InvalidSpec", message, field="spec.tls.names")
     if (duration_seconds(tls.validity) or 0.0) < MIN_VALIDITY_SECONDS:
-        raise Refused("InvalidSpec", f"spec.tls.validity: {tls.validity} is too short. Use at least 1h.")
+        raise Refused.at("InvalidSpec", "spec.tls.validity", f"{tls.validity} is too short. Use at least 1h.")
 
 
 def check_certificates(observed: Observation) -> None:
@@ -81,7 +89,7 @@ def check_certificates(observed: Observation) -> None:
         message = f"Secret {observed.tls.taken[0]} exists but is not managed by the operator. Delete or rename it."
         raise Refused("SecretTaken", message)
     if observed.tls.problems and not observed.workloads and not observed.tls.has_copies:
-        raise Refused("CertificateUnusable", f"spec.tls: {observed.tls.problems[0]}")
+        raise Refused.at("CertificateUnusable", "spec.tls", observed.tls.problems[0])
 
 
 def check_reserved_users(observed: Observation) -> None:
@@ -92,10 +100,10 @@ def check_reserved_users(observed: Observation) -> None:
     for user in auth.users:
         if user.name in (ELASTIC_USER, OPERATOR_USER, KIBANA_USER, *companion_users(observed.layout)):
             more = " See spec.auth.elasticPasswordSecret." if user.name == ELASTIC_USER else ""
-            raise Refused("InvalidSpec", f"spec.auth.users: the name {user.name} is reserved.{more}")
+            raise Refused.at("InvalidSpec", "spec.auth.users", f"the name {user.name} is reserved.{more}")
     for role in auth.roles:
         if role.name in (OPERATOR_USER, "superuser", *([EXPORTER_USER] if observed.hub.exporter else [])):
-            raise Refused("InvalidSpec", f"spec.auth.roles: the name {role.name} is reserved. Choose another one.")
+            raise Refused.at("InvalidSpec", "spec.auth.roles", f"the name {role.name} is reserved. Choose another one.")
 
 
 SECURITY_CHECKS = (check_tls_supported, check_tls_spec, check_reserved_users, check_certificates)

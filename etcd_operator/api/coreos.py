@@ -63,7 +63,7 @@ def pod_template(pod: LegacyPodPolicy, cluster: str, *, corrections_deferred: bo
     """Convert a pod policy to a pod template. Raises Refused if it sets a reserved label."""
     reserved = [label for label in pod.labels if is_reserved_label(label)]
     if reserved:
-        raise Refused("ReservedLabel", f"spec.pod.labels: {reserved[0]} is reserved for the operator. Remove it")
+        raise Refused.at("ReservedLabel", "spec.pod.labels", f"{reserved[0]} is reserved for the operator. Remove it")
     spec: JsonDict = {}
     if pod.node_selector:
         spec["nodeSelector"] = dict(pod.node_selector)

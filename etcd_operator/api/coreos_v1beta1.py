@@ -142,7 +142,7 @@ def to_hub(resource: CustomResource[ClusterSpec]) -> Hub:
     spec: ClusterSpec = resource.spec
     if spec.self_hosted is not None:
         message = "spec.selfHosted is not supported: Kubernetes must not depend on an operator that it runs. Remove it"
-        raise Refused("SelfHostedNotSupported", message)
+        raise Refused("SelfHostedNotSupported", message, field="spec.selfHosted")
     pod = spec.pod or PodPolicy()
     template = pod_template(
         LegacyPodPolicy(

@@ -155,7 +155,7 @@ def _source(observed: EtcdBackupObservation) -> SnapshotSource:
         scheme = "https" if observed.spec.client_tls_secret else "http"
         endpoints = (f"{scheme}://{observed.spec.cluster_name}-client.{observed.key.namespace}.svc:{CLIENT_PORT}",)
     if not endpoints:
-        raise Refused("NoEndpoints", "spec.etcdEndpoints: specify at least one URL, such as http://db-client:2379")
+        raise Refused.at("NoEndpoints", "spec.etcdEndpoints", "specify at least one URL, such as http://db-client:2379")
     if (problem := name_too_long(observed.key)) is not None:
         raise Refused(problem.code, problem.message)
     return SnapshotSource(
@@ -173,12 +173,14 @@ def _source(observed: EtcdBackupObservation) -> SnapshotSource:
 def _options(observed: EtcdBackupObservation, policy: BackupPolicy) -> SnapshotOptions:
     if observed.spec.storage_type != "S3":
         message = f"spec.storageType: {observed.spec.storage_type!r} is not supported; use S3 with any compatible store"
-        raise Refused("StorageNotSupported", message)
+        raise Refused("StorageNotSupported", message, field="spec.storageType")
     if observed.spec.s3 is None:
-        raise Refused("InvalidSpec", "spec.s3: required when storageType is S3")
+        raise Refused.at("InvalidSpec", "spec.s3", "required when storageType is S3")
     bucket, _, path = observed.spec.s3.path.partition("/")
     if not bucket or not path:
-        raise Refused("InvalidSpec", f"spec.s3.path: {observed.spec.s3.path!r} must be <bucket>/<key>, like backups/db")
+        raise Refused.at(
+            "InvalidSpec", "spec.s3.path", f"{observed.spec.s3.path!r} must be <bucket>/<key>, like backups/db"
+        )
     return SnapshotOptions(
         destination=s3_destination(observed.spec.s3, bucket),
         prefix=path,

@@ -23,7 +23,7 @@ def validate_name(observed: Observation) -> None:
     try:
         check_name(observed.key.name)
     except InvalidResource as error:
-        raise Refused(error.problem.code, error.problem.message) from None
+        raise Refused(error.problem.code, error.problem.message, field=error.problem.field) from None
 
 
 def validate_service_names(observed: Observation) -> None:
@@ -50,11 +50,12 @@ def validate_version(observed: Observation) -> None:
     """Reject a malformed or unsupported version."""
     version = parse_version(observed.spec.version)
     if version is None:
-        raise Refused("InvalidSpec", f"spec.version: {observed.spec.version!r} is not a version such as 3.6.16")
+        raise Refused.at("InvalidSpec", "spec.version", f"{observed.spec.version!r} is not a version such as 3.6.16")
     if version < OLDEST_SUPPORTED or version.major != OLDEST_SUPPORTED.major:
-        raise Refused(
+        raise Refused.at(
             "UnsupportedVersion",
-            f"spec.version: {version} is not supported; use {OLDEST_SUPPORTED} or a later {OLDEST_SUPPORTED.major}.x",
+            "spec.version",
+            f"{version} is not supported; use {OLDEST_SUPPORTED} or a later {OLDEST_SUPPORTED.major}.x",
         )
 
 
@@ -81,7 +82,7 @@ def validate_storage_size(observed: Observation) -> None:
         remedy = f"request at least the {least.least} bytes of PVC {least.name}"
         if can_move(observed):
             remedy += ", or edit the spec again to move to new volumes"
-        raise Refused("StorageShrinks", f"spec.storage.size: volumes cannot shrink to {desired} bytes; {remedy}")
+        raise Refused.at("StorageShrinks", "spec.storage.size", f"volumes cannot shrink to {desired} bytes; {remedy}")
 
 
 def validate_move_target(observed: Observation) -> None:
@@ -97,7 +98,7 @@ def requested_bytes(observed: Observation) -> int | None:
     try:
         return pvc_size(pvc_spec(observed.spec.storage))
     except QuantityError as error:
-        raise Refused("InvalidSpec", f"spec.storage.claimSpec.resources.requests.storage: {error}") from None
+        raise Refused.at("InvalidSpec", "spec.storage.claimSpec.resources.requests.storage", f"{error}") from None
 
 
 def validate_secrets_exist(observed: Observation) -> None:
@@ -113,9 +114,9 @@ def validate_defragmentation_schedule(observed: Observation) -> None:
     policy = observed.spec.maintenance.defragmentation
     where = "spec.maintenance.defragmentation.schedule"
     if policy.mode == "Schedule" and policy.schedule is None:
-        raise Refused("InvalidSpec", f"{where}: mode Schedule requires a schedule, such as @daily")
+        raise Refused.at("InvalidSpec", where, "mode Schedule requires a schedule, such as @daily")
     if policy.schedule is not None and (wrong := schedule_error(policy.schedule)):
-        raise Refused("InvalidSpec", f"{where}: {wrong}")
+        raise Refused.at("InvalidSpec", where, wrong)
 
 
 VALIDATIONS = (

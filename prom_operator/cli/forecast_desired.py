@@ -57,7 +57,7 @@ class Desired:
 def build_desired(observed: Workload) -> Desired:
     """Build the objects. Raises Refused if the spec is invalid."""
     if observed.version is None:
-        raise Refused("InvalidSpec", "spec.version is not a version")
+        raise Refused("InvalidSpec", "spec.version is not a version", field="spec.version")
     builder = BUILDERS[observed.key.kind]
     files = builder.files(observed)
     stateful_sets = {m["metadata"]["name"]: m for m in builder.stateful_sets(observed, files)}

@@ -124,7 +124,7 @@ def require_known_settings(template: JsonMapping, path: str, distribution: Distr
     else:
         return
     message = f"{path} {problem}, so a copy could connect to other clusters. Move the settings to spec.config."
-    raise Refused("CopyNotIsolated", message)
+    raise Refused("CopyNotIsolated", message, field=path)
 
 
 def _replaces_settings_file(template: JsonMapping, distribution: Distribution) -> bool:

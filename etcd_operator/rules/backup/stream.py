@@ -27,16 +27,18 @@ def validate_streams(observed: Observation) -> None:
         field = f"spec.snapshots[{index}].continuous"
         to = schedule.destination
         if version is not None and version < STREAMING_SINCE:
-            raise Refused(
+            raise Refused.at(
                 "InvalidSpec",
-                f"{field}: continuous backup requires etcd {STREAMING_SINCE} or later; upgrade from {version} first",
+                field,
+                f"continuous backup requires etcd {STREAMING_SINCE} or later; upgrade from {version} first",
             )
         prefix = key_prefix(to, observed.key.namespace, observed.key.name)
         other = places.setdefault(to.address(prefix), schedule.name)
         if other != schedule.name:
-            raise Refused(
+            raise Refused.at(
                 "InvalidSpec",
-                f"{field}: schedule {other} already streams to {to.url(prefix)}; keep continuous on one of "
+                field,
+                f"schedule {other} already streams to {to.url(prefix)}; keep continuous on one of "
                 "them, or choose another bucket or prefix",
             )
 

@@ -27,9 +27,17 @@ def validate_import(observed: Observation) -> None:
         return
     if requested is None:
         remedy = "set abort to call it off, and then delete this resource"
-        raise Refused("InvalidSpec", f"spec.importFrom cannot be removed before the import has completed; {remedy}")
+        raise Refused(
+            "InvalidSpec",
+            f"spec.importFrom cannot be removed before the import has completed; {remedy}",
+            field="spec.importFrom",
+        )
     if observed.spec.restore_from is not None:
-        raise Refused("InvalidSpec", "spec.importFrom and spec.restoreFrom both provide the data; remove one of them")
+        raise Refused(
+            "InvalidSpec",
+            "spec.importFrom and spec.restoreFrom both provide the data; remove one of them",
+            field="spec.importFrom",
+        )
     if problem := _token_problem(observed, state.tokens):
         raise Refused("InvalidSpec", problem)
     if state.stage == "Joining" and observed.stateful_set is None and not requested.abort:
@@ -39,22 +47,24 @@ def validate_import(observed: Observation) -> None:
     if observed.source.conflicts:
         raise Refused("NameTaken", observed.source.conflicts[0], requeue_after=30.0)
     if not requested.skip_snapshot and snapshot_destination(observed.spec, requested) is None:
-        raise Refused(
+        raise Refused.at(
             "InvalidSpec",
-            "spec.importFrom.destination: an import begins with a snapshot; set this field, add a schedule to "
+            "spec.importFrom.destination",
+            "an import begins with a snapshot; set this field, add a schedule to "
             "spec.snapshots, or set spec.importFrom.skipSnapshot",
         )
     _validate_tls_mode(observed)
     if missing := observed.source.missing_secrets:
         message = f"spec.importFrom needs Secret {missing[0]}, which does not exist; create it"
-        raise Refused("SecretMissing", message, requeue_after=10.0)
+        raise Refused("SecretMissing", message, requeue_after=10.0, field="spec.importFrom")
 
 
 def _validate_tls_mode(observed: Observation) -> None:
     if observed.tls.config.mode == "Own":
-        raise Refused(
+        raise Refused.at(
             "InvalidSpec",
-            "spec.tls.mode: the source would not trust the CA of mode Own, which is the default. For a source without "
+            "spec.tls.mode",
+            "the source would not trust the CA of mode Own, which is the default. For a source without "
             "TLS use Disabled, and turn TLS on after the import; otherwise use Secrets with certificates from its CA",
         )
 

@@ -42,26 +42,38 @@ def validate_auth(observed: Observation) -> None:
     roles = {role.name for role in auth.roles}
     for role in auth.roles:
         if role.name == ROOT:
-            raise Refused("InvalidSpec", "spec.auth.roles: root is built in and has full access; remove it")
+            raise Refused.at("InvalidSpec", "spec.auth.roles", "root is built in and has full access; remove it")
         for permission in role.permissions:
             if permission.prefix and permission.range_end:
-                raise Refused("InvalidSpec", f"spec.auth.roles {role.name}: set rangeEnd or prefix, not both")
+                raise Refused(
+                    "InvalidSpec",
+                    f"spec.auth.roles {role.name}: set rangeEnd or prefix, not both",
+                    field="spec.auth.roles",
+                )
     for user in auth.users:
         if user.name == ROOT:
-            raise Refused("InvalidSpec", "spec.auth.users: root is built in; use spec.auth.rootPasswordSecret")
+            raise Refused.at("InvalidSpec", "spec.auth.users", "root is built in; use spec.auth.rootPasswordSecret")
         unknown = [role for role in user.roles if role not in roles | {ROOT}]
         if unknown:
-            raise Refused("InvalidSpec", f"spec.auth.users {user.name}: role {unknown[0]} is not in spec.auth.roles")
+            raise Refused(
+                "InvalidSpec",
+                f"spec.auth.users {user.name}: role {unknown[0]} is not in spec.auth.roles",
+                field="spec.auth.users",
+            )
     _validate_allowed_namespaces(auth)
     generated = None if auth.root_password_secret else root_secret_name(observed.key.name)
     if missing := [name for name in observed.auth.missing if name not in (generated, *_deleted_passwords(observed))]:
-        raise Refused("SecretMissing", f"spec.auth refers to Secret {missing[0]}, which does not exist; create it")
+        raise Refused(
+            "SecretMissing",
+            f"spec.auth refers to Secret {missing[0]}, which does not exist; create it",
+            field="spec.auth",
+        )
     if observed.is_new and observed.auth.unusable:  # it would start without authentication
         raise Refused("PasswordMissing", f"spec.auth: {observed.auth.unusable[0]}; add it", field="spec.auth")
     needs_password = isinstance(observed.credentials, PasswordCredentials)
     locks_out = observed.auth.managed.enabled and (needs_password or not observed.tls.config.client_authentication)
     if (observed.stateful_set is None or locks_out) and (message := auth_blocker(observed)):
-        raise Refused("AuthNotPossible", f"spec.auth: {message}")
+        raise Refused.at("AuthNotPossible", "spec.auth", message)
 
 
 def _deleted_passwords(observed: Observation) -> list[str]:
@@ -78,7 +90,9 @@ def _validate_allowed_namespaces(auth: Auth) -> None:
     for position, allowed in enumerate(auth.allowed_namespaces):
         for index, permission in enumerate(allowed.permissions):
             if problem := permission_problem(permission):
-                raise Refused("InvalidSpec", f"spec.auth.allowedNamespaces[{position}].permissions[{index}]: {problem}")
+                raise Refused.at(
+                    "InvalidSpec", f"spec.auth.allowedNamespaces[{position}].permissions[{index}]", problem
+                )
 
 
 def auth_blocker(observed: Observation) -> str:

@@ -44,7 +44,7 @@ def validate_peer_names(observed: Observation) -> None:
         if f".{tls_objects.headless_service_host(observed.key)}" in host and not matches_hostname(host, peer_names):
             domain = host.partition(f".{tls_objects.headless_service_host(observed.key)}")[2].strip(".")
             message = f"set it back to {domain}" if domain else "remove it"
-            raise Refused("InvalidSpec", f"spec.clusterDomain: members have peer names such as {host}; {message}")
+            raise Refused.at("InvalidSpec", "spec.clusterDomain", f"members have peer names such as {host}; {message}")
 
 
 def validate_tls_spec(observed: Observation) -> None:
@@ -52,25 +52,38 @@ def validate_tls_spec(observed: Observation) -> None:
     tls = observed.spec.tls
     tls_config = observed.tls.config.target
     if tls.mode == "Secrets" and not (tls.peer_secret or tls.server_secret):
-        raise Refused("InvalidSpec", "spec.tls: mode Secrets requires peerSecret, or serverSecret and clientSecret")
+        raise Refused.at(
+            "InvalidSpec", "spec.tls", "mode Secrets requires peerSecret, or serverSecret and clientSecret"
+        )
     if tls.mode == "Secrets" and tls.server_secret and tls.client_authentication and not tls.client_secret:
-        raise Refused("InvalidSpec", "spec.tls.clientSecret is required when members verify client certificates")
+        raise Refused(
+            "InvalidSpec",
+            "spec.tls.clientSecret is required when members verify client certificates",
+            field="spec.tls.clientSecret",
+        )
     if tls.issuer_secret and tls_config.mode != "Own":
-        raise Refused("InvalidSpec", f"spec.tls.issuerSecret requires mode Own, not {tls_config.mode}; remove it")
+        raise Refused(
+            "InvalidSpec",
+            f"spec.tls.issuerSecret requires mode Own, not {tls_config.mode}; remove it",
+            field="spec.tls.issuerSecret",
+        )
     if tls.mode == "CertManager":
         _validate_certificate_request(tls)
     for name in tls.names:
         if not is_ip_address(name) and not re.match(SUBDOMAIN_PATTERN, name.removeprefix("*.")):
-            raise Refused("InvalidSpec", f"spec.tls.names: {name!r} is not a DNS name (db.example) or an IP address")
+            raise Refused.at(
+                "InvalidSpec", "spec.tls.names", f"{name!r} is not a DNS name (db.example) or an IP address"
+            )
     if milliseconds(tls.validity) < MIN_VALIDITY_SECONDS * 1000:
-        raise Refused("InvalidSpec", f"spec.tls.validity: {tls.validity} is too short; use at least 1h")
+        raise Refused.at("InvalidSpec", "spec.tls.validity", f"{tls.validity} is too short; use at least 1h")
     validate_peer_names(observed)
     _validate_plaintext_clients(observed)
     version = parse_version(observed.spec.version)
     if tls_config.mode in MANAGED_MODES and version is not None and version < tls_objects.ALLOWED_HOSTNAME_SINCE:
-        raise Refused(
+        raise Refused.at(
             "InvalidSpec",
-            f"spec.tls.mode: {tls_config.mode} requires etcd 3.4 or later, because older versions let a client "
+            "spec.tls.mode",
+            f"{tls_config.mode} requires etcd 3.4 or later, because older versions let a client "
             "impersonate a member; use a newer version, or mode Secrets or Disabled",
         )
 
@@ -81,13 +94,16 @@ def _validate_plaintext_clients(observed: Observation) -> None:
         return
     if tls.plaintext_clients == "Deny" and not desired_tls_config(observed.key.name, tls).server:
         remedy = "set spec.tls.serverSecret" if tls.mode == "Secrets" else "set spec.tls.mode to Own"
-        raise Refused("InvalidSpec", f"spec.tls.plaintextClients: Deny requires client TLS; {remedy}, or use Allow")
+        raise Refused.at(
+            "InvalidSpec", "spec.tls.plaintextClients", f"Deny requires client TLS; {remedy}, or use Allow"
+        )
     deployed = observed.deployed_version
     if any(v is not None and v < BOTH_PROTOCOLS_SINCE for v in (parse_version(observed.spec.version), deployed)):
         raise Refused(
             "InvalidSpec",
             f"spec.tls.plaintextClients requires etcd {BOTH_PROTOCOLS_SINCE} or later; remove the field, and set it "
             "again after upgrading",
+            field="spec.tls.plaintextClients",
         )
 
 
@@ -95,16 +111,17 @@ def _validate_certificate_request(tls: TLS) -> None:
     """Reject what cert-manager's webhook would, but under the field's name in this spec."""
     issuer = tls.issuer_ref
     if issuer is None:
-        raise Refused("InvalidSpec", "spec.tls.issuerRef is required in mode CertManager")
+        raise Refused("InvalidSpec", "spec.tls.issuerRef is required in mode CertManager", field="spec.tls.issuerRef")
     if issuer.group == CERT_MANAGER_GROUP and issuer.kind not in ("Issuer", "ClusterIssuer"):
-        raise Refused(
+        raise Refused.at(
             "InvalidSpec",
-            f"spec.tls.issuerRef.kind: {issuer.kind[:80]!r} is not a kind of {CERT_MANAGER_GROUP}; use Issuer or "
+            "spec.tls.issuerRef.kind",
+            f"{issuer.kind[:80]!r} is not a kind of {CERT_MANAGER_GROUP}; use Issuer or "
             "ClusterIssuer, or set spec.tls.issuerRef.group for an external issuer",
         )
     for name in tls.names:
         if is_ip_address(name) and "%" in name:
-            raise Refused("InvalidSpec", f"spec.tls.names: {name!r} has a zone; use {name.partition('%')[0]}")
+            raise Refused.at("InvalidSpec", "spec.tls.names", f"{name!r} has a zone; use {name.partition('%')[0]}")
 
 
 def validate_tls_variables(observed: Observation) -> None:
@@ -125,9 +142,10 @@ def validate_certificates(observed: Observation) -> None:
             "SecretTaken",
             f"Secret {observed.tls.taken[0]} is needed for certificates but is not managed by the operator; "
             "delete or rename it, or use spec.tls.mode Secrets",
+            field="spec.tls.mode",
         )
     if observed.tls.problems:
-        raise Refused("CertificateUnusable", f"spec.tls: {observed.tls.problems[0]}")
+        raise Refused.at("CertificateUnusable", "spec.tls", observed.tls.problems[0])
     if observed.tls.issuer_problem and observed.is_new:
         raise Refused("CertificateUnusable", observed.tls.issuer_problem)
     if (
@@ -135,7 +153,9 @@ def validate_certificates(observed: Observation) -> None:
         and observed.tls.config.target.mode == "CertManager"
         and (observed.stateful_set is None or observed.tls.config.stage == "Issuing")
     ):
-        raise Refused("CertManagerMissing", "spec.tls.mode: no Certificate CRD; install cert-manager or use mode Own")
+        raise Refused.at(
+            "CertManagerMissing", "spec.tls.mode", "no Certificate CRD; install cert-manager or use mode Own"
+        )
 
 
 def validate_retained_pvc_tls(observed: Observation) -> None:
@@ -145,6 +165,7 @@ def validate_retained_pvc_tls(observed: Observation) -> None:
             "VolumesWithTLS",
             "Found PVCs of an earlier cluster with this name that used peer TLS. Set spec.tls.mode to its "
             "previous value, or delete the PVCs to start empty",
+            field="spec.tls.mode",
         )
 
 

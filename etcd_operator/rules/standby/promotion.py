@@ -47,13 +47,13 @@ def validate_standby(observed: Observation) -> None:
     standby = observed.spec.standby
     if standby is None:
         if observed.is_standby:
-            raise Refused(
-                "InvalidSpec", f"{STANDBY_FIELD}: this cluster is a standby; put it back, and set promote in it"
+            raise Refused.at(
+                "InvalidSpec", STANDBY_FIELD, "this cluster is a standby; put it back, and set promote in it"
             )
         return
     if observed.is_new and standby.promote and spec.restore_from is None:
         remedy = "Remove it to follow the backup first, or set spec.restoreFrom.optional to start from the newest data"
-        raise Refused("InvalidSpec", f"{STANDBY_FIELD}.promote: a new cluster has no data to promote. {remedy}")
+        raise Refused.at("InvalidSpec", f"{STANDBY_FIELD}.promote", f"a new cluster has no data to promote. {remedy}")
     if not observed.is_standby and not (awaits_restore(observed) and lineage_decides(observed)):
         return
     version = parse_version(spec.version)
@@ -65,12 +65,20 @@ def validate_standby(observed: Observation) -> None:
     }
     for name, applies in conflicts.items():
         if applies:
-            raise Refused("InvalidSpec", f"{STANDBY_FIELD} cannot be combined with {name}; change one of them")
+            raise Refused(
+                "InvalidSpec",
+                f"{STANDBY_FIELD} cannot be combined with {name}; change one of them",
+                field=STANDBY_FIELD,
+            )
     source = standby.destination.address(source_prefix(observed, standby))
     for index, to in enumerate(schedule.destination for schedule in spec.snapshots):
         if to.address(key_prefix(to, observed.key.namespace, observed.key.name)) == source:
             remedy = "Choose another prefix, because the primary may still write there after a promotion"
-            raise Refused("InvalidSpec", f"spec.snapshots[{index}].destination is the primary's backup. {remedy}")
+            raise Refused(
+                "InvalidSpec",
+                f"spec.snapshots[{index}].destination is the primary's backup. {remedy}",
+                field=f"spec.snapshots[{index}].destination",
+            )
 
 
 def plan_standby(observed: Observation) -> Plan:

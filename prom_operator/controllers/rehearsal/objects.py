@@ -57,10 +57,12 @@ def isolate(spec: JsonDict, source: Source, isolation: Isolation) -> CopySpec:
     _limit_selection(spec, isolation)
     typed = _decoded(spec)
     if isolation.has_check and (field := hidden_by(typed)):
-        raise Refused("InvalidSpec", f"spec.check: {field} keeps it from reaching the copy. Rehearse without a check")
+        raise Refused.at(
+            "InvalidSpec", "spec.check", f"{field} keeps it from reaching the copy. Rehearse without a check"
+        )
     if _volume_name(typed, isolation) != _volume_name(isolation.original.spec, isolation):
         message = "spec.storage: the pods would start on empty volumes. Keep the volumeClaimTemplate and its name"
-        raise Refused("DataChanged", message)
+        raise Refused("DataChanged", message, field="spec.storage")
     _note_differences(spec, isolation)
     _isolate_size(spec, isolation)
     _isolate_storage(spec, isolation)

@@ -46,7 +46,7 @@ def _check_version(observed: Observation) -> None:
         (observed.spec.web, "web", WEB_CONFIG_SINCE),
     ):
         if desired and version < least:
-            raise Refused("UnsupportedVersion", f"spec.version: {field} requires {least} or later, not {version}")
+            raise Refused.at("UnsupportedVersion", "spec.version", f"{field} requires {least} or later, not {version}")
 
 
 def _check_query_endpoints(observed: Observation) -> None:

@@ -180,9 +180,11 @@ def command_line(
     used = {name.removeprefix("no-") for name, _ in kept} - {FEATURE_FLAG}
     for name, _ in additional:
         if not name:
-            raise Refused("InvalidSpec", "spec.additionalArgs: an argument has no name; set one such as web.timeout")
+            raise Refused.at(
+                "InvalidSpec", "spec.additionalArgs", "an argument has no name; set one such as web.timeout"
+            )
         if name.removeprefix("no-") in used:
-            raise Refused("ArgumentTaken", f"spec.additionalArgs: the operator sets --{name}; use its spec field")
+            raise Refused.at("ArgumentTaken", "spec.additionalArgs", f"the operator sets --{name}; use its spec field")
     return [_flag(name, value) for name, value in (*kept, *additional)]
 
 

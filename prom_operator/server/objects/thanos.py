@@ -22,7 +22,7 @@ def grpc_flags(tls: GrpcServerTls | None, version: Version, path: str) -> Argume
     if tls is None:
         return
     if bool(tls.cert_file) != bool(tls.key_file) or (tls.ca_file and not tls.cert_file):
-        raise Refused("InvalidTLS", f"{path}: both certFile and keyFile are required")
+        raise Refused.at("InvalidTLS", path, "both certFile and keyFile are required")
     paths = {"cert": tls.cert_file, "key": tls.key_file, "client-ca": tls.ca_file}
     yield from ((f"grpc-server-tls-{name}", file) for name, file in paths.items() if file)
     if tls.min_version and version >= MIN_VERSION_SINCE:

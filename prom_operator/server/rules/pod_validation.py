@@ -22,15 +22,19 @@ def refuse_port_name(observed: Workload, reserved: Collection[str] = ()) -> None
         return
     if not _PORT_NAME.fullmatch(spec.port_name):
         advice = "use at most 15 lowercase letters, digits and '-', such as http-web"
-        raise Refused("InvalidSpec", f"spec.portName: {spec.port_name!r} is not a port name; {advice}")
+        raise Refused.at("InvalidSpec", "spec.portName", f"{spec.port_name!r} is not a port name; {advice}")
     if spec.port_name in reserved:
-        raise Refused("InvalidSpec", f"spec.portName: another port is named {spec.port_name}; use a name such as web")
+        raise Refused.at(
+            "InvalidSpec", "spec.portName", f"another port is named {spec.port_name}; use a name such as web"
+        )
 
 
 def refuse_route_prefix(observed: Workload) -> None:
     """Raise Refused if the server cannot serve under spec.routePrefix."""
     if found := _ROUTE_SYNTAX.search(observed.spec.route_prefix):
-        raise Refused("InvalidSpec", f"spec.routePrefix: must not contain {found[0]!r}; use a path such as /monitoring")
+        raise Refused.at(
+            "InvalidSpec", "spec.routePrefix", f"must not contain {found[0]!r}; use a path such as /monitoring"
+        )
 
 
 def refuse_url(path: str, url: str) -> None:
@@ -38,11 +42,11 @@ def refuse_url(path: str, url: str) -> None:
     if not url or "$(" in url:
         return
     if parse_url(url.replace(" ", "%20")) is None or _ADDRESS.match(url) or {url[0], url[-1]} & set("'\""):
-        raise Refused("InvalidSpec", f"spec.{path}: {url!r} is not a URL such as https://example.com/monitoring")
+        raise Refused.at("InvalidSpec", f"spec.{path}", f"{url!r} is not a URL such as https://example.com/monitoring")
 
 
 def refuse_durations(durations: Mapping[str, str | None]) -> None:
     """Raise Refused for the first invalid duration. The keys are paths in the spec."""
     for path, text in durations.items():
         if text and duration_ms(text) is None:
-            raise Refused("InvalidSpec", f"spec.{path}: {not_a_duration(text)}")
+            raise Refused.at("InvalidSpec", f"spec.{path}", not_a_duration(text))

@@ -85,9 +85,10 @@ def recreate_next(observed: Workload, changed: Mapping[str, str]) -> Plan | None
     shard = min((s for s in desired if s.name in changed), key=rollout_order)
     keeps_pods = has_desired_volume(observed, shard)
     if not keeps_pods and shard.deletes_pvcs and shard.claim_templates:
-        raise Refused(
+        raise Refused.at(
             "WouldDeleteVolumes",
-            f"spec.storage: a new volume name recreates StatefulSet {shard.name}, which would delete its PVCs. "
+            "spec.storage",
+            f"a new volume name recreates StatefulSet {shard.name}, which would delete its PVCs. "
             "First set spec.persistentVolumeClaimRetentionPolicy.whenDeleted to Retain in a separate edit.",
         )
     pods = "its pods keep running" if keeps_pods else "its pods are recreated too because they need a new volume"

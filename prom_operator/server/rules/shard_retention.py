@@ -24,7 +24,7 @@ def retention_seconds(observed: Workload) -> float:
     milliseconds = duration_ms(str(period))
     if milliseconds is None:
         path = "spec.shardRetentionPolicy.retain.retentionPeriod"
-        raise Refused("InvalidSpec", f"{path}: {not_a_duration(period, '3d')}")
+        raise Refused.at("InvalidSpec", path, f"{not_a_duration(period, '3d')}")
     return milliseconds / 1000 if observed.retains_shards else 0
 
 

@@ -34,7 +34,7 @@ def refuse_shrinking(observed: Workload) -> None:
     requested = requested_bytes(desired)
     if requested is None:
         path = "spec.storage.volumeClaimTemplate.spec.resources.requests.storage"
-        raise Refused("InvalidSpec", f"{path}: Required; set a size such as 50Gi")
+        raise Refused.at("InvalidSpec", path, "Required; set a size such as 50Gi")
     # The accepted spec is recorded in two writes, and is unknown between them. The move is recorded before both.
     recorded = any(move.target.size == requested for move in recorded_moves(observed.meta.annotations).values())
     if recorded or (observed.accepted_pvc_template is not None and not observed.shrinking_refused):
@@ -49,9 +49,10 @@ def refuse_shrinking(observed: Workload) -> None:
                 advice = (
                     "edit the spec again" if observed.accepted_pvc_template else "lower it again once that is accepted"
                 )
-                raise Refused(
+                raise Refused.at(
                     STORAGE_SHRINKS,
-                    f"spec.storage: {requested} bytes are less than the {configured} of StatefulSet {shard.name}. "
+                    "spec.storage",
+                    f"{requested} bytes are less than the {configured} of StatefulSet {shard.name}. "
                     f"Restore the previous size. To move the data to smaller volumes, {advice}",
                 )
 

@@ -21,20 +21,26 @@ def refuse_name(observed: Workload, longest: str) -> None:
         raise Refused("NameTooLong", f"{problem}; recreate the resource with a shorter name")
     if not _NAME.fullmatch(observed.name):
         advice = "recreate the resource with a name of lowercase letters, digits and '-'"
-        raise Refused("NameNotUsable", f"metadata.name {observed.name!r} is not valid in pod names; {advice}")
+        raise Refused(
+            "NameNotUsable",
+            f"metadata.name {observed.name!r} is not valid in pod names; {advice}",
+            field="metadata.name",
+        )
 
 
 def parsed_version(observed: Workload, example: str) -> Version:
     """Return the desired version, or raise Refused if spec.version is not one."""
     if observed.version is None:
-        raise Refused("InvalidSpec", f"spec.version: {observed.spec.version!r} is not a version such as {example}")
+        raise Refused.at("InvalidSpec", "spec.version", f"{observed.spec.version!r} is not a version such as {example}")
     return observed.version
 
 
 def refuse_headers(web: WebSpec | None, version: Version, first: Version) -> None:
     """Raise Refused if HTTP headers are set for a version before `first`, which would fail to start."""
     if web is not None and web.http_config is not None and web.http_config.headers and version < first:
-        raise Refused("UnsupportedVersion", f"spec.web.httpConfig.headers: requires {first} or later, not {version}")
+        raise Refused.at(
+            "UnsupportedVersion", "spec.web.httpConfig.headers", f"requires {first} or later, not {version}"
+        )
 
 
 def namespace_terminating(observed: Workload) -> Plan | None:

@@ -75,7 +75,7 @@ def _limits(spec: Silences) -> Arguments:
     if spec.max_per_silence_bytes:
         limit = size_bytes(spec.max_per_silence_bytes)
         if limit is None or limit >= 2**63:
-            raise Refused("InvalidSpec", "spec.limits.maxPerSilenceBytes: expected a size such as 1MB")
+            raise Refused.at("InvalidSpec", "spec.limits.maxPerSilenceBytes", "expected a size such as 1MB")
         yield "silences.max-silence-size-bytes", str(limit)
 
 

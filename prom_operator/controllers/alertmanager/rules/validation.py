@@ -42,7 +42,7 @@ def refuse_invalid(observed: Observation) -> None:
     version = parsed_version(observed, "v0.28.1")
     if version < MIN_VERSION or version.major > 0:
         message = f"spec.version: {version} is not supported; use {MIN_VERSION} or a later 0.x release"
-        raise Refused("UnsupportedVersion", message)
+        raise Refused("UnsupportedVersion", message, field="spec.version")
     spec = supported(observed.spec, version)
     refuse_headers(spec.web, version, HEADERS_SINCE)
     refuse_port_name(observed, _PORT_NAMES)
@@ -61,45 +61,47 @@ def _check_durations(spec: AlertmanagerSpec) -> None:
         path = crd_name(spec, name)
         seconds = duration_seconds(go_duration(text) if name == "retention" else text)
         if text and (seconds is None or seconds * 1000 > MAX_DURATION_MS):
-            raise Refused("InvalidSpec", f"spec.{path}: {text!r} is not a duration such as 120h")
+            raise Refused.at("InvalidSpec", f"spec.{path}", f"{text!r} is not a duration such as 120h")
 
 
 def _check_web(spec: AlertmanagerSpec) -> None:
     url = spec.external_url
     if url and "$(" not in url and ((parts := parse_url(url)) is None or parts.scheme not in ("http", "https")):
-        raise Refused("InvalidSpec", f"spec.externalUrl: {url!r} is not a URL such as https://example.com/alerts")
+        raise Refused.at("InvalidSpec", "spec.externalUrl", f"{url!r} is not a URL such as https://example.com/alerts")
     if requires_client_certificate(spec.web) and "readinessProbe" not in container_patch(spec, "alertmanager"):
         problem = "the probes and the config reloader have no client certificate"
         advice = "use VerifyClientCertIfGiven, or replace the probes in spec.containers"
-        raise Refused("InvalidTLS", f"spec.web.tlsConfig.clientAuthType: {problem}; {advice}")
+        raise Refused.at("InvalidTLS", "spec.web.tlsConfig.clientAuthType", f"{problem}; {advice}")
 
 
 def _check_features(spec: AlertmanagerSpec, version: Version) -> None:
     joined = ",".join(spec.enable_features)
     features = joined.split(",") if joined else []
     if spec.enable_features and any(item.name.lstrip("-") == FEATURE_FLAG for item in spec.additional_args):
-        raise Refused("ArgumentTaken", f"spec.additionalArgs: move --{FEATURE_FLAG} to spec.enableFeatures")
+        raise Refused.at("ArgumentTaken", "spec.additionalArgs", f"move --{FEATURE_FLAG} to spec.enableFeatures")
     if {"classic-mode", "utf8-strict-mode"} <= set(features):
-        raise Refused("InvalidSpec", "spec.enableFeatures: set only one of classic-mode and utf8-strict-mode")
+        raise Refused.at("InvalidSpec", "spec.enableFeatures", "set only one of classic-mode and utf8-strict-mode")
     for name in features:
         if version < FEATURES_SINCE.get(name, ()):
-            raise Refused("UnsupportedVersion", f"spec.enableFeatures: {name} {requirement(FEATURES_SINCE[name])}")
+            raise Refused.at("UnsupportedVersion", "spec.enableFeatures", f"{name} {requirement(FEATURES_SINCE[name])}")
         unknown = name not in FEATURES_SINCE and version[:2] <= NEWEST_KNOWN
         if unknown or (name in _FEATURES_REMOVED and version >= _FEATURES_REMOVED[name]):
-            raise Refused("InvalidSpec", f"spec.enableFeatures: Alertmanager {version} lacks {name!r}; remove it")
+            raise Refused.at("InvalidSpec", "spec.enableFeatures", f"Alertmanager {version} lacks {name!r}; remove it")
 
 
 def _check_cluster(spec: AlertmanagerSpec) -> None:
     """A value with a variable is known only in the pod."""
     for i, peer in enumerate(spec.additional_peers):
         if "$(" not in peer and split_host_port(peer) is None:
-            raise Refused("InvalidSpec", f"spec.additionalPeers[{i}]: {peer!r} is not an address such as host:9094")
+            raise Refused.at(
+                "InvalidSpec", f"spec.additionalPeers[{i}]", f"{peer!r} is not an address such as host:9094"
+            )
     address = spec.cluster_advertise_address
     if address and "$(" not in address and not _is_ip_and_port(address):
         problem = f"{address!r} is not an IP address with a port, such as 10.0.0.1:9094"
-        raise Refused("InvalidSpec", f"spec.clusterAdvertiseAddress: {problem}")
+        raise Refused.at("InvalidSpec", "spec.clusterAdvertiseAddress", problem)
     if len((spec.cluster_label or "").encode()) > MAX_LABEL_BYTES:
-        raise Refused("InvalidSpec", f"spec.clusterLabel: use at most {MAX_LABEL_BYTES} bytes")
+        raise Refused.at("InvalidSpec", "spec.clusterLabel", f"use at most {MAX_LABEL_BYTES} bytes")
 
 
 def _is_ip_and_port(address: str) -> bool:

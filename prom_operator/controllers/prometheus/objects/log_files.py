@@ -34,7 +34,9 @@ def with_log_volume(pod: JsonDict, spec: PrometheusSpec) -> JsonDict:
         if not posixpath.isabs(path) or not read_only or _is_mounted(path, mounts):
             continue
         if directory in _IMAGE_DIRECTORIES:
-            raise Refused("InvalidSpec", f"spec.{field}: {directory} is read-only; use a name such as prometheus.log")
+            raise Refused.at(
+                "InvalidSpec", f"spec.{field}", f"{directory} is read-only; use a name such as prometheus.log"
+            )
         mount = {"name": LOG_VOLUME, "mountPath": directory}
         patch: JsonDict = {"containers": [{"name": "prometheus", "volumeMounts": [mount]}]}
         if all(volume.get("name") != LOG_VOLUME for volume in pod["spec"]["volumes"]):

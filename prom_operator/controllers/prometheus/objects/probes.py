@@ -40,10 +40,10 @@ def refuse_failing_probes(spec: PrometheusSpec, version: Version) -> None:
     alternative = "or replace the probes in spec.containers"
     if requires_client_certificate(spec.web):
         problem = "the probes and the config reloader have no client certificate; use VerifyClientCertIfGiven"
-        raise Refused("InvalidTLS", f"spec.web.tlsConfig.clientAuthType: {problem}, {alternative}")
+        raise Refused.at("InvalidTLS", "spec.web.tlsConfig.clientAuthType", f"{problem}, {alternative}")
     if spec.listen_local and version < PROMTOOL_SINCE and is_distroless(spec, "prometheus"):
         problem = f"a distroless image of {version} has no program to probe localhost; use {PROMTOOL_SINCE} or later"
-        raise Refused("UnsupportedVersion", f"spec.listenLocal: {problem}, {alternative}")
+        raise Refused.at("UnsupportedVersion", "spec.listenLocal", f"{problem}, {alternative}")
 
 
 def _handler(path: str, spec: PrometheusSpec, version: Version, scheme: str) -> dict[str, object]:

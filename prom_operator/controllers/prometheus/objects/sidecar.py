@@ -55,7 +55,7 @@ def _secret_env(name: str, configured: JsonMapping | None, field: str) -> Iterat
         return
     key = configured.get("existingSecret") or configured
     if not isinstance(key, Mapping) or not key.get("name") or not key.get("key"):
-        raise Refused("InvalidSpec", f"spec.thanos.{field}: the name and key of a Secret are required")
+        raise Refused.at("InvalidSpec", f"spec.thanos.{field}", "the name and key of a Secret are required")
     yield {"name": name, "valueFrom": {"secretKeyRef": {k: key[k] for k in ("name", "key", "optional") if k in key}}}
 
 

@@ -63,7 +63,7 @@ def refuse_invalid(observed: Observation) -> None:
     refuse_name(observed, observed.names.stateful_set(observed.name, observed.shard_count - 1))
     version = parsed_version(observed, "v3.5.0")
     if version < MIN_VERSION or version.major > MAX_MAJOR:
-        raise Refused("UnsupportedVersion", f"spec.version: {version} is not supported; use 2.x or 3.x")
+        raise Refused.at("UnsupportedVersion", "spec.version", f"{version} is not supported; use 2.x or 3.x")
     _check_agent(observed, version)
     _check_web(observed, version)
     _check_downgrade(observed, version)
@@ -73,18 +73,18 @@ def refuse_invalid(observed: Observation) -> None:
 
 def _check_shards(observed: Observation) -> None:
     if observed.spec.shards > MAX_SHARDS:
-        raise Refused("InvalidSpec", f"spec.shards: {observed.spec.shards} exceeds the maximum of {MAX_SHARDS}")
+        raise Refused.at("InvalidSpec", "spec.shards", f"{observed.spec.shards} exceeds the maximum of {MAX_SHARDS}")
     if observed.shard_count < (least := len(zones(observed.spec))):
         message = f"spec.shards: each zone in spec.shardingStrategy needs a shard; set at least {least}"
-        raise Refused("InvalidSpec", message)
+        raise Refused("InvalidSpec", message, field="spec.shards")
 
 
 def _check_agent(observed: Observation, version: Version) -> None:
     if observed.is_agent and version < AGENT_SINCE:
         message = f"spec.version: agent mode requires {AGENT_SINCE} or later, not {version}"
-        raise Refused("UnsupportedVersion", message)
+        raise Refused("UnsupportedVersion", message, field="spec.version")
     if observed.mode not in ("", "StatefulSet"):
-        raise Refused("InvalidSpec", f"spec.mode: {observed.mode!r} is not supported; use StatefulSet")
+        raise Refused.at("InvalidSpec", "spec.mode", f"{observed.mode!r} is not supported; use StatefulSet")
 
 
 def _check_web(observed: Observation, version: Version) -> None:
@@ -92,10 +92,12 @@ def _check_web(observed: Observation, version: Version) -> None:
     web = observed.spec.web
     if web is not None and (web.tls_config or web.http_config) and version < WEB_CONFIG_SINCE:
         message = f"web.tlsConfig and web.httpConfig require {WEB_CONFIG_SINCE} or later, not {version}"
-        raise Refused("UnsupportedVersion", f"spec.version: {message}")
+        raise Refused.at("UnsupportedVersion", "spec.version", message)
     refuse_headers(observed.spec.web, version, HEADERS_SINCE)
     if web is not None and web.max_connections is not None and web.max_connections < 1:
-        raise Refused("InvalidSpec", "spec.web.maxConnections: the probes need a connection; set a limit such as 512")
+        raise Refused.at(
+            "InvalidSpec", "spec.web.maxConnections", "the probes need a connection; set a limit such as 512"
+        )
     refuse_port_name(observed, ("grpc",) if observed.spec.thanos is not None else ())
     refuse_route_prefix(observed)
     refuse_url("externalUrl", observed.spec.external_url)
@@ -110,7 +112,7 @@ def _check_downgrade(observed: Observation, version: Version) -> None:
     runs = max((v for v in (parse(s.version) for s in observed.shards) if v is not None), default=None)
     if runs is not None and runs.major >= 3 and version < MIN_DOWNGRADE_FROM_V3:
         message = f"{version} cannot read data written by {runs}; downgrade to {MIN_DOWNGRADE_FROM_V3} first"
-        raise Refused("DowngradeNotPossible", f"spec.version: {message}")
+        raise Refused.at("DowngradeNotPossible", "spec.version", message)
 
 
 def _check_durations(observed: Observation) -> None:
@@ -133,7 +135,7 @@ def _check_durations(observed: Observation) -> None:
     interval = duration_ms(spec.scrape_interval or "30s")
     if timeout is not None and interval is not None and timeout > interval:
         message = f"spec.scrapeTimeout {spec.scrape_timeout} is longer than spec.scrapeInterval {spec.scrape_interval}"
-        raise Refused("InvalidSpec", message)
+        raise Refused("InvalidSpec", message, field="spec.scrapeTimeout")
 
 
 def _check_sizes(observed: Observation) -> None:
@@ -144,7 +146,7 @@ def _check_sizes(observed: Observation) -> None:
         ("enforcedBodySizeLimit", spec.enforced_body_size_limit),
     ):
         if text and size_bytes(text) is None:
-            raise Refused("InvalidSpec", f"spec.{path}: {not_a_size(text)}")
+            raise Refused.at("InvalidSpec", f"spec.{path}", not_a_size(text))
 
 
 def _check_sidecar(observed: Observation) -> None:
@@ -159,7 +161,7 @@ def _check_sidecar(observed: Observation) -> None:
         }
     )
     if duration_ms(sidecar.get_config_interval) == 0:
-        raise Refused("InvalidSpec", "spec.thanos.getConfigInterval: must be longer than 0, such as 30s")
+        raise Refused.at("InvalidSpec", "spec.thanos.getConfigInterval", "must be longer than 0, such as 30s")
     time = sidecar.min_time
     if (
         time
@@ -168,7 +170,7 @@ def _check_sidecar(observed: Observation) -> None:
         and not re.fullmatch(TIME_PATTERN, time)
     ):
         examples = "a duration such as -2w, nor a time such as 2026-01-31T12:00:00Z"
-        raise Refused("InvalidSpec", f"spec.thanos.minTime: {time!r} is neither {examples}")
+        raise Refused.at("InvalidSpec", "spec.thanos.minTime", f"{time!r} is neither {examples}")
 
 
 def refuse_invalid_percentage(observed: Observation) -> None:
@@ -180,7 +182,7 @@ def refuse_invalid_percentage(observed: Observation) -> None:
         valid = False
     if not valid:
         message = f"spec.retentionPercentage: {configured!r} is not a number from 0 to 100, such as 80"
-        raise Refused("InvalidSpec", message)
+        raise Refused("InvalidSpec", message, field="spec.retentionPercentage")
 
 
 def refuse_mixed_retention(observed: Observation, kept: Collection[str]) -> None:
@@ -192,9 +194,10 @@ def refuse_mixed_retention(observed: Observation, kept: Collection[str]) -> None
     adopted = observed.version_without_retention_flags
     if adopted is None or observed.valid_version >= RETENTION_IN_FILE_SINCE or set(observed.stateful_sets) <= set(kept):
         return
-    raise Refused(
+    raise Refused.at(
         "DowngradeNotPossible",
-        f"spec.version: starting {observed.version} would reset the retention of the {adopted} pods that "
+        "spec.version",
+        f"starting {observed.version} would reset the retention of the {adopted} pods that "
         f"prometheus-operator created to 15 days. Set spec.version to v{adopted} and add an annotation to "
         "spec.podMetadata.annotations. Lower the version after all pods have restarted",
     )

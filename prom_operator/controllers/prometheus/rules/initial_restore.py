@@ -123,13 +123,13 @@ def await_initial_restore(observed: Observation, desired: Plan) -> Plan:
 def _refuse_invalid(observed: Observation) -> None:
     field = f"metadata.annotations[{ANNOTATION}]"
     if observed.meta.annotations[ANNOTATION] != OPTIONAL:
-        raise Refused(
-            "InvalidSpec", f"{field}: The only value is {OPTIONAL}. For other sources, use a PrometheusRestore."
+        raise Refused.at(
+            "InvalidSpec", field, f"The only value is {OPTIONAL}. For other sources, use a PrometheusRestore."
         )
     if observed.is_agent:
-        raise Refused("InvalidSpec", f"{field}: A PrometheusAgent has no snapshots. Remove the annotation.")
+        raise Refused.at("InvalidSpec", field, "A PrometheusAgent has no snapshots. Remove the annotation.")
     if (blocker := volume_blocker(observed.name, observed.spec)) is not None:
-        raise Refused(blocker.code, f"{field}: {blocker.message}")
+        raise Refused.at(blocker.code, field, blocker.message)
 
 
 def _next_step(observed: Observation) -> Plan | None:

@@ -153,3 +153,13 @@ def test_plan_agrees_with_the_status_on_mutated_examples(plan, tmp_path):
             compared = compared + 1
             assert disagreement(entry, status["conditions"], selected=judge is not mutated) == ""
     assert compared == len(cases) > 100
+
+
+@pytest.mark.parametrize(
+    ("tls", "field"),
+    [({"mode": "CertManager"}, "spec.tls.issuerRef"), ({"validity": "5m"}, "spec.tls.validity")],
+)
+def test_a_rule_gives_the_field_of_its_rejection(plan, tls, field):
+    cluster = manifest(OURS, "EtcdCluster", version="3.6.16", tls=tls)
+    code, out, _ = plan(yaml.safe_dump(cluster), "--offline", "-o", "json")
+    assert (code, json.loads(out)["resources"][0]["rejection"]["field"]) == (1, field)

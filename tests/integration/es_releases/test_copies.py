@@ -8,12 +8,11 @@ from pathlib import Path
 import pytest
 
 from common.snapshot.backends import open_storage
-from tests.integration.es_releases.test_config import HOST, TIMEOUT_SECONDS, node
+from tests.integration.es_releases.conftest import HOST, TIMEOUT_SECONDS
 from tests.support.es.repository import record_schedule, snapshot_name
 from tests.support.job_programs import Jobs, failed_checks
 from tests.support.storages import volume
 
-__all__ = ["node"]
 pytestmark = pytest.mark.timeout(1200)
 
 

@@ -10,9 +10,13 @@ from pathlib import Path
 import pytest
 from hypothesis import HealthCheck, settings
 
-from deploy.local import declared
+from deploy.local import declared, packaged
 from deploy.local.debian import NODE_PACKAGES
 from tests.stages import report
+from tests.stages.catalog import COMPILED_TESTS
+
+RECORDER = "recorder"
+OLDER_BUILDS = (packaged.ETCD, packaged.PROMETHEUS, packaged.ALERTMANAGER)
 
 os.environ["AWS_EC2_METADATA_DISABLED"] = "true"
 os.environ["TRIAD_STORAGE_RETRY_SECONDS"] = "0"  # a test that stops its storage need not wait for minutes
@@ -34,9 +38,34 @@ def _refuse_node_programs(event: str, arguments: tuple) -> None:
             declared.check(word)
 
 
+def _refuse_unrepeated_tests(event: str, arguments: tuple) -> None:
+    """Debian's older builds must not be the only ones that a test ever runs with."""
+    if event != "subprocess.Popen":
+        return
+    file = os.environ.get("PYTEST_CURRENT_TEST", "").partition("::")[0]
+    is_older = any(programs.name in str(word) for programs in OLDER_BUILDS for word in arguments[1])
+    if is_older and file not in COMPILED_TESTS:
+        pytest.fail(f"{file} runs Debian's older build. Add it to COMPILED_TESTS in tests/stages/catalog.py.")
+
+
 def pytest_configure(config: pytest.Config) -> None:
     """Enforce the declared programs, and record the outcomes for the stage runner."""
+    config.addinivalue_line("markers", "compiled: needs a program that `make test` does not compile")
     if declared.VARIABLE in os.environ:
         sys.addaudithook(_refuse_node_programs)
+        sys.addaudithook(_refuse_unrepeated_tests)
     if file := os.environ.get(report.VARIABLE):
-        config.pluginmanager.register(report.Recorder(Path(file)))
+        config.pluginmanager.register(report.Recorder(Path(file)), RECORDER)
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    """In `make test`, leave the tests marked `compiled` to the release slice of that name."""
+    if declared.VARIABLE not in os.environ:
+        return
+    deferred = [item for item in items if item.get_closest_marker("compiled")]
+    items[:] = [item for item in items if not item.get_closest_marker("compiled")]
+    config.hook.pytest_deselected(items=deferred)
+    if recorder := config.pluginmanager.get_plugin(RECORDER):
+        for item in deferred:
+            recorder.defer(item)

@@ -1,4 +1,4 @@
-"""Build programs from pinned Go modules, or download them from conda-forge, and cache them."""
+"""Build programs from pinned Go modules, or download them from conda-forge or Debian, and cache them."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from functools import cache, partial
 from pathlib import Path
 
-from . import conda, declared, toolchains
+from . import conda, declared, packaged, toolchains
 from .progress import Schedule, say
 from .settings import KUBERNETES_RELEASES, MODULES, cache_folder, locked
 from .shell import Trouble, run
@@ -34,7 +34,7 @@ NODE_EXPORTER_VERSION = "1.9.1"
 KUBE_STATE_METRICS_VERSION = "2.16.0"
 CERT_MANAGER_VERSION = "1.21.3"
 NEWER_GO = "go1.27.3"  # for modules that require a later patch release than the installed Go
-STORE = "etcd-3.6.16"  # the API server's storage
+STORE = packaged.ETCD.name  # the API server's storage
 
 
 @dataclass(frozen=True)
@@ -49,6 +49,7 @@ class Build:
     toolchain: str = ""  # for a module that needs a newer Go than the rest; the go command downloads it
     placeholders: tuple[str, ...] = ()  # embedded files that upstream generates and its module lacks, by import path
     tags: str = ""  # build tags
+    debian: packaged.DebianPrograms | None = None  # for a program that is only downloaded from Debian
 
     @property
     def environment(self) -> dict[str, str]:
@@ -70,6 +71,8 @@ class Build:
     @property
     def output(self) -> Path:
         """The directory of the built or downloaded programs."""
+        if self.debian:
+            return self.debian.folder
         if self.prebuilt and ((downloaded := conda.bin_folder(self.prebuilt)).is_dir() or not self.folder.is_dir()):
             return downloaded
         return cache_folder() / "build" / f"{self.module}-{self.key()}"
@@ -121,6 +124,7 @@ BUILDS = {
         _kubernetes("kubernetes-1.30", 0, OLDEST_KUBERNETES_VERSION, OLDEST_KUBERNETES_VERSION),
         _kubernetes("kubernetes-1.37", 600, NEWEST_KUBERNETES_VERSION),
         Build("pause", 3, "."),
+        Build(STORE, 0, debian=packaged.ETCD),
         Build("etcd-3.5.21", 20),
         Build("etcd-3.5.35", 20),
         Build("etcd-3.6.8", 35),
@@ -141,7 +145,7 @@ BUILDS = {
         Build(f"config-reloader-{OLDER_PROMETHEUS_OPERATOR}", 65),
         Build("prometheus-operator", 240, toolchain=NEWER_GO),
         Build(f"prometheus-operator-{OLDER_PROMETHEUS_OPERATOR}", 60),
-        Build("versitygw", 45),
+        Build("versitygw", 130),
         Build("fake-gcs-server", 60),
         Build("kube-network-policies", 120),
         Build("cert-manager", 170, "."),
@@ -185,6 +189,9 @@ def build_all(requested: Iterable[Build]) -> None:
 
 def _download(build: Build) -> bool:
     """Download the prebuilt packages. Return False if the programs must be built from source."""
+    if build.debian:
+        build.debian.fetch()
+        return True
     if not build.prebuilt:
         return False
     try:

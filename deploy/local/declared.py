@@ -10,11 +10,17 @@ VARIABLE = "DECLARED_PROGRAMS"
 """The names of the allowed programs, separated by spaces. If it is not set, every program is allowed."""
 
 
+def allows(name: str) -> bool:
+    """Whether this run may use the program."""
+    declared = os.environ.get(VARIABLE)
+    return declared is None or name in declared.split()
+
+
 def check(name: str) -> None:
     """Raise Trouble unless the program is allowed. Call this before looking in the cache."""
-    declared = os.environ.get(VARIABLE)
-    if declared is not None and name not in declared.split():
+    if not allows(name):
         raise Trouble(
             f"`make test` does not set up {name}, so this test would fail on a new machine. "
-            "Integration tests declare their programs in tests/integration/programs.py; unit tests may use none."
+            "Integration tests declare their programs in tests/integration/programs.py, and those that need another "
+            "compiled one are marked `compiled`. Unit tests may use none."
         )

@@ -1,33 +1,34 @@
 """Set up every program that `make test` runs, before any test's timeout starts, and print their names.
 
-The Makefile passes the names to the tests, which then cannot get any other program.
+The Makefile passes the names to the tests, which then cannot get any other program. tests/support/versions.py
+says what they run in place of the releases that must be compiled.
 """
 
 import sys
 
-from deploy.local import azurite, conda, debian, machine, releases
+from deploy.local import azurite, conda, debian, machine, packaged, releases
 from deploy.local.builds import BUILDS, build_all
 from deploy.local.shell import Trouble
 from deploy.local.tools import PACKAGES
 
-# The tests compare against these exact releases, which neither Debian nor conda-forge has.
-COMPILED = (
-    *(f"etcd-{version}" for version in ("3.6.16", "3.7.3", "3.5.35", "3.5.21")),
-    "versitygw",
-    "fake-gcs-server",
-    "prometheus",
-    "alertmanager",
-    "config-reloader",
-)
+COMPILED = ("versitygw",)
+"""Neither Debian nor conda-forge has it, and their S3 servers do not store objects as files that a test can inspect."""
 FROM_CONDA_FORGE = tuple(
     PACKAGES[name] for name in ("argocd", "flux", "helm", "helm3", "kubectl", "minio", "rclone", "weed")
 )
-FROM_DEBIAN = (releases.AGE, releases.BUSYBOX, releases.OLD_ETCD)
+FROM_DEBIAN = (
+    releases.AGE,
+    releases.BUSYBOX,
+    releases.OLD_ETCD,
+    packaged.ETCD,
+    packaged.PROMETHEUS,
+    packaged.ALERTMANAGER,
+)
 INSTALLED = {"curl": "curl", "ip": "iproute2", "jq": "jq", "keytool": "default-jre-headless", "openssl": "openssl"}
 
 
 def set_up() -> list[str]:
-    """Downloads come first, so that a missing prerequisite is reported before the long builds."""
+    """Downloads come first, so that a missing prerequisite is reported before anything is compiled."""
     debian.install(INSTALLED)
     machine.check_supported(node=False)
     builds = [BUILDS[name] for name in COMPILED]

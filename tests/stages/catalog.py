@@ -1,4 +1,4 @@
-"""Which tests run where. Every test file belongs to one CI stage or release slice; only the demo is repeated."""
+"""Which tests run where. Every test file belongs to one CI stage or release slice, and a few slices repeat some."""
 
 from dataclasses import replace
 
@@ -49,6 +49,22 @@ COLD_TIMEOUT_SECONDS = 7200
 """For a stage that downloads and builds its own programs."""
 INTEGRATION_FOLDERS = ("chart", "cli", "control", "es", "etcd", "kube", "prom", "resources", "snapshot", "tenancy")
 
+COMPILED_APPLICATION_TESTS = (
+    *_files("integration/etcd", "auth_ownership certificates learner_probe membership one_way_partition"),
+    *_files("integration/etcd", "rehearsal_data users"),
+    *_files("integration/prom", "alert_scenarios alertmanager_delivery alertmanager_pods alerts amtool each_field"),
+    *_files("integration/prom", "handwritten pods_start promql promtool reloads replica_choice snapshot_formats"),
+    *_files("integration/prom", "snapshot_program template_files verdicts"),
+    *_files("integration/snapshot", "backup bad_links bucket_options contract copies copies_scheduled encryption"),
+    *_files("integration/snapshot", "etcd_lineage full_bucket identity import_source leaderless listing login"),
+    *_files("integration/snapshot", "mixed_versions object_lock odd_objects rclone replay_choose replay_file"),
+    *_files("integration/snapshot", "replay_histories restore restore_shown search small_volume standby"),
+    *_files("integration/snapshot", "standby_encrypted stream stream_backlog stream_timelines successor"),
+)
+COMPILED_CHART_TEST = "tests/integration/chart/test_kube_prometheus_stack.py"
+COMPILED_TESTS = (*COMPILED_APPLICATION_TESTS, COMPILED_CHART_TEST)
+"""The files in which `make test` runs Debian's etcd, Prometheus or Alertmanager, or defers a test marked `compiled`."""
+
 CI = (
     Stage(
         "lint",
@@ -72,6 +88,7 @@ CI = (
             *(f"tests/integration/{folder}" for folder in INTEGRATION_FOLDERS),
             *_files("integration/faults", "core kubelet"),
         ),
+        may_defer=COMPILED_TESTS,
         timeout_seconds=COLD_TIMEOUT_SECONDS,
     ),
     Stage("smoke", "make smoke", ("tests/smoke",), timeout_seconds=COLD_TIMEOUT_SECONDS),
@@ -79,6 +96,14 @@ CI = (
 )
 
 RELEASE = (
+    Stage(
+        "compiled",
+        "KUBECONFIG=$(make -s cluster PARTS=control-plane) && export KUBECONFIG"
+        f" && .venv/bin/python -m pytest -n 4 --dist loadfile {' '.join(COMPILED_APPLICATION_TESTS)}"
+        f" && .venv/bin/python -m pytest {COMPILED_CHART_TEST}",
+        COMPILED_TESTS,
+        builds=("fake-gcs-server",),
+    ),
     Stage("installation", "make install-test", ("tests/installation",)),
     Stage("package", "make package-test", _files("package", "etcd")),
     Stage(
@@ -196,6 +221,7 @@ RELEASE = (
 )
 
 GATE = (
+    "compiled",
     "package",
     "dependencies",
     "upgrade",

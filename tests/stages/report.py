@@ -14,7 +14,9 @@ FAILED = "failed"
 SKIPPED = "skipped"
 NOT_RUN = "did not run"
 UNFINISHED = "did not finish"
-PRECEDENCE = (NOT_RUN, UNFINISHED, PASSED, SKIPPED, FAILED)
+DEFERRED = "deferred"
+"""The test needs a program that this run may not compile."""
+PRECEDENCE = (NOT_RUN, DEFERRED, UNFINISHED, PASSED, SKIPPED, FAILED)
 """A test has the last of these that was recorded for it, so no later pass clears a failure."""
 
 
@@ -26,6 +28,9 @@ class Recorder:
 
     def pytest_itemcollected(self, item: pytest.Item) -> None:
         self._write(item.nodeid, NOT_RUN)
+
+    def defer(self, item: pytest.Item) -> None:
+        self._write(item.nodeid, DEFERRED)
 
     def pytest_runtest_logstart(self, nodeid: str) -> None:
         self._write(nodeid, UNFINISHED)

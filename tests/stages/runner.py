@@ -5,7 +5,7 @@ import re
 import signal
 import subprocess
 import time
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
@@ -28,6 +28,8 @@ class Stage:
     """Regular expressions that the output must contain, for checks that do not use pytest."""
     builds: tuple[str, ...] = ()
     """Programs to build before the timeout of a release slice starts."""
+    may_defer: tuple[str, ...] = ()
+    """Files whose tests marked `compiled` need not run, because another stage runs these files in full."""
     timeout_seconds: float = 3600
     background: bool = False
     """It needs no cluster and has no deadlines, so it runs during the other stages, on the CPU time that they leave."""
@@ -84,7 +86,7 @@ def started(stage: Stage, root: Path, environment: Mapping[str, str]) -> Iterato
         output = log.read_text(errors="replace")
         if stage.background:
             print(output, end="", flush=True)
-        problems += _test_problems(outcomes, stage.test_files(root))
+        problems += _test_problems(outcomes, stage.test_files(root), stage.may_defer)
         problems += [f"missing from the output: {text}" for text in stage.output if not re.search(text, output, re.M)]
         passed = sum(outcome == report.PASSED for outcome, _ in outcomes.values())
         return Result(problems, time.monotonic() - began, passed)
@@ -112,8 +114,12 @@ def _stop(process: subprocess.Popen[bytes]) -> None:
             process.wait(GRACE_SECONDS)
 
 
-def _test_problems(outcomes: Mapping[str, tuple[str, str]], files: set[str]) -> Iterator[str]:
+def _test_problems(
+    outcomes: Mapping[str, tuple[str, str]], files: set[str], may_defer: Collection[str]
+) -> Iterator[str]:
     for test, (outcome, detail) in sorted(outcomes.items(), key=lambda item: -report.PRECEDENCE.index(item[1][0])):
+        if outcome == report.DEFERRED and test.partition("::")[0] in may_defer:
+            continue
         if outcome != report.PASSED:
             yield f"{outcome}: {test} {detail}".rstrip()
     for file in sorted(files - {test.partition("::")[0] for test in outcomes}):

@@ -12,9 +12,11 @@ import grpc
 from aetcd import rpc
 
 from deploy.install.waiting import State, eventually
+from deploy.local import packaged
 from deploy.local.builds import BUILDS, build_all
 from deploy.local.releases import OLD_ETCD
 from tests.support.ports import free_port
+from tests.support.versions import ETCD, PACKAGED_ETCD
 
 ACCESS = "loopback"
 SECRET = "loopback-secret"
@@ -25,6 +27,8 @@ def program(module: str, name: str) -> Path:
     """Return the path of one of the local cluster's programs, and build it if it is not cached."""
     if module == f"etcd-{OLD_ETCD.version}":
         return OLD_ETCD.fetch() / ("etcd" if name == "server" else "etcdctl")  # 3.4 has no etcdutl
+    if module == PACKAGED_ETCD:
+        return packaged.ETCD.fetch() / name
     build_all([BUILDS[module]])
     return BUILDS[module].output / name
 
@@ -72,7 +76,7 @@ class Process:
 class Etcd(Process):
     """A single-member etcd cluster."""
 
-    def __init__(self, folder: Path, module: str = "etcd-3.6.16") -> None:
+    def __init__(self, folder: Path, module: str = ETCD) -> None:
         port = free_port()
         peer = free_port()
         self.url = f"http://127.0.0.1:{port}"

@@ -7,8 +7,8 @@ from pathlib import Path
 
 from prometheus_client.parser import text_string_to_metric_families
 
-from deploy.local.builds import BUILDS, build_all
 from tests.integration.chart.commands import CommandFailed, run
+from tests.support.prom.promtool import promtool
 
 RULES = Path(__file__).with_name("prometheus-operator-alerts.yaml")
 MINUTES = 10
@@ -26,7 +26,7 @@ class Alerts:
         self._ports = ports
         self._target = target_labels
         (folder / "rules.yaml").write_text(RULES.read_text().replace("$TARGET", selector(selected_labels)))
-        build_all([BUILDS["prometheus"]])
+        self._promtool = promtool()
         self._since, self._before = time.monotonic(), self.scrape()
         self.mismatch = ""
 
@@ -56,9 +56,9 @@ class Alerts:
         }
         test = {"rule_files": ["rules.yaml"], "tests": [{"input_series": inputs, "promql_expr_test": [check]}]}
         (self._folder / "test.yaml").write_text(json.dumps(test))
-        promtool = ("env", "AWS_EC2_METADATA_DISABLED=true", BUILDS["prometheus"].output / "promtool")
+        command = ("env", "AWS_EC2_METADATA_DISABLED=true", self._promtool)
         try:
-            run(*promtool, "test", "rules", self._folder / "test.yaml")
+            run(*command, "test", "rules", self._folder / "test.yaml")
         except CommandFailed as error:
             self.mismatch = str(error)
             return False

@@ -33,11 +33,12 @@ from tests.support.etcd.ensemble import Ensemble
 from tests.support.etcd.observations import KEY, cluster
 from tests.support.etcd.tls import TlsHarness, tls_harness
 from tests.support.servers import program
+from tests.support.versions import ETCD, ETCD_VERSION, etcd_releases
 
 MEMBER = "127.0.0.1"
 PASSWORD = "open-sesame"
 SECRET = {"name": "password"}
-RELEASES = ("etcd-3.5.21", "etcd-3.6.16", "etcd-3.7.3")
+RELEASES = etcd_releases("etcd-3.5.21", "etcd-3.6.16", "etcd-3.7.3")
 
 
 class Database:
@@ -49,7 +50,7 @@ class Database:
         self._kube = kube
         self._address = ForwardedAddress(MEMBER, lambda _: (MEMBER, etcd.port))
         self._credentials = with_passwords(None, str(etcd.folder), [PASSWORD])
-        self.spec: dict[str, Any] = {"version": "3.6.16", "tls": {"mode": "Off"}}
+        self.spec: dict[str, Any] = {"version": ETCD_VERSION, "tls": {"mode": "Off"}}
 
     async def apply(self, *names: str, **fields: Any) -> None:
         """Declare a user and a role of each name, and reconcile."""
@@ -111,7 +112,7 @@ class Database:
 
 @pytest.fixture
 async def db(request: pytest.FixtureRequest, tmp_path: Path) -> AsyncIterator[Database]:
-    release = getattr(request, "param", "etcd-3.6.16")
+    release = getattr(request, "param", ETCD)
     etcd = Ensemble(tmp_path, release)
     try:
         etcd.start()

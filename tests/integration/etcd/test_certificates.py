@@ -19,8 +19,7 @@ from tests.support.certificates import CLIENT, ca, certificate, write_secret
 from tests.support.etcd.tls import DAY, tls_harness
 from tests.support.ports import free_port
 from tests.support.servers import Process, program
-
-ETCD = "etcd-3.6.16"
+from tests.support.versions import ETCD
 
 
 class Member:

@@ -12,6 +12,7 @@ LEARNER = "127.0.0.2"
 KUBELETS = 30  # /readyz runs its checks in random order
 
 
+@pytest.mark.compiled  # before 3.5.19, a learner passes /readyz
 @pytest.mark.parametrize("version", ["3.5.21", "3.6.16"])
 async def test_learner_never_passes_enough_probes_to_be_ready(version, tmp_path):
     template = applied(new(version=version), "StatefulSet")["spec"]["template"]

@@ -9,6 +9,7 @@ from etcd_operator.client.cluster import UnhealthyClusterError, session
 from etcd_operator.observation.live_import import SourceAddress
 from tests.support.etcd.ensemble import Ensemble
 from tests.support.ports import free_port
+from tests.support.versions import ETCD
 
 NEW = "http://127.0.0.4:2380"
 
@@ -16,14 +17,14 @@ NEW = "http://127.0.0.4:2380"
 @pytest.fixture
 def ensemble(tmp_path):
     """The last member connects to the others, but they cannot connect to it."""
-    ensemble = Ensemble(tmp_path, "etcd-3.6.16")
+    ensemble = Ensemble(tmp_path, ETCD)
     try:
         ensemble.start()
         ensemble.start_voter()
         last = ensemble.start_voter()
         listed = next(line for line in ensemble.ctl("member", "list").splitlines() if f"//{last}:" in line)
         ensemble.ctl("member", "update", listed.partition(",")[0], f"--peer-urls=http://{last}:{free_port()}")
-        ensemble.upgrade(last, "etcd-3.6.16")
+        ensemble.upgrade(last, ETCD)
         yield ensemble
     finally:
         ensemble.stop()

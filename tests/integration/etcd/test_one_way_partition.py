@@ -17,12 +17,13 @@ from etcd_operator.observation.login import with_passwords
 from etcd_operator.observe.cluster import _observe_members
 from tests.support.etcd.observations import cluster, next_actions
 from tests.support.etcd.partitions import RelayedEnsemble
+from tests.support.versions import ETCD, etcd_releases
 
 TIMEOUT_SECONDS = 60
 ADDRESSES = {"db-0": "127.0.0.1", "db-1": "127.0.0.2", "db-2": "127.0.0.3"}
 
 
-@pytest.fixture(params=["etcd-3.4.23", "etcd-3.5.35", "etcd-3.7.3"])
+@pytest.fixture(params=etcd_releases("etcd-3.4.23", "etcd-3.5.35", "etcd-3.7.3"))
 def etcd(request, tmp_path):
     ensemble = RelayedEnsemble(tmp_path, request.param)
     try:
@@ -95,7 +96,7 @@ async def test_no_step_relies_on_a_follower_that_cannot_send(etcd):
     assert degraded(await observe_until(all_alive, etcd)).reason == "Healthy"
 
 
-@pytest.mark.parametrize("etcd", ["etcd-3.6.16"], indirect=True)
+@pytest.mark.parametrize("etcd", [ETCD], indirect=True)
 async def test_snapshot_is_not_taken_from_a_follower_that_cannot_send(etcd):
     muted, other = await start_followers(etcd)
     etcd.mute(ADDRESSES[muted.pod])
@@ -135,7 +136,7 @@ async def test_corrupt_alarm_does_not_make_a_member_count_as_down(etcd):
     assert (await observe_until(all_alive, etcd)).alarms
 
 
-@pytest.mark.parametrize("etcd", ["etcd-3.5.21"], indirect=True)
+@pytest.mark.parametrize("etcd", etcd_releases("etcd-3.5.21"), indirect=True)
 async def test_token_from_before_a_restore_does_not_make_a_member_count_as_down(etcd, tmp_path):
     """This release ignores the token of a status request, but a read waits for the Raft index in it."""
     etcd.enable_auth("secret")

@@ -7,6 +7,7 @@ import pytest
 from etcd_operator.client.cluster import session
 from etcd_operator.observe.rehearsal_data import MemberData, read_member
 from tests.support.etcd.ensemble import Ensemble
+from tests.support.versions import etcd_versions
 
 REVISION = 6
 
@@ -16,7 +17,9 @@ async def read(ensemble, address, revision=REVISION):
         return await read_member(member, revision)
 
 
-@pytest.mark.parametrize(("old", "new"), [("3.4.23", "3.5.35"), ("3.5.35", "3.6.16")])
+@pytest.mark.parametrize(
+    ("old", "new"), [etcd_versions("3.4.23", "3.5.35"), pytest.param("3.5.35", "3.6.16", marks=pytest.mark.compiled)]
+)
 def test_fingerprint_survives_an_upgrade(tmp_path, old, new):
     ensemble = Ensemble(tmp_path, f"etcd-{old}")
     try:

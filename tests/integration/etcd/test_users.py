@@ -13,15 +13,17 @@ from etcd_operator.rules.security.auth_update import MAX_ACCOUNTS_PER_CALL
 from etcd_operator.rules.status import build_conditions
 from tests.support.certificates import write_secret
 from tests.support.etcd.users import database
+from tests.support.versions import ETCD_VERSION, etcd_versions
 
-every_release = pytest.mark.parametrize("db", ["3.5.21", "3.6.16", "3.7.3"], indirect=True)
+every_release = pytest.mark.parametrize("db", etcd_versions("3.5.21", "3.6.16", "3.7.3"), indirect=True)
+needs_enforced_permissions = pytest.mark.compiled  # Debian's etcd does not fully enforce them
 SHOP = {"allowedNamespaces": [{"name": "shop", "permissions": [{"key": "/cart/", "prefix": True}]}]}
 ROTATE = {"triad.dev/rotate-credentials": "once"}
 
 
 @pytest.fixture
 async def db(request, tmp_path):
-    async with database(tmp_path, getattr(request, "param", "3.6.16")) as running:
+    async with database(tmp_path, getattr(request, "param", ETCD_VERSION)) as running:
         running.edit({})
         yield running
 
@@ -118,6 +120,7 @@ async def test_certificate_is_renewed_while_no_member_runs(db):
     assert (await db.binding(user))["tls.crt"] != before["tls.crt"]
 
 
+@needs_enforced_permissions
 @pytest.mark.parametrize("off", [None, {"enabled": False}])
 async def test_authentication_stays_on_until_the_owner_accepts_full_access(db, off):
     db.edit(SHOP)
@@ -143,7 +146,7 @@ async def test_cluster_without_client_certificates_takes_only_passwords(tmp_path
         assert await db.reconcile_user(await db.declare("other")) == "CertificateNotPossible"
 
 
-@pytest.mark.parametrize("db", ["3.5.21"], indirect=True)
+@pytest.mark.parametrize("db", etcd_versions("3.5.21"), indirect=True)
 async def test_other_namespace_gets_no_secret_from_a_release_that_does_not_enforce_permissions(db):
     db.edit(SHOP)
     user = await db.declare("cart", "shop")
@@ -164,6 +167,7 @@ async def test_bad_resources_hold_up_none_of_many_users(db):
     assert await db.reconcile_user(greedy) == "PermissionsNotAllowed"
 
 
+@needs_enforced_permissions
 async def test_account_stays_while_only_the_cache_lacks_its_resource(db):
     db.edit(SHOP)
     stayer = db.client(await db.provision("cart", namespace="shop"))
@@ -183,6 +187,7 @@ async def test_write_access_is_revoked_where_two_ranges_start_at_one_key(db):
     assert not client.can_write("/app/key")
 
 
+@needs_enforced_permissions
 async def test_what_a_deleted_user_can_still_do_is_as_documented(db):
     client = db.client(await db.provision("app"))
     outgoing = queue.Queue()

@@ -8,8 +8,10 @@ import urllib.request
 from pathlib import Path
 from typing import Any
 
+from deploy.local.releases import binaries
 from tests.support.ports import free_port
-from tests.support.servers import Process, program
+from tests.support.servers import Process
+from tests.support.versions import PROMETHEUS_VERSION
 
 CONFIGURATION = """
 global: {scrape_interval: 1s}
@@ -29,8 +31,9 @@ class Prometheus(Process):
         self.data.mkdir(parents=True, exist_ok=True)
         file = folder / "prometheus.yaml"
         file.write_text(CONFIGURATION.replace("PORT", str(port)) if scrapes else "global: {}\n")
+        server = binaries("prometheus", PROMETHEUS_VERSION) / "prometheus"
         words = [
-            str(program("prometheus", "prometheus")), f"--config.file={file}", f"--storage.tsdb.path={self.data}",
+            str(server), f"--config.file={file}", f"--storage.tsdb.path={self.data}",
             f"--web.listen-address=127.0.0.1:{port}", *(["--web.enable-admin-api"] if admin else []),
         ]  # fmt: skip
         super().__init__(words, port, folder / "prometheus.log")

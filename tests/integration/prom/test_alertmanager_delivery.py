@@ -41,6 +41,7 @@ def team(name: str, hook: dict[str, Any]) -> dict[str, Any]:
     return alertmanager_config(name, {"route": route, "receivers": [{"name": "us", "webhookConfigs": [hook]}]})
 
 
+@pytest.mark.compiled
 def test_templates_are_expanded_next_to_invalid_configs(webhook, tmp_path: Path) -> None:
     url, received = webhook
     payload = '{"text": {{ .CommonLabels.alertname | toJson }}, "tier": "{{ routeLabels "tier" }}"}'

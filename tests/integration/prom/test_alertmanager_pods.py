@@ -14,6 +14,7 @@ def test_the_api_server_accepts_every_variant(api, space):
         assert_accepted(api, space.name, objects(variant, ALERTMANAGER_VERSION))
 
 
+@pytest.mark.compiled
 @pytest.mark.parametrize("variant", ["flags", "zeros", "local", "local-tls"])
 def test_the_pod_starts_with_a_distroless_image(variant, tmp_path):
     assert_starts(objects(variant, f"{ALERTMANAGER_VERSION}-distroless"), tmp_path)

@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from deploy.local.builds import ALERTMANAGER_VERSION
 from tests.integration.prom.amtool import assert_same_functions, assert_same_verdicts
+from tests.support.versions import ALERTMANAGER_VERSION
 
 pytestmark = pytest.mark.timeout(1500)  # without a cache, amtool is built first
 

@@ -5,7 +5,10 @@ import pytest
 from deploy.local.builds import PROMETHEUS_VERSION
 from tests.integration.prom.each_field import assert_monitor_fields_accepted, assert_server_fields_accepted
 
-pytestmark = pytest.mark.timeout(1500)  # without a cache, promtool is built first
+pytestmark = [
+    pytest.mark.timeout(1500),  # without a cache, promtool is built first
+    pytest.mark.compiled,  # Debian removes most kinds of service discovery, and Azure authentication
+]
 
 
 def test_monitor_fields_are_accepted(tmp_path):

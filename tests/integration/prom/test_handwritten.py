@@ -4,12 +4,12 @@ import json
 
 import pytest
 
-from deploy.local.builds import ALERTMANAGER_VERSION, PROMETHEUS_VERSION
 from tests.integration.prom.handwritten import alertmanager_disagreements, prometheus_disagreements
 from tests.support.prom.large_monitors import large_monitor
 from tests.support.prom.observations import EVERYTHING, Cluster, applied, pod_monitor, prometheus
 from tests.support.prom.pod_checks import start_all, stateful_sets
 from tests.support.prom.sandbox import sandbox
+from tests.support.versions import ALERTMANAGER_VERSION, PROMETHEUS_VERSION
 from tests.support.waiting import eventually
 
 pytestmark = pytest.mark.timeout(1500)  # without a cache, the programs are built first
@@ -17,7 +17,11 @@ pytestmark = pytest.mark.timeout(1500)  # without a cache, the programs are buil
 
 @pytest.mark.parametrize(
     ("compare", "version"),
-    [(alertmanager_disagreements, ALERTMANAGER_VERSION), (prometheus_disagreements, PROMETHEUS_VERSION)],
+    [
+        (alertmanager_disagreements, ALERTMANAGER_VERSION),
+        # Debian removes most kinds of service discovery.
+        pytest.param(prometheus_disagreements, PROMETHEUS_VERSION, marks=pytest.mark.compiled),
+    ],
 )
 def test_triad_publishes_exactly_what_the_tool_accepts(compare, version, tmp_path):
     wrong, refused = compare(version, 500, tmp_path)
@@ -26,6 +30,7 @@ def test_triad_publishes_exactly_what_the_tool_accepts(compare, version, tmp_pat
     assert 100 < refused < 400
 
 
+@pytest.mark.compiled
 def test_prometheus_loads_a_configuration_that_needs_several_secrets(tmp_path):
     monitors = [pod_monitor(f"m{number}", [large_monitor(number)]) for number in range(12)]
     objects = applied(Cluster(prometheus(**EVERYTHING), *monitors).plan())

@@ -15,6 +15,7 @@ def test_the_api_server_accepts_every_variant(api, space):
         assert_accepted(api, space.name, planned(resource, variant.referenced()))
 
 
+@pytest.mark.compiled
 @pytest.mark.parametrize("variant", [item for item in variants() if not item.needs_thanos], ids=str)
 def test_the_pod_starts_with_a_distroless_image(variant, tmp_path):
     referenced = variant.referenced()

@@ -2,9 +2,9 @@
 
 import pytest
 
-from deploy.local.builds import PROMETHEUS_VERSION
 from tests.integration.prom.promql_verdicts import assert_promtool_agrees, assert_server_agrees
 from tests.support.prom.expressions import FLAGS
+from tests.support.versions import PROMETHEUS_VERSION
 
 pytestmark = pytest.mark.timeout(1500)  # without a cache, Prometheus is built first
 

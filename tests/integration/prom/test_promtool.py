@@ -17,14 +17,16 @@ import pytest
 from hypothesis import HealthCheck, Phase, event, given, settings
 from hypothesis import strategies as st
 
-from deploy.local.builds import BUILDS, build_all
+from deploy.local.releases import binaries
 from prom_operator.config.references import Reference
+from prom_operator.config.version import parse
 from prom_operator.server.observe.references import ReferencedData
 from tests.integration.prom import resources
 from tests.integration.prom.mutations import mutated
 from tests.parity.cases import Case
 from tests.parity.ours import written
 from tests.support.prom.observations import EVERYTHING, Cluster, applied, config_text, prometheus, resource
+from tests.support.versions import PROMETHEUS_VERSION
 
 pytestmark = pytest.mark.timeout(1500)  # without a cache, promtool is built first
 
@@ -40,9 +42,7 @@ slow = settings(
 
 @pytest.fixture(scope="session")
 def promtool() -> str:
-    build = BUILDS["prometheus"]
-    build_all([build])
-    return str(build.output / "promtool")
+    return str(binaries("prometheus", PROMETHEUS_VERSION) / "promtool")
 
 
 @pytest.fixture(scope="session")
@@ -76,20 +76,25 @@ def world(spec: dict[str, Any], manifests: list[dict[str, Any]]) -> Cluster:
     return cluster
 
 
+def versions(*candidates: str) -> st.SearchStrategy[str]:
+    """Draw a version that is not newer than promtool, which would reject its fields."""
+    return st.sampled_from([f"v{min(version, PROMETHEUS_VERSION, key=parse)}" for version in candidates])
+
+
 def numbered(kind: str, specs: list[dict[str, Any]]) -> list[dict[str, Any]]:
     return [resource(kind, f"{kind.lower()}{i}", spec) for i, spec in enumerate(specs)]
 
 
 @slow
 @given(
-    st.sampled_from(["v3.5.0", "v3.5.0", "v2.55.0", "v2.20.0"]),
+    versions("3.5.0", "3.5.0", "2.55.0", "2.20.0"),
     st.lists(resources.monitor_specs("endpoints"), max_size=6),
     st.lists(resources.monitor_specs("podMetricsEndpoints"), max_size=4),
 )
 def test_any_monitors(
     promtool: str, folder: Path, version: str, services: list[dict[str, Any]], pods: list[dict[str, Any]]
 ) -> None:
-    if version < "v3":
+    if version < "v3" <= f"v{PROMETHEUS_VERSION}":
         for spec in (*services, *pods):
             spec.pop("scrapeClassicHistograms", None)  # has a different name in 2.x, which promtool 3.x does not accept
     manifests = numbered("ServiceMonitor", services) + numbered("PodMonitor", pods)
@@ -103,12 +108,13 @@ def test_any_monitors(
 @slow
 @given(resources.prometheus_fields, st.lists(resources.monitor_specs("endpoints"), max_size=3))
 def test_any_prometheus(promtool: str, folder: Path, spec: dict[str, Any], services: list[dict[str, Any]]) -> None:
-    plan = world(spec, numbered("ServiceMonitor", services)).plan()
+    plan = world({"version": f"v{PROMETHEUS_VERSION}", **spec}, numbered("ServiceMonitor", services)).plan()
     event("refused" if plan.refused else "taken")
     if not plan.refused:
         check(promtool, "config", folder, [config_text(plan)], "--syntax-only")
 
 
+@pytest.mark.compiled  # Debian removes most kinds of service discovery
 @slow
 @given(mutated())
 def test_any_mutated_parity_case(promtool: str, folder: Path, case: Case) -> None:
@@ -120,7 +126,7 @@ def test_any_mutated_parity_case(promtool: str, folder: Path, case: Case) -> Non
 
 
 @slow
-@given(st.sampled_from(["v3.5.0", "v2.55.0"]), st.lists(resources.rule_specs, min_size=1, max_size=6), resources.words)
+@given(versions("3.5.0", "2.55.0"), st.lists(resources.rule_specs, min_size=1, max_size=6), resources.words)
 def test_any_rules(promtool: str, folder: Path, version: str, specs: list[dict[str, Any]], label: str) -> None:
     plan = world({"version": version, "enforcedNamespaceLabel": label}, numbered("PrometheusRule", specs)).plan()
     if plan.refused:

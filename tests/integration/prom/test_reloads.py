@@ -138,6 +138,7 @@ async def until(true: Callable[[], Any]) -> None:
             await asyncio.sleep(0.02)
 
 
+@pytest.mark.compiled
 async def test_prometheus_reports_each_failure_until_it_is_fixed(pod: Pod) -> None:
     pod.mount("config.yaml", "global: {}")
     url = pod.start_server("prometheus", "--web.enable-lifecycle", f"--storage.tsdb.path={pod.folder / 'data'}")
@@ -164,6 +165,7 @@ async def test_prometheus_reports_each_failure_until_it_is_fixed(pod: Pod) -> No
     assert f"pod prometheus-p-0: cannot connect to port {pod.port}" in message
 
 
+@pytest.mark.compiled
 async def test_alertmanager_reports_a_broken_template(pod: Pod) -> None:
     config = {"route": {"receiver": "a"}, "receivers": [{"name": "a"}], "templates": [f"{pod.folder}/mounted/*.tmpl"]}
     pod.mount("config.yaml", yaml.safe_dump(config))
@@ -179,6 +181,7 @@ async def test_alertmanager_reports_a_broken_template(pod: Pod) -> None:
     assert (await pod.next_condition())[0] == "Reloaded"
 
 
+@pytest.mark.compiled
 @pytest.mark.parametrize(
     ("web", "spec", "expected"),
     [

@@ -149,7 +149,7 @@ def test_server_starts_on_the_volume_of_a_killed_restore(start, tmp_path):
     assert not (start("restored").data / STAGING_DIR).exists()
 
 
-@pytest.mark.parametrize("service", ["azurite", "fake_gcs"])
+@pytest.mark.parametrize("service", ["azurite", pytest.param("fake_gcs", marks=pytest.mark.compiled)])
 def test_blocks_are_shared_and_deleted_on_other_backends(request, tmp_path, service):
     config = request.getfixturevalue(service).destination()
     server = FakeServer(tmp_path / "server", (0, 2, 2 << 20), (2, 4))

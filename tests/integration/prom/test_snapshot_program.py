@@ -16,13 +16,13 @@ import pytest
 
 from common.snapshot.workloads.arguments import format_args
 from deploy.install.waiting import State, eventually
-from deploy.local.builds import PROMETHEUS_VERSION
 from tests.integration.prom.loopback import Prometheus
 from tests.support.minio import KMS_KEY, MinIO
 from tests.support.oidc import SigningKey
 from tests.support.ports import free_port
 from tests.support.s3_fixtures import MinIOBucket, Store, minio, s3, versitygw_only
 from tests.support.servers import ACCESS
+from tests.support.versions import REPORTED_PROMETHEUS_VERSION
 
 __all__ = ["minio", "s3"]
 
@@ -101,10 +101,10 @@ def test_restored_server_returns_the_same_samples(programs: Programs, tmp_path: 
     assert programs.left() == [], "hard links would keep old blocks on the disk"
     key, _, size, *_ = result["taken"]
     manifest = json.loads(s3.read(f"{key}.json"))
-    assert (manifest["size"], manifest["version"]) == (size, PROMETHEUS_VERSION)
+    assert (manifest["size"], manifest["version"]) == (size, REPORTED_PROMETHEUS_VERSION)
     again = Prometheus(tmp_path / "again", scrapes=False)
-    assert programs.restore(again.data) == {"key": key, "version": PROMETHEUS_VERSION, "exit": 0}
-    assert programs.restore(again.data) == {"key": key, "version": PROMETHEUS_VERSION, "exit": 0}, (
+    assert programs.restore(again.data) == {"key": key, "version": REPORTED_PROMETHEUS_VERSION, "exit": 0}
+    assert programs.restore(again.data) == {"key": key, "version": REPORTED_PROMETHEUS_VERSION, "exit": 0}, (
         "the pod may be terminated before the result is read"
     )
     again.start()
@@ -232,7 +232,11 @@ def test_snapshot_and_restore_without_keys_in_a_locked_and_encrypted_bucket(
         locked.delete("m/p/shard-1/.owner.json")  # a removed shard, of which only a delete marker is left
         into = tmp_path / "into"
         into.mkdir()
-        assert programs.restore(into, key=first, **keyless) == {"key": first, "version": PROMETHEUS_VERSION, "exit": 0}
+        assert programs.restore(into, key=first, **keyless) == {
+            "key": first,
+            "version": REPORTED_PROMETHEUS_VERSION,
+            "exit": 0,
+        }
 
 
 @pytest.mark.parametrize("s3", ["minio"], indirect=True)

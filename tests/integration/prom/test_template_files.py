@@ -2,13 +2,13 @@
 
 import pytest
 
-from deploy.local.builds import ALERTMANAGER_VERSION
 from tests.integration.prom.amtool import amtool_errors
 from tests.support.prom.alertmanager import BASE_CONFIG
 from tests.support.prom.observations import applied
 from tests.support.prom.pod_checks import assert_starts
 from tests.support.prom.template_sources import BROKEN, SOURCES, VALID, WithTemplate
 from tests.support.prom.templates import templates
+from tests.support.versions import ALERTMANAGER_VERSION
 
 pytestmark = pytest.mark.timeout(1500)  # without a cache, the programs are built first
 VERSION = {"version": f"v{ALERTMANAGER_VERSION}"}
@@ -32,6 +32,7 @@ TEXTS = (
 )
 
 
+@pytest.mark.compiled
 @pytest.mark.parametrize("source", SOURCES)
 def test_pod_starts_after_its_template_was_broken(source, tmp_path):
     pattern, spec = SOURCES[source]

@@ -5,14 +5,15 @@ tests/integration/prom_releases/test_verdicts.py has more inputs, for the oldest
 
 import pytest
 
-from deploy.local.builds import PROMETHEUS_VERSION
 from prom_operator.config.version import parse
 from tests.support.prom import rule_groups, templates, values
+from tests.support.versions import PROMETHEUS_VERSION
 
 pytestmark = pytest.mark.timeout(1500)  # without a cache, Prometheus is built first
 SEED = 1
 
 
+@pytest.mark.compiled  # Debian builds with a newer Go, which has another template syntax
 def test_templates():
     assert templates.disagreements(PROMETHEUS_VERSION, templates.templates(SEED, 1500)) == []
 

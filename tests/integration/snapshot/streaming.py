@@ -19,6 +19,7 @@ from tests.support.relay import Relay
 from tests.support.s3_fixtures import Store
 from tests.support.servers import Etcd
 from tests.support.streamer import QUICK, Streamer, stream_store
+from tests.support.versions import ETCD
 
 KeyValue = type(rpc.Event().kv)
 Change = tuple[bytes, bytes | None]
@@ -41,7 +42,7 @@ class Rig:
         self.history: dict[int, list[Change]] = {}
         self.revision = 1
 
-    def start_etcd(self, module: str = "etcd-3.6.16", *flags: str) -> None:
+    def start_etcd(self, module: str = ETCD, *flags: str) -> None:
         self.etcd = Etcd(self.folder, module)
         self._cleanup.callback(self.etcd.stop)
         self.etcd.start(*flags)

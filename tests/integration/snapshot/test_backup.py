@@ -20,6 +20,7 @@ from tests.support.ports import free_port
 from tests.support.relay import relayed_url
 from tests.support.s3_fixtures import Store, versitygw_only
 from tests.support.servers import ACCESS, S3, Etcd
+from tests.support.versions import ETCD_VERSION
 
 
 def status(etcd: Etcd, file: Path) -> dict[str, int]:
@@ -46,7 +47,7 @@ def test_etcd_tooling_accepts_the_snapshot(snapshots: Snapshots, tmp_path: Path)
     file.write_bytes(object_)
     assert (len(object_), hashlib.sha256(object_).hexdigest()) == (size, sha256)
     assert status(etcd, file)["revision"] == revision == 31
-    assert version == "3.6.16"
+    assert version == ETCD_VERSION
     assert restores(etcd, file, tmp_path / "restored")
     manifest = json.loads(s3.read(key + ".json"))
     assert (manifest["revision"], manifest["size"], manifest["sha256"]) == (revision, size, sha256)

@@ -18,7 +18,7 @@ from tests.support.storages import s3_destination, volume
 PART = 5 << 20
 
 
-@pytest.fixture(params=["s3", "seaweedfs", "azure", "gcs", "volume"])
+@pytest.fixture(params=["s3", "seaweedfs", "azure", pytest.param("gcs", marks=pytest.mark.compiled), "volume"])
 def config(request, tmp_path):
     match request.param:
         case "s3":

@@ -102,6 +102,7 @@ def test_damage_is_found(jobs, pattern, damage, expected):
 
 
 @versitygw_only
+@pytest.mark.compiled
 def test_a_live_encrypted_backup_travels_through_every_storage_and_is_restored(tmp_path, azurite, fake_gcs, s3):
     keys = secret_folder(tmp_path / "age", key__txt=age_key())
     with ExitStack() as cleanup:
@@ -188,7 +189,7 @@ def test_a_download_goes_only_to_the_holder_of_the_token_and_etcdutl_reads_it(jo
     result, (stranger, file) = jobs.download(bytes(32), TOKEN)
     assert (stranger, result["report"].sha256) == (None, hashlib.sha256(file).hexdigest())
     (tmp_path / "snapshot.db").write_bytes(file)
-    command = [original.etcd.etcdutl, "snapshot", "restore", "snapshot.db"]
+    command = [original.etcd.etcdutl, "snapshot", "restore", "snapshot.db", "--data-dir=restored"]
     subprocess.run(command, cwd=tmp_path, check=True, capture_output=True)
 
 

@@ -24,6 +24,7 @@ from tests.support.etcd.history import running
 from tests.support.ports import free_port
 from tests.support.servers import Etcd, program
 from tests.support.streamer import PREFIX, QUICK, Streamer
+from tests.support.versions import ETCD
 
 one_server = pytest.mark.parametrize("s3", ["versitygw"], indirect=True)
 
@@ -31,7 +32,7 @@ one_server = pytest.mark.parametrize("s3", ["versitygw"], indirect=True)
 @pytest.fixture
 def primary(tmp_path, s3):
     with ExitStack() as stack:
-        yield Primary(tmp_path, s3, "etcd-3.6.16", stack)
+        yield Primary(tmp_path, s3, ETCD, stack)
 
 
 def search(folder, s3):

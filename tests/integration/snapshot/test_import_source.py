@@ -12,6 +12,7 @@ from etcd_operator.observe.member_metrics import read_metrics
 from tests.support.etcd.ensemble import Ensemble
 from tests.support.ports import free_port
 from tests.support.servers import Process, program
+from tests.support.versions import ETCD, etcd_releases
 
 FIRST = "127.0.0.1"
 LEARNER = "127.0.0.2"
@@ -46,7 +47,7 @@ async def query(sources, password=None, wanted=lambda report: report.listed):
     return await until(lambda: SourceClient(endpoints, "default", credentials).query(check_auth=True), wanted)
 
 
-@pytest.mark.parametrize("module", ["etcd-3.4.23", "etcd-3.7.3"])
+@pytest.mark.parametrize("module", etcd_releases("etcd-3.4.23", "etcd-3.7.3"))
 async def test_metrics_show_that_a_learner_that_keeps_up_cannot_be_reached(start, module):
     """Its peer URL has a port on which nothing listens. Raft needs only the connections that the learner opens."""
     source = start(module)
@@ -76,7 +77,7 @@ async def test_metrics_show_that_a_learner_that_keeps_up_cannot_be_reached(start
     await until(lambda: read_metrics(FIRST, source.port), lambda m: m and m.reached == {ours.id})
 
 
-@pytest.mark.parametrize("module", ["etcd-3.5.21", "etcd-3.6.16"])
+@pytest.mark.parametrize("module", etcd_releases("etcd-3.5.21", "etcd-3.6.16"))
 async def test_source_with_authentication_needs_the_right_password(start, module):
     """3.5.21 gives its status and member list to anyone."""
     source = start(module)
@@ -94,6 +95,6 @@ async def test_source_with_authentication_needs_the_right_password(start, module
 
 
 async def test_endpoints_of_two_clusters_give_no_member_list(start):
-    sources = [start("etcd-3.6.16"), start("etcd-3.6.16")]
+    sources = [start(ETCD), start(ETCD)]
     report = await query(sources, wanted=lambda report: "different clusters" in report.problem)
     assert not report.listed

@@ -11,17 +11,18 @@ from etcd_operator.observe.leaderless import read_leaderless
 from tests.support.certificates import CLIENT, SERVER, ca, certificate, secret_data, write_secret
 from tests.support.etcd.ensemble import Ensemble
 from tests.support.ports import free_port
+from tests.support.versions import ETCD, PACKAGED_ETCD, etcd_releases
 
 SURVIVOR = "127.0.0.1"
 PLAINTEXT = (None,)
 PEER_NAME = "db-0.db.default.svc"
-MINORS = ("etcd-3.4.23", "etcd-3.5.21", "etcd-3.5.35", "etcd-3.6.16", "etcd-3.7.3")
+MINORS = etcd_releases("etcd-3.4.23", "etcd-3.5.21", "etcd-3.5.35", "etcd-3.6.16", "etcd-3.7.3")
 
 
 @pytest.fixture
 def cluster(request, tmp_path):
     """Two voters that have stored a key."""
-    ensemble = Ensemble(tmp_path, getattr(request, "param", "etcd-3.6.16"))
+    ensemble = Ensemble(tmp_path, getattr(request, "param", ETCD))
     try:
         ensemble.start()
         ensemble.start()
@@ -72,6 +73,7 @@ async def test_peer_port_with_tls_is_read_only_with_a_member_certificate(cluster
     port = free_port()
     peer = certificate("etcd-peer", authority, names=["*.db.default.svc"], usages=(SERVER, CLIENT))
     write_secret(cluster.folder, secret_data(peer, authority))
+    prefix = "experimental-" if ETCD == PACKAGED_ETCD else ""
     cluster.stop()
     cluster.members[SURVIVOR].start(
         f"--listen-peer-urls=https://{SURVIVOR}:{port}",
@@ -80,7 +82,7 @@ async def test_peer_port_with_tls_is_read_only_with_a_member_certificate(cluster
         f"--peer-trusted-ca-file={cluster.folder}/ca.crt",
         "--peer-client-cert-auth",
         f"--peer-cert-allowed-hostname={PEER_NAME}",
-        "--peer-skip-client-san-verification",
+        f"--{prefix}peer-skip-client-san-verification",
     )
     member, client = (
         Credentials(authorities=authority.certificate, server_name=PEER_NAME, certificate=c.certificate, key=c.key)

@@ -1,4 +1,4 @@
-"""Password login against real members. 3.5.21 reports its status to anyone; the others only to root."""
+"""Password login against real members. 3.5.16 and 3.5.21 report their status to anyone; the others only to root."""
 
 from __future__ import annotations
 
@@ -24,10 +24,11 @@ from tests.support.certificates import CLIENT, SERVER, ca, certificate, secret_d
 from tests.support.etcd.ensemble import Ensemble
 from tests.support.ports import free_port
 from tests.support.s3_fixtures import Store
+from tests.support.versions import ETCD, etcd_releases
 
 FIRST = "127.0.0.1"
 PASSWORD = "pä ss:word"
-MINORS = ("etcd-3.5.21", "etcd-3.5.35", "etcd-3.6.16", "etcd-3.7.3")
+MINORS = etcd_releases("etcd-3.5.21", "etcd-3.5.35", "etcd-3.6.16", "etcd-3.7.3")
 
 
 @pytest.fixture(params=MINORS)
@@ -74,7 +75,7 @@ async def test_operator_reuses_its_token_and_follows_password_changes(cluster: E
         await is_enabled(cluster, root(cluster, PASSWORD))
     assert PASSWORD not in f"{denied.value} {credentials!r}"
     report = await query_cluster({FIRST: FIRST}, 0, cluster.port, root(cluster, PASSWORD))
-    assert report.denying or report.answers[FIRST].version == "3.5.21"
+    assert report.denying or report.answers[FIRST].version in ("3.5.16", "3.5.21")
     assert await is_enabled(cluster, credentials)
 
     cluster.password = "next"
@@ -82,7 +83,7 @@ async def test_operator_reuses_its_token_and_follows_password_changes(cluster: E
     assert not await is_enabled(cluster, credentials)
 
 
-@pytest.mark.parametrize("cluster", ["etcd-3.6.16"], indirect=True)
+@pytest.mark.parametrize("cluster", [ETCD], indirect=True)
 async def test_learner_is_observed_and_lost_quorum_is_not_taken_for_a_denial(cluster: Ensemble) -> None:
     learner = cluster.start()
     credentials = root(cluster, PASSWORD)
@@ -105,7 +106,7 @@ async def test_learner_is_observed_and_lost_quorum_is_not_taken_for_a_denial(clu
     assert {(m.id, m.learner) for m in found[1]} == {(m.id, m.learner) for m in report.local_lists[FIRST]}
 
 
-@pytest.mark.parametrize("cluster", ["etcd-3.5.21", "etcd-3.7.3"], indirect=True)
+@pytest.mark.parametrize("cluster", etcd_releases("etcd-3.5.21", "etcd-3.7.3"), indirect=True)
 async def test_token_from_before_a_restore_is_replaced(cluster: Ensemble) -> None:
     """Such a token names a Raft index that the new cluster has not reached, so calls hang."""
     async with session(FIRST, cluster.port, root(cluster, PASSWORD, scope="other")) as member:
@@ -149,6 +150,7 @@ async def test_certificate_that_names_no_user_leads_to_a_login(cluster: Ensemble
         assert await member.add_learner(f"http://127.0.0.2:{cluster.peer_port}")
 
 
+@pytest.mark.compiled  # Debian's etcd refuses the stream itself, which the Job reports as StreamCut
 @pytest.mark.parametrize("cluster", ["etcd-3.5.35"], indirect=True)
 def test_snapshot_job_logs_in(cluster: Ensemble, s3: Store, tmp_path: Path) -> None:
     url = cluster.url(FIRST)

@@ -16,12 +16,13 @@ from tests.integration.snapshot.conftest import Run
 from tests.integration.snapshot.streaming import Rig, rig
 from tests.support.etcd.ensemble import Ensemble
 from tests.support.s3_fixtures import versitygw_only
+from tests.support.versions import etcd_release
 from tests.support.waiting import eventually
 
 __all__ = ["rig"]
 pytestmark = versitygw_only
 OLD = "etcd-3.4.23"
-NEW = "etcd-3.5.35"
+NEW = etcd_release("etcd-3.5.35")
 FIRST = "127.0.0.1"
 SECOND = "127.0.0.2"
 

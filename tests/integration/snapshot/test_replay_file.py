@@ -17,8 +17,9 @@ from etcd_operator.jobs.snapshot_file import BoltReader
 from etcd_operator.jobs.stream.segment import Event, Revision
 from tests.support.etcd.history import TIMEOUT_SECONDS, Client, RandomHistory, etcdutl, restore_snapshot, running
 from tests.support.servers import Etcd
+from tests.support.versions import etcd_releases
 
-MODULES = ("etcd-3.4.23", "etcd-3.5.21", "etcd-3.6.16", "etcd-3.7.3")
+MODULES = etcd_releases("etcd-3.4.23", "etcd-3.5.21", "etcd-3.6.16", "etcd-3.7.3")
 BUMP = 1000
 
 
@@ -156,6 +157,7 @@ def test_empty_keyspace_resumes_at_the_target(module: str, keys: int, tmp_path: 
         assert (client.keys(), client.revision(), client.put(b"0")) == ({}, target, target + 1)
 
 
+@pytest.mark.compiled
 def test_snapshot_of_a_restored_cluster_is_a_valid_base(tmp_path: Path) -> None:
     """A bump leaves an entry without a key in the database. The next minor version restores the result."""
     file = tmp_path / "snapshot.db"

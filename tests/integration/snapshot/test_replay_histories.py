@@ -26,6 +26,7 @@ from tests.support.etcd.history import Client, Key, RandomHistory, restore_snaps
 from tests.support.s3_fixtures import Store
 from tests.support.servers import Etcd
 from tests.support.streamer import PREFIX, QUICK, Streamer
+from tests.support.versions import etcd_release
 
 _BOUNDS = [int(bound) for bound in os.environ.get("REPLAY_SEEDS", "0-1").split("-")]
 SEEDS = range(_BOUNDS[0], _BOUNDS[-1] + 1)
@@ -144,7 +145,7 @@ class Restores:
 @pytest.mark.timeout(480)
 @pytest.mark.parametrize(("seed", "s3"), [(seed, ("versitygw", "minio")[seed % 2]) for seed in SEEDS], indirect=["s3"])
 def test_restored_keys_equal_the_sources_at_random_revisions(seed: int, s3: Store, tmp_path: Path) -> None:
-    module = MODULES[seed % len(MODULES)]
+    module = etcd_release(MODULES[seed % len(MODULES)])
     source = Etcd(tmp_path / "source", module)
     restores = Restores(tmp_path, s3)
     with running(source) as client, ExitStack() as streamers:

@@ -23,6 +23,7 @@ from tests.support.etcd.history import RandomHistory, running
 from tests.support.ports import free_port
 from tests.support.s3_fixtures import versitygw_only
 from tests.support.servers import Etcd
+from tests.support.versions import PREVIOUS_ETCD_VERSION
 from tests.support.waiting import eventually
 
 ID = "abc"
@@ -203,7 +204,7 @@ def test_unrestorable_snapshot_is_rejected_with_a_reason(volume: Volume, snapsho
         choose(snapshots, tmp_path, *words)["reason"]
         for words in (
             ["--prefix=nobody/here"], ["--key=no/such"], ["--prefix=default/db", "--before-revision=2"],
-            ["--prefix=default/db", "--etcd-version=3.5.35"],
+            ["--prefix=default/db", f"--etcd-version={PREVIOUS_ETCD_VERSION}"],
         )
     ]  # fmt: skip
     assert reported == ["SnapshotMissing", "ObjectMissing", "SnapshotMissing", "SnapshotTooNew"]

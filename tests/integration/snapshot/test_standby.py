@@ -23,6 +23,7 @@ from tests.support.etcd.history import RandomHistory, etcdutl, running
 from tests.support.ports import free_port
 from tests.support.servers import Etcd, Process
 from tests.support.streamer import PREFIX, QUICK, Streamer
+from tests.support.versions import ETCD, PREVIOUS_ETCD_VERSION, etcd_release
 from tests.support.waiting import eventually
 
 pytestmark = [pytest.mark.timeout(300), pytest.mark.parametrize("s3", ["versitygw"], indirect=True)]
@@ -105,7 +106,7 @@ class Primary:
 @pytest.fixture
 def primary(tmp_path, s3, request):
     with ExitStack() as stack:
-        yield Primary(tmp_path, s3, getattr(request, "param", "etcd-3.6.16"), stack)
+        yield Primary(tmp_path, s3, getattr(request, "param", ETCD), stack)
 
 
 def kv_hash(client):
@@ -114,7 +115,9 @@ def kv_hash(client):
 
 
 @pytest.mark.parametrize(
-    ("primary", "bump"), [("etcd-3.6.16", BUMP), ("etcd-3.5.21", 0), ("etcd-3.7.3", BUMP)], indirect=["primary"]
+    ("primary", "bump"),
+    [(ETCD, BUMP), (etcd_release("etcd-3.5.21"), 0), pytest.param("etcd-3.7.3", BUMP, marks=pytest.mark.compiled)],
+    indirect=["primary"],
 )
 def test_members_that_are_ahead_behind_or_empty_start_with_the_same_data(primary, bump):
     revision = primary.stream()
@@ -233,7 +236,7 @@ def test_problems_are_reported_and_destroy_nothing(primary):
     other_history = msgspec.structs.replace(target, replay=msgspec.structs.replace(target.replay, digest=1))
     assert member.fetch(other_history)["reason"] == "ChainBroken"
 
-    primary.module = "etcd-3.5.35"
+    primary.module = f"etcd-{PREVIOUS_ETCD_VERSION}"
     assert primary.member("older").wait_for(lambda report: report.reason == "SnapshotTooNew").data is None
 
 

@@ -12,6 +12,7 @@ from tests.integration.snapshot.test_standby import Primary
 from tests.support.etcd.history import running
 from tests.support.storages import age_key, secret_folder
 from tests.support.streamer import PREFIX
+from tests.support.versions import ETCD
 from tests.support.waiting import eventually
 
 pytestmark = [pytest.mark.timeout(300), pytest.mark.parametrize("s3", ["versitygw"], indirect=True)]
@@ -26,7 +27,7 @@ def keys(tmp_path):
 @pytest.fixture
 def primary(tmp_path, s3, keys):
     with ExitStack() as stack:
-        yield Primary(tmp_path, s3, "etcd-3.6.16", stack, keys)
+        yield Primary(tmp_path, s3, ETCD, stack, keys)
 
 
 def rotate(primary, keys):

@@ -14,6 +14,7 @@ from tests.support.certificates import CLIENT, SERVER, ca, certificate, secret_d
 from tests.support.etcd.ensemble import Ensemble
 from tests.support.ports import free_port
 from tests.support.s3_fixtures import versitygw_only
+from tests.support.versions import ETCD, etcd_release
 from tests.support.waiting import eventually
 
 __all__ = ["rig"]
@@ -67,7 +68,7 @@ def test_an_outage_of_s3_with_large_values_loses_nothing_and_needs_little_memory
 
 
 def test_a_revision_that_is_cut_between_fragments_is_stored_only_as_a_whole(rig: Rig) -> None:
-    rig.start_etcd("etcd-3.6.16", "--max-request-bytes=100000")  # etcd adds 512 KiB for the size of a fragment
+    rig.start_etcd(ETCD, "--max-request-bytes=100000")  # etcd adds 512 KiB for the size of a fragment
     keys = [b"long/%04d" % number + os.urandom(5000) for number in range(400)]
     for first in range(0, len(keys), 8):
         rig.write(*((key, b"") for key in keys[first : first + 8]))
@@ -100,7 +101,7 @@ def test_two_streamers_share_one_timeline_under_a_high_rate_of_writes(rig: Rig) 
 
 
 def test_the_stream_moves_to_another_member_when_its_own_fails(rig: Rig) -> None:
-    cluster = Ensemble(rig.folder, "etcd-3.5.35")
+    cluster = Ensemble(rig.folder, etcd_release("etcd-3.5.35"))
     try:
         cluster.start()
         for _ in range(2):
@@ -122,7 +123,7 @@ def test_the_stream_moves_to_another_member_when_its_own_fails(rig: Rig) -> None
 
 
 def test_changed_credentials_are_picked_up_and_a_change_of_users_gets_a_snapshot(rig: Rig) -> None:
-    cluster = Ensemble(rig.folder, "etcd-3.7.3")
+    cluster = Ensemble(rig.folder, etcd_release("etcd-3.7.3"))
     try:
         url = cluster.url(cluster.start())
         cluster.enable_auth("first")

@@ -12,6 +12,7 @@ from aetcd import rpc
 
 from tests.integration.snapshot.streaming import Rig, rig
 from tests.support.s3_fixtures import versitygw_only
+from tests.support.versions import ETCD
 
 __all__ = ["rig"]
 pytestmark = versitygw_only
@@ -74,7 +75,7 @@ def test_a_backlog_of_several_passes_is_read_if_it_is_small(rig: Rig) -> None:
 
 
 def test_a_message_above_64_mib_is_stored_under_the_memory_limit_for_a_100_mib_request_limit(rig: Rig, monkeypatch):
-    rig.start_etcd("etcd-3.6.16", f"--max-request-bytes={100 << 20}")
+    rig.start_etcd(ETCD, f"--max-request-bytes={100 << 20}")
     monkeypatch.setenv("TRIAD_MEMORY_LIMIT_BYTES", str(1308 << 20))
     streamer = rig.streamer()
     timeline = streamer.wait_until_recoverable(1).timeline
@@ -86,7 +87,7 @@ def test_a_message_above_64_mib_is_stored_under_the_memory_limit_for_a_100_mib_r
 
 
 def test_a_value_too_large_for_the_memory_limit_is_replaced_by_a_snapshot_and_reported(rig: Rig, monkeypatch):
-    rig.start_etcd("etcd-3.6.16", f"--max-request-bytes={100 << 20}")
+    rig.start_etcd(ETCD, f"--max-request-bytes={100 << 20}")
     monkeypatch.setenv("TRIAD_MEMORY_LIMIT_BYTES", str(128 << 20))
     streamer = rig.streamer()
     streamer.wait_until_recoverable(1)

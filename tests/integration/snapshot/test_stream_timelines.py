@@ -9,13 +9,14 @@ import pytest
 from tests.integration.snapshot.conftest import Run
 from tests.integration.snapshot.streaming import Rig, rig
 from tests.support.s3_fixtures import versitygw_only
+from tests.support.versions import ETCD
 from tests.support.waiting import eventually
 
 __all__ = ["rig"]
 pytestmark = versitygw_only
 
 
-@pytest.mark.parametrize("module", ["etcd-3.4.23", "etcd-3.6.16"])
+@pytest.mark.parametrize("module", ["etcd-3.4.23", ETCD])
 def test_only_a_compaction_beyond_the_stored_revision_is_a_gap(rig: Rig, module: str) -> None:
     """3.4.23 omits the deletions of the compaction revision from a watch."""
     rig.start_etcd(module)

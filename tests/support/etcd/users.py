@@ -22,6 +22,7 @@ from common.users.accounts import observe_accounts
 from etcd_operator.act.auth import AuthExecutor
 from etcd_operator.api import v1, v1_user
 from etcd_operator.client.channel import BASE_CHANNEL_OPTIONS
+from etcd_operator.client.login import _TOKENS
 from etcd_operator.jobs import restore
 from etcd_operator.jobs.restore_volume import MemberDataDir
 from etcd_operator.objects.names import VERSION_ANNOTATION, object_labels
@@ -37,6 +38,7 @@ from tests.support.etcd.observations import KEY
 from tests.support.etcd.tls import tls_harness
 from tests.support.ports import free_port
 from tests.support.servers import Process, program
+from tests.support.versions import ETCD_VERSION
 
 LOOPBACK = "127.0.0.1"
 TIMEOUT_SECONDS = 10
@@ -179,7 +181,7 @@ class Database:
         for _ in range(2):
             await self.reconcile()
             reason = await self.reconcile_user(user)
-        assert reason == "LoginVerified"
+        assert reason == "LoginVerified", reason
         return await self.binding(user)
 
     def client(self, binding):
@@ -216,8 +218,9 @@ class Database:
 
 
 @asynccontextmanager
-async def database(folder, version="3.6.16", **tls):
+async def database(folder, version=ETCD_VERSION, **tls):
     """Run a member without authentication during the block."""
+    _TOKENS.clear()  # every test's cluster has the same UID, and an earlier member's token makes calls hang
     async with tls_harness(**tls) as kube:
         db = Database(kube, folder, version, tls)
         try:

@@ -10,9 +10,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from deploy.local.builds import PROMETHEUS_VERSION
 from deploy.local.releases import binaries
 from prom_operator.config.yaml_text import dump_yaml
+from tests.support.versions import PROMETHEUS_VERSION
 
 FILES_PER_CALL = 5000
 _ACCEPTED = re.compile(r"Checking (\d+)\n  SUCCESS")  # may follow a warning on the same line

@@ -84,7 +84,7 @@ def test_source_build_is_the_fallback_for_a_prebuilt_program(modules, monkeypatc
 
 def test_every_build_has_its_pinned_module() -> None:
     for build in BUILDS.values():
-        assert (build.folder / "go.mod").is_file() or build.prebuilt, build.module
+        assert (build.folder / "go.mod").is_file() or build.prebuilt or build.debian, build.module
 
 
 def test_prebuilt_set_covers_default_images_and_skips_optional_builds() -> None:

@@ -7,9 +7,10 @@ import sys
 
 import pytest
 
+from deploy.local import packaged
 from deploy.local.builds import BUILDS
 from deploy.local.settings import TREE
-from tests.stages.catalog import CI, GATE, RELEASE
+from tests.stages.catalog import CI, COMPILED_TESTS, GATE, RELEASE
 from tests.stages.runner import SHOWN_PROBLEMS, Result, Stage, run
 
 PYTEST = f"{shlex.quote(sys.executable)} -m pytest -q -p tests.conftest"
@@ -18,11 +19,11 @@ ENVIRONMENT = {"PATH": os.environ["PATH"], "PYTHONPATH": str(TREE), "PYTEST_DISA
 
 @pytest.fixture
 def run_tests(tmp_path):
-    def run_tests(source="def test_b(): pass", command=PYTEST):
+    def run_tests(source="def test_b(): pass", command=PYTEST, **options):
         (tmp_path / "pytest.ini").touch()
         (tmp_path / "test_a.py").write_text("def test_a(): pass")
         (tmp_path / "test_b.py").write_text(f"import os, pytest\n{source}")
-        return run(Stage("stage", command, (".",)), tmp_path, ENVIRONMENT)
+        return run(Stage("stage", command, (".",), **options), tmp_path, ENVIRONMENT)
 
     return run_tests
 
@@ -57,6 +58,32 @@ def test_stage_fails_when_a_test_did_not_pass_despite_exit_code_0(run_tests, sou
 )
 def test_stage_fails_when_tests_did_not_run(run_tests, command, missing):
     assert run_tests(command=command).problems == [f"did not run: {name}" for name in missing]
+
+
+COMPILED_TEST = "def test_b(): pass\n@pytest.mark.compiled\ndef test_c(): assert False"
+
+
+@pytest.mark.parametrize("workers", ["", "-p xdist.plugin -n 1"])
+@pytest.mark.parametrize(
+    ("may_defer", "problems"), [(("test_b.py",), []), (("test_a.py",), ["deferred: test_b.py::test_c"])]
+)
+def test_compiled_test_is_deferred_only_in_a_file_that_another_stage_runs(run_tests, workers, may_defer, problems):
+    result = run_tests(COMPILED_TEST, f"DECLARED_PROGRAMS= {PYTEST} {workers}", may_defer=may_defer)
+    assert (result.problems, result.tests_passed) == (problems, 2)
+
+
+def test_compiled_test_runs_unless_programs_are_declared(run_tests):
+    assert run_tests(COMPILED_TEST).problems[1].startswith("failed: test_b.py::test_c")
+
+
+def test_unmarked_test_cannot_be_deselected_in_a_file_that_may_defer(run_tests):
+    result = run_tests(COMPILED_TEST, f"DECLARED_PROGRAMS= {PYTEST} -k test_a", may_defer=("test_b.py",))
+    assert result.problems == ["did not run: test_b.py::test_b"]
+
+
+def test_debians_build_is_refused_in_a_file_that_the_gate_does_not_repeat(run_tests):
+    source = f"import subprocess\ndef test_b(): subprocess.run(['true', '{packaged.ETCD.name}/server'])"
+    assert "Add it to COMPILED_TESTS" in run_tests(source, f"DECLARED_PROGRAMS= {PYTEST}").problems[1]
 
 
 def test_passing_retry_does_not_clear_a_failure(run_tests):
@@ -95,10 +122,19 @@ def test_summary_of_many_failures_is_short():
 
 
 def test_every_test_file_is_in_exactly_one_stage():
-    stages = (*CI, *RELEASE)
+    stages = [stage for stage in (*CI, *RELEASE) if stage.name != "compiled"]
     repeated = {file for stage in stages if "KUBERNETES=" in stage.command for file in stage.test_files(TREE)}
     assigned = sorted([*repeated, *(file for stage in stages for file in stage.test_files(TREE) - repeated)])
     assert assigned == sorted(str(file.relative_to(TREE)) for file in TREE.glob("tests/**/test_*.py"))
+
+
+def test_gate_runs_in_full_every_file_that_ci_may_defer():
+    (compiled,) = (stage for stage in RELEASE if stage.name == "compiled")
+    (test,) = (stage for stage in (*CI, *RELEASE) if stage.may_defer)
+    assert compiled.name in GATE
+    assert test.name == "test"
+    assert compiled.test_files(TREE) == set(test.may_defer) == set(COMPILED_TESTS)
+    assert compiled.test_files(TREE) <= test.test_files(TREE)
 
 
 @pytest.mark.parametrize("stage", [*CI, *RELEASE], ids=lambda stage: stage.name)

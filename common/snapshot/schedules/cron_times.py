@@ -54,13 +54,14 @@ def success_deadline(schedule: str, time_zone: str | None, cron_jobs: Sequence[C
     Runs that were due before the CronJob was resumed or edited count only if they were started.
     """
     changed = min((cron_job.changed for cron_job in cron_jobs), default=0.0)
-    due = _next_run(schedule, time_zone, max(changed, succeeded))
+    due = next_run(schedule, time_zone, max(changed, succeeded))
     unfinished = (cron_job.scheduled for cron_job in cron_jobs if cron_job.scheduled > succeeded)
     due = min((due, *unfinished))
-    return min(_next_run(schedule, time_zone, due), due + MAX_RUN_SECONDS)
+    return min(next_run(schedule, time_zone, due), due + MAX_RUN_SECONDS)
 
 
 @lru_cache(maxsize=4096)
-def _next_run(schedule: str, time_zone: str | None, after: float) -> float:
+def next_run(schedule: str, time_zone: str | None, after: float) -> float:
+    """Return when a valid schedule is next due."""
     period = every_seconds(schedule)
     return next_due(schedule, after, time_zone) if period is None else after + period

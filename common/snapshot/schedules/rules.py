@@ -11,12 +11,13 @@ from msgspec import Struct
 
 from common.control.condition import epoch
 from common.control.plan import Condition, Delete, Event, Manifest, SpecFinding, Step
-from common.control.verdict import failing
+from common.control.verdict import MAX_MESSAGE_LENGTH, failing
 from common.snapshot.addressing import virtual_host_error
 from common.snapshot.api import Destination, ScheduleWithDrill, SnapshotSchedule
 from common.snapshot.coverage import COVERAGE_SHRANK
 from common.snapshot.failure import OBJECT_ARCHIVED, OBJECT_LOCKED, VIRTUAL_HOST_UNUSABLE, stored_failure
 from common.snapshot.schedules.backup_volumes import volume_problem
+from common.snapshot.schedules.drill_failures import drill_failure, is_retrying
 from common.snapshot.schedules.observation import (
     SNAPSHOTS_CONDITION,
     ObservedDrills,
@@ -263,7 +264,7 @@ def delete_obsolete_drills(
 
 
 def drill_condition(drills: ObservedDrills, schedules: Sequence[ScheduleWithDrill]) -> Condition | None:
-    """Return the DrillFailed condition, or None if no drill is configured."""
+    """Return the DrillFailed condition of all schedules, or None if no drill is configured."""
     invalid = [
         SpecFinding(
             INVALID_SCHEDULE,
@@ -278,12 +279,20 @@ def drill_condition(drills: ObservedDrills, schedules: Sequence[ScheduleWithDril
     if not any(s.drill is not None for s in schedules):
         return None
     last = drills.last
+    if last and not last["succeeded"]:
+        stored = stored_failure(str(last["message"]))
+        return Condition(DRILL_CONDITION, "True", stored.reason, stored.message)
+    cron_jobs = [(c, s) for s in schedules_with_drills(schedules) for c in drills.cron_jobs if c.schedule == s.name]
+    if failures := [failure for cron_job, _ in cron_jobs if (failure := drill_failure(drills, cron_job))]:
+        message = "; ".join(failure.message for failure in failures)
+        return Condition(DRILL_CONDITION, "True", failures[0].code, message[:MAX_MESSAGE_LENGTH])
     if not last:
         return Condition(DRILL_CONDITION, "Unknown", "NoneYet", "No restore drill has finished yet")
-    if last["succeeded"]:
-        return Condition(DRILL_CONDITION, "False", "Restored", f"{last['key']} passed the drill at {last['time']}")
-    failure = stored_failure(str(last["message"]))
-    return Condition(DRILL_CONDITION, "True", failure.reason, failure.message)
+    for cron_job, schedule in cron_jobs:
+        if is_retrying(drills, cron_job, schedule):
+            message = f"Schedule {schedule.name}: the previous drill did not pass, and the next has not finished yet"
+            return Condition(DRILL_CONDITION, "Unknown", "NoneYet", message)
+    return Condition(DRILL_CONDITION, "False", "Restored", f"{last['key']} passed the drill at {last['time']}")
 
 
 def drill_status(drills: ObservedDrills) -> dict[str, object]:

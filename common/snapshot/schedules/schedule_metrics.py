@@ -68,7 +68,7 @@ def schedule_metrics(
 
 
 def drill_metrics(cron_jobs: Sequence[ObservedCronJob], schedules: Sequence[ScheduleWithDrill]) -> dict[str, float]:
-    """Return the gauges of the drills. The status has only the last drill of all schedules, which can hide another."""
+    """Return the gauges of the drills."""
     metrics: dict[str, float] = {}
     for schedule in schedules:
         own = _times(cron_jobs, schedule.name)

@@ -83,6 +83,8 @@ def _sync_cron_job(api: Api, cron_job: JsonDict) -> float:
     _trim_history(api, jobs, "Failed", spec.get("failedJobsHistoryLimit", 1))
     active = [job for job in jobs if not outcome_of(job)]
     status = dict(cron_job.get("status", {}))
+    if completed := [job["status"]["completionTime"] for job in jobs if outcome_of(job) == "Complete"]:
+        status["lastSuccessfulTime"] = max(*completed, status.get("lastSuccessfulTime", ""))
     last = latest = epoch(status.get("lastScheduleTime") or cron_job["metadata"]["creationTimestamp"])
     while (upcoming := _next_run(spec["schedule"], latest, spec.get("timeZone"))) <= api.now():
         latest = upcoming

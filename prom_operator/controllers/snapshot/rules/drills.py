@@ -16,6 +16,8 @@ from prom_operator.api.v1_snapshot import shard_name
 from prom_operator.controllers.snapshot.objects.drills import drill_cron_job
 from prom_operator.controllers.snapshot.observation import SnapshotObservation
 
+_WORST_FIRST = ("True", "Unknown", "False")
+
 
 def drill_steps(observed: SnapshotObservation) -> Iterator[Step]:
     """Apply the CronJobs, and delete the obsolete ones. A drill with an invalid schedule keeps its CronJobs."""
@@ -56,11 +58,14 @@ def with_drill_status(plan: Plan, observed: SnapshotObservation) -> Plan:
     )
     condition = drill_condition(worst, [schedule])
     assert condition is not None  # noqa: S101 - the schedule has a drill
+    schedules = {shard: replace(schedule, name=shard_name(shard)) for shard in shards}
+    if not schedule_error(spec.drill, spec.time_zone):
+        of_shards = filter(None, (drill_condition(by_shard[shard], [schedules[shard]]) for shard in shards))
+        condition = min((condition, *of_shards), key=lambda found: _WORST_FIRST.index(found.status))
     findings = tuple(replace(finding, field="spec.drill") for finding in condition.findings)
     results = [{**drills.last, "shard": shard} for shard, drills in by_shard.items() if drills.last]
     cron_jobs = [cron_job for drills in by_shard.values() for cron_job in drills.cron_jobs]
-    schedules = [replace(schedule, name=shard_name(shard)) for shard in shards]
-    metrics = {} if observed.hibernated else drill_metrics(cron_jobs, schedules)
+    metrics = {} if observed.hibernated else drill_metrics(cron_jobs, list(schedules.values()))
     return replace(
         plan,
         conditions=(*plan.conditions, replace(condition, findings=findings)),

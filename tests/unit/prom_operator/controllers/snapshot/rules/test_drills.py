@@ -58,6 +58,16 @@ def test_the_condition_needs_every_shard_and_outlives_the_jobs():
     assert condition(plan(world, status), "DrillFailed").status == "False"
 
 
+def test_a_failed_job_that_expired_unseen_is_reported():
+    world = accepted(shards=2)
+    first, second = drills(plan(world))
+    finish(world, first, DrillResult(key="a.tar"))
+    world.put({**second, "status": {"lastScheduleTime": "2026-11-25T00:00:00Z"}})
+    found = condition(plan(world), "DrillFailed")
+    assert (found.status, found.reason) == ("True", "Failed")
+    assert "shard-1" in found.message
+
+
 def test_only_a_removed_drill_loses_its_cron_job():
     world = accepted()
     world.put(*drills(plan(world)))

@@ -90,6 +90,8 @@ class Readiness:
     """For snapshots: whether a status is that of a schedule that is in effect."""
     follows: str = ""
     """For a kind without Available and Progressing: the type of the condition that makes it Ready."""
+    prerequisites: frozenset[str] = frozenset()
+    """Routine reasons that also delay Ready after an outage, even if Progressing shows another reason."""
 
 
 def _nothing_ignored(spec: object) -> Iterable[str]:

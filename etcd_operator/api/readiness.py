@@ -30,5 +30,7 @@ CLUSTER_READINESS = Readiness(
         }
     ),
     routine=frozenset({"Authenticating", "Defragmenting", "Rebalancing", "RotatingAuthority", "TidyingUp"}),
+    # A restore or a rebuild can bring back users and passwords that were revoked.
+    prerequisites=frozenset({"Authenticating"}),
     conditions=(RESIZED_IN_PLACE,),
 )

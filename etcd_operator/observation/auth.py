@@ -168,7 +168,7 @@ class AuthObservation(Struct, frozen=True, kw_only=True):
     deferred: bool = False
     """True if users and roles were not read, because the cluster version is below 3.5."""
     error: str = ""
-    """Why users and roles could not be read, if the spec has yet to be applied."""
+    """Why users and roles could not be read, if the spec has yet to be applied or the cluster is not Ready."""
     accounts: EtcdAccounts = Accounts()
 
 

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 
 from msgspec.structs import replace
 
+from common.control.reporting.readiness import READY
 from common.kube.secrets import secret_version
 from common.resources.fields import PasswordSource
 from common.sdk import CONFIG_MAP, SECRET, Key, ObjectMeta, RawObject, World
@@ -85,6 +86,8 @@ async def observe_auth(
     current += accounts_digest(accounts, managed)
     synced_revision = settled.removeprefix(f"{current} ") if settled.startswith(f"{current} ") else None
     found = await _read_live_auth(leader, credentials, synced_revision)
+    if found.error and synced_revision is not None and not _is_recovering(key, world):
+        found = replace(found, error="")
     return replace(
         found,
         managed=managed,
@@ -95,6 +98,12 @@ async def observe_auth(
         login=login,
         accounts=accounts,
     )
+
+
+def _is_recovering(key: Key, world: World) -> bool:
+    """Whether the cluster is not Ready. Its members may then have earlier users than those that were last applied."""
+    resource = world.resource(key)
+    return resource is not None and resource.condition(READY).get("status") == "False"
 
 
 def read_auth_config_map(config_map: RawObject | None) -> tuple[auth_state.ManagedAuth, str]:
@@ -134,7 +143,7 @@ async def _read_live_auth(
         return auth_state.AuthObservation(deferred=True)
     except EtcdError as error:
         denied = isinstance(error, PermissionDeniedError) and isinstance(credentials, PasswordCredentials)
-        return auth_state.AuthObservation(denied=denied, error=str(error) if settled is None and not denied else "")
+        return auth_state.AuthObservation(denied=denied, error="" if denied else str(error))
 
 
 async def _password_versions(

@@ -7,7 +7,7 @@ Source: kubernetes-sigs/cli-utils, pkg/kstatus.
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 
 from common.control.condition import merge_conditions
 from common.control.errors.failures import FAILED
@@ -41,7 +41,7 @@ def with_readiness(resource: CustomResource, plan: Plan, status: JsonDict, now: 
     elif rules.follows:
         derived = _following(rules, by_type)
     elif resource.kind.one_shot is None:
-        derived = _of_cluster(resource, rules, by_type, plan.unready_pods)
+        derived = _of_cluster(resource, rules, by_type, plan)
     else:
         derived = _of_run(rules, status, by_type)
     before = resource.status.get("conditions") or ()
@@ -60,9 +60,7 @@ def _is_unfinished(resource: CustomResource) -> bool:
     return any(c.get("type") in {RECONCILING, STALLED} for c in resource.status.get("conditions") or ())
 
 
-def _of_cluster(
-    resource: CustomResource, rules: Readiness, conditions: _Conditions, unready_pods: Sequence[str]
-) -> list[Condition]:
+def _of_cluster(resource: CustomResource, rules: Readiness, conditions: _Conditions, plan: Plan) -> list[Condition]:
     """Reconciling lasts from an edit until the cluster is next Ready, which distinguishes a rollout from an outage."""
     unfinished = _is_unfinished(resource)
     fault = _fault(rules, conditions)
@@ -85,15 +83,26 @@ def _of_cluster(
         return [Condition(READY, "True", standby["reason"], standby["message"])]
     applying = unfinished or resource.status.get("observedGeneration") != resource.metadata.generation
     busy = progress.get("status") == "True" and (applying or progress["reason"] not in rules.routine)
-    cause = (progress if busy else fault) or conditions.get(FAILED)
-    if cause is None and applying and unready_pods:
-        cause = {"reason": "PodsNotReady", "message": f"Waiting for {format_names(unready_pods)} to become ready"}
+    cause = (progress if busy else fault) or conditions.get(FAILED) or _prerequisite(resource, rules, plan)
+    if cause is None and applying and plan.unready_pods:
+        cause = {"reason": "PodsNotReady", "message": f"Waiting for {format_names(plan.unready_pods)} to become ready"}
     if cause is None and (pending := _find(conditions, MAINTENANCE_PENDING, "True")) is not None:
         # Otherwise Flux and Helm would time out and roll the edit back before the window opens.
         return [Condition(READY, "True", pending["reason"], pending["message"])]
     if cause is None:
         return [Condition(READY, "True", "Settled", "The cluster matches its spec")]
     return _not_ready(cause, RECONCILING) if applying else _not_ready(cause)
+
+
+def _prerequisite(resource: CustomResource, rules: Readiness, plan: Plan) -> Mapping[str, str] | None:
+    """Return the routine work that a cluster must finish before it becomes Ready again."""
+    previous = resource.condition(READY)
+    if previous.get("status") == "True":
+        return None
+    if not plan.conditions:  # nothing was observed
+        return previous if previous.get("reason") in rules.prerequisites else None
+    pending = next((reason for reason in plan.reasons if reason.code in rules.prerequisites), None)
+    return None if pending is None else {"reason": pending.code, "message": pending.message}
 
 
 def _of_hibernation(hibernation: Mapping[str, str], conditions: _Conditions) -> list[Condition]:

@@ -8,16 +8,19 @@ import msgspec
 import pytest
 
 from common.certificates.observation import ObservedCertificate
-from common.kube.resource import SECRET
+from common.kube.objects import RawObject
+from common.kube.resource import CONFIG_MAP, SECRET
+from common.resources.decode import decode
 from common.resources.fields import PasswordSource
 from common.workload.manifests import encode_data, object_metadata, secret_object
-from etcd_operator.api.v1 import EtcdClusterSpec
+from etcd_operator.api.v1 import KIND, EtcdClusterSpec
+from etcd_operator.client.cluster import EtcdError
 from etcd_operator.objects.backup import snapshot_job
 from etcd_operator.objects.names import object_labels
-from etcd_operator.observation.auth import AuthObservation
+from etcd_operator.observation.auth import SYNCED_KEY, AuthObservation, desired_auth
 from etcd_operator.observation.login import PasswordCredentials, encode_password_history
 from etcd_operator.observation.tls import TlsObservation, desired_tls_config
-from etcd_operator.observe.auth import observe_credentials, root_login
+from etcd_operator.observe.auth import auth_digest, observe_auth, observe_credentials, root_login
 from tests.support.etcd.observations import KEY, cluster
 from tests.support.etcd.tls import TlsHarness, tls_harness
 
@@ -80,6 +83,26 @@ async def test_secret_of_another_owner_is_not_sent_to_etcd() -> None:
         await play.put("db-root-history", {"0": b"unrelated"})
         assert await passwords(play, None) is None
         assert await passwords(play, ROOT_SECRET) == ()
+
+
+@pytest.mark.parametrize(("ready", "error"), [("True", ""), ("False", "timed out")])
+async def test_users_that_cannot_be_read_are_reported_after_an_outage(monkeypatch, ready, error) -> None:
+    """The record says that they matched the spec, but a rebuild may have brought back earlier ones."""
+
+    def unreachable(*_, **__):
+        raise EtcdError("timed out")
+
+    monkeypatch.setattr("etcd_operator.observe.auth.session", unreachable)
+    spec = {"version": "3.6.16", "auth": {}}
+    status = {"conditions": [{"type": "Ready", "status": ready}]}
+    manifest = {"metadata": {"namespace": KEY.namespace, "name": KEY.name}, "spec": spec, "status": status}
+    resource = decode(KIND, msgspec.json.encode(manifest))
+    digest = auth_digest(desired_auth(KEY.name, resource.spec.auth), {}, resource.spec.auth.enabled)
+    record = {"metadata": {"namespace": KEY.namespace, "name": "db-auth"}, "data": {SYNCED_KEY: f"{digest} 7"}}
+    async with tls_harness() as play:
+        play.world.custom[KIND.key].put(resource)
+        play.world.store(CONFIG_MAP).put(msgspec.json.decode(msgspec.json.encode(record), type=RawObject))
+        assert (await observe_auth(KEY, resource.spec, "leader", None, play.world)).error == error
 
 
 def test_job_mounts_only_the_password_key() -> None:

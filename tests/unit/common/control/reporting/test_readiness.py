@@ -2,9 +2,9 @@ import msgspec
 import pytest
 
 from common.control.operator import World
-from common.control.plan import Condition, Plan
+from common.control.plan import Condition, Plan, Reason
 from common.control.reporting import one_shot
-from common.control.reporting.status import with_previous_generation
+from common.control.reporting.status import unplanned_status, with_previous_generation
 from common.resources.crd import build_crds
 from common.resources.decode import decode
 from etcd_operator.api import v1
@@ -46,6 +46,26 @@ def test_routine_work_keeps_a_cluster_ready_but_delays_an_edit():
     assert READY.reported(DEFRAGMENTING).verdict == "True Settled"
     edited = READY.edited(size=3).reported(DEFRAGMENTING).reported(DEFRAGMENTING)
     assert edited.verdict == "False Defragmenting Reconciling"
+
+
+def working_on(*codes):
+    available, _, healthy = DEFRAGMENTING.conditions
+    conditions = (available, Condition("Progressing", "True", codes[0]), healthy)
+    return Plan(conditions=conditions, reasons=tuple(Reason(code, "") for code in codes))
+
+
+@pytest.mark.parametrize("codes", [["Authenticating"], ["TidyingUp", "Authenticating"]])
+def test_a_recovered_cluster_is_not_ready_until_its_users_match_the_spec(codes):
+    recovered = READY.seeing(etcd.cluster(down="abc")).reported(working_on(*codes))
+    assert recovered.verdict == "False Authenticating"
+    assert recovered.reported(working_on(*codes)).verdict == "False Authenticating"
+    unplanned = unplanned_status(ETCD, recovered.resource, (), NOW, stale=False)
+    assert [c["status"] for c in unplanned["conditions"] if c["type"] == "Ready"] == ["False"]
+    assert recovered.reported(working_on("TidyingUp")).verdict == "True Settled"
+
+
+def test_a_change_of_a_user_or_password_keeps_a_cluster_ready():
+    assert READY.reported(working_on("Authenticating")).verdict == "True Settled"
 
 
 def test_a_routine_elasticsearch_call_keeps_the_cluster_ready():

@@ -66,6 +66,9 @@ VERSION = record("version", ["StatefulSet"], ValueType.TEXT, "The version of the
 CLAIM = record(
     "claim", ["StatefulSet", "Job"], ValueType.TEXT, "The digest of the PVC template, or the PVC that a Job probes."
 )
+PENDING_MOVE = record(
+    "pending-move", ["PVC"], ValueType.JSON, "The smaller volume that a move has yet to replace it with."
+)
 DATA_RELEASE = record(
     "data-release", ["PVC"], ValueType.JSON, "The version and images that use the data, if upgrades are rehearsed."
 )

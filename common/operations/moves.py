@@ -7,69 +7,23 @@ recreated, an annotation of the resource lists the PVCs that remain.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 
-import msgspec
-from msgspec import Struct
 from msgspec.structs import replace
 
 from common.control.plan import Reason
-from common.keys import core_keys
 from common.kube.json_types import JsonMapping
-from common.kube.quantity import to_bytes
-from common.workload.manifests import decode_or
+from common.workload.move_record import ANNOTATION as ANNOTATION
+from common.workload.move_record import Move as Move
+from common.workload.move_record import VolumeSpec as VolumeSpec
+from common.workload.move_record import awaits_move
+from common.workload.move_record import moves_annotation as moves_annotation
+from common.workload.move_record import recorded_moves as recorded_moves
 from common.workload.pvc import ObservedPVC
 
-ANNOTATION = core_keys.VOLUME_MOVES
 MOVING_VOLUMES = "MovingVolumes"
 DATA_DOES_NOT_FIT = "DataDoesNotFit"
 _MEBIBYTE = 1 << 20
-
-
-class VolumeSpec(Struct, frozen=True, rename="camel"):
-    """What a move can change."""
-
-    storage_class: str
-    """Empty for the default class."""
-    size: int
-    """In bytes."""
-
-    @classmethod
-    def of(cls, pvc_spec: JsonMapping) -> VolumeSpec:
-        """Read the spec of a PVC or of a template. Raises QuantityError."""
-        size = ((pvc_spec.get("resources") or {}).get("requests") or {}).get("storage")
-        return cls(pvc_spec.get("storageClassName") or "", to_bytes(size or 0))
-
-    def __str__(self) -> str:
-        return f"{self.size // _MEBIBYTE}Mi" + (f" of StorageClass {self.storage_class}" if self.storage_class else "")
-
-
-class Move(Struct, frozen=True, kw_only=True):
-    """The move of the volumes of one StatefulSet."""
-
-    origin: VolumeSpec
-    """The class before the first edit, so that a revert to the default can be recognized, and the largest size."""
-    target: VolumeSpec
-    pvcs: tuple[str, ...]
-    """The UIDs of the PVCs that are still to be replaced. A replacement is never added, so a move always ends."""
-
-    def replaces(self, pvc: ObservedPVC) -> bool:
-        """Whether this PVC is to be replaced. It should not be expanded."""
-        return pvc.uid in self.pvcs
-
-
-def recorded_moves(annotations: Mapping[str, str]) -> dict[str, Move]:
-    """Return the recorded moves by StatefulSet name. An invalid record moves nothing."""
-    return decode_or(annotations[ANNOTATION], _Record()).moves if ANNOTATION in annotations else {}
-
-
-def moves_annotation(moves: Mapping[str, Move]) -> dict[str, str | None]:
-    """Return the entry of `Plan.annotations` that records these moves, or removes the record."""
-    return {ANNOTATION: msgspec.json.encode(_Record(dict(moves)), order="sorted").decode() if moves else None}
-
-
-class _Record(Struct):
-    moves: dict[str, Move] = {}
 
 
 def next_move(
@@ -83,7 +37,7 @@ def next_move(
     pvcs = list(pvcs)
     if recorded is None:
         if template is None or not needs_new_volumes(template, desired):
-            return None
+            return resumed_move(template, desired, pvcs)
         origin = VolumeSpec(next((pvc.storage_class for pvc in pvcs), template.storage_class), template.size)
         move = Move(origin=origin, target=desired, pvcs=())
         return replace(move, pvcs=tuple(pvc.uid for pvc in pvcs if _differs(pvc, move)))
@@ -92,8 +46,22 @@ def next_move(
         move = replace(move, origin=replace(move.origin, size=recorded.target.size))
     # A StatefulSet that has just been deleted may have created a PVC from the original template.
     edited = recorded.target != desired or (template or recorded.origin) != desired
-    left = tuple(pvc.uid for pvc in pvcs if (edited or recorded.replaces(pvc)) and _differs(pvc, move))
+    # The PVCs of an imported resource have other UIDs than its record lists.
+    listed = (pvc for pvc in pvcs if edited or recorded.replaces(pvc) or awaits_move(pvc, desired))
+    left = tuple(pvc.uid for pvc in listed if _differs(pvc, move))
     return replace(move, pvcs=left) if left or edited or template is None else None
+
+
+def resumed_move(template: VolumeSpec | None, desired: VolumeSpec, pvcs: Iterable[ObservedPVC]) -> Move | None:
+    """Return the rest of a move to smaller volumes whose record was lost with the resource.
+
+    It waits for the desired template, because a move with another one would take in every PVC that differs.
+    """
+    left = [pvc for pvc in pvcs if awaits_move(pvc, desired)]
+    if not left or template != desired:
+        return None
+    origin = VolumeSpec(left[0].storage_class, max(pvc.least for pvc in left))
+    return Move(origin=origin, target=desired, pvcs=tuple(pvc.uid for pvc in left))
 
 
 def needs_new_volumes(template: VolumeSpec, desired: VolumeSpec) -> bool:

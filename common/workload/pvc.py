@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from msgspec import Struct
 
+from common.keys import core_keys
 from common.kube.objects import PersistentVolumeClaim
 from common.kube.quantity import to_bytes
 
@@ -26,6 +27,8 @@ class ObservedPVC(Struct, frozen=True, kw_only=True):
     """The types and messages of its conditions that are True, which report on an expansion."""
     conditions: frozenset[str] = frozenset()
     """The types of those conditions."""
+    pending_move: str = ""
+    """Its record of a move to a smaller volume, as JSON."""
 
     @property
     def expansion_failed(self) -> bool:
@@ -69,4 +72,5 @@ def observe_pvc(pvc: PersistentVolumeClaim) -> ObservedPVC:
         storage_class=pvc.spec.storage_class_name or "",
         complaint="; ".join(f"{c.type} {c.message}".strip() for c in pvc.status.conditions if c.status == "True"),
         conditions=frozenset(c.type for c in pvc.status.conditions if c.status == "True"),
+        pending_move=pvc.metadata.annotations.get(core_keys.PENDING_MOVE, ""),
     )

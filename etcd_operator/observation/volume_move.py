@@ -5,7 +5,7 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.kube.quantity import QuantityError
-from common.operations.moves import Move, VolumeSpec, needs_new_volumes, next_move, recorded_moves
+from common.operations.moves import Move, VolumeSpec, needs_new_volumes, next_move, recorded_moves, resumed_move
 from etcd_operator.api import v1
 from etcd_operator.api.versions import LEARNERS_SINCE
 from etcd_operator.observation.cluster import Observation
@@ -38,11 +38,14 @@ def desired_move(observed: Observation) -> Move | None:
     """Return the move that this reconcile records."""
     recorded = _recorded_move(observed)
     before = observed.storage_before_edit
-    if (recorded is None and before is None) or not can_move(observed):
+    is_unrequested = recorded is None and before is None
+    if (is_unrequested and not any(pvc.pending_move for pvc in observed.claims)) or not can_move(observed):
         return None
     try:
         desired = VolumeSpec.of(v1.pvc_spec(observed.spec.storage))
         template = template_volume(observed)
+        if is_unrequested:
+            return resumed_move(template, desired, observed.claims)
         if recorded is None and before is not None:  # the template may be missing, or lag behind an expansion
             deployed = deployed_volume(observed, desired)
             previous = VolumeSpec.of(v1.pvc_spec(before))

@@ -19,6 +19,7 @@ from common.control.plan import Apply, Delete, Plan, Reason, Step
 from common.control.reporting import one_shot
 from common.control.reporting.status import merge_patch
 from common.control.spec import accepted_spec
+from common.keys import core_keys
 from common.kube.apply import dry_run_create
 from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict, Forbidden, Invalid, NameTaken, NotFound
@@ -27,7 +28,10 @@ from common.kube.objects import Object, RawObject
 from common.kube.resource import CONFIG_MAP, PVC, SERVICE, STATEFUL_SET
 from common.resources.decode import decode
 from common.resources.kind import CustomResource
+from common.workload.move_record import pending_move_record, recorded_moves
 from common.workload.names import MANAGED_BY
+from common.workload.pvc import observe_pvc
+from common.workload.pvc_annotations import annotate_pvc
 
 log = logging.getLogger(__name__)
 
@@ -142,6 +146,26 @@ class Bookkeeper:
                 self._denied(key, error)
                 continue
             self._world.store(resource).put(msgspec.json.decode(response, type=type(found)))
+
+    async def record_pending_moves(self, key: Key, resource: CustomResource) -> None:
+        """Copy a volume move to its PVCs, which outlive the resource. A failure blocks nothing."""
+        if PVC not in self._world.stores or accepted_spec.is_paused(resource):
+            return
+        moves = recorded_moves(resource.metadata.annotations).values()
+        for pvc in self._world.owned(key, PVC):
+            meta = pvc.metadata
+            present = meta.annotations.get(core_keys.PENDING_MOVE, "")
+            if not (moves or present) or meta.deletion_timestamp:
+                continue
+            if (desired := pending_move_record(resource.metadata, moves, observe_pvc(pvc))) == present:
+                continue
+            record = {core_keys.PENDING_MOVE: desired or None}
+            try:
+                await annotate_pvc(self._client, self._world.store(PVC), meta.namespace, meta.name, meta.uid, record)
+            except (NotFound, Conflict):
+                continue
+            except ApiError as error:
+                self._denied(key, error)
 
     def _denied(self, key: Key, error: ApiError) -> None:
         log.warning("Cannot write a record", extra={"key": str(key), "request": error.request, "error": str(error)})

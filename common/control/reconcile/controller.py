@@ -183,6 +183,7 @@ class Controller:
         resource = await self._bookkeeper.before_steps(resource, plan)
         await self._relabeler.relabel(key, resource, plan)
         await self._bookkeeper.protect(key)
+        await self._bookkeeper.record_pending_moves(key, resource)
         if recreated := self._objects_to_recreate(resource, steps):
             await self._confirm(resource)
             for manifest in recreated:

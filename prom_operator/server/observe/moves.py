@@ -6,6 +6,7 @@ import msgspec
 from msgspec.structs import replace
 
 from common.control.spec import accepted_spec
+from common.keys import core_keys
 from common.kube.lookup import LookupForbidden
 from common.kube.resource import STORAGE_CLASS
 from common.operations.moves import recorded_moves
@@ -46,7 +47,8 @@ async def has_static_class(observed: Workload, resource: CustomResource, world: 
     if not name or world.lookup is None:
         return False
     before = accepted_spec.spec_before_edit(resource) or resource.spec
-    if before.storage == resource.spec.storage and not recorded_moves(observed.meta.annotations):
+    is_interrupted = any(core_keys.PENDING_MOVE in pvc.metadata.annotations for pvc in world.owned(observed.key, PVC))
+    if before.storage == resource.spec.storage and not (recorded_moves(observed.meta.annotations) or is_interrupted):
         return False
     try:
         found = await world.lookup.get(STORAGE_CLASS, None, str(name), StorageClass)

@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterator
 from msgspec.structs import replace
 
 from common.control.objects.storage import await_expansion, expansion_unsupported, start_expansion
-from common.operations.moves import Move, VolumeSpec, next_move, recorded_moves
+from common.operations.moves import Move, VolumeSpec, next_move, recorded_moves, resumed_move
 from common.sdk import POD, STATEFUL_SET, Apply, Delete, Manifest, Plan, Reason, Refused, Step
 from common.workload.manifests import json_digest
 from prom_operator.server.names import TEMPLATE_ANNOTATION
@@ -83,15 +83,21 @@ def desired_moves(observed: Workload) -> dict[str, Move]:
     template = observed.pvc_template
     before = observed.accepted_pvc_template
     recorded = recorded_moves(observed.meta.annotations)
-    if template is None or not (recorded or before != template):
+    is_interrupted = any(pvc.pending_move for pvc in observed.owned_claims)
+    if template is None or not (recorded or before != template or is_interrupted):
         return {}
     if before is None or before["metadata"]["name"] != template["metadata"]["name"]:
         before = template
     moves = {}
     for name in observed.stateful_sets:
         pvcs = (pvc for pvc in observed.owned_claims if pvc.name.rpartition("-")[0] == observed.pvc_name(name))
-        origin = _deployed_volume(observed, name, before) if name in recorded else _volume(before)
-        if (move := next_move(recorded.get(name), origin, _volume(template), pvcs)) is not None:
+        if name in recorded:
+            move = next_move(recorded[name], _deployed_volume(observed, name, before), _volume(template), pvcs)
+        elif before == template:
+            move = resumed_move(_deployed_volume(observed, name, before), _volume(template), pvcs)
+        else:
+            move = next_move(None, _volume(before), _volume(template), pvcs)
+        if move is not None:
             moves[name] = move
     return moves
 

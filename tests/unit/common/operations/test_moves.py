@@ -1,8 +1,11 @@
 """Which PVCs an edit, a revert or a second edit replaces."""
 
 import pytest
+from msgspec.structs import replace
 
+from common.kube.objects import ObjectMeta
 from common.operations.moves import ANNOTATION, VolumeSpec, moves_annotation, next_move, recorded_moves
+from common.workload.move_record import pending_move_record
 from common.workload.pvc import ObservedPVC
 
 DEFAULT = VolumeSpec("", 8)
@@ -63,3 +66,35 @@ def test_record_survives_the_recreation_of_the_stateful_set():
     stored = recorded_moves(moves_annotation({"db": move}))["db"]
     assert next_move(stored, None, SMALL, [pvc("a")]) == move
     assert recorded_moves({ANNOTATION: "{"}) == {}
+
+
+FIRST = ObjectMeta(name="db", uid="first")
+
+
+def marked(one):
+    move = next_move(None, DEFAULT, SMALL, [one])
+    return replace(one, pending_move=pending_move_record(FIRST, [move], one))
+
+
+def test_lost_move_continues_only_with_the_pvcs_that_record_it():
+    pvcs = [marked(pvc("a")), pvc("moved-and-grown", size=6), pvc("moved", size=4)]
+    move = next_move(None, SMALL, SMALL, pvcs)
+    assert move.pvcs == next_move(move, SMALL, SMALL, pvcs).pvcs == ("a",)
+    assert next_move(replace(move, pvcs=("exported",)), SMALL, SMALL, pvcs).pvcs == ("a",)
+    assert next_move(None, None, SMALL, pvcs) is None
+
+
+@pytest.mark.parametrize("desired", [DEFAULT, VolumeSpec("", 2), VolumeSpec("", 6), VolumeSpec("fast", 4)])
+def test_lost_move_does_not_continue_with_another_spec(desired):
+    assert next_move(None, desired, desired, [marked(pvc("a"))]) is None
+
+
+def test_only_the_resource_that_recorded_a_move_withdraws_it():
+    one = marked(pvc("a"))
+    assert pending_move_record(FIRST, [], one) == ""
+    assert pending_move_record(ObjectMeta(name="db", uid="second"), [], one) == one.pending_move != ""
+
+
+def test_a_move_to_another_class_marks_no_grown_pvc():
+    grown = pvc("a", size=12)
+    assert pending_move_record(FIRST, [next_move(None, DEFAULT, FAST, [grown])], grown) == ""

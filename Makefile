@@ -223,11 +223,15 @@ install: preflight-install ## Install the three operators; set IMAGE for your ow
 	@$(MAKE) -s --no-print-directory venv
 	$(BIN)/python -m deploy.install
 
-.PHONY: demo run-demo
+.PHONY: demo prepare-demo run-demo
 demo: ## Create, scale, snapshot and restore each application (ARGS=--full adds upgrades and recovery; DEMO_ON=local or kind)
 	@export DEMO_STARTED=$$(date +%s); \
 	place=$$($(CHECK) deploy.install.preflight demo $(ARGS)); \
+	if [ "$$place" = local ] && [ -z "$(strip $(ARGS))" ]; then $(MAKE) -s --no-print-directory -j 2 venv prepare-demo; fi; \
 	$(MAKE) --no-print-directory run-demo DEMO_ON=$$place
+
+prepare-demo:
+	@$(PYTHON3) -m deploy.demo.prepare
 
 run-demo: venv
 	@$(BIN)/python -m deploy.demo $(ARGS)

@@ -24,7 +24,7 @@ def problems() -> list[machine.Problem]:
 
     _, release = settings.chosen(settings.instance_name())
     needed = [builds.kubernetes_build(release), *(builds.BUILDS[name] for name in programs.COMPILED)]
-    is_unpacked = all((settings.cache_folder() / "prebuilt" / each.name).is_dir() for each in programs.FROM_DEBIAN)
+    is_unpacked = all(each.folder.is_dir() for each in programs.FROM_DEBIAN)
     return [
         *machine.system_problems(needs_debian=not is_unpacked),
         *machine.root_problems(),

@@ -7,6 +7,7 @@ import os
 import shlex
 import sys
 import time
+from contextlib import ExitStack
 from itertools import chain
 from subprocess import CalledProcessError
 
@@ -21,7 +22,6 @@ from deploy.demo.short import ShortDemo
 from deploy.demo.tour import TIMEOUT_SECONDS
 from deploy.install import preflight
 from deploy.install.cluster import Cluster
-from deploy.install.images import compiling
 from deploy.install.kubeconfig import kubeconfig
 from deploy.local import settings
 from deploy.local.kind import KindCluster
@@ -32,17 +32,18 @@ def main() -> int:
     """Run the steps in order, then print a summary."""
     options = _parser().parse_args()
     console = Console()
-    started = time.monotonic()
+    started = float(os.environ.get("DEMO_STARTED") or time.time())  # `make demo` includes its set-up
     cluster = Cluster(_start_cluster(console))
-    rows = [("cluster", "up", time.monotonic() - started)]
+    rows = [("cluster", "up", time.time() - started)]
     write_scripts()
+    background = ExitStack()
     demo: Demo
     if options.full or options.brief:
         demo = FullDemo(cluster, console, options.timeout, options.brief)
     else:
-        demo = ShortDemo(cluster, console, options.timeout)
+        demo = ShortDemo(cluster, console, options.timeout, started, background)
     install = Step("Install the three operators", "available", demo.install)
-    with compiling(cluster.kubeconfig, "config-reloader"):
+    with background:
         for number, step in enumerate(chain([install], demo.steps()), start=2):
             _print_heading(console, f"{number}. {step.title}")
             try:
@@ -50,7 +51,7 @@ def main() -> int:
             except AssertionError as problem:
                 return _report_failure(demo, str(problem))
             rows += [(name, step.result, seconds) for name, seconds in took.items() if step.result]
-    _print_summary(console, rows, time.monotonic() - started)
+    _print_summary(console, rows, time.time() - started)
     _print_hints(demo)
     return 0
 

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Iterator
+from contextlib import ExitStack
+from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
@@ -11,18 +13,25 @@ from deploy.demo.command import Triad
 from deploy.demo.s3 import S3Server
 from deploy.demo.script import Demo, Step
 from deploy.demo.tour import EtcdTour, PrometheusTour, Tour, tours
-from deploy.install.images import make_images
+from deploy.install.images import compiling, make_images
 from deploy.install.kubeconfig import ROOT
 from deploy.install.waiting import State
 from deploy.local import conda, settings
+from deploy.local.images.catalogue import DEMO_LATER
 
 NAMESPACE = "triad-demo"
 LABELS = {"app.kubernetes.io/managed-by": "triad-demo"}
 LATE_ENTRY = ("last-write", "just before the accident")
 
 
+@dataclass
 class ShortDemo(Demo):
     """On the local cluster, each image is built when its application is reached."""
+
+    started: float
+    """When the user started the demo, in seconds since the epoch."""
+    background: ExitStack
+    """Stops the background builds when the demo ends."""
 
     def steps(self) -> Iterator[Step]:
         """Create, scale, snapshot and restore each application."""
@@ -41,6 +50,8 @@ class ShortDemo(Demo):
                 restore,
             ):
                 yield Step(f"{name}: {title}", result, partial(_timed, name, step))
+        if self._is_local:
+            yield Step("Load the etcd release that the manual's examples use", "", self._load_later_images)
         yield Step("Show the result", "", self._status)
 
     @property
@@ -62,11 +73,15 @@ class ShortDemo(Demo):
         return {}
 
     def _create(self, tour: Tour[Any]) -> None:
-        if isinstance(tour, PrometheusTour) and self._is_local:
-            self.say(f"  The local cluster runs Debian's Prometheus, so spec.version is v{tour.use_prebuilt_image()}")
+        if isinstance(tour, EtcdTour | PrometheusTour) and self._is_local:
+            version = tour.use_prebuilt_image()
+            self.say(f"  The local cluster runs Debian's {tour.application.title}, so spec.version is {version}")
         make_images(self.cluster.kubeconfig, *tour.images)
         self.say(f"  kubectl -n {NAMESPACE} apply -f {tour.file.relative_to(ROOT)}")
         tour.create()
+        if isinstance(tour, EtcdTour):
+            self.say(f"  The first cluster is ready, {time.time() - self.started:.0f} s after the demo was started")
+            self.background.enter_context(compiling(self.cluster.kubeconfig, *DEMO_LATER))
         tour.write()
 
     def _scale(self, tour: Tour[Any]) -> None:
@@ -103,6 +118,10 @@ class ShortDemo(Demo):
         if tour.copy.read(LATE_ENTRY[0]) != LATE_ENTRY[1]:
             raise AssertionError(f"{tour.copy.name} lacks the last write before the accident")
         self.say(f"  {tour.copy.name} also has {LATE_ENTRY[0]}")
+
+    def _load_later_images(self) -> dict[str, float]:
+        make_images(self.cluster.kubeconfig, *DEMO_LATER)
+        return {}
 
     def _status(self) -> dict[str, float]:
         self._triad("status")

@@ -17,6 +17,8 @@ from deploy.demo import on_demand
 from deploy.demo.applications import Application, Elasticsearch, Etcd, Prometheus
 from deploy.install.cluster import Cluster, manifests_of
 from deploy.install.waiting import State, eventually
+from deploy.local import packaged
+from deploy.local.images.prebuilt import DEBIAN_ETCD_IMAGE
 from deploy.local.images.programs import DEBIAN_PROMETHEUS
 
 MANIFESTS = Path(__file__).parent / "manifests"
@@ -103,10 +105,16 @@ class EtcdTour(Tour[Etcd]):
     """Its data is a range of keys."""
 
     application_type = Etcd
-    images = ("etcd-3.6.16",)
+    images: tuple[str, ...] = ("etcd-3.6.16",)
     kind_prefix = "Etcd"
     template_fields = ("size", "version", "storage", "resources")
     _keys = frozenset(f"tour/{number}" for number in range(RECORDS))
+
+    def use_prebuilt_image(self) -> str:
+        """Select the version that the local cluster need not compile, and return it."""
+        self.images = (DEBIAN_ETCD_IMAGE,)
+        self._manifest["spec"]["version"] = packaged.ETCD.version
+        return packaged.ETCD.version
 
     def write(self) -> None:
         """Put the keys."""
@@ -158,7 +166,7 @@ class PrometheusTour(Tour[Prometheus]):
         """Select the version that the local cluster need not compile, and return it."""
         self.images = (f"prometheus-{DEBIAN_PROMETHEUS}", "config-reloader")
         self._manifest["spec"]["version"] = f"v{DEBIAN_PROMETHEUS}"
-        return DEBIAN_PROMETHEUS
+        return f"v{DEBIAN_PROMETHEUS}"
 
     def write(self) -> None:
         """Wait for successful scrapes, and record their times."""

@@ -16,7 +16,7 @@ from typing import NamedTuple
 
 from . import conda, debian, settings, toolchains
 from .builds import Build
-from .shell import Trouble
+from .shell import Trouble, run
 
 OLDEST_PYTHON = (3, 11)
 OS_RELEASE = Path("/etc/os-release")
@@ -122,12 +122,14 @@ def disk_problems(*, building: bool) -> list[Problem]:
 def check_supported(*, node: bool, java: bool = False) -> None:
     """Raise Trouble on a machine that cannot run the control plane or, if asked for, the node and Java builds.
 
-    Then install the Debian packages that every cluster needs.
+    Then install the Debian packages that every cluster needs, and apt's package lists.
     """
     java_tools = (toolchains.MAVEN, toolchains.JDK) if java else ()
     problems = system_problems(needs_debian=node)
     _refuse(problems or [*root_problems(), *package_problems(PACKAGES), *download_problems(needed=java_tools)])
     debian.install(PACKAGES)
+    if system() == "debian" and not run(["apt-get", "indextargets"]).strip():
+        run(["apt-get", "update"], timeout=300)  # container images lack the lists, which name the mirror
 
 
 def check_disk(*, building: bool) -> None:

@@ -1,6 +1,7 @@
 """The default demo as a user runs it: all three applications are created, scaled, snapshotted and restored."""
 
 import json
+import os
 import re
 import subprocess
 import sys
@@ -8,6 +9,8 @@ import sys
 import pytest
 
 from deploy.install.kubeconfig import ROOT
+from deploy.local import containerd, settings
+from deploy.local.shell import run
 
 pytestmark = pytest.mark.timeout(3000)  # the demo builds its own programs and images
 
@@ -39,6 +42,18 @@ def test_life_cycle_keeps_the_data(output, application, restored_data):
     steps = re.findall(rf"^ +{application} +(\w+)", output.partition("Summary")[2], re.M)
     assert steps == ["ready", "scaled", "snapshotted", "recovered" if application == "etcd" else "restored"]
     assert re.search(restored_data, output)
+
+
+def test_first_cluster_needs_no_compiled_etcd_and_reports_its_time(output):
+    before, _, after = output.partition("The first cluster is ready, ")
+    assert "runs Debian's etcd" in before
+    assert re.match(r"\d+ s after the demo was started", after)
+
+
+def test_etcd_release_of_the_manual_is_loaded(output):
+    instance = settings.instance_of(os.environ["KUBECONFIG"])
+    images = run(["ctr", "--address", containerd.socket(instance), "--namespace", "k8s.io", "images", "list", "-q"])
+    assert "quay.io/coreos/etcd:v3.6.16" in images.split()
 
 
 def test_etcd_is_recovered_to_the_revision_before_the_accident(output):

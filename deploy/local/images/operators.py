@@ -7,6 +7,7 @@ After a code change, the image is rebuilt and imported in a second or two.
 from __future__ import annotations
 
 import hashlib
+import importlib.util
 import os
 import re
 import shutil
@@ -81,7 +82,7 @@ def python_version(layer: Layer) -> str:
 def _dependencies_layer(version: str) -> Layer:
     def entries(scratch: Path) -> Iterator[Entry]:
         folder = scratch / "lib"
-        command = [sys.executable, "-m", "pip", "install", "--quiet", "--no-compile", "--no-deps", "--require-hashes"]
+        command = [*_pip(scratch), "install", "--quiet", "--no-compile", "--no-deps", "--require-hashes"]
         if version != f"{sys.version_info.major}.{sys.version_info.minor}":
             command += ["--only-binary=:all:", f"--python-version={version}"]
         run([*command, "--target", folder, "--requirement", LOCK], timeout=1200)
@@ -90,6 +91,14 @@ def _dependencies_layer(version: str) -> Layer:
         yield from folder_entries(folder, LIBRARIES)
 
     return cached_layer("dependencies", (version, LOCK.read_text()), entries)
+
+
+def _pip(scratch: Path) -> list[str | Path]:
+    """Return the command that runs pip. Debian's Python has it only in a virtual environment."""
+    if importlib.util.find_spec("pip"):
+        return [sys.executable, "-m", "pip"]
+    run([sys.executable, "-m", "venv", scratch / "venv"])
+    return [scratch / "venv/bin/python", "-m", "pip"]
 
 
 def _code_layer(version: str) -> Layer:

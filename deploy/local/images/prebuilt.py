@@ -2,21 +2,36 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from pathlib import Path
 
 from .. import azurite as azurite_package
-from .. import debian, toolchains, tools
+from .. import debian, packaged, toolchains, tools
 from ..shell import Trouble, run
 from .base import account_entries, static_layer
 from .oci import Entry, Image, folder_entries
-from .programs import DEBIAN_PROMETHEUS, prometheus_entries, prometheus_image
+from .programs import DEBIAN_PROMETHEUS, etcd_entries, etcd_image, prometheus_entries, prometheus_image
 from .recipe import Recipe, cached_layer
 
 DEBIAN_RELEASE = "trixie"  # the Prometheus of bookworm lacks Kubernetes service discovery
 ELASTICSEARCH_EXPORTER = "quay.io/prometheuscommunity/elasticsearch-exporter:v1.5.0"
 AZURITE = "localhost/azurite:local"
 MINIO = "localhost/minio:local"
+DEBIAN_ETCD_IMAGE = f"etcd-{packaged.ETCD.version}"
+
+
+def etcd() -> Image:
+    """Build an image with Debian's etcd, which the control plane also runs, and this machine's C library."""
+    folder = packaged.ETCD.fetch()
+
+    def entries(_: Path) -> Iterator[Entry]:
+        yield from etcd_entries(folder)
+        linked = run(["ldd", *sorted(folder.iterdir())])
+        yield from (Entry(library, Path(library)) for library in re.findall(r"(/\S+) \(0x", linked))
+
+    layer = cached_layer(packaged.ETCD.name, (debian.package_version("libc6"),), entries)
+    return etcd_image(packaged.ETCD.version, layer)
 
 
 def prometheus() -> Image:
@@ -73,6 +88,7 @@ def elasticsearch_exporter() -> Image:
 
 
 RECIPES = (
+    Recipe(DEBIAN_ETCD_IMAGE, etcd),
     Recipe(f"prometheus-{DEBIAN_PROMETHEUS}", prometheus, seconds=30),
     Recipe("azurite", azurite, seconds=30),
     Recipe("minio", minio, seconds=10),

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from functools import partial
+from pathlib import Path
 
 from ..builds import (
     ALERTMANAGER_VERSION,
@@ -65,22 +65,28 @@ def network_policies() -> Image:
     return Image((NETWORK_POLICIES,), (layer,), entrypoint=("/enforcer",))
 
 
-def etcd(version: str) -> Callable[[], Image]:
-    """Return a recipe like the upstream image since 3.5: no shell, and a command but no entry point."""
+def etcd(version: str) -> Image:
+    """Build the image of an etcd release from source."""
+    build = BUILDS[f"etcd-{version}"]
+    return etcd_image(version, cached_layer(build.module, (build.output.name,), lambda _: etcd_entries(build.output)))
 
-    def make() -> Image:
-        binaries = {"etcd": "server", "etcdctl": "etcdctl", "etcdutl": "etcdutl"}
-        places = {f"usr/local/bin/{name}": program for name, program in binaries.items()}
-        folders = (Entry("var/etcd"), Entry("var/lib/etcd"))
-        return Image(
-            (f"quay.io/coreos/etcd:v{version}",),
-            (static_layer(), _programs(BUILDS[f"etcd-{version}"], places, folders)),
-            command=("/usr/local/bin/etcd",),
-            folder="/var/lib/etcd",
-            ports=("2379/tcp", "2380/tcp"),
-        )
 
-    return make
+def etcd_entries(folder: Path) -> tuple[Entry, ...]:
+    """Return the programs in this folder at their upstream paths, and the data directories."""
+    binaries = {"etcd": "server", "etcdctl": "etcdctl", "etcdutl": "etcdutl"}
+    programs = (Entry(f"usr/local/bin/{name}", folder / program) for name, program in binaries.items())
+    return (*programs, Entry("var/etcd"), Entry("var/lib/etcd"))
+
+
+def etcd_image(version: str, layer: Layer) -> Image:
+    """Return an image like the upstream one since 3.5: no shell, and a command but no entry point."""
+    return Image(
+        (f"quay.io/coreos/etcd:v{version}",),
+        (static_layer(), layer),
+        command=("/usr/local/bin/etcd",),
+        folder="/var/lib/etcd",
+        ports=("2379/tcp", "2380/tcp"),
+    )
 
 
 def prometheus(module: str, version: str) -> Image:
@@ -208,7 +214,7 @@ RECIPES = (
     Recipe("pause", pause, (BUILDS["pause"],)),
     Recipe("busybox", busybox),
     Recipe("coredns", coredns, (BUILDS["coredns"],)),
-    *(Recipe(f"etcd-{version}", etcd(version), (BUILDS[f"etcd-{version}"],)) for version in ETCD_VERSIONS),
+    *(Recipe(f"etcd-{version}", partial(etcd, version), (BUILDS[f"etcd-{version}"],)) for version in ETCD_VERSIONS),
     *(Recipe(name, partial(prometheus, name, version), (BUILDS[name],)) for name, version in PROMETHEUSES.items()),
     *(Recipe(name, partial(alertmanager, name, version), (BUILDS[name],)) for name, version in ALERTMANAGERS.items()),
     Recipe("thanos", thanos, (BUILDS["thanos"],)),

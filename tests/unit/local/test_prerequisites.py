@@ -89,7 +89,7 @@ def test_make_test_asks_for_nothing_that_is_cached(host):
     host.set_free_gigabytes(3)
     folders = [
         *(conda.bin_folder([package]) for package in programs.FROM_CONDA_FORGE),
-        *(settings.cache_folder() / "prebuilt" / each.name for each in programs.FROM_DEBIAN),
+        *(each.folder for each in programs.FROM_DEBIAN),
         *(builds.BUILDS[name].output for name in ("kubernetes", *programs.COMPILED)),
         toolchains.NODE.folder / "bin",
     ]

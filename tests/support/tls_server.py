@@ -20,7 +20,6 @@ def tls_server(
     pair: KeyPair | None,
     body: Any = None,
     client_ca: KeyPair | None = None,
-    address: tuple[str, int] = ("127.0.0.1", 0),
 ) -> Iterator[int]:
     """Yield the port. Without a pair it serves plain HTTP, and with `client_ca` it requires client certificates."""
     encoded = json.dumps(body).encode()
@@ -51,7 +50,7 @@ def tls_server(
         def log_message(self, *_: Any) -> None:
             """Log nothing."""
 
-    with ThreadingHTTPServer(address, Handler) as server:
+    with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
         if context is not None:
             server.socket = context.wrap_socket(server.socket, server_side=True, do_handshake_on_connect=False)
         server.handle_error = lambda *_: None  # type: ignore[method-assign]

@@ -117,7 +117,7 @@ format: venv ## Format the code and apply ruff's fixes
 	$(BIN)/ruff format .
 
 .PHONY: docs
-docs: venv ## Regenerate the pages under docs/reference, and the picture of `triad plan`
+docs: venv ## Regenerate the pages under docs/reference
 	$(BIN)/python -m tests.reference
 
 .PHONY: site
@@ -247,6 +247,13 @@ endef
 .PHONY: smoke
 smoke: venv ## Test the default demo on a new local cluster
 	@$(call on_fresh_cluster,none,tests/smoke)
+
+.PHONY: readme-test picture
+readme-test: venv ## Run the README's manifest and check its picture, on a new local cluster
+	@$(call on_fresh_cluster,operators etcd-3.6.16 versitygw,tests/readme)
+
+picture: ## Take the README's picture of `triad plan` on a new local cluster
+	@WRITE_PICTURE=1 $(MAKE) --no-print-directory readme-test
 
 .PHONY: production-test
 production-test: export PROFILE = production

@@ -1,6 +1,6 @@
-"""Write the reference pages, the code blocks of docs/sdk and the picture of `triad plan`."""
+"""Write the reference pages and the code blocks of docs/sdk."""
 
-from tests.reference import plan_picture, snippets
+from tests.reference import snippets
 from tests.reference.operators import ROOT
 from tests.reference.pages import PAGES, render
 
@@ -9,4 +9,3 @@ if __name__ == "__main__":
         (ROOT / "docs/reference" / name).write_text(render(name), encoding="utf-8")
     for page in snippets.PAGES:
         page.write_text(snippets.render(page), encoding="utf-8")
-    plan_picture.PICTURE.write_text(plan_picture.render(), encoding="utf-8")

@@ -92,6 +92,7 @@ CI = (
         timeout_seconds=COLD_TIMEOUT_SECONDS,
     ),
     Stage("smoke", "make smoke", ("tests/smoke",), timeout_seconds=COLD_TIMEOUT_SECONDS),
+    Stage("readme", "make readme-test", ("tests/readme",)),
     replace(_simulations("simulations", 500, "etcd", "es"), background=True),
 )
 

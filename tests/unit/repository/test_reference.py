@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.reference import plan_picture, reasons, snippets
+from tests.reference import reasons, snippets
 from tests.reference.operators import OPERATORS, ROOT, all_resources, element, fields, resources
 from tests.reference.pages import PAGES, render
 
@@ -24,12 +24,6 @@ def test_code_blocks_of_the_sdk_come_from_tested_files(page: Path) -> None:
     text = page.read_text(encoding="utf-8")
     assert text == snippets.render(page), "Run `make docs`."
     assert "```python" not in snippets.BLOCK.sub("", text)
-
-
-def test_picture_of_the_plan_is_up_to_date() -> None:
-    picture = plan_picture.render()
-    assert "3 pods restarted, 2 pods added" in picture
-    assert plan_picture.PICTURE.read_text(encoding="utf-8") == picture, "Run `make docs`."
 
 
 @pytest.mark.parametrize("package", OPERATORS.values())

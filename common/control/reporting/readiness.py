@@ -72,6 +72,11 @@ def _of_cluster(resource: CustomResource, rules: Readiness, conditions: _Conditi
             return _not_ready({"reason": "Paused", "message": message}, RECONCILING)
         if _find(conditions, HIBERNATED, "True") or _find(conditions, STANDBY, "True"):
             fault = _find(conditions, "Degraded", "True")  # it is unavailable on purpose
+        if fault is None and (reason := _unfinished_prerequisite(resource, rules)):
+            fault = {
+                "reason": reason,
+                "message": "spec.paused is set before the recovery is complete. Unset it to continue.",
+            }
         return _not_ready(fault) if fault else [Condition(READY, "True", "Paused", "spec.paused is set")]
     if (stalled := _stalled(rules, conditions)) is not None:
         return _not_ready(stalled, STALLED)
@@ -94,13 +99,19 @@ def _of_cluster(resource: CustomResource, rules: Readiness, conditions: _Conditi
     return _not_ready(cause, RECONCILING) if applying else _not_ready(cause)
 
 
+def _unfinished_prerequisite(resource: CustomResource, rules: Readiness) -> str:
+    """Return the prerequisite that the stored Ready condition waits for, or an empty string."""
+    reason = str(resource.condition(READY).get("reason", ""))
+    return reason if reason in rules.prerequisites else ""
+
+
 def _prerequisite(resource: CustomResource, rules: Readiness, plan: Plan) -> Mapping[str, str] | None:
     """Return the routine work that a cluster must finish before it becomes Ready again."""
     previous = resource.condition(READY)
     if previous.get("status") == "True":
         return None
     if not plan.conditions:  # nothing was observed
-        return previous if previous.get("reason") in rules.prerequisites else None
+        return previous if _unfinished_prerequisite(resource, rules) else None
     pending = next((reason for reason in plan.reasons if reason.code in rules.prerequisites), None)
     return None if pending is None else {"reason": pending.code, "message": pending.message}
 

@@ -64,6 +64,14 @@ def test_a_recovered_cluster_is_not_ready_until_its_users_match_the_spec(codes):
     assert recovered.reported(working_on("TidyingUp")).verdict == "True Settled"
 
 
+def test_a_pause_does_not_make_a_recovered_cluster_ready_before_its_users_match():
+    recovered = READY.seeing(etcd.cluster(down="abc")).reported(working_on("Authenticating"))
+    available, _, healthy = DEFRAGMENTING.conditions
+    paused = Plan(conditions=(available, Condition("Progressing", "False", "Paused"), healthy))
+    assert READY.edited(paused=True).reported(paused).verdict == "True Paused"
+    assert recovered.edited(paused=True).reported(paused).reported(paused).verdict == "False Authenticating"
+
+
 def test_a_change_of_a_user_or_password_keeps_a_cluster_ready():
     assert READY.reported(working_on("Authenticating")).verdict == "True Settled"
 

@@ -24,8 +24,8 @@
     SnapshotsSucceed: Whether the scheduled snapshots work. Only resources with a schedule have it.
     CopiesSucceed: Whether the [scheduled copies](../cli/verify-copy-download.md#copy-on-a-schedule) work. Only resources
       with a copy have it.
-    DrillFailed: For etcd and Elasticsearch, `True` when the last restore drill failed. Only clusters with a drill have
-      it.
+    DrillFailed: Set to `True` when the last restore drill of any schedule or shard failed. Only resources with a drill
+      have it.
     EarlierBackupsIgnored: Set to `True` when a new cluster started empty although the data of an earlier one exists. It
       is `Unknown` until the destinations of its schedules have been read.
     MaintenancePending: Set to `True` while work waits for a [maintenance window](../maintenance-windows.md). The message

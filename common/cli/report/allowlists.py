@@ -36,7 +36,7 @@ ANNOTATIONS = re.compile(
     r"triad\.dev/(allow-full-access|assigned-uids|default-memory|drained|es-tls|inherited|inventory"
     r"|etcd-(default-quota|image|learner-guard|release|tls|trust|version)"
     r"|disruption-budget|hibernated(-replicas)?|maintenance-(until|windows)|rebalancing|storage-max-size"
-    r"|(data|settled)-release|static-volume-moves"
+    r"|(data|settled)-release|pending-move|static-volume-moves"
     r"|created-for-volume|es-volume-move|ignore-promotion|moved-from|move|rebalanced|volume-moves"
     r"|not-(after|before)|original-image|partition-before-pause|pod-defaults|restart[a-z-]*|retained|rotation|run"
     r"|running-versions|promote-at-revision|skip-rules|skip-safety-snapshot|trust-revision|version|when-scaled-down)"

@@ -226,7 +226,10 @@ def _job_steps(observed: Observation, gate: Gate, release: Release) -> tuple[Ste
 
 
 def apply_objects(observed: Observation, release: Release) -> tuple[Step, ...]:
-    """Return the steps that apply every object. The ConfigMap precedes all pods, as it lists the initial masters."""
+    """Return the steps that apply every object.
+
+    The ConfigMap precedes all pods, as it lists the initial masters, and the Services, which open once it does not.
+    """
     new = not observed.workloads and not observed.pods
     why = "Creating the cluster" if new else "Applying the spec"
     independent = (*storage_classes(observed), *services(observed), *disruption_budgets(observed))

@@ -15,6 +15,7 @@ from es_operator.objects.settings import bootstrap_settings, node_settings, rend
 from es_operator.objects.workloads import group_release, image_for_version, pod_defaults
 from es_operator.observation import state
 from es_operator.observation.cluster import Observation
+from es_operator.observation.first_start import awaits_uuid
 from es_operator.observation.initial_restore import initial_restore
 from es_operator.observation.master_handover import with_retained_master_role
 from es_operator.observation.upgrade import Release
@@ -49,6 +50,8 @@ def config_map(
         data[state.SUSPENDED_KEY] = "true"
     if bootstrap.restart:
         data[state.RESTART_KEY] = bootstrap.restart
+    if awaits_uuid(observed):
+        data[state.AWAITS_UUID_KEY] = "true"
     data[state.UUID_KEY] = observed.cluster_uuid
     if observed.current_uuid != observed.cluster_uuid:
         data[state.CURRENT_UUID_KEY] = observed.current_uuid

@@ -11,6 +11,7 @@ from es_operator.api.takeover import ExtraService
 from es_operator.objects.metadata import TEMPLATES, metadata, selector
 from es_operator.objects.names import CLOSED_LABEL, GROUP_LABEL, MASTER_LABEL, SERVING_LABEL, cluster_labels
 from es_operator.observation.cluster import Observation
+from es_operator.observation.first_start import awaits_uuid
 from es_operator.observation.initial_restore import is_closed
 
 
@@ -112,11 +113,15 @@ def _http_selector(observed: Observation) -> dict[str, str]:
         coordinating = {g.name for g in layout.groups if g.count and not g.node_set.roles}
         data = {g.name for g in layout.groups if g.node_set.data}
         clients = bool(coordinating) and (not ready & data or bool(ready & coordinating))
-        return {"component": layout.user_labels["component"], "role": "client" if clients else "data"}
+        role = "client" if clients else "data"
+        return {"component": layout.user_labels["component"], "role": role, **_closing_labels(observed)}
     return _client_selector(observed, {SERVING_LABEL: "true"})
 
 
 def _client_selector(observed: Observation, labels: dict[str, str]) -> dict[str, str]:
-    """Select no pod before the initial restore is done. A write would create an index that fails the restore."""
-    closed = {CLOSED_LABEL: "true"} if is_closed(observed) else {}
-    return selector(observed, **labels, **closed)
+    return selector(observed, **labels, **_closing_labels(observed))
+
+
+def _closing_labels(observed: Observation) -> dict[str, str]:
+    """Select no pod while a write could be lost with the first cluster, or create an index that fails the restore."""
+    return {CLOSED_LABEL: "true"} if awaits_uuid(observed) or is_closed(observed) else {}

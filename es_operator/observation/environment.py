@@ -39,6 +39,8 @@ class Environment(Struct, frozen=True, kw_only=True):
     """A StatefulSet through which the legacy operator still runs this cluster."""
     has_retained_volumes: bool = False
     """Whether PVCs were retained from an earlier cluster with the same name."""
+    service_closed: bool = False
+    """Whether the existing client Service has the selector that matches no pod."""
     has_kibana_keys: bool = False
     eck_pvcs: tuple[str, ...] = ()
     """The PVCs of an ECK cluster with the same name. Read only while the cluster forms, or reports them."""

@@ -18,6 +18,7 @@ TLS_ANNOTATION = es_keys.TLS
 KEYSTORE_ANNOTATION = es_keys.KEYSTORE
 INITIAL_MASTERS_KEY = "initial-master-nodes"
 UUID_KEY = "cluster-uuid"
+AWAITS_UUID_KEY = "awaits-uuid"
 VERSION_KEY = "version"
 IMAGE_KEY = "image"
 ABANDONED_MASTERS_KEY = "given-up-masters"
@@ -164,6 +165,8 @@ class ClusterRecord(Struct, frozen=True):
     """Set only if the nodes have formed another cluster since, as after `elasticsearch-node unsafe-bootstrap`."""
     node_labels: str | None = None
     """The table from which pods take their node attributes, if any does."""
+    awaits_uuid: bool = False
+    """Whether the cluster is new, and stays closed to clients until its UUID is recorded."""
 
 
 def decode_kept_settings(data: Mapping[str, str]) -> dict[str, KeptSettings]:

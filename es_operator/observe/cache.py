@@ -139,6 +139,7 @@ def _parse_record(found: kube.RawObject | None) -> state.ClusterRecord | None:
         initial_masters=tuple(filter(None, data.get(state.INITIAL_MASTERS_KEY, "").split(","))),
         given_up=tuple(filter(None, data.get(state.ABANDONED_MASTERS_KEY, "").split(","))),
         cluster_uuid=data.get(state.UUID_KEY, ""),
+        awaits_uuid=state.AWAITS_UUID_KEY in data,
         current_uuid=data.get(state.CURRENT_UUID_KEY, ""),
         version=parse_version(data.get(state.VERSION_KEY, "")),
         image=data.get(state.IMAGE_KEY, ""),
@@ -234,11 +235,19 @@ def _observe_environment(
         storage_classes=None if classes.unknown else frozenset(c.metadata.name for c in classes),
         missing_secrets=tuple(s for s in pod_secrets(hub) if secrets.get(key.namespace, s) is None),
         previous_objects=_previous_cluster_objects(key, resource, layout, world),
+        service_closed=_is_service_closed(key, layout, world),
         has_kibana_keys=secrets.get(key.namespace, layout.secrets.kibana_keys) is not None,
         has_retained_volumes=any(
             c.metadata.creation_timestamp < resource.metadata.creation_timestamp for c in world.owned(key, kinds.PVC)
         ),
     )
+
+
+def _is_service_closed(key: Key, layout: Layout, world: World) -> bool:
+    service = world.store(kinds.SERVICE).get(key.namespace, layout.http_service)
+    if service is None or not isinstance(service.spec, msgspec.Raw):
+        return False
+    return names.CLOSED_LABEL in (msgspec.json.decode(service.spec).get("selector") or {})
 
 
 def cluster_keys(world: World) -> Iterator[Key]:

@@ -41,6 +41,7 @@ from es_operator.rules.takeover_verdict import takeover_stop
 from es_operator.rules.tls import handshake_failure
 
 UNKNOWN = "unknown"
+SERVICE_CLOSED = "ServiceClosed"
 MAX_PENDING_NODES = 50  # otherwise a large rolling restart would rewrite a long list at every step
 _EXPECTED_REASONS = frozenset({
     "Draining", "WaitingForPodToGo", "RestartUnderWay", "Forming", "WaitingForPods", "NodesStart", "PasswordSpreads",
@@ -220,6 +221,9 @@ def _available(observed: Observation) -> Condition:
         return Condition("Available", "Unknown", "NotLetIn", "The nodes respond but reject the operator's password")
     if health != UNKNOWN and is_closed(observed) and (restore := awaited_restore(observed)) is not None:
         return Condition("Available", "False", restore.code, restore.message)
+    if health != UNKNOWN and observed.environment.service_closed:
+        message = f"Service {observed.layout.http_service} is closed to clients until the operator has updated it"
+        return Condition("Available", "False", SERVICE_CLOSED, message)
     if health in ("green", "yellow"):
         return Condition("Available", "True", "Answering", "Every shard has a started copy")
     if (full := volume_full(observed)) is not None:
@@ -250,7 +254,7 @@ def _degraded(observed: Observation, plan: Plan) -> Condition:
     if first is not None and observed.cluster_uuid:
         return Condition("Degraded", "True", first.code, first.message)
     available = _available(observed)
-    if available.status == "False" and available.reason != RESTORING and observed.cluster_uuid:
+    if available.status == "False" and available.reason not in (RESTORING, SERVICE_CLOSED) and observed.cluster_uuid:
         return Condition("Degraded", "True", available.reason, available.message)
     if (down := _nodes_down(observed)) is not None:
         return Condition("Degraded", "True", down.code, down.message)

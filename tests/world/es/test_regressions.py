@@ -62,6 +62,50 @@ def test_bootstrap_is_recorded_if_the_quorum_is_lost_before_it_is_observed(seed:
     asyncio.run(case())
 
 
+@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.parametrize("lost", [2, 3])
+async def test_no_write_is_lost_if_a_second_cluster_forms_while_the_operator_is_down(seed: int, lost: int) -> None:
+    world = EsWorld(seed)
+    world.edit_spec(version="8.19.4", nodeSets=[MASTERS, DATA])
+    with world.connected():
+        await world.reconcile()
+        while len(world.es.members) < 6:
+            world.pass_time(2.0)
+        first = world.es.uuid
+        world.create_index(replicas=1)
+        for ordinal in range(lost):
+            destroy(world, world.api.get(PVC, f"data-{NAME}-es-m-{ordinal}"))
+        for _ in range(60):
+            world.pass_time(2.0)
+        assert world.es.uuid != first
+        assert not world.es.shards
+        await converge(ES, world)
+        world.create_index(replicas=1)
+        assert world.es.shards
+
+
+@pytest.mark.parametrize("write", range(4))
+async def test_service_opens_after_the_initial_masters_are_removed(write: int) -> None:
+    """The operator is killed after each write in turn, and comes back to a paused cluster."""
+    world = EsWorld(write)
+    world.edit_spec(version="8.19.4", nodeSets=[MASTERS, DATA])
+    with world.connected():
+        await world.reconcile()
+        for _ in range(60):
+            world.pass_time(2.0)
+        world.gate.killed_in = write
+        await world.reconcile()
+        assert world.formed or not world.checker.has_served
+        world.gate.killed_in = None
+        world.edit_spec(paused=True)
+        await run_reconciles(world, 20)
+        assert (world.conditions["Available"]["status"] == "True") == world.checker.has_served
+        world.edit_spec(paused=False)
+        await converge(ES, world)
+    assert world.checker.has_served
+    assert world.conditions["Available"]["status"] == "True"
+
+
 async def unreachable_masters(seed: int, count: int = 3) -> EsWorld:
     """Return a new cluster whose pods have been created, but will not be reachable for the operator."""
     world = EsWorld(seed)

@@ -129,6 +129,7 @@ class Elasticsearch:
                 self.trace.log("{} form the cluster {}", [n.name for n in first], uuid)
                 self.forms(uuid)
                 self.uuid = uuid
+                self.members = {}  # the nodes of an earlier cluster never join this one
                 self.votes = frozenset(n.id for n in first)
                 for one in first:
                     one.disk.uuid = uuid

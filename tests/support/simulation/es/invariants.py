@@ -9,12 +9,14 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+import msgspec
+
 from common.kube.objects import HIBERNATED_REPLICAS, PersistentVolumeClaim, Pod
 from common.kube.quantity import to_bytes
-from common.kube.resource import POD, PVC, STATEFUL_SET, Resource
+from common.kube.resource import POD, PVC, SERVICE, STATEFUL_SET, Resource
 from es_operator.api import v1
 from es_operator.api.versions import Version
-from es_operator.objects.names import DRAINED_ANNOTATION
+from es_operator.objects.names import CLOSED_LABEL, DRAINED_ANNOTATION
 from tests.support.simulation import invariants
 from tests.support.simulation.api import Api
 from tests.support.simulation.cluster import NAME, Kubernetes
@@ -44,6 +46,12 @@ class EsChecker(invariants.InvariantChecker):
 
     # The actual state.
 
+    @property
+    def has_served(self) -> bool:
+        """Whether the client Service has ever selected the nodes."""
+        versions = (found for name, found, _ in self._api.events.get(SERVICE, []) if name == f"{NAME}-es" and found)
+        return any(CLOSED_LABEL not in msgspec.json.decode(service.spec)["selector"] for service in versions)
+
     def kept(self, without: str = "") -> set[str]:
         """Return the IDs of the nodes whose volumes exist and will remain, not counting the volume `without` (UID)."""
         going = {without} | {
@@ -69,8 +77,8 @@ class EsChecker(invariants.InvariantChecker):
     # Events in Elasticsearch.
 
     def forms(self, uuid: str) -> None:
-        """Check that a cluster forms only once."""
-        if self._es.uuid:
+        """Check that no cluster takes the place of one that clients could write to."""
+        if self._es.uuid and self.has_served:
             raise InvariantViolation(f"a second cluster was formed in addition to {self._es.uuid}")
 
     def starts(self, name: str, version: Version) -> None:

@@ -43,6 +43,8 @@ def divergence(world: EsWorld) -> str:
         return "a PVC is terminating, or an import is not finished"
     if not world.formed:
         return "the cluster UUID is not recorded"
+    if not world.checker.has_served:
+        return "the client Service has never been open"
     return _shard_divergence(world) or _version_divergence(world) or _volume_divergence(world)
 
 

@@ -7,6 +7,7 @@ import re
 from common.kube.resource import POD, PVC
 from tests.support.simulation.cluster import NAME
 from tests.support.simulation.es.world import EsWorld
+from tests.support.simulation.faults import destroy
 
 
 def follow_status(world: EsWorld) -> None:
@@ -25,6 +26,7 @@ def follow_status(world: EsWorld) -> None:
             if pvc.metadata.deletion_timestamp and pod is not None and name in world.conditions["AtRisk"]["message"]:
                 world.trace.log("** {} is deleted to release its PVC, as the status advises", pod.metadata.name)
                 world.kubernetes.end(pod)
+    _empty_nodes_of_another_cluster(world, messages.get("NodesMissing", ""))
     if "SettingRefused" in messages and world.spec.get("config"):
         world.trace.log("** spec.config is emptied, as the status advises")
         world.edit_spec(config={})
@@ -40,3 +42,12 @@ def follow_status(world: EsWorld) -> None:
     if found := re.search(r"Set the version to (\S+) to continue", messages.get("DowngradeRefused", "")):
         world.trace.log("** spec.version: {}, as the status advises", found[1])
         world.edit_spec(version=found[1])
+
+
+def _empty_nodes_of_another_cluster(world: EsWorld, message: str) -> None:
+    """Follow "A node of a new cluster does not join" in docs/elasticsearch/failure-modes.md."""
+    for node in list(world.es.running.values()):
+        pvc = world.api.get(PVC, f"data-{node.name}")
+        if node.name in message and node.disk.uuid not in ("", world.es.uuid) and pvc is not None:
+            world.trace.log("** {} belongs to another cluster, and is deleted with its PVC", node.name)
+            destroy(world, pvc)

@@ -99,16 +99,8 @@ class EsWorld(World[EsChecker]):
                 node.ip = pod.status.pod_ip if pod is not None and pod.metadata.uid == node.uid else ""
 
     def may_lose(self, volume: str) -> bool:
-        """Whether every shard keeps a copy and the masters keep the cluster state.
-
-        Until the UUID is recorded, empty volumes can form a second cluster (docs/limits.md), so only one may be empty.
-        """
-        volumes = self.kubernetes.volumes
-        if volumes[volume].data is None:
-            return True
-        others_have_joined = all(v.data is not None and v.data.uuid for v in volumes.values())
-        complete = len(volumes) >= sum(s["count"] for s in self.spec["nodeSets"]) and others_have_joined
-        return (self.formed or complete) and self.checker.intact(without=volume)
+        """Whether every shard keeps a copy and the masters keep the cluster state."""
+        return self.kubernetes.volumes[volume].data is None or self.checker.intact(without=volume)
 
     # Clients.
 
@@ -119,8 +111,8 @@ class EsWorld(World[EsChecker]):
                 self.es.write(shard)
 
     def create_index(self, replicas: int) -> None:
-        """Create an index with one shard."""
-        if self.es.master is not None:
+        """Create an index with one shard, if clients can reach the cluster."""
+        if self.es.master is not None and self.checker.has_served:
             self.indices += 1
             self.es.shards.append(Shard(f"index-{self.indices}", 0, replicas, min(self._versions())))
 

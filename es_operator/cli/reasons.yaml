@@ -44,6 +44,8 @@
     RoleIncomplete: A node set has the role `voting_only` without `master`. | Add the role `master`.
     DataRoleStays: Nodes that have held data would not start without the role `data` or `master`. | Revert the roles,
       add a new node set, then remove the old one.
+    MasterRoleStays: The edit removes the role `master` before Elasticsearch 7.0, or from more than eight nodes at once. |
+      Revert the roles, add a new node set, then remove the old one.
     NodesHibernated: The edit removes a hibernated node set or its data role, which needs a drain. | Revert the edit,
       resume the cluster, then repeat it.
     NamesCollide: Two node sets or zones result in the same name. | Rename one of them.

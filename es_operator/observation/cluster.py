@@ -103,6 +103,8 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True, metaclass=Rename
     reported_operations: frozenset[OperationType] = frozenset()
     """The types of the operations that were running."""
     restore_report: RestoreReport = RestoreReport()
+    master_sets_before_edit: frozenset[str] = frozenset()
+    """The node sets with the master role in the last accepted spec; empty unless an edit is about to replace it."""
 
     def workload(self, name: str) -> Workload | None:
         """The existing workload of this name."""

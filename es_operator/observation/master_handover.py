@@ -25,6 +25,17 @@ def voting_former_masters(observed: Observation) -> list[str]:
     return sorted(node.name for node in masters if cluster.votes.may_vote(node.name, node.node_id))
 
 
+def nodes_losing_master_role(observed: Observation, group: NodeGroup) -> set[str]:
+    """Return the group's nodes that have the role or would start with it, if the spec has removed it."""
+    if group.node_set.master:
+        return set()
+    losing = {pod.name for pod in observed.pods if pod.group == group.name and pod.master}
+    existing = observed.workload_for(group)
+    if existing is not None and existing.master:
+        losing.update(name for name in group.nodes if observed.pod(name) is None)
+    return losing
+
+
 def with_retained_master_role(observed: Observation, group: NodeGroup) -> NodeGroup:
     """Return the group as its pod template needs it, which has the master role for as long as its nodes may vote.
 

@@ -10,6 +10,7 @@ from msgspec.structs import replace
 from common.control.condition import epoch
 from common.control.operator import oldest_resource, resource_keys
 from common.control.reporting.operation_status import reported_running
+from common.control.spec.accepted_spec import spec_before_edit
 from common.kube import objects as kube
 from common.kube import resource as kinds
 from common.operations.observe import observe_operations
@@ -111,7 +112,14 @@ def observe_cached(key: Key, resource: CustomResource, world: World) -> Observat
         operations=observe_operations(resource, world.owned(key, kinds.STATEFUL_SET), world),
         edited=resource.submitted is None
         and 0 < (resource.status.get("observedGeneration") or 0) < resource.metadata.generation,
+        master_sets_before_edit=_master_sets_before_edit(resource),
     )
+
+
+def _master_sets_before_edit(resource: CustomResource) -> frozenset[str]:
+    """The roles of a legacy resource are fixed."""
+    before: ElasticsearchClusterSpec | None = spec_before_edit(resource) if resource.kind is v1.KIND else None
+    return frozenset() if before is None else frozenset(s.name for s in before.node_sets if s.master)
 
 
 def _auxiliary_objects(

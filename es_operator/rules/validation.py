@@ -17,6 +17,7 @@ from es_operator.api.versions import OLDEST_ELASTICSEARCH, OLDEST_OPENSEARCH, Ve
 from es_operator.objects.names import duplicate_group_name, settings_file
 from es_operator.objects.settings import cluster_security_settings, is_reserved_setting, uniform_settings
 from es_operator.observation.cluster import Observation
+from es_operator.observation.master_handover import MAX_HANDOVER_EXCLUSIONS, nodes_losing_master_role
 from es_operator.observation.settings import flatten_settings
 from es_operator.rules.move_records import START_MOVE_ADVICE, desired_move
 from es_operator.rules.node_attributes import check_node_attributes
@@ -111,6 +112,27 @@ def check_data_role_removal(observed: Observation) -> None:
                 f"{group.node_set.name}: nodes that have held data cannot start without the data or master role. "
                 "Revert the roles, add a node set with the new roles, and then remove this one.",
             )
+
+
+def check_master_role_removal(observed: Observation) -> None:
+    """Reject an edit that takes the master role from nodes whose votes cannot all be handed over first.
+
+    If most of them restarted before their turn, no master could be elected. An edit that was accepted earlier goes on.
+    """
+    losing = {group.name: nodes_losing_master_role(observed, group) for group in observed.layout.groups}
+    edited = (g for g in observed.layout.groups if g.node_set.name in observed.master_sets_before_edit)
+    name = next((group.node_set.name for group in edited if losing[group.name]), None)
+    if name is None or not observed.cluster_uuid:
+        return
+    staying = {node for nodes in losing.values() for node in nodes}.difference(observed.leaving)
+    if not observed.has_voting_configuration:
+        problem = "before Elasticsearch 7.0, nodes cannot give up the master role safely"
+    elif len(staying) > MAX_HANDOVER_EXCLUSIONS:
+        problem = f"{len(staying)} nodes would lose the master role, but only {MAX_HANDOVER_EXCLUSIONS} can at once"
+    else:
+        return
+    remedy = "Revert the roles, add a node set with the new roles, and then remove this one."
+    raise Refused("MasterRoleStays", f"{name}: {problem}. {remedy}", field="spec.nodeSets")
 
 
 def check_hibernated_nodes(observed: Observation) -> None:
@@ -284,6 +306,7 @@ CHECKS: tuple[Callable[[Observation], None], ...] = (
     check_secrets_exist,
     check_storage_size,
     check_data_role_removal,
+    check_master_role_removal,
     check_hibernated_nodes,
     *SECURITY_CHECKS,
     check_security_plugin,

@@ -39,3 +39,17 @@ async def test_each_former_master_restarts_once_as_forecast(move):
     world = await converged(0, *before)
     predicted = await carried_out(world, lambda: world.edit_spec(nodeSets=after))
     assert sorted(r.pod for r in predicted.restarts if "-old-" in r.pod) == [f"{NAME}-es-old-{i}" for i in range(3)]
+
+
+async def test_role_stays_on_more_nodes_than_can_be_excluded_from_voting():
+    world = await converged(0, node_set("old", 9))
+    world.submit({"nodeSets": [node_set("old", 9, "data"), MASTERS]})
+    with world.connected():
+        await run_reconciles(world, 30)
+        assert world.conditions["Accepted"]["reason"] == "MasterRoleStays"
+        for pod in list(world.api.of(POD).values()):
+            world.kubernetes.end(pod)
+        await converge(ES, world)
+
+        world.edit_spec(nodeSets=[node_set("new", 3, "data"), MASTERS])  # the remedy
+        await converge(ES, world)

@@ -1,7 +1,9 @@
 """A node set keeps the master role until its nodes have no vote."""
 
+import pytest
 from msgspec.structs import replace
 
+from es_operator.analyze import analyze
 from es_operator.observation.calls import ClearVotingExclusions, ExcludeFromVoting
 from es_operator.observation.elasticsearch import VotingConfiguration
 from es_operator.rules.scaling import desired_workloads
@@ -51,3 +53,68 @@ def test_large_node_set_stays_within_the_limit_of_exclusions():
 
 def test_role_is_not_kept_without_a_voting_configuration():
     assert not has_role(demoted(version="6.8.23"))
+
+
+def rejection(before, after, version="8.19.0", accepted=None, **changes):
+    """Return why an edit of the node sets is refused. The cluster still runs `before`, even if `accepted` follows."""
+    observed = running(spec_of(MASTERS, *before, version=version))
+    masters = {group.name for group in observed.layout.groups if group.node_set.master}
+    edited = replaced(
+        asks_for(observed, spec_of(MASTERS, *after, version=version)),
+        workloads=tuple(replace(w, master=w.name in masters) for w in observed.workloads),
+        pods=tuple(replace(p, master=p.group in masters) for p in observed.pods),
+        master_sets_before_edit=frozenset(s["name"] for s in accepted or before if "master" in s["roles"]),
+    )
+    plan = analyze(replaced(edited, **changes))
+    return plan.reasons[0].code if plan.refused else None
+
+
+def voters(count, name="a"):
+    return node_set(name, count, roles=["master", "data"])
+
+
+def data(count, name="a"):
+    return node_set(name, count, roles=["data"])
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "version"),
+    [
+        ([voters(9)], [data(9)], "8.19.0"),
+        ([voters(8)], [data(9)], "8.19.0"),
+        ([voters(5), voters(4, "b")], [data(5), data(4, "b")], "8.19.0"),
+        ([voters(2)], [data(2)], "6.8.23"),
+        ([voters(2), data(2, "b")], [data(0), data(2, "b")], "6.8.23"),
+    ],
+)
+def test_removal_that_cannot_be_protected_is_refused_unless_it_was_accepted_earlier(before, after, version):
+    assert rejection(before, after, version) == "MasterRoleStays"
+    assert rejection(before, after, version, accepted=after) is None
+    assert rejection(before, after, version, master_sets_before_edit=frozenset()) is None
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "version"),
+    [
+        ([voters(8)], [data(8)], "8.19.0"),
+        ([voters(9)], [data(8)], "8.19.0"),
+        ([voters(9)], [data(9, "b")], "8.19.0"),
+        ([voters(2)], [data(2, "b")], "6.8.23"),
+        ([data(2)], [voters(2)], "6.8.23"),
+    ],
+)
+def test_other_edits_of_the_masters_are_accepted(before, after, version):
+    assert rejection(before, after, version) is None
+
+
+def test_nodes_of_an_unfinished_handover_count_towards_the_limit():
+    before = [voters(5), voters(4, "b")]
+    assert rejection(before, [data(5), data(4, "b")], accepted=[data(5), voters(4, "b")]) == "MasterRoleStays"
+
+
+def test_removal_is_refused_without_pods():
+    assert rejection([voters(9)], [data(9)], pods=(), cluster=None) == "MasterRoleStays"
+
+
+def test_role_that_no_node_has_got_yet_can_be_reverted():
+    assert rejection([data(9)], [data(9)], "6.8.23", accepted=[voters(9)]) is None

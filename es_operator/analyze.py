@@ -72,6 +72,7 @@ INDEPENDENT_RULES = (
     auth.load_users,
     move_progress.report_move,
     user_revocation.invalidate_credentials,
+    storage.expand_replaced_volumes,
 )
 """Rules that neither wait for nor block any other. Their steps come last, so that a volume expansion that a quota keeps
 rejecting cannot prevent a node from being replaced.

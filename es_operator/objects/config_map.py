@@ -12,6 +12,7 @@ from es_operator.objects.metadata import metadata
 from es_operator.objects.names import settings_file
 from es_operator.objects.node_attributes import label_table
 from es_operator.objects.settings import bootstrap_settings, node_settings, render_settings, settings_hash
+from es_operator.objects.storage import reached_volume_bytes
 from es_operator.objects.workloads import group_release, image_for_version, pod_defaults
 from es_operator.observation import state
 from es_operator.observation.cluster import Observation
@@ -42,6 +43,7 @@ def config_map(
     data |= label_table(observed, data.values())
     if kept_by_group:
         data[state.KEPT_SETTINGS_KEY] = msgspec.json.encode(kept_by_group).decode()
+    data |= state.encode_grown_volumes(reached_volume_bytes(observed))
     if initial_masters:
         data[state.INITIAL_MASTERS_KEY] = ",".join(initial_masters)
     if abandoned_masters:

@@ -112,6 +112,25 @@ def grown_volumes(observed: Observation) -> dict[str, int]:
     return sizes
 
 
+def reached_volume_bytes(observed: Observation) -> dict[str, int]:
+    """Return the size that each node's volume or an earlier one has grown to, up to `maxSize`.
+
+    A move forgets the sizes, because it gives every node the volume of the spec.
+    """
+    recorded = observed.record.grown_volumes if observed.record is not None else {}
+    current = {pvc.node: min(pvc.requested, pvc.capacity) for pvc in observed.claims}
+    sizes: dict[str, int] = {}
+    for group in observed.layout.groups:
+        if group.node_set.storage.max_size is None or group.name in observed.moves:
+            continue
+        limit = to_bytes(group.node_set.storage.max_size)
+        for node in group.nodes:
+            reached = min(max(recorded.get(node, 0), current.get(node, 0)), limit)
+            if reached > volume_bytes(group):
+                sizes[node] = reached
+    return sizes
+
+
 def new_volume_size(observed: Observation, group: NodeGroup) -> str | int:
     """Return the size in a new claim template. A recovery gets volumes as large as the lost ones had grown."""
     storage = group.node_set.storage

@@ -24,6 +24,7 @@ IMAGE_KEY = "image"
 ABANDONED_MASTERS_KEY = "given-up-masters"
 TAKEOVER_KEY = "takeover"
 KEPT_SETTINGS_KEY = "kept-settings"
+GROWN_VOLUMES_KEY = "grown-volumes"
 SUSPENDED_KEY = "bootstrap-suspended"
 RESTART_KEY = "bootstrap-restart"
 NODE_LABELS_KEY = "node-labels"
@@ -167,11 +168,23 @@ class ClusterRecord(Struct, frozen=True):
     """The table from which pods take their node attributes, if any does."""
     awaits_uuid: bool = False
     """Whether the cluster is new, and stays closed to clients until its UUID is recorded."""
+    grown_volumes: dict[str, int] = field(default_factory=dict)
+    """The bytes that each node's volume has grown to, for the volume that replaces it."""
 
 
 def decode_kept_settings(data: Mapping[str, str]) -> dict[str, KeptSettings]:
     """Decode the entry of the ConfigMap. An unreadable one counts as lost."""
     return decode_or_none(data.get(KEPT_SETTINGS_KEY, "{}"), dict[str, KeptSettings]) or {}
+
+
+def encode_grown_volumes(sizes: Mapping[str, int]) -> dict[str, str]:
+    """Encode the sizes as a ConfigMap entry. A cluster without grown volumes has none."""
+    return {GROWN_VOLUMES_KEY: msgspec.json.encode(sizes, order="sorted").decode()} if sizes else {}
+
+
+def decode_grown_volumes(data: Mapping[str, str]) -> dict[str, int]:
+    """Decode the entry of the ConfigMap. An unreadable one counts as lost."""
+    return decode_or_none(data.get(GROWN_VOLUMES_KEY, "{}"), dict[str, int]) or {}
 
 
 class KeyOrigin(Struct, frozen=True, rename="camel", omit_defaults=True, kw_only=True):

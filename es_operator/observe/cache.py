@@ -157,6 +157,7 @@ def _parse_record(found: kube.RawObject | None) -> state.ClusterRecord | None:
         takeover=decode_or(data[state.TAKEOVER_KEY], state.TakeoverRecord()) if state.TAKEOVER_KEY in data else None,
         node_labels=data.get(state.NODE_LABELS_KEY),
         kept_settings=state.decode_kept_settings(data),
+        grown_volumes=state.decode_grown_volumes(data),
         initial_restore=state.decode_initial_restore(data, state.INITIAL_RESTORE_KEY),
     )
 

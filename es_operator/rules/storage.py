@@ -10,9 +10,9 @@ from msgspec.structs import replace
 from common.control.objects.storage import GrowClaim, await_expansion
 from common.control.outcome import REQUEUE_SOON_SECONDS
 from common.kube.quantity import to_bytes
-from common.operations.growth import VolumeUsage, grow_volumes, usage_metrics
+from common.operations.growth import MEBIBYTE, VolumeUsage, grow_volumes, usage_metrics
 from common.sdk import Plan, Reason, Step, format_names, step
-from es_operator.objects.storage import group_pvcs, volume_bytes
+from es_operator.objects.storage import group_pvcs, reached_volume_bytes, volume_bytes
 from es_operator.observation import calls
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState
@@ -134,6 +134,26 @@ def expand_full_volumes(observed: Observation) -> Plan | None:
     Source: Elasticsearch, "Disk-based shard allocation settings".
     """
     return grow_volumes(volume_usages(observed))
+
+
+def expand_replaced_volumes(observed: Observation) -> Plan | None:
+    """Expand a new volume to the size of its predecessor, whose shards might not fit otherwise.
+
+    One that is nearly full, or smaller than the spec, is first expanded by the rule for that.
+    """
+    reached = reached_volume_bytes(observed)
+    full = {usage.pvc.name for usage in volume_usages(observed) if usage.nearly_full}
+    steps: list[Step] = []
+    for group in observed.layout.groups:
+        for pvc in _staying_pvcs(observed, group):
+            size = reached.get(pvc.node, 0) // MEBIBYTE * MEBIBYTE
+            if not pvc.may_grow(size) or pvc.storage_class in observed.environment.unexpandable_classes:
+                continue
+            if pvc.growing or pvc.name in full or pvc.requested < volume_bytes(group):
+                continue
+            why = f"Expanding PVC {pvc.name} to the size of the volume that it replaces"
+            steps.append(Step(GrowClaim(pvc.name, pvc.uid, f"{size // MEBIBYTE}Mi"), why, alone=True))
+    return Plan(tuple(steps), requeue_after=EXPANSION_POLL_SECONDS) if steps else None
 
 
 def volume_usages(observed: Observation) -> list[VolumeUsage]:

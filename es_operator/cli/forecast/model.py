@@ -115,7 +115,10 @@ def with_annotations(observed: Observation, changes: Mapping[str, str | None]) -
 
 
 def without_volume(observed: Observation, pvc: str, node: str) -> Observation:
-    """Delete a PVC and its pod."""
+    """Delete a PVC and its pod for a move, which forgets the size that the volume had grown to."""
+    if (record := observed.record) is not None:
+        sizes = {name: size for name, size in record.grown_volumes.items() if name != node}
+        observed = replace(observed, record=replace(record, grown_volumes=sizes))
     disks = tuple(disk for disk in observed.cluster.disks if disk.node != node) if observed.cluster else ()
     observed = replace(observed, claims=tuple(claim for claim in observed.claims if claim.name != pvc))
     return _with_cluster(without_pods(observed, [node]), disks=disks)

@@ -2,12 +2,27 @@
 
 from __future__ import annotations
 
+import msgspec
+
 from common.control.objects.storage import GrowClaim
+from common.control.plan import Apply
+from common.kube.objects import ObjectMeta, RawObject
 from es_operator.analyze import analyze
+from es_operator.cli.forecast.model import without_volume
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import FullDisks
 from es_operator.observation.environment import Environment
-from tests.support.es.observations import asks_for, disk, next_calls, node_set, replaced, spec_of, with_cluster
+from es_operator.observe.cache import _parse_record
+from tests.support.es.observations import (
+    asks_for,
+    disk,
+    next_calls,
+    node_set,
+    recorded,
+    replaced,
+    spec_of,
+    with_cluster,
+)
 from tests.unit.es_operator.rules.test_storage import GI, growing
 
 
@@ -48,3 +63,57 @@ def test_usage_is_exported_as_a_share_of_the_limit_unless_the_file_system_is_sha
 
     assert [ratio(filled(8, most=None), 10), ratio(filled(8), 10), ratio(filled(8), 500)] == [0.8, 0.08, None]
     assert [ratio(filled(8), 12), ratio(filled(8), 13)] == [0.08, None]
+
+
+def expansions(observed):
+    return [call for call in next_calls(observed) if isinstance(call, GrowClaim)]
+
+
+def grown(*sizes, most="100Gi", size=10):
+    """Return two nodes with these PVCs, whose spec has a limit."""
+    return asks_for(growing(10, *sizes), spec_of(node_set(storage={"size": f"{size}Gi", "maxSize": most})))
+
+
+def after(before, observed):
+    """Return the second observation with the ConfigMap that the plan for the first one applies."""
+    applied = (step.action.object for step in analyze(before).steps if isinstance(step.action, Apply))
+    data = next(manifest["data"] for manifest in applied if manifest["kind"] == "ConfigMap")
+    found = RawObject(metadata=ObjectMeta(name="c-es-config"), data=msgspec.Raw(msgspec.json.encode(data)))
+    return replaced(observed, record=_parse_record(found))
+
+
+def test_replaced_volume_grows_to_the_size_of_its_predecessor():
+    without_pvc = after(grown((30, 30), (10, 10)), grown())
+    unbound = after(without_pvc, grown((10, 0), (10, 10)))
+    bound = after(unbound, grown((10, 10), (10, 10)))
+    assert expansions(without_pvc) == expansions(unbound) == []
+    assert expansions(bound) == [GrowClaim("data-c-es-all-0", "claim-0", "30720Mi")]
+    assert expansions(after(bound, grown((30, 10), (10, 10)))) == []
+    assert expansions(after(bound, grown((30, 30), (10, 10)))) == []
+    assert expansions(replaced(bound, environment=Environment(unexpandable_classes=frozenset({"fast"})))) == []
+
+
+def test_replaced_volume_stays_within_the_current_limit():
+    before = grown((30, 30), (10, 10))
+    limited = after(before, grown((10, 10), (10, 10), most="20Gi"))
+    assert expansions(limited) == [GrowClaim("data-c-es-all-0", "claim-0", "20480Mi")]
+    assert expansions(after(before, grown((10, 10), (10, 10), most=None))) == []
+
+
+def test_size_that_a_volume_never_reached_is_not_repeated():
+    assert expansions(after(grown((30, 10), (10, 10)), grown((10, 10), (10, 10)))) == []
+
+
+def test_replaced_volume_that_is_nearly_full_gets_one_request():
+    assert expansions(after(grown((30, 30), (10, 10)), filled(9))) == [
+        GrowClaim("data-c-es-all-0", "claim-0", "15360Mi")
+    ]
+
+
+def test_move_to_smaller_volumes_forgets_the_sizes():
+    edited = replaced(grown((30, 30), (10, 10), size=5), edited=True)
+    moving = recorded(after(grown((30, 30), (10, 10)), edited))
+    assert moving.record.grown_volumes == {"c-es-all-0": 30 * GI}
+    assert after(moving, moving).record.grown_volumes == {}
+    forecast = without_volume(moving, "data-c-es-all-0", "c-es-all-0")
+    assert forecast.record.grown_volumes == {}

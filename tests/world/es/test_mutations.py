@@ -32,13 +32,13 @@ FOCUS = {
 """The only faults to inject for mutations that the full mix of faults rarely exposes."""
 KNOWN_SEEDS = {
     "ask_all_nodes_in_turn": 19,
-    "forget_the_settings_of_nodes_that_have_yet_to_restart": 18,
+    "forget_the_settings_of_nodes_that_have_yet_to_restart": 31,
     "leave_a_node_that_is_shut_out": 61,
-    "restart_outside_the_window": 56,
+    "restart_outside_the_window": 33,
     "restart_the_next_before_the_last_is_back": 20,
-    "restart_the_only_voter_of_two": 91,
-    "trust_the_late_caches": 14,
-    "upgrade_without_looking_first": 24,
+    "restart_the_only_voter_of_two": 63,
+    "trust_the_late_caches": 11,
+    "upgrade_without_looking_first": 27,
 }
 """A seed that detects a mutation that few seeds do. It runs first; the others run if it no longer does."""
 

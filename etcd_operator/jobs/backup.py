@@ -41,6 +41,7 @@ from common.snapshot.runtime.termination import defer_sigterm
 from common.snapshot.streams.encryption import encrypt, key_suffix
 from common.snapshot.transfer.retry import while_waiting
 from common.snapshot.transfer.storage import PART_BYTES, Storage, StoredObject
+from etcd_operator.client.channel import is_denial
 from etcd_operator.jobs.backup_guard import DEFAULT_QUOTA_BYTES, QuotaGuard
 from etcd_operator.jobs.backup_keys import belongs_to_series, is_scheduled_key, listing_prefix, snapshot_key
 from etcd_operator.jobs.backup_source import (
@@ -51,7 +52,7 @@ from etcd_operator.jobs.backup_source import (
     SnapshotClient,
     select_member,
 )
-from etcd_operator.jobs.login import add_login_options
+from etcd_operator.jobs.login import ETCD_REFUSED, add_login_options
 from etcd_operator.jobs.snapshot_file import STREAM_CUT, VerifiedStream, read_revision
 from etcd_operator.jobs.stream.retention import prune_segments, prune_stream_snapshots
 from etcd_operator.jobs.stream.store import StreamStore
@@ -276,7 +277,8 @@ def _blobs(stub: rpc.MaintenanceStub, member: Candidate, timeout: float) -> Gene
             left = piece.remaining_bytes
             yield piece.blob
     except grpc.RpcError as error:
-        raise Failure(STREAM_CUT, f"Stream from {member.url} failed: {error.code().name}: {error.details()}") from None
+        reason = ETCD_REFUSED if is_denial(error.details() or "") else STREAM_CUT
+        raise Failure(reason, f"Stream from {member.url} failed: {error.code().name}: {error.details()}") from None
     if left:
         raise Failure(STREAM_CUT, f"The stream from {member.url} ended with {left} bytes remaining")
 

@@ -150,8 +150,7 @@ async def test_certificate_that_names_no_user_leads_to_a_login(cluster: Ensemble
         assert await member.add_learner(f"http://127.0.0.2:{cluster.peer_port}")
 
 
-@pytest.mark.compiled  # Debian's etcd refuses the stream itself, which the Job reports as StreamCut
-@pytest.mark.parametrize("cluster", ["etcd-3.5.35"], indirect=True)
+@pytest.mark.parametrize("cluster", etcd_releases("etcd-3.5.35"), indirect=True)
 def test_snapshot_job_logs_in(cluster: Ensemble, s3: Store, tmp_path: Path) -> None:
     url = cluster.url(FIRST)
     file = tmp_path / "password"

@@ -30,6 +30,8 @@ from tests.e2e.dump import dump
 from tests.support import operator_process
 from tests.support.cli.installed import scripts  # noqa: F401 - a fixture
 
+pytest.register_assert_rewrite("tests.e2e.rehearsal.harness")
+
 NAMESPACE_DELETION_SECONDS = 180  # includes the pods' grace periods
 KUBECTL_SECONDS = 120
 TEST_SECONDS = 900  # three times the longest test; a stuck test must not use up the whole run

@@ -4,8 +4,6 @@ import pytest
 
 from tests.support.cli import Triad, install_user_roles, user_kubeconfig
 
-pytest.register_assert_rewrite("tests.e2e.rehearsal.harness")
-
 
 @pytest.fixture
 def triad(cluster, namespace, tmp_path):

@@ -3,6 +3,7 @@
 import os
 import re
 import shlex
+import subprocess
 import sys
 
 import pytest
@@ -148,3 +149,14 @@ def test_gate_runs_the_release_slices_that_the_manual_lists():
     section = (TREE / "docs/development/testing.md").read_text().split("## Release gate")[1].split("\n## ")[0]
     assert sorted(re.findall(r"`([a-z-]+)`", section)) == sorted(GATE)
     assert set(GATE) <= {stage.name for stage in RELEASE}
+
+
+def test_the_tests_that_ci_skips_can_be_collected():
+    """Otherwise a broken import shows only hours into a release check."""
+    in_ci = {file for stage in CI for file in stage.test_files(TREE)}
+    files = sorted({file for stage in RELEASE for file in stage.test_files(TREE)} - in_ci)
+    environment = {"PATH": os.environ["PATH"], "DECLARED_PROGRAMS": ""}
+    command = [sys.executable, "-m", "pytest", "--collect-only", "-qq", "-p", "no:cacheprovider", *files]
+    done = subprocess.run(command, cwd=TREE, env=environment, capture_output=True, text=True)
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert "tests/e2e/test_all_three.py" in done.stdout

@@ -24,7 +24,7 @@ AWAITS_INITIAL_RESTORE = label(
     "awaits-initial-restore",
     ["Service"],
     ValueType.TEXT,
-    "A selector that matches no pod, which keeps clients away until the restore.",
+    "A selector that matches no pod, which keeps clients away until a new cluster has formed and is restored.",
 )
 BESIDE = label(
     "beside", [On.GENERATED], ValueType.TEXT, "Marks an optional object, such as the Elasticsearch exporter."

@@ -68,7 +68,7 @@ def final_status(observed: OnDemandObservation, failure: Reason | None) -> dict[
 def name_too_long(key: Key) -> Reason | None:
     """Return the failure of a resource whose name does not fit in the labels of its Jobs."""
     message = f"metadata.name must have at most {MAX_LABEL_LENGTH} characters, because it is used as a label value"
-    return Reason("NameTooLong", message) if len(key.name) > MAX_LABEL_LENGTH else None
+    return Reason("NameTooLong", message, "metadata.name") if len(key.name) > MAX_LABEL_LENGTH else None
 
 
 def missing_secret_message(name: str | None) -> str:

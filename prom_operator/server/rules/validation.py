@@ -18,7 +18,7 @@ def refuse_name(observed: Workload, longest: str) -> None:
     if len(longest) > MAX_NAME_LENGTH:
         room = MAX_NAME_LENGTH - (len(longest) - len(observed.name))
         problem = f"metadata.name has {len(observed.name)} characters, but pod labels allow at most {room}"
-        raise Refused("NameTooLong", f"{problem}; recreate the resource with a shorter name")
+        raise Refused("NameTooLong", f"{problem}; recreate the resource with a shorter name", field="metadata.name")
     if not _NAME.fullmatch(observed.name):
         advice = "recreate the resource with a name of lowercase letters, digits and '-'"
         raise Refused(

@@ -3,10 +3,9 @@
 import subprocess
 import sys
 
-from common.cli.applications import applications
 from tests.support.cli import ROOT
 
-PACKAGES = tuple(application.package for application in applications())
+PACKAGES = ("etcd_operator", "es_operator", "prom_operator")
 SCRIPT = "import sys; from common.cli.main import main; assert not main(sys.argv[1:]); print('\\0', *sys.modules)"
 
 

@@ -92,7 +92,6 @@ CI = (
         timeout_seconds=COLD_TIMEOUT_SECONDS,
     ),
     Stage("smoke", "make smoke", ("tests/smoke",), timeout_seconds=COLD_TIMEOUT_SECONDS),
-    Stage("readme", "make readme-test", ("tests/readme",)),
     replace(_simulations("simulations", 500, "etcd", "es"), background=True),
 )
 
@@ -105,6 +104,7 @@ RELEASE = (
         COMPILED_TESTS,
         builds=("fake-gcs-server",),
     ),
+    Stage("readme", "make readme-test", ("tests/readme",)),
     Stage("installation", "make install-test", ("tests/installation",)),
     Stage("package", "make package-test", _files("package", "etcd")),
     Stage(
@@ -223,6 +223,7 @@ RELEASE = (
 
 GATE = (
     "compiled",
+    "readme",
     "package",
     "dependencies",
     "upgrade",

@@ -24,7 +24,6 @@ from es_operator.rules.scaling import desired_workloads
 from es_operator.rules.upgrade import target_release
 
 EXPANSION_POLL_SECONDS = 15.0  # a finished expansion triggers a reconcile immediately
-"""Suffix of the PVC condition types that report a failure. Other conditions appear during every expansion."""
 MIN_FILESYSTEM_RATIO = 0.75  # of the PVC; a smaller file system has yet to follow an expansion. XFS can report 79%
 MAX_FILESYSTEM_RATIO = 1.25  # of the PVC; a larger file system is shared
 PVC_TERMINATING = "PVCTerminating"

@@ -7,6 +7,7 @@ from contextlib import suppress
 
 from msgspec.structs import replace
 
+from common.control.objects.closed_service import ServiceState
 from common.control.plan import in_lane, merge_plans, refused_with_steps, remediation_steps, with_rejection
 from common.operations.resize.rules import with_resize_steps
 from common.sdk import Apply, Call, Gate, Plan, Reason, Refused, Step
@@ -226,11 +227,17 @@ def _apply_steps(observed: Observation, objects: ClusterObjects, why: str) -> tu
     """Return the steps that apply every desired object.
 
     The member list comes first: a pod must find its name in it, and a StatefulSet without a list must mean that the
-    list was deleted, not that the first reconcile was interrupted.
+    list was deleted, not that the first reconcile was interrupted. The client Service is closed before the list lets
+    members start empty, and opened after it no longer does.
     """
     members, *rest = objects
     if pvcs.immutable_fields_differ(observed):  # recreate_stateful_set must run first
         rest = [o for o in rest if o["kind"] != "StatefulSet"]
+    closing = []
+    if objects.closed_to_clients and observed.client_service is ServiceState.OPEN:
+        service = objects.client_service()
+        rest.remove(service)
+        closing.append(Step(Apply(service), "Keeping clients away until the members have started", alone=True))
     first = observed.stateful_set is None
     why = _CREATED if first else why or "Updating to match the spec"
     starts_over = observed.is_new and observed.was_available  # the caches may not show imported objects yet
@@ -240,6 +247,7 @@ def _apply_steps(observed: Observation, objects: ClusterObjects, why: str) -> tu
     )
     return (
         *([Step(ConfirmNothingLeft(), _CREATED, quiet=True)] if starts_over else []),
+        *closing,
         *(in_lane("tls", mounted) if observed.is_new and not observed.pods else mounted),
         *(Step(Apply(manifest, replicas_to_confirm(observed, manifest)), why) for manifest in rest),
     )

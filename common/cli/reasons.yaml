@@ -52,6 +52,8 @@
     Paused: Reconciliation is paused by `spec.paused`. | To continue, run `triad resume {cluster}`.
     Scheduled: The snapshot schedule is in effect.
     PodsNotReady: The spec is applied, but some pods are not ready yet. | If it lasts, check their events and logs.
+    ServiceClosed: A new or restored cluster has started, but the operator has yet to open its client Service. | If this
+      lasts, unset `spec.paused`, or correct a rejected spec.
     Valid: The spec is accepted.
     InvalidSpec: A field has an invalid value, or the API server rejects the StatefulSet that results from the spec. |
       Correct the field that the message names.

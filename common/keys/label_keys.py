@@ -9,6 +9,12 @@ SCHEDULE = label("schedule", ["CronJob", "Job"], ValueType.TEXT, "The schedule t
 SNAPSHOT = label("snapshot", ["Job"], ValueType.TEXT, "The resource that requested the snapshot.")
 COPY = label("copy", ["CronJob", "Job"], ValueType.TEXT, "The schedule whose backups are copied.")
 RESTORE = label("restore", ["Job"], ValueType.TEXT, "The resource that requested the restore.")
+AWAITS_INITIAL_RESTORE = label(
+    "awaits-initial-restore",
+    ["Service"],
+    ValueType.TEXT,
+    "A selector that matches no pod, which keeps clients away until a new or restored cluster has started.",
+)
 
 # etcd
 RESTORE_ID = label("restore-id", ["Job"], ValueType.TEXT, "The ID of an etcd restore.")
@@ -20,12 +26,6 @@ RESTARTED_AT = label("restarted-at", ["Pod"], ValueType.TEXT, "When `triad resta
 # Elasticsearch
 GROUP = label("group", ["StatefulSet", "Pod", "PVC"], ValueType.TEXT, "The StatefulSet of an Elasticsearch node.")
 MASTER_ELIGIBLE = label("master-eligible", ["Pod"], BOOLEAN, "Marks a master-eligible Elasticsearch node.")
-AWAITS_INITIAL_RESTORE = label(
-    "awaits-initial-restore",
-    ["Service"],
-    ValueType.TEXT,
-    "A selector that matches no pod, which keeps clients away until a new cluster has formed and is restored.",
-)
 BESIDE = label(
     "beside", [On.GENERATED], ValueType.TEXT, "Marks an optional object, such as the Elasticsearch exporter."
 )

@@ -102,7 +102,8 @@ def state_steps(app: ReplicatedApplication, observed: ClusterObservation) -> tup
 def finish_bootstrap(app: ReplicatedApplication, observed: ClusterObservation) -> Plan | None:
     """Once there is data, a member with an empty volume must copy it, and never start a new history."""
     first = observed.state[BOOTSTRAP]
-    if first and observed.member(first).facts is not None:
+    member = observed.member(first)
+    if first and (member.facts is not None or not member.problem):  # a probe may return nothing
         return record(observed, "Creating", f"{first} is initialized", BOOTSTRAP="")
     return None
 

@@ -8,6 +8,7 @@ from posixpath import dirname
 from common.certificates.secret_keys import certificate_volume
 from common.certificates.spec import DesiredCertificates, Subject, dns_names
 from common.control.key import Key
+from common.control.objects.closed_service import closing_selector, must_be_closed
 from common.control.objects.pvc_protection import PRUNE_PROTECTION
 from common.control.plan import Manifest
 from common.keys import core_keys
@@ -19,7 +20,7 @@ from common.operations.growth import MEBIBYTE, grown_volume_bytes
 from common.operations.moves import VolumeSpec
 from common.replicated import job_context
 from common.replicated.application import DATA_DIRECTORY, TLS_DIRECTORY, ReplicatedApplication
-from common.replicated.observation import ClusterObservation
+from common.replicated.observation import BOOTSTRAP, ClusterObservation, client_service_state
 from common.replicated.origin import RESTORE_TARGET, data_id, first_copy, recorded, snapshot_member, state_annotations
 from common.resources.kind import CustomResource
 from common.snapshot.api import Destination, SnapshotSchedule
@@ -107,6 +108,15 @@ def _serving_pod(app: ReplicatedApplication, observed: ClusterObservation) -> st
     return "" if member is None else member.name
 
 
+def _is_closed(observed: ClusterObservation) -> bool:
+    """Whether clients must wait, because the state may still let a member create empty data."""
+    return must_be_closed(
+        client_service_state(observed),
+        start_recorded=observed.state.get(BOOTSTRAP) == "",
+        may_be_serving=observed.workload is not None or any(member.ready for member in observed.members),
+    )
+
+
 def supporting_objects(app: ReplicatedApplication, observed: ClusterObservation) -> list[Manifest]:
     """Return the Services and the PodDisruptionBudget."""
     owner = observed.resource
@@ -115,6 +125,7 @@ def supporting_objects(app: ReplicatedApplication, observed: ClusterObservation)
     ports = [{"name": name, "port": number, "targetPort": name} for name, number in numbers]
     pod = _serving_pod(app, observed)
     only = {"statefulset.kubernetes.io/pod-name": pod} if pod else {}
+    only |= closing_selector(closed=_is_closed(observed))
     headless = {"clusterIP": "None", "publishNotReadyAddresses": True, "selector": members, "ports": ports}
     client = owned(app, owner, SERVICE, "", spec={"selector": members | only, "ports": ports})
     settings: object = observed.spec.service  # an application may have a field of its own with this name

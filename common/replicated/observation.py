@@ -12,6 +12,7 @@ from typing_extensions import TypeVar
 from common.certificates.observation import ObservedCertificates
 from common.control.admission import Operation, OperationType
 from common.control.key import Key
+from common.control.objects.closed_service import ServiceState
 from common.control.outcome import proceed, wait
 from common.control.plan import Call, Delete, Plan
 from common.kube.objects import ObjectMeta
@@ -110,6 +111,7 @@ class ClusterObservation(Struct, Generic[SpecT, FactsT], frozen=True, kw_only=Tr
     restore_uid: str = ""
     _search: BackupSearch = BackupSearch()
     _resizes: Resizes = Resizes()
+    _client_service: ServiceState = ServiceState.MISSING
     fixed_classes: frozenset[str] = frozenset()
     """The StorageClasses of its PVCs that are known not to allow expansion."""
     missing_classes: frozenset[str] = frozenset()
@@ -194,6 +196,11 @@ def backup_search(observed: ClusterObservation) -> BackupSearch:
 def resizes_of(observed: ClusterObservation) -> Resizes:
     """Return the resizes, whose types are not part of the SDK."""
     return observed._resizes
+
+
+def client_service_state(observed: ClusterObservation) -> ServiceState:
+    """Return the state of the client Service, whose type is not part of the SDK."""
+    return observed._client_service
 
 
 def core_operation(observed: ClusterObservation, *types: OperationType) -> Operation | None:

@@ -17,13 +17,14 @@ from common.certificates.observe import observe_managed
 from common.certificates.publication import is_unpublished
 from common.certificates.secret_keys import STANDARD_KEYS
 from common.control.key import Key
+from common.control.objects.closed_service import service_state
 from common.control.operator import World
 from common.control.plan import Plan, Refused
 from common.kube.errors import Forbidden
 from common.kube.lookup import LookupForbidden
 from common.kube.objects import Object, PersistentVolumeClaim, Pod, StatefulSet
 from common.kube.ownership import may_delete
-from common.kube.resource import CONFIG_MAP, POD, PVC, STATEFUL_SET, STORAGE_CLASS
+from common.kube.resource import CONFIG_MAP, POD, PVC, SERVICE, STATEFUL_SET, STORAGE_CLASS
 from common.limits.errors import ResponseTooLarge
 from common.operations.observe import observe_operations
 from common.operations.resize.edits import refuse_unusable_resources
@@ -103,6 +104,7 @@ def observe_objects(
         state=stored_data(state),
         state_version="" if state is None else state.metadata.resource_version,
         workload=workload,
+        _client_service=service_state(world.store(SERVICE).get(key.namespace, key.name)),
         certificates=ObservedCertificates(authority=managed.authority, leaves=managed.leaves),
         operations=observe_operations(resource, filter(None, [live]), world),
         snapshots=snapshots.observe_snapshot_jobs(key, resource, world, secrets, snapshot_format(app)),

@@ -5,13 +5,14 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.control.admission import Operation, OperationType
+from common.control.objects.closed_service import ServiceState
 from common.control.reporting.operation_status import is_reported_running
 from common.operations import hibernation
 from common.operations.gate import Gate
 from common.operations.resize.rules import resize_operation
 from common.replicated import certificates, creation, moves, rollout, scaling, volumes
 from common.replicated.application import ReplicatedApplication
-from common.replicated.observation import BOOTSTRAP, CORE, ClusterObservation, resizes_of
+from common.replicated.observation import BOOTSTRAP, CORE, ClusterObservation, client_service_state, resizes_of
 from common.snapshot.schedules.operations import snapshot_operations
 
 REPAIR = Operation(OperationType.REPAIR, "the replacement of a pod that does not work", identity=CORE)
@@ -19,6 +20,11 @@ REPAIR = Operation(OperationType.REPAIR, "the replacement of a pod that does not
 
 def is_serving(app: ReplicatedApplication, observed: ClusterObservation) -> bool:
     """Whether a healthy member is behind the Service."""
+    return can_serve(app, observed) and client_service_state(observed) is not ServiceState.CLOSED
+
+
+def can_serve(app: ReplicatedApplication, observed: ClusterObservation) -> bool:
+    """Whether an open Service would select a healthy member."""
     return any(not m.problem and (app.leader is None or app.is_leader(observed, m)) for m in observed.members)
 
 

@@ -8,6 +8,7 @@ from msgspec.structs import replace
 
 from common.control.admission import OperationType
 from common.control.condition import timestamp
+from common.control.objects.closed_service import closed_condition
 from common.control.objects.pvc_protection import terminating_pvcs_condition
 from common.control.plan import Condition, Plan, Reason
 from common.operations import growth, hibernation, table
@@ -83,16 +84,23 @@ def _unfinished(app: ReplicatedApplication, observed: ClusterObservation) -> Ite
         yield Reason(OPERATION_WAITS, waiting_message(one, awaited))
 
 
+def _available(app: ReplicatedApplication, observed: ClusterObservation, unhealthy: str) -> Condition:
+    if operations.is_serving(app, observed):
+        return Condition("Available", "True", "Serving", unhealthy)
+    if operations.can_serve(app, observed):
+        return closed_condition(observed.key.name)
+    return Condition("Available", "False", "NotServing", unhealthy)
+
+
 def _with_health(app: ReplicatedApplication, observed: ClusterObservation, plan: Plan) -> Plan:
     unhealthy = "; ".join(f"{member.name} {member.problem}" for member in observed.members if member.problem)
-    serving = operations.is_serving(app, observed)
     progress = Condition("Progressing", "False", "Paused" if observed.spec.paused else "Settled")
     if plan.reasons:
         progress = Condition("Progressing", "True", plan.reasons[0].code, plan.reasons[0].message)
     usages = volumes.usages(app, observed)
     at_risk = (m for m in observed.members if m.pod and m.losing_volume and not volume_record.is_given_up(observed, m))
     conditions = (
-        Condition("Available", "True" if serving else "False", "Serving" if serving else "NotServing", unhealthy),
+        _available(app, observed, unhealthy),
         Condition(
             "Degraded", "True" if unhealthy else "False", "MembersUnhealthy" if unhealthy else "Healthy", unhealthy
         ),

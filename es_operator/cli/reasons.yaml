@@ -67,8 +67,6 @@
     Running: The cluster matches the spec.
     Creating: The cluster has not formed yet.
     Forming: The first master-eligible nodes have not elected a master yet.
-    ServiceClosed: A new cluster has formed, but the operator has yet to open its client Service. | If this lasts, unset
-      `spec.paused`, or correct a rejected spec.
     FormerClusterGoes: Objects of a deleted cluster with the same name are still being removed.
     WaitingForPods: No pod is ready yet.
     WaitingForNodes: Fewer nodes have joined than the spec requests.

@@ -23,8 +23,6 @@ APPLICATION = "elasticsearch"
 GROUP_LABEL = label_keys.GROUP
 MASTER_LABEL = label_keys.MASTER_ELIGIBLE
 SERVING_LABEL = label_keys.SERVES_CLIENTS
-CLOSED_LABEL = label_keys.AWAITS_INITIAL_RESTORE
-"""No pod has this label, so a Service that selects it has no endpoints."""
 AUXILIARY_LABEL = label_keys.BESIDE
 """Marks optional objects, which are deleted when the spec no longer requests them."""
 CONTAINER = "elasticsearch"

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from common.certificates.spec import dns_names, matches_hostname
+from common.control.objects.closed_service import closing_selector
 from common.sdk import JsonDict, Manifest
 from common.workload.client_service import with_service_settings
 from common.workload.manifests import disruption_budget
 from common.workload.pod_template import as_mappings
 from es_operator.api.takeover import ExtraService
 from es_operator.objects.metadata import TEMPLATES, metadata, selector
-from es_operator.objects.names import CLOSED_LABEL, GROUP_LABEL, MASTER_LABEL, SERVING_LABEL, cluster_labels
+from es_operator.objects.names import GROUP_LABEL, MASTER_LABEL, SERVING_LABEL, cluster_labels
 from es_operator.observation.cluster import Observation
 from es_operator.observation.first_start import awaits_uuid
 from es_operator.observation.initial_restore import is_closed
@@ -124,4 +125,4 @@ def _client_selector(observed: Observation, labels: dict[str, str]) -> dict[str,
 
 def _closing_labels(observed: Observation) -> dict[str, str]:
     """Select no pod while a write could be lost with the first cluster, or create an index that fails the restore."""
-    return {CLOSED_LABEL: "true"} if awaits_uuid(observed) or is_closed(observed) else {}
+    return closing_selector(closed=awaits_uuid(observed) or is_closed(observed))

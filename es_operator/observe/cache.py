@@ -8,6 +8,7 @@ import msgspec
 from msgspec.structs import replace
 
 from common.control.condition import epoch
+from common.control.objects.closed_service import ServiceState, service_state
 from common.control.operator import oldest_resource, resource_keys
 from common.control.reporting.operation_status import reported_running
 from common.control.spec.accepted_spec import spec_before_edit
@@ -254,9 +255,7 @@ def _observe_environment(
 
 def _is_service_closed(key: Key, layout: Layout, world: World) -> bool:
     service = world.store(kinds.SERVICE).get(key.namespace, layout.http_service)
-    if service is None or not isinstance(service.spec, msgspec.Raw):
-        return False
-    return names.CLOSED_LABEL in (msgspec.json.decode(service.spec).get("selector") or {})
+    return service_state(service) is ServiceState.CLOSED
 
 
 def cluster_keys(world: World) -> Iterator[Key]:

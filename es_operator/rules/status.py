@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from msgspec.structs import replace
 
 from common.certificates.calls import PublishAuthority
+from common.control.objects.closed_service import SERVICE_CLOSED, closed_condition
 from common.control.objects.pvc_protection import terminating_pvcs_condition
 from common.sdk import Call, Condition, Gate, OperationType, Plan, Reason, format_names, timestamp, wait
 from common.snapshot.schedules.rules import (
@@ -41,7 +42,6 @@ from es_operator.rules.takeover_verdict import takeover_stop
 from es_operator.rules.tls import handshake_failure
 
 UNKNOWN = "unknown"
-SERVICE_CLOSED = "ServiceClosed"
 MAX_PENDING_NODES = 50  # otherwise a large rolling restart would rewrite a long list at every step
 _EXPECTED_REASONS = frozenset({
     "Draining", "WaitingForPodToGo", "RestartUnderWay", "Forming", "WaitingForPods", "NodesStart", "PasswordSpreads",
@@ -222,8 +222,7 @@ def _available(observed: Observation) -> Condition:
     if health != UNKNOWN and is_closed(observed) and (restore := awaited_restore(observed)) is not None:
         return Condition("Available", "False", restore.code, restore.message)
     if health != UNKNOWN and observed.environment.service_closed:
-        message = f"Service {observed.layout.http_service} is closed to clients until the operator has updated it"
-        return Condition("Available", "False", SERVICE_CLOSED, message)
+        return closed_condition(observed.layout.http_service)
     if health in ("green", "yellow"):
         return Condition("Available", "True", "Answering", "Every shard has a started copy")
     if (full := volume_full(observed)) is not None:

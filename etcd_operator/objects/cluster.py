@@ -7,6 +7,7 @@ from collections.abc import Iterator, Mapping
 import msgspec
 from msgspec.structs import replace
 
+from common.control.objects.closed_service import closing_selector
 from common.control.objects.pvc_protection import template_annotations
 from common.kube.quantity import QuantityError, parse
 from common.sdk import JsonDict, Key
@@ -31,6 +32,7 @@ from etcd_operator.objects.volume_size import (
 from etcd_operator.observation.auth import ManagedAuth, auth_config_map_name, encode_managed_auth
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import holds_last_copy
+from etcd_operator.observation.first_start import is_closed
 from etcd_operator.observation.recovery import ActiveRestore
 from etcd_operator.observation.state import (
     ClusterRecord,
@@ -119,10 +121,16 @@ class ClusterObjects:
             metadata = {field: value for field, value in self._metadata("").items() if field != "name"}
             yield from tls_objects.cert_manager_certificates(observed.key, observed.spec, target, metadata)
 
+    @property
+    def closed_to_clients(self) -> bool:
+        """Whether the client Service selects no pod."""
+        return is_closed(self._observed, self._record)
+
     def client_service(self) -> names.Manifest:
         """Return the Service that clients connect to."""
         metadata = self._metadata(f"{self._name}-client")
         selector = self._selector | learner_guard.serving_selector(self._observed, self._version)
+        selector |= closing_selector(closed=self.closed_to_clients)
         service = names.TEMPLATES.render("client_service", metadata=metadata, selector=selector)
         return with_service_settings(service, self._observed.spec.service)
 

@@ -9,6 +9,7 @@ from msgspec import Struct
 from common.certificates.handshake_error import HandshakeError
 from common.control.condition import epoch
 from common.control.objects import inventory
+from common.control.objects.closed_service import ServiceState
 from common.operations.balance import Imbalance
 from common.operations.resize.observation import Resizes
 from common.resources.renamed import RenamedFields
@@ -67,6 +68,7 @@ class Observation(Struct, frozen=True, kw_only=True, metaclass=RenamedFields):
     stateful_set: ObservedStatefulSet | None = None
     record: ClusterRecord | None = None
     """The contents of the members ConfigMap; None if it does not exist."""
+    client_service: ServiceState = ServiceState.MISSING
     pods: tuple[ObservedPod, ...] = ()
     claims: tuple[ObservedPvc, ...] = ()
     members: tuple[Member, ...] = ()

@@ -10,6 +10,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from common.control.condition import epoch
+from common.control.objects.closed_service import service_state
 from common.control.objects.ownership import find_unmanaged
 from common.control.reconcile.bookkeeping import resource_key
 from common.control.reporting import operation_status
@@ -169,6 +170,7 @@ def observe_objects(key: Key, resource: CustomResource, world: World, objects: O
         was_short_of_members=resource.condition("Degraded").get("status") == "True",
         stateful_set=stateful_set,
         record=record,
+        client_service=service_state(world.store(SERVICE).get(key.namespace, f"{key.name}-client")),
         pods=pods,
         claims=tuple(observe_pvc(key.name, c) for c in objects.claims),
         maintenance_state=state.decode_maintenance_state(stored_data(objects.maintenance)),

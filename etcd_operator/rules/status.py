@@ -7,6 +7,7 @@ from functools import partial
 import msgspec
 
 from common.certificates.handshake_error import HANDSHAKE_FAILED
+from common.control.objects.closed_service import ServiceState, closed_condition
 from common.control.objects.pvc_protection import terminating_pvcs_condition
 from common.operations.growth import growth_condition
 from common.operations.moves import DATA_DOES_NOT_FIT
@@ -100,6 +101,8 @@ def build_conditions(observed: Observation, plan: Plan) -> tuple[Condition, ...]
 
 def _available(observed: Observation, plan: Plan) -> Condition:
     if observed.leader is not None and (not observed.importing or any(m.alive for m in observed.own_voters)):
+        if observed.client_service is ServiceState.CLOSED:
+            return closed_condition(f"{observed.key.name}-client")
         return Condition("Available", "True", "QuorumAnswers", "The cluster has a quorum")
     if (full := warn_volume_full(observed)) is not None and not any(r.code in _FAILED_REASONS for r in plan.reasons):
         return Condition("Available", "False", full.code, f"No quorum. {full.message}")

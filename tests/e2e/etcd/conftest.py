@@ -36,12 +36,15 @@ class Etcd:
 
     def create(self, **spec: Any) -> None:
         """Create the cluster and wait until it has settled."""
+        self.submit(**spec)
+        self.settle(spec["size"])
+
+    def submit(self, **spec: Any) -> None:
         metadata = {"name": self.name}
         if self.api_version == V1:
             spec.setdefault("tls", {"mode": "Off"})  # test_tls.py covers TLS
         manifest = {"apiVersion": self.api_version, "kind": self.kind, "metadata": metadata, "spec": spec}
         self.cluster.apply(manifest, self.namespace)
-        self.settle(spec["size"])
 
     def edit(self, **spec: Any) -> None:
         self.cluster.patch(self.api_version, self.kind, self.namespace, self.name, {"spec": spec})

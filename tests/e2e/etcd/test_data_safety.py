@@ -1,7 +1,10 @@
 """Ordinary cluster operations lose no data. The tests use only the public API, so they also run against 0.1.0."""
 
+import socket
 import time
 from contextlib import contextmanager
+
+import pytest
 
 from deploy.install.waiting import State, eventually
 from tests.e2e.etcd.conftest import V1
@@ -47,6 +50,43 @@ def retained_volume(etcd):
 
 def pod_uids(etcd):
     return {name: pod["metadata"]["uid"] for name, pod in etcd.pods().items()}
+
+
+@pytest.mark.parametrize("lost", [2, 3])
+def test_no_client_reaches_a_cluster_that_can_form_again(etcd, lost):
+    gated = {"spec": {"schedulingGates": [{"name": "example.com/test"}]}}
+    etcd.submit(size=3, version=VERSION, storage=STORAGE, podTemplate=gated)
+    eventually(lambda: State(len(etcd.pods()) == 3, "pods are missing"), WITHIN_SECONDS)
+    etcd.edit(paused=True)
+    eventually(lambda: State(etcd.read()["status"]["phase"] == "Paused", "not paused"), WITHIN_SECONDS)
+
+    def start_pods():
+        for name, pod in etcd.pods().items():
+            if pod["spec"].get("schedulingGates"):
+                etcd.cluster.patch("v1", "Pod", etcd.namespace, name, {"spec": {"schedulingGates": None}})
+        return True
+
+    eventually(lambda: State(start_pods() and etcd.ready() == 3, "not ready"), WITHIN_SECONDS)
+    eventually(lambda: State(etcd.condition("Available")["reason"] == "ServiceClosed", "not reported"), WITHIN_SECONDS)
+    with pytest.raises((ConnectionRefusedError, TimeoutError)):
+        socket.create_connection((etcd.address(), 2379), timeout=3).close()
+
+    before = pod_uids(etcd)
+    names = sorted(before)[:lost]
+    for name in names:
+        etcd.lose_volume(name)
+
+    def restarted():
+        start_pods()
+        is_new = all(pod_uids(etcd).get(name, before[name]) != before[name] for name in names)
+        return State(is_new and etcd.ready() >= 2, f"{etcd.ready()} pods are ready")
+
+    eventually(restarted, WITHIN_SECONDS, "the second start")
+    etcd.edit(paused=False, podTemplate=None)
+    etcd.settle(3)
+    keys = keys_of(etcd)
+    keys.put("key", "first write")
+    assert keys.get("key") == "first write"
 
 
 def test_imported_restore_does_not_run_again(etcd, bucket):

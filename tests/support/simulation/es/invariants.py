@@ -11,12 +11,13 @@ from typing import Any
 
 import msgspec
 
+from common.control.objects.closed_service import CLOSED_LABEL
 from common.kube.objects import HIBERNATED_REPLICAS, PersistentVolumeClaim, Pod
 from common.kube.quantity import to_bytes
 from common.kube.resource import POD, PVC, SERVICE, STATEFUL_SET, Resource
 from es_operator.api import v1
 from es_operator.api.versions import Version
-from es_operator.objects.names import CLOSED_LABEL, DRAINED_ANNOTATION
+from es_operator.objects.names import DRAINED_ANNOTATION
 from tests.support.simulation import invariants
 from tests.support.simulation.api import Api
 from tests.support.simulation.cluster import NAME, Kubernetes

@@ -2,7 +2,7 @@
 
 import pytest
 
-from es_operator.objects.names import CLOSED_LABEL
+from common.control.objects.closed_service import CLOSED_LABEL
 from es_operator.objects.services import services
 from es_operator.observation.state import AWAITS_UUID_KEY, ClusterRecord
 from es_operator.observation.workloads import Pvc

@@ -3,9 +3,9 @@
 import pytest
 from msgspec.structs import replace
 
+from common.control.objects.closed_service import CLOSED_LABEL
 from common.snapshot.one_time.restore import SKIP_INITIAL_RESTORE
 from es_operator.api.versions import Version
-from es_operator.objects.names import CLOSED_LABEL
 from es_operator.objects.services import services
 from es_operator.observation.state import InitialRestore
 from es_operator.observation.workloads import Pvc

@@ -19,7 +19,7 @@ from common.control.plan import Refused
 from common.kube.client import Client
 from common.manifests.document import Document
 
-_SECRET_NAME = re.compile(r"Secret ([a-z0-9.-]*[a-z0-9])")
+_SECRET_NAME = re.compile(r"Secret (?:([a-z0-9-]+)/)?([a-z0-9.-]*[a-z0-9])")
 _NOT_READ = "A Secret of it is not final yet, so the values of its Secrets were not checked."
 
 
@@ -63,5 +63,9 @@ class Assumptions:
         return replace(forecast, messages=(*forecast.messages, _NOT_READ))
 
     def _are_blamed(self, edit: Edit, messages: Iterable[str]) -> bool:
-        names = (name for message in messages for name in _SECRET_NAME.findall(message))
-        return any((edit.key.namespace, name) in self.unparsable for name in names)
+        return any(self.unparsable & named_secrets(message, edit.key.namespace) for message in messages)
+
+
+def named_secrets(message: str, default_namespace: str) -> set[tuple[str, str]]:
+    """Return the namespace and name of each Secret in a message."""
+    return {(namespace or default_namespace, name) for namespace, name in _SECRET_NAME.findall(message)}

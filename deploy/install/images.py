@@ -6,7 +6,7 @@ import os
 import signal
 import subprocess
 import sys
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from typing import Any
 
@@ -34,12 +34,27 @@ def compiling(kubeconfig: str, *names: str) -> Iterator[None]:
         yield
         return
     command = ["nice", sys.executable, "-m", "deploy.local", "build", *names]
-    with subprocess.Popen(command, cwd=ROOT, stderr=subprocess.DEVNULL, process_group=0) as build:
+    with in_background(command):
+        yield
+
+
+@contextmanager
+def in_background(command: Sequence[str]) -> Iterator[None]:
+    """Run a command, and stop it with its children when the block ends or this process is terminated.
+
+    It has its own process group, so it does not get the signals of the terminal.
+    """
+    with subprocess.Popen(command, cwd=ROOT, stderr=subprocess.DEVNULL, process_group=0) as process:
+        fatal = [number for number in (signal.SIGTERM, signal.SIGHUP) if signal.getsignal(number) is signal.SIG_DFL]
+        for number in fatal:
+            signal.signal(number, lambda received, _: sys.exit(128 + received))
         try:
             yield
         finally:
-            if build.poll() is None:
-                os.killpg(build.pid, signal.SIGTERM)
+            if process.poll() is None:
+                os.killpg(process.pid, signal.SIGTERM)
+            for number in fatal:
+                signal.signal(number, signal.SIG_DFL)
 
 
 def with_image(manifest: Any) -> Any:

@@ -3,6 +3,7 @@
 import pytest
 
 from common.control.plan import Apply
+from common.kube.resource import POD, PVC
 from tests.support.simulation.cluster import NAME
 from tests.support.simulation.es.scenario import ES
 from tests.support.simulation.es.world import EsWorld, node_set
@@ -32,6 +33,15 @@ EDITS = [
 ]
 
 
+def divergence(scenario, world):
+    """No operator waits for Kubernetes to finish deleting the PVC of a removed member, so finish that first."""
+    for name, pvc in list(world.api.of(PVC).items()):
+        if pvc.metadata.deletion_timestamp and world.api.get(POD, name.removeprefix("data-")) is None:
+            world.api.remove(PVC, name)
+            world.kubernetes.volumes.pop(pvc.metadata.uid, None)
+    return scenario.divergence(world)
+
+
 def record_ready(scenario, world):
     """Return a list that receives, for each status, how the cluster diverges if it is Ready and otherwise None."""
     process = world.operator
@@ -50,7 +60,7 @@ def record_ready(scenario, world):
             process.awake = True
             return
         await report(resource, plan)
-        seen.append(scenario.divergence(world) if world.conditions["Ready"]["status"] == "True" else None)
+        seen.append(divergence(scenario, world) if world.conditions["Ready"]["status"] == "True" else None)
 
     process._take = noting
     process._report = reporting
@@ -83,6 +93,5 @@ async def test_ready_follows_an_edit(application, edit, seed, monkeypatch):
 async def test_elasticsearch_is_not_ready_until_its_volumes_have_moved(seed, monkeypatch):
     edit = {"nodeSets": [MASTERS, {**DATA, "storage": {"storageClassName": "fast"}}]}
     _, seen = await follow_edit("es", edit, seed, monkeypatch)
-    extra_pvc_is_terminating = "the PVCs of ['db-es-d-3'] are marked as drained"
     assert seen[0] is None
-    assert set(seen[seen.count(None) :]) - {extra_pvc_is_terminating} == {""}
+    assert set(seen[seen.count(None) :]) == {""}

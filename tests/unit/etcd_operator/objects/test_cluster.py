@@ -33,7 +33,7 @@ def etcd(**fields: Any) -> dict[str, Any]:
 
 def test_services_have_the_expected_names_and_ports() -> None:
     headless = applied(new(), "Service", ["db"])["spec"]
-    client = applied(new(), "Service", ["db-client"])["spec"]
+    client = applied(cluster(), "Service", ["db-client"])["spec"]
     assert (headless["clusterIP"], headless["publishNotReadyAddresses"]) == ("None", True)
     assert [p["port"] for p in headless["ports"]] == [2379, 2380]
     assert [p["port"] for p in client["ports"]] == [2379]

@@ -28,6 +28,13 @@ def write_scripts(folder: Path = SCRIPTS) -> None:
         (folder / name).chmod(0o755)
 
 
+def link_program(program: Path) -> None:
+    """Put a program next to the scripts, so that the demo's `export` command finds it too."""
+    link = SCRIPTS / program.name
+    link.unlink(missing_ok=True)
+    link.symlink_to(program)
+
+
 @dataclass(frozen=True)
 class Triad:
     """Shows a command line, and runs it on the demo's terminal. Raises AssertionError if it fails."""

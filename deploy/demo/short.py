@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
-from deploy.demo.command import Triad
+from deploy.demo.command import Triad, link_program
 from deploy.demo.s3 import S3Server
 from deploy.demo.script import Demo, Step
 from deploy.demo.tour import EtcdTour, PrometheusTour, Tour, tours
@@ -17,7 +17,8 @@ from deploy.install.images import compiling, make_images
 from deploy.install.kubeconfig import ROOT
 from deploy.install.waiting import State
 from deploy.local import conda, settings
-from deploy.local.images.catalogue import DEMO_LATER
+from deploy.local.builds import BUILDS
+from deploy.local.images.catalogue import DEMO_LATER, MANUAL_ETCD
 
 NAMESPACE = "triad-demo"
 LABELS = {"app.kubernetes.io/managed-by": "triad-demo"}
@@ -51,7 +52,9 @@ class ShortDemo(Demo):
             ):
                 yield Step(f"{name}: {title}", result, partial(_timed, name, step))
         if self._is_local:
-            yield Step("Load the etcd release that the manual's examples use", "", self._load_later_images)
+            yield Step(
+                "Load the etcd release that the manual's examples use, with its etcdctl", "", self._load_later_images
+            )
         yield Step("Show the result", "", self._status)
 
     @property
@@ -121,6 +124,7 @@ class ShortDemo(Demo):
 
     def _load_later_images(self) -> dict[str, float]:
         make_images(self.cluster.kubeconfig, *DEMO_LATER)
+        link_program(BUILDS[MANUAL_ETCD].output / "etcdctl")
         return {}
 
     def _status(self) -> dict[str, float]:

@@ -71,6 +71,14 @@ def test_the_command_previews_and_shows_the_clusters(output):
     assert set(re.findall(r"^(\w+/\S+) ", status, re.M)) == clusters
 
 
+def test_export_command_provides_the_etcdctl_of_the_quickstart(output):
+    export = re.search(r"^  (export .*)", output, re.M)[1]
+    script = f"{export}; command -v etcdctl; triad -n triad-demo connect config -- etcdctl member list"
+    program, *members = subprocess.check_output(["bash", "-ec", script], text=True).splitlines()
+    assert program == str(ROOT / ".out/bin/etcdctl")
+    assert len(members) == 5
+
+
 def test_closing_hints_work(output):
     hints = "\n".join(re.findall(r"^  (.*)", output.partition("Try these commands:")[2], re.M))
     printed = subprocess.check_output(["bash", "-eo", "pipefail", "-c", hints], text=True)

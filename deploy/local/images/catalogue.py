@@ -38,7 +38,9 @@ DEFAULT = (
     "alertmanager",
     "config-reloader",
 )
-DEMO_LATER = ("config-reloader", "etcd-3.6.16")
+MANUAL_ETCD = "etcd-3.6.16"
+"""The image and the build of the release in the manual's examples."""
+DEMO_LATER = ("config-reloader", MANUAL_ETCD)
 """The images that the default demo compiles in the background, once its first cluster is ready."""
 
 

@@ -30,7 +30,8 @@ def describe_recovery(done: FinishedRecovery) -> str:
         lost = max(0, done.before - (done.snapshot or done.after))
         # A difference this large includes the bump of an earlier restore, so it does not count writes.
         count = "all later" if lost > DEFAULT_REVISION_BUMP // 2 else lost or "no"
-        message += f"; it was at revision {done.before} before, so {count} revisions are lost"
+        revisions = "1 revision is" if lost == 1 else f"{count} revisions are"
+        message += f"; it was at revision {done.before} before, so {revisions} lost"
     if done.warning:
         message += f". {done.warning}"
     return message + undo_advice(done.safety)

@@ -182,6 +182,7 @@ def test_result_names_the_revision_the_time_and_the_loss():
     [
         (0, "later writes are not restored"),
         (40, "later writes are not restored"),
+        (51, "so 1 revision is lost"),
         (BILLION + 9, "all later revisions are lost"),
     ],
 )

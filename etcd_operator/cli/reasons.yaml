@@ -98,6 +98,8 @@
     NoSpace: The database has reached its quota, and automatic remediation is off or did not help. | Raise
       `spec.etcd.quotaBackend` or delete keys. If `healNoSpace` is off, also run `etcdctl alarm disarm`.
     VolumeFull: A member exits because its volume is full. Its data is kept. | Raise `spec.storage.size`.
+    FirstStartFailed: A new cluster lost a majority of its volumes before the operator had recorded its start. | Follow
+      the message.
     CopyDamaged: A member of a rehearsal's copy has corrupt data or lost it. It is not replaced, so the rehearsal fails. |
       Correct the edit, and rehearse again.
     CorruptionUnclear: The data of the members differs, and no majority agrees. | Compare them with `etcdctl endpoint

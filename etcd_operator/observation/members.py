@@ -131,6 +131,8 @@ class ObservedPod(Struct, frozen=True, kw_only=True):
     """The data or volume fault that the crash-looping member reports."""
     found_no_data: bool = False
     """The last exit of its member reported an empty volume. The member may have joined and written data since."""
+    lost_initial_data: bool = False
+    """True if etcd refuses to bootstrap this member a second time."""
     found_no_space: bool = False
     """The last exit of its member reported a full volume."""
     tidied: bool = False

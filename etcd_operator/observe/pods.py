@@ -139,6 +139,11 @@ def last_start_found_no_data(pod: Pod) -> bool:
     return ended is not None and _VOLUME_EMPTY.search(ended.message) is not None
 
 
+def lost_initial_data(pod: Pod) -> bool:
+    """Whether an initial member keeps exiting on an empty volume, because a peer remembers its first start."""
+    return "has already been bootstrapped" in _crash_output(pod)[0]
+
+
 def exited_as_nonmember(log: str) -> bool:
     """Whether etcd exited because its member was removed or not added yet, as happens while it is replaced."""
     return bool(_NOT_A_MEMBER.search(log) or _VOLUME_EMPTY.search(log))

@@ -105,6 +105,7 @@ def observe_pod(pod: Pod, stateful_set: ObservedStatefulSet | None, now: float) 
         resource_version=pod.metadata.resource_version,
         sign=pods.data_fault(pod),
         found_no_data=pods.last_start_found_no_data(pod),
+        lost_initial_data=pods.lost_initial_data(pod),
         found_no_space=exited_on_full_volume(pod, "etcd"),
         tidied=cleanup_succeeded(pod),
         needs=pods.required_minor(pod),

@@ -68,6 +68,7 @@ _BLOCKED_REASONS = frozenset(
         "VolumeFull",
         "VolumesCannotGrow",
         "CopyDamaged",
+        "FirstStartFailed",
         "CorruptionUnclear",
         "LearnerStuck",
         DATA_DOES_NOT_FIT,

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
+from common.control.objects.closed_service import ServiceState
 from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
 from common.sdk import Delete, Plan, Step, proceed, wait
 from etcd_operator.observation.calls import ConfirmClaimsStay
@@ -54,7 +55,25 @@ def bootstrap(observed: Observation) -> Plan | None:
     """Wait while the initial members, which all start with the same member list, form the cluster."""
     if observed.bootstrapped:
         return None
+    if (failure := _failed_first_start(observed)) is not None:
+        return failure
     return wait("Creating", f"Waiting for the members to start for the first time{observed.pod_problems}")
+
+
+def _failed_first_start(observed: Observation) -> Plan | None:
+    """Report a quorum that was lost before it was recorded. The survivors keep the others from starting again."""
+    lost = [pod.name for pod in observed.pods if pod.lost_initial_data]
+    survivors = [pod.name for pod in observed.pods if not pod.lost_initial_data]
+    if not lost or not survivors or observed.replicas - len(lost) > observed.replicas // 2:
+        return None
+    writes = "Clients may have written data, so save a snapshot of a survivor first"
+    if observed.client_service is ServiceState.CLOSED:
+        writes = "No client has written through the client Service"
+    return wait(
+        "FirstStartFailed",
+        f"The data of {join_names(lost)} was lost during the first start. {writes}. To start empty, delete the pod "
+        f"and any PVC of {join_names(survivors)}",
+    )
 
 
 def delete_pod(observed: Observation, pod: ObservedPod) -> Delete:

@@ -52,41 +52,54 @@ def pod_uids(etcd):
     return {name: pod["metadata"]["uid"] for name, pod in etcd.pods().items()}
 
 
-@pytest.mark.parametrize("lost", [2, 3])
-def test_no_client_reaches_a_cluster_that_can_form_again(etcd, lost):
+def await_with_started_pods(etcd, condition, what):
+    def check():
+        for name, pod in etcd.pods().items():
+            if pod["spec"].get("schedulingGates"):
+                etcd.cluster.patch("v1", "Pod", etcd.namespace, name, {"spec": {"schedulingGates": None}})
+        return State(condition(), f"{etcd.ready()} pods are ready; {etcd.condition('Degraded')}")
+
+    eventually(check, WITHIN_SECONDS, what)
+
+
+def start_unrecorded(etcd):
+    """A scheduling gate holds the pods until the cluster is paused."""
     gated = {"spec": {"schedulingGates": [{"name": "example.com/test"}]}}
     etcd.submit(size=3, version=VERSION, storage=STORAGE, podTemplate=gated)
     eventually(lambda: State(len(etcd.pods()) == 3, "pods are missing"), WITHIN_SECONDS)
     etcd.edit(paused=True)
     eventually(lambda: State(etcd.read()["status"]["phase"] == "Paused", "not paused"), WITHIN_SECONDS)
+    await_with_started_pods(etcd, lambda: etcd.ready() == 3, "the first start")
 
-    def start_pods():
-        for name, pod in etcd.pods().items():
-            if pod["spec"].get("schedulingGates"):
-                etcd.cluster.patch("v1", "Pod", etcd.namespace, name, {"spec": {"schedulingGates": None}})
-        return True
 
-    eventually(lambda: State(start_pods() and etcd.ready() == 3, "not ready"), WITHIN_SECONDS)
+def test_no_client_reaches_a_cluster_that_can_form_again(etcd):
+    start_unrecorded(etcd)
     eventually(lambda: State(etcd.condition("Available")["reason"] == "ServiceClosed", "not reported"), WITHIN_SECONDS)
     with pytest.raises((ConnectionRefusedError, TimeoutError)):
         socket.create_connection((etcd.address(), 2379), timeout=3).close()
 
     before = pod_uids(etcd)
-    names = sorted(before)[:lost]
-    for name in names:
+    for name in before:
         etcd.lose_volume(name)
-
-    def restarted():
-        start_pods()
-        is_new = all(pod_uids(etcd).get(name, before[name]) != before[name] for name in names)
-        return State(is_new and etcd.ready() >= 2, f"{etcd.ready()} pods are ready")
-
-    eventually(restarted, WITHIN_SECONDS, "the second start")
-    etcd.edit(paused=False, podTemplate=None)
+    await_with_started_pods(
+        etcd, lambda: before.items().isdisjoint(pod_uids(etcd).items()) and etcd.ready() == 3, "the second start"
+    )
+    etcd.edit(paused=False)
     etcd.settle(3)
-    keys = keys_of(etcd)
-    keys.put("key", "first write")
-    assert keys.get("key") == "first write"
+    assert keys_of(etcd).put("key", "first write") == 2
+
+
+def test_quorum_that_is_lost_before_it_is_recorded_has_a_remedy(etcd):
+    start_unrecorded(etcd)
+    etcd.lose_volume("db-0")
+    etcd.lose_volume("db-1")
+    await_with_started_pods(etcd, lambda: "any PVC of db-2" in etcd.condition("Degraded")["message"], "the remedy")
+
+    etcd.edit(paused=False)
+    etcd.lose_volume("db-2")
+    await_with_started_pods(etcd, lambda: etcd.ready() == 3, "the second start")
+    etcd.settle(3)
+    assert keys_of(etcd).put("key", "first write") == 2
 
 
 def test_imported_restore_does_not_run_again(etcd, bucket):

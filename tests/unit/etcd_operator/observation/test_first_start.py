@@ -66,3 +66,20 @@ def test_restored_members_that_deny_the_operator_serve_their_clients():
     observed = replace(under_way(cluster(known=False), "Restoring"), client_service=ServiceState.CLOSED)
     assert is_closed(observed)
     assert not is_closed(replace(observed, denying=("db-0",)))
+
+
+@pytest.mark.parametrize(
+    ("lost", "service", "reason", "advice"),
+    [
+        (1, ServiceState.CLOSED, "Creating", "Waiting"),
+        (2, ServiceState.CLOSED, "FirstStartFailed", "No client has written"),
+        (2, ServiceState.OPEN, "FirstStartFailed", "save a snapshot"),
+        (3, ServiceState.CLOSED, "Creating", "Waiting"),
+    ],
+)
+def test_survivors_that_block_a_second_start_are_reported(lost, service, reason, advice):
+    observed = unrecorded(service, known=False)
+    pods = tuple(replace(pod, lost_initial_data=pod.ordinal < lost) for pod in observed.pods)
+    (reported,) = analyze(replace(observed, pods=pods)).reasons
+    assert reported.code == reason
+    assert advice in reported.message

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from common.cli.clusters import MEMBER_LABEL, is_ready
 from common.cli.features.values import mappings, seconds, value
+from common.control.errors.remedies import terminating_pvc_remedy
 
 if TYPE_CHECKING:
     from common.cli.api import Object
@@ -167,7 +168,8 @@ def _is_pod_warning(event: Object) -> bool:
 
 def _cause(name: str, source: Object) -> Cause:
     reason = value(source, str, "reason")
-    return Cause(name, reason, value(source, str, "message").strip(), _REMEDIES.get(reason, ""))
+    message = value(source, str, "message").strip()
+    return Cause(name, reason, message, terminating_pvc_remedy(message) or _REMEDIES.get(reason, ""))
 
 
 def _containers(pod: Object) -> Sequence[Object]:

@@ -14,6 +14,7 @@ _CONTAINER_RESOURCES = re.compile(
     r"failed quota: .*must specify|(usage|ratio) per (Container|Pod) is|resources\.(requests|limits)\S*: Invalid value"
 )
 _COMPUTE_QUOTA = re.compile(r"exceeded quota: [^,]*, requested: \S*(cpu|memory|ephemeral-storage)=")
+_TERMINATING_PVC = re.compile(r"pvc (\S+) is being deleted")  # from the StatefulSet controller
 _RECREATE_SERVICE = "or delete the Service so that the operator recreates it, with new addresses."
 _REMEDIES = {
     WEBHOOK_FAILED: "Ask an administrator to fix that admission webhook.",
@@ -39,6 +40,16 @@ _REMEDIES = {
     "not configured for dual-stack": "Set service.ipFamilyPolicy to PreferDualStack or SingleStack.",
     "Invalid value": "Correct the field of the spec that results in this value.",
 }
+
+
+def terminating_pvc_remedy(message: str) -> str:
+    """Return the advice for a pod that waits for the deletion of its PVC, or "" for any other message."""
+    if (found := _TERMINATING_PVC.search(message)) is None:
+        return ""
+    return (
+        f"If this lasts, `kubectl describe pvc {found[1]}` lists the pods that keep it, such as those of finished "
+        "Jobs. Deleting them gives up its data, unless its PersistentVolume is retained."
+    )
 
 
 def remedy_for(message: str, resources_field: str = "") -> str:

@@ -13,7 +13,7 @@ from dataclasses import dataclass
 
 from common.control.condition import epoch, timestamp
 from common.control.errors.failures import FAILED, FAILED_CREATE, Failure
-from common.control.errors.remedies import remedy_for
+from common.control.errors.remedies import remedy_for, terminating_pvc_remedy
 from common.control.key import Key
 from common.control.operator import World
 from common.control.reporting.failure_log import POD as SOURCE
@@ -139,7 +139,8 @@ class PodCreation:
         if not cause:
             return
         denied = bool(_DENIED.search(cause))
-        remedy = remedy_for(cause, resource.kind.container_resources.get(kind.kind, "")) if denied else ""
+        resources_field = resource.kind.container_resources.get(kind.kind, "")
+        remedy = remedy_for(cause, resources_field) if denied else terminating_pvc_remedy(cause)
         # A cluster keeps serving without its snapshot Jobs, so they do not reject its spec.
         essential = kind == STATEFUL_SET or resource.kind.one_shot is not None
         message = f"{_prefix(kind, workload)}{cause[:MAX_MESSAGE_LENGTH]}"

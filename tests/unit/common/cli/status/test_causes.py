@@ -88,6 +88,13 @@ def test_a_denied_pod_is_a_cause_until_it_exists(pods, expected):
     assert found(creation_causes("statefulset", owner, recorded)) == expected
 
 
+def test_a_pod_that_waits_for_the_deletion_of_its_pvc_is_not_blamed_on_a_quota():
+    owner = {"metadata": METADATA, "spec": {"replicas": 3}, "status": {"replicas": 2}}
+    message = "create Pod db-0 in StatefulSet db failed error: pvc data-db-0 is being deleted"
+    (cause,) = creation_causes("statefulset", owner, events((1, {"reason": "FailedCreate", "message": message})))
+    assert "kubectl describe pvc data-db-0" in cause.remedy
+
+
 @pytest.mark.parametrize(("minute", "expected"), [(50, ["Forbidden: quota"]), (40, [])])
 def test_a_denied_request_is_a_cause_while_the_operator_repeats_it(minute, expected):
     recorded = events((minute, {"action": "Act", "reason": "Forbidden", "message": "quota"}))

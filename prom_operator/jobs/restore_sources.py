@@ -58,7 +58,8 @@ class Recovery:
         if not self._all:
             places = format_names([f"{place.bucket}/{prefix}" for place, prefix in self._destinations])
             cutoff = f" from before {request.before}" if request.before else ""
-            raise Failure(SNAPSHOT_MISSING, f"There is no complete snapshot in {places}{cutoff}")
+            schedule = f" of schedule {request.schedule}" if request.schedule else ""
+            raise Failure(SNAPSHOT_MISSING, f"There is no complete snapshot{schedule} in {places}{cutoff}")
 
     @property
     def shards(self) -> int:

@@ -132,6 +132,12 @@ def test_shard_that_was_never_backed_up_is_named(config, server, into):
     assert recover(config, into, shard=1, shards=2).left_out == ("Shard 1 has no snapshot, and starts empty",)
 
 
+def test_schedule_without_a_snapshot_is_named_although_others_have_one(config, server, into):
+    server.back_up(config, 4)
+    with pytest.raises(Failure, match="no complete snapshot of schedule never-ran in"):
+        recover(config, into, schedule="never-ran")
+
+
 def test_added_shard_starts_empty_but_an_empty_prefix_is_an_error(config, server, into):
     with pytest.raises(Failure, match="SnapshotMissing"):
         recover(config, into, shard=1, shards=2)

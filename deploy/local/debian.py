@@ -21,6 +21,8 @@ NODE_PACKAGES = {
     "busybox": "busybox-static",
 }
 QUIET = {"DEBIAN_FRONTEND": "noninteractive"}
+# Parallel test workers install the same packages, and apt would fail at once while another process has its lock.
+WAIT_FOR_LOCK = ("-o", "DPkg::Lock::Timeout=600")
 # Dependencies of maintainer scripts, which never run in an image.
 NOT_IN_IMAGES = {"dpkg", "debconf", "perl-base", "tar", "ca-certificates-java", "fonts-dejavu-core", "util-linux-extra"}
 # `dpkg-deb --extract` would replace symlinks such as /bin -> /usr/bin with directories.
@@ -35,7 +37,7 @@ def install(packages: Mapping[str, str]) -> None:
     if not missing:
         return
     say(f"installing Debian packages: {', '.join(missing)}")
-    _apt(["apt-get", "install", "-y", "--no-install-recommends", *missing])
+    _apt(["apt-get", *WAIT_FOR_LOCK, "install", "-y", "--no-install-recommends", *missing])
 
 
 def installed_program(name: str) -> Path:

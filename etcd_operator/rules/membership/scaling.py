@@ -189,6 +189,8 @@ def scale_down(observed: Observation) -> Plan | None:
     surplus = [m for m in observed.voters if m.ordinal >= desired_size(observed)]
     if not surplus or (observed.protocol.downgrade_to is not None and _first_vacant_ordinal(observed) is not None):
         return None
+    if len(observed.voters) <= observed.spec.size:
+        return None  # it stands in for a desired member that cannot join yet
     operation = scale_down_operation(observed)
     if not admits(observed, operation):
         return None

@@ -179,6 +179,11 @@ def test_scale_down_removes_the_highest_ordinal() -> None:
     assert next_actions(cluster("abcde", size=3)) == ["RemoveMember db-4"]
 
 
+def test_surplus_member_stays_while_a_desired_one_cannot_join() -> None:
+    observed = cluster("abcef", size=5, down="c", outdated="c", made="3.5.26", version="3.5.26")
+    assert "RemoveMember db-5" not in next_actions(observed)
+
+
 def test_leader_that_cannot_transfer_leadership_is_removed_directly() -> None:
     observed = cluster("abcde", size=3, leader="e")
     old = tuple(msgspec.structs.replace(m, version=parse_version("3.2.32")) for m in observed.members)

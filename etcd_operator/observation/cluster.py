@@ -214,6 +214,8 @@ class Observation(Struct, frozen=True, kw_only=True, metaclass=RenamedFields):
     def never_had_volumes(self) -> bool:
         """Whether no cluster was ever formed and every PVC still waits for its first volume."""
         record = self.record
+        if record is None and self.stateful_set is not None:
+            return False  # the record was deleted, and with it the evidence
         formed = record is not None and (
             bool(record.volumes)
             or (record.existing and not (record.recovery.restored_but_not_serving or self.is_standby))

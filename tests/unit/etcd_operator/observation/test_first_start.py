@@ -83,3 +83,7 @@ def test_survivors_that_block_a_second_start_are_reported(lost, service, reason,
     (reported,) = analyze(replace(observed, pods=pods)).reasons
     assert reported.code == reason
     assert advice in reported.message
+
+
+def test_deleted_record_is_no_evidence_that_the_cluster_never_formed():
+    assert not replace(cluster(known=False), record=None, claims=(), pods=()).never_had_volumes

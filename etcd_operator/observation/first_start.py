@@ -11,7 +11,11 @@ def is_closed(observed: Observation, record: ClusterRecord) -> bool:
     """Whether clients must wait, because this record lets empty members form a cluster or load a snapshot.
 
     Members that deny the operator access can never be recorded. They serve, and the status reports OperatorDenied.
+    A restore closes the Service before it stops the members, so that they keep serving if that write is rejected.
     """
+    restore = record.recovery.restoring
+    if restore is not None and restore.stage == "Stopping":
+        return True
     if observed.denying:
         return False
     recorded = record.existing and not record.recovery.restored_but_not_serving

@@ -57,7 +57,10 @@ def bootstrap(observed: Observation) -> Plan | None:
         return None
     if (failure := _failed_first_start(observed)) is not None:
         return failure
-    return wait("Creating", f"Waiting for the members to start for the first time{observed.pod_problems}")
+    message = f"Waiting for the members to start for the first time{observed.pod_problems}"
+    if observed.client_service is ServiceState.CLOSED and any(pod.ready for pod in observed.pods):
+        message += f". Service {observed.key.name}-client is closed until the operator reaches a quorum"
+    return wait("Creating", message)
 
 
 def _failed_first_start(observed: Observation) -> Plan | None:
@@ -66,13 +69,10 @@ def _failed_first_start(observed: Observation) -> Plan | None:
     survivors = [pod.name for pod in observed.pods if not pod.lost_initial_data]
     if not lost or not survivors or observed.replicas - len(lost) > observed.replicas // 2:
         return None
-    writes = "Clients may have written data, so save a snapshot of a survivor first"
-    if observed.client_service is ServiceState.CLOSED:
-        writes = "No client has written through the client Service"
     return wait(
         "FirstStartFailed",
-        f"The data of {join_names(lost)} was lost during the first start. {writes}. To start empty, delete the pod "
-        f"and any PVC of {join_names(survivors)}",
+        f"The data of {join_names(lost)} was lost during the first start. If clients have used the cluster, save a "
+        f"snapshot of a survivor. To start empty, delete the pod and any PVC of {join_names(survivors)}",
     )
 
 

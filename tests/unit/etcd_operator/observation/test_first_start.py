@@ -38,6 +38,11 @@ def test_ready_pods_do_not_open_it(service):
     assert is_closed(unrecorded(service, known=False))
 
 
+def test_ready_pods_behind_a_closed_service_are_reported():
+    (reported,) = analyze(unrecorded(ServiceState.CLOSED, known=False)).reasons
+    assert "Service db-client is closed" in reported.message
+
+
 def test_it_opens_after_the_member_list_is_stored():
     observed = unrecorded(ServiceState.CLOSED)
     assert not is_closed(observed)
@@ -50,6 +55,12 @@ def test_it_closes_before_members_may_start_over_on_empty_volumes():
     observed = replace(observed, record=replace(placeholder_record(observed), recovery=state))
     assert is_closed(observed)
     assert_applied_before(observed, "db-client", "db-members")
+
+
+def test_a_restore_stops_no_member_unless_it_has_closed():
+    observed = replace(under_way(cluster(), "Stopping"), client_service=ServiceState.OPEN)
+    assert is_closed(observed)
+    assert_applied_before(observed, "db-client", "db")
 
 
 @pytest.mark.parametrize("down", ["", "abc"])
@@ -72,7 +83,7 @@ def test_restored_members_that_deny_the_operator_serve_their_clients():
     ("lost", "service", "reason", "advice"),
     [
         (1, ServiceState.CLOSED, "Creating", "Waiting"),
-        (2, ServiceState.CLOSED, "FirstStartFailed", "No client has written"),
+        (2, ServiceState.CLOSED, "FirstStartFailed", "save a snapshot"),
         (2, ServiceState.OPEN, "FirstStartFailed", "save a snapshot"),
         (3, ServiceState.CLOSED, "Creating", "Waiting"),
     ],

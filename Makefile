@@ -83,12 +83,13 @@ venv: $(INSTALLED) ## Create .venv with the locked dependencies
 
 # Creates the virtual environment that contains the marker $@. $(1): its lock file.
 # The marker's name contains the lock file's checksum, so pip runs only when the lock file changes.
+# The lock file lists every dependency. Without --no-deps, an older pip takes the newest release of one that has an extra.
 define locked_venv
 @$(call require_python,11)
 @$(PYTHON3) -c 'import ensurepip' 2>/dev/null || { echo "python3 cannot create virtual environments. Run: apt-get install python3-venv" >&2; exit 1; }
 @echo "Installing the locked dependencies into $(@D)" >&2
 @test -x $(@D)/bin/python || $(PYTHON3) -m venv $(@D)
-@$(@D)/bin/python -m pip install --quiet --disable-pip-version-check --no-input --require-hashes -r $(1)
+@$(@D)/bin/python -m pip install --quiet --disable-pip-version-check --no-input --no-deps --require-hashes -r $(1)
 @rm -f $(@D)/.installed-*
 @touch $@
 endef

@@ -7,8 +7,10 @@ from contextlib import contextmanager
 import pytest
 
 from deploy.install.waiting import State, eventually
+from deploy.local.images.programs import BUSYBOX
 from tests.e2e.etcd.conftest import V1
 from tests.e2e.etcd.test_restore import STORAGE, VERSION, ask, keys_of, schedules
+from tests.e2e.restricted import CONTAINER
 
 CLAIM = "PersistentVolumeClaim"
 WITHIN_SECONDS = 120
@@ -62,9 +64,9 @@ def await_with_started_pods(etcd, condition, what):
     eventually(check, WITHIN_SECONDS, what)
 
 
-def start_unrecorded(etcd):
+def start_unrecorded(etcd, **pod_spec):
     """A scheduling gate holds the pods until the cluster is paused."""
-    gated = {"spec": {"schedulingGates": [{"name": "example.com/test"}]}}
+    gated = {"spec": {"schedulingGates": [{"name": "example.com/test"}], **pod_spec}}
     etcd.submit(size=3, version=VERSION, storage=STORAGE, podTemplate=gated)
     eventually(lambda: State(len(etcd.pods()) == 3, "pods are missing"), WITHIN_SECONDS)
     etcd.edit(paused=True)
@@ -89,8 +91,19 @@ def test_no_client_reaches_a_cluster_that_can_form_again(etcd):
     assert keys_of(etcd).put("key", "first write") == 2
 
 
+def wait_for_peer(pod):
+    """Return an init container that waits until the member responds. It gives up, since a new cluster has none yet.
+
+    An empty member refuses to start only if a peer tells it within a second that it has started before. The network
+    policies may take longer to admit a new pod, which then rejoins and catches up.
+    """
+    request = f"timeout 1 wget -qO- http://{pod}.db:2380/members"
+    script = f"for attempt in $(seq 10); do {request} && break; sleep 1; done"
+    return {"name": "wait-for-peer", "image": BUSYBOX, "command": ["sh", "-c", script], "securityContext": CONTAINER}
+
+
 def test_quorum_that_is_lost_before_it_is_recorded_has_a_remedy(etcd):
-    start_unrecorded(etcd)
+    start_unrecorded(etcd, initContainers=[wait_for_peer("db-2")])
     etcd.lose_volume("db-0")
     etcd.lose_volume("db-1")
     await_with_started_pods(etcd, lambda: "any PVC of db-2" in etcd.condition("Degraded")["message"], "the remedy")

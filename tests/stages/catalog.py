@@ -207,7 +207,7 @@ RELEASE = (
     Stage("parity", "make parity", ("tests/parity",), ("configurations: 0 differ",), UPSTREAM_BUILDS),
     Stage("verdicts", ".venv/bin/python -m pytest -s tests/integration/verdicts", ("tests/integration/verdicts",)),
     Stage("denials", ".venv/bin/python -m pytest tests/integration/denials", ("tests/integration/denials",)),
-    _e2e("denied-writes", "denials", "each_write"),
+    _e2e("denied-writes", "denials", "each_write job_quota"),
     Stage("faults", "make faults", _files("integration/faults", "etcd elasticsearch jobs")),
     _simulations("etcd-simulations", 5000, "etcd"),
     _simulations("etcd-migration-simulations", 500, "etcd-import", "etcd-tls"),

@@ -5,7 +5,7 @@ import time
 import pytest
 
 from prom_operator.api.v1 import DEFAULT_VERSION
-from tests.integration.chart.applications import NODE_SET, SCHEDULES
+from tests.integration.chart.applications import NODE_SET
 from tests.support.denials import is_green
 from tests.support.webhook import Outage, deny, webhook
 
@@ -55,24 +55,6 @@ def test_pvc_quota(applications):
     applications.apply()
     applications.await_failure("StatefulSet", "requested: persistentvolumeclaims=1", "Raise the ResourceQuota")
     applications.restrict("ResourceQuota", hard={"persistentvolumeclaims": "10"})
-    applications.await_recovery()
-
-
-def test_job_quota_that_stops_a_schedule(applications):
-    applications.apply()
-    applications.await_recovery()
-    applications.restrict("ResourceQuota", hard={"count/jobs.batch": "0"})
-    often = {"snapshots": [SCHEDULES[0] | {"schedule": "@every 20s"}]}
-    applications.apply(db=often, logs=often)
-
-    def reported():
-        found = applications.conditions("ReconcileFailed")
-        expected = ("CronJob", "cannot create a Job", "requested: count/jobs.batch=1")
-        return all(text in found[name].get("message", "") for name in ("db", "logs") for text in expected)
-
-    applications.eventually(reported)
-    assert {c["status"] for c in applications.conditions("Accepted").values()} == {"True"}
-    applications.restrict("ResourceQuota", hard={"count/jobs.batch": "10"})
     applications.await_recovery()
 
 

@@ -90,9 +90,11 @@ class _StatefulSetSync:
     def _adopt(self) -> None:
         selector = self._spec["selector"]["matchLabels"].items()
         for pod in self._api.all(POD):
-            is_orphan = not owners_of(pod) and not is_terminating(pod) and name_of(pod).rpartition("-")[0] == self._name
-            if is_orphan and selector <= pod["metadata"]["labels"].items():
-                self._api.set_owners(POD, pod, [reference_to(self._set)])
+            owners = owners_of(pod)
+            if any(one.get("controller") for one in owners) or is_terminating(pod):
+                continue
+            if name_of(pod).rpartition("-")[0] == self._name and selector <= pod["metadata"]["labels"].items():
+                self._api.set_owners(POD, pod, [*owners, reference_to(self._set)])
 
     def _scale(self, pods: dict[int, JsonDict]) -> bool:
         """Return whether a rolling update may continue."""

@@ -5,7 +5,7 @@ import pytest
 from common.kube.errors import Conflict, Forbidden, Invalid
 from common.kube.resource import CONFIG_MAP, CRON_JOB, JOB, POD, PVC, SECRET, STATEFUL_SET, STORAGE_CLASS
 from common.testing.kubernetes.cluster import FakeKubernetes
-from common.testing.kubernetes.documents import at, merged, name_of, selects
+from common.testing.kubernetes.documents import at, merged, name_of, owners_of, reference_to, selects
 from common.testing.kubernetes.jobs import outcome_of
 from common.testing.kubernetes.pods import Processes, ProcessExit
 
@@ -140,6 +140,19 @@ def test_orphans_survive_and_are_adopted(cluster):
     cluster.api.delete(STATEFUL_SET, "db")
     cluster.wait()
     assert cluster.names(POD) == cluster.names(PVC) == []
+
+
+@pytest.mark.parametrize(("controller", "remaining"), [(False, ["db-0"]), (True, ["db-0", "db-1"])])
+def test_a_pod_with_another_owner_is_adopted_unless_that_is_its_controller(cluster, controller, remaining):
+    cluster.deploy()
+    cluster.api.delete(STATEFUL_SET, "db", "Orphan")
+    cluster.wait()
+    owner = reference_to(cluster.api.create({"metadata": {"name": "owner"}}, CONFIG_MAP)) | {"controller": controller}
+    for pod in cluster.api.all(POD):
+        cluster.api.set_owners(POD, pod, [owner])
+    cluster.deploy(replicas=1)
+    assert cluster.names(POD) == remaining
+    assert owner in owners_of(cluster.api.require(POD, "db-0"))
 
 
 def test_a_deleted_pvc_keeps_its_data_until_its_pod_stops(cluster):

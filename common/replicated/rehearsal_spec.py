@@ -37,7 +37,8 @@ def newest_snapshot(app: ReplicatedApplication, observed: ClusterObservation) ->
             if not is_elsewhere and snapshot.key.startswith(f"{prefix}/"):
                 return RestoreSource(destination=replace(to, prefix=prefix), key=snapshot.key)
     command = f"triad backup -n {key.namespace} {app.name}/{key.name}"
-    return Reason(NO_BACKUP, f"{key.name} has stored no snapshot at a destination of spec.snapshots. Run `{command}`")
+    problem = f"{key.name} has stored no snapshot at a destination of spec.snapshots since its resource was created"
+    return Reason(NO_BACKUP, f"{problem}. Run `{command}`")
 
 
 def isolate(

@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from common.control.admission import OperationType as Type
 from common.operations import table
+from common.rehearsal.values import NO_BACKUP
 from common.testing.conformance.violations import INVARIANTS
 from tests.chaos.histories.actions import LOSSES
 from tests.chaos.histories.timeline import Edit, Frame, Pod, Status, Volume
@@ -225,7 +226,9 @@ def stalls(evidence: Evidence) -> Iterator[str]:
     runs = evidence.frames[-1].runs if evidence.frames else {}
     for run in (run for run in runs.values() if run.phase == "Failed"):
         if run.name in evidence.rehearsals:
-            if not _lost_its_original(evidence, run.name):
+            # A snapshot does not count for a resource that was created after it.
+            since = evidence.rehearsals[run.name] if run.reason == NO_BACKUP else run.name
+            if not _lost_its_original(evidence, run.name, evidence.requested[since]):
                 yield f"{run.name} failed with {run.reason}: {run.message}"
             continue
         snapshot = evidence.sources.get(run.name, run.name)
@@ -236,8 +239,7 @@ def stalls(evidence: Evidence) -> Iterator[str]:
             yield f"{run.name} failed with {run.reason}: {run.message}"
 
 
-def _lost_its_original(evidence: Evidence, rehearsal: str) -> bool:
-    start = evidence.requested[rehearsal]
+def _lost_its_original(evidence: Evidence, rehearsal: str, start: float) -> bool:
     end = evidence.reached(rehearsal, "Failed")
     changes = (frame.change for frame in evidence.frames if start <= frame.at <= end)
     return any(isinstance(change.subject, Status) and change.gone for change in changes)

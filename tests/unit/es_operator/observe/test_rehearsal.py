@@ -2,6 +2,7 @@
 
 import pytest
 
+from common.resources.decode import decode
 from common.snapshot.one_time.restore import initial_restore_name
 from es_operator.api import v1, v1_restore, v1_snapshot
 from es_operator.observe.rehearsal import observe_original, restored_backup, running_spec
@@ -26,6 +27,14 @@ async def test_scheduled_snapshots_come_before_an_on_demand_one_elsewhere(caches
     caches.add(v1_snapshot.KIND, "one", {"clusterName": "c", "destination": {"bucket": "other"}}, phase="Succeeded")
     assert (await observe_original(cluster(caches, SCHEDULED), caches.world)).snapshot_name == "one"
     assert not (await observe_original(cluster(caches, SCHEDULED, snapshots=[SNAPSHOT]), caches.world)).snapshot_name
+
+
+async def test_the_refusal_says_why_a_snapshot_from_before_a_recreation_does_not_count(caches):
+    taken = {"phase": "Succeeded", "completionTime": "2026-11-25T02:00:00Z"}
+    caches.add(v1_snapshot.KIND, "earlier", {"clusterName": "c"}, **taken)
+    metadata = {"name": "c", "namespace": "ns", "creationTimestamp": "2026-11-25T03:00:00Z"}
+    refusal = await observe_original(decode(v1.KIND, {"metadata": metadata, "spec": SCHEDULED}), caches.world)
+    assert (refusal.code, "since its resource was created" in refusal.message) == ("NoBackup", True)
 
 
 def test_copy_starts_on_the_running_version_while_an_upgrade_waits(caches):

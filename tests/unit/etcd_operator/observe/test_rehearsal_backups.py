@@ -48,6 +48,15 @@ async def test_schedule_is_searched_unless_its_backups_are_known_to_be_of_other_
     assert (await source_of(Cluster(), CLUSTER, ignored)).code == "NoBackup"
 
 
+async def test_the_refusal_says_why_a_snapshot_from_before_a_recreation_does_not_count():
+    cluster = Cluster()
+    taken = {"phase": "Succeeded", "key": "default/db/earlier.db", "completionTime": START}
+    cluster.add(v1_snapshot.KIND, "earlier", {"clusterName": "db", "destination": {"bucket": "other"}}, taken)
+    metadata = {"name": "db", "namespace": "default", "creationTimestamp": END}
+    refusal = await find_source(decode(v1.KIND, {"metadata": metadata, "spec": {"version": "3.6.16"}}), cluster.world)
+    assert (refusal.code, "since its resource was created" in refusal.message) == ("NoBackup", True)
+
+
 async def test_source_of_the_first_data_is_no_backup():
     spec = {"version": "3.6.16", "restoreFrom": {"destination": {"bucket": "earlier"}}}
     assert (await source_of(Cluster(), spec)).code == "NoBackup"

@@ -297,3 +297,24 @@ def test_a_rehearsal_may_fail_only_without_its_original(script, deleted, broken)
     script.add(Status(), gone=deleted)
     script.add(Run("rehearsal", "Failed"))
     assert script.broken() == broken
+
+
+@pytest.mark.parametrize(
+    ("steps", "reason", "broken"),
+    [
+        ("snapshot recreate", "NoBackup", set()),
+        ("snapshot recreate", "RestoreFailed", {5}),
+        ("recreate snapshot", "NoBackup", {5}),
+    ],
+)
+def test_a_rehearsal_may_lack_a_backup_only_if_its_snapshot_is_older_than_the_resource(script, steps, reason, broken):
+    for step in steps.split():
+        script.now += 1
+        if step == "recreate":
+            script.add(Status(), gone=True)
+        else:
+            script.run(step)
+    script.now += 1
+    script.evidence.rehearsals["rehearsal"] = "snapshot"
+    script.run("rehearsal", "Failed", reason)
+    assert script.broken() == broken

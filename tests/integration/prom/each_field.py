@@ -8,13 +8,13 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
+from deploy.local.builds import BUILDS, PROMETHEUS_VERSION, build_all
 from prom_operator.api.monitors import PodMonitorSpec, ProbeSpec, ServiceMonitorSpec
 from prom_operator.api.scrape_configs import ScrapeConfigSpec
 from prom_operator.api.v1 import PrometheusSpec
 from tests.integration.prom.field_variants import field_variants
 from tests.parity.cases import API, COMMON, VERSION_OF, Case, Manifest, cases
 from tests.parity.ours import written
-from tests.support.prom.promtool import promtool
 
 MONITORS = {
     "ServiceMonitor": ServiceMonitorSpec, "PodMonitor": PodMonitorSpec, "Probe": ProbeSpec,
@@ -33,10 +33,17 @@ def configuration(version: str, spec: dict[str, Any], *monitors: Manifest) -> st
     return output.configuration
 
 
+def upstream_promtool(version: str) -> Path:
+    """Build it from source, because Debian removes most kinds of service discovery."""
+    build = BUILDS["prometheus" if version == PROMETHEUS_VERSION else f"prometheus-{version}"]
+    build_all([build])
+    return build.output / "promtool"
+
+
 def check(version: str, folder: Path, texts: dict[str, str], *flags: str) -> None:
     for name, text in texts.items():
         (folder / name).write_text(text, encoding="utf-8")
-    command = [str(promtool(version)), "check", "config", "--syntax-only", *flags, *texts]
+    command = [str(upstream_promtool(version)), "check", "config", "--syntax-only", *flags, *texts]
     environment = {**os.environ, "AWS_EC2_METADATA_DISABLED": "true"}
     done = subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True)
     wrong = [line for line in (done.stdout + done.stderr).splitlines() if "SUCCESS" not in line and line.strip()]

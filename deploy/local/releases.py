@@ -39,6 +39,11 @@ def binaries(application: str, version: str) -> Path:
         is_packaged = (application, version) == (programs.application, programs.version)
         if is_packaged and not declared.allows(f"{application}-{version}"):
             return programs.fetch()
+    return compiled_binaries(application, version)
+
+
+def compiled_binaries(application: str, version: str) -> Path:
+    """Return the folder with the programs that are built from source, even if Debian has that release."""
     for name in (application, f"{application}-{version}"):
         build = BUILDS.get(name)
         if build is not None and version in dict(build.stamps).values():

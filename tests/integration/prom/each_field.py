@@ -8,7 +8,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from deploy.local.builds import BUILDS, PROMETHEUS_VERSION, build_all
+from deploy.local.releases import compiled_binaries
 from prom_operator.api.monitors import PodMonitorSpec, ProbeSpec, ServiceMonitorSpec
 from prom_operator.api.scrape_configs import ScrapeConfigSpec
 from prom_operator.api.v1 import PrometheusSpec
@@ -33,17 +33,11 @@ def configuration(version: str, spec: dict[str, Any], *monitors: Manifest) -> st
     return output.configuration
 
 
-def upstream_promtool(version: str) -> Path:
-    """Build it from source, because Debian removes most kinds of service discovery."""
-    build = BUILDS["prometheus" if version == PROMETHEUS_VERSION else f"prometheus-{version}"]
-    build_all([build])
-    return build.output / "promtool"
-
-
 def check(version: str, folder: Path, texts: dict[str, str], *flags: str) -> None:
     for name, text in texts.items():
         (folder / name).write_text(text, encoding="utf-8")
-    command = [str(upstream_promtool(version)), "check", "config", "--syntax-only", *flags, *texts]
+    promtool = compiled_binaries("prometheus", version) / "promtool"  # Debian removes most kinds of service discovery
+    command = [str(promtool), "check", "config", "--syntax-only", *flags, *texts]
     environment = {**os.environ, "AWS_EC2_METADATA_DISABLED": "true"}
     done = subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True)
     wrong = [line for line in (done.stdout + done.stderr).splitlines() if "SUCCESS" not in line and line.strip()]

@@ -50,7 +50,7 @@ async def observe_original(cluster: CustomResource, world: World) -> Original | 
     observed = observe_cached(resource_key(cluster), cluster, world)
     snapshot_name = "" if _has_default_snapshots(observed) else _newest_on_demand(observed, world)
     if snapshot_name is None:
-        problem = f"Cluster {observed.key.name} has had no successful snapshot since its resource was created"
+        problem = f"Cluster {observed.key.name} reports no successful snapshot since its resource was created"
         remedy = "Create an ElasticsearchSnapshot, or wait for a schedule in spec.snapshots"
         return Reason(NO_BACKUP, f"{problem}. {remedy}.")
     return Original(

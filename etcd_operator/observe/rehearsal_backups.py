@@ -48,7 +48,7 @@ async def find_source(original: CustomResource, world: World) -> CopySource | Re
     elif observed.spec.snapshots and original.condition(search.CONDITION).get("status") != "True":
         restore = InitialRestore(destination=_with_prefix(observed, observed.spec.snapshots[0].destination))
     else:
-        problem = f"Cluster {observed.key.name} has had no backup since its resource was created"
+        problem = f"Cluster {observed.key.name} reports no backup since its resource was created"
         return Reason(NO_BACKUP, f"{problem}. {_REMEDY}")
     source = CopySource(restore=restore, is_reported=bool(reported))
     if observed.stateful_set is None:

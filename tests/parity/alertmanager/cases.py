@@ -40,6 +40,8 @@ class Case(msgspec.Struct, frozen=True, eq=False, forbid_unknown_fields=True):
     """Like `receivers`, but in a second namespace."""
     explained: dict[str, str] = {}
     """Why we differ on purpose, by a pattern for the difference. docs/prometheus/differences.md lists them."""
+    explained_unless_adopted: dict[str, str] = {}
+    """Like `explained`, but an Alertmanager that we adopted from prometheus-operator must not differ there."""
 
     @property
     def names(self) -> list[str]:

@@ -53,11 +53,12 @@ def planned(case: Case) -> Outputs:
     return found
 
 
-def unexplained(case: Case, theirs: Outputs, ours: Outputs) -> Iterator[str]:
+def unexplained(case: Case, theirs: Outputs, ours: Outputs, *, adopted: bool = False) -> Iterator[str]:
     """Yield each difference without an explanation, and each explanation without a difference."""
+    explained = case.explained if adopted else case.explained | case.explained_unless_adopted
     found = list(differences(theirs, ours))
-    yield from (line for line in found if not any(re.search(where, line) for where in case.explained))
-    yield from (f"no difference at {w}" for w in case.explained if not any(re.search(w, line) for line in found))
+    yield from (line for line in found if not any(re.search(where, line) for where in explained))
+    yield from (f"no difference at {w}" for w in explained if not any(re.search(w, line) for line in found))
 
 
 def recorded() -> dict[str, Outputs]:

@@ -104,7 +104,7 @@ files denied in the base:
   alertmanager: {alertmanagerConfigFileSystemMode: DenyAll, alertmanagerConfiguration: {name: c0}}
   receivers: *file
 own configuration:
-  explained: {templates: &copies "The configuration names checked copies of the template files."}
+  explained_unless_adopted: {templates: &copies "The configuration names checked copies of the template files."}
   own: |
     global: {resolve_timeout: 5m, slack_api_url: "https://slack.example.com/", telegram_bot_token: t}
     route: {receiver: x, routes: [{receiver: x, matchers: [a="b"]}]}
@@ -113,7 +113,8 @@ own configuration:
   receivers: [{slackConfigs: [{channel: c}]}, {telegramConfigs: [{chatID: 1}]}]
 global settings:
   versions: [v0.30.0, v0.31.0]
-  explained: {"v0-30-0.*theirs None": *omitted, templates: *copies}
+  explained: {"v0-30-0.*theirs None": *omitted}
+  explained_unless_adopted: {templates: *copies}
   alertmanager:
     alertmanagerConfiguration:
       name: c0

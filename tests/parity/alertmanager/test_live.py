@@ -38,7 +38,7 @@ def test_configurations_match_and_no_pod_restarts(tmp_path: Path) -> None:
     for case in compared:
         # The adopted StatefulSets keep their flags, so ours come from the plan.
         whole = {name: {**ours[case.title][name], "flags": plan["flags"]} for name, plan in planned(case).items()}
-        found += [f"{case.title}: {line}" for line in unexplained(case, theirs[case.title], whole)]
+        found += [f"{case.title}: {line}" for line in unexplained(case, theirs[case.title], whole, adopted=True)]
     assert not found
 
 

@@ -13,8 +13,9 @@ from common.control.key import Key
 from prom_operator.api.alertmanager import KIND
 from prom_operator.cli.forecast import prepare
 from prom_operator.operator import operator
-from tests.support.prom.alertmanager import config_text
+from tests.support.prom.alertmanager import BASE_CONFIG, config_text
 from tests.support.prom.deployed import condition
+from tests.support.prom.handover import AdoptedCluster
 from tests.support.prom.observations import alertmanager, applied, find_applied
 from tests.support.prom.template_sources import BROKEN, SOURCES, VALID, WithTemplate
 
@@ -67,6 +68,22 @@ def test_other_volume_is_reported_as_not_checked():
     spec = {"volumes": [{"name": "v", "emptyDir": {}}], "volumeMounts": [{"name": "v", "mountPath": "/mine"}]}
     plan = WithTemplate("/mine/*", spec, BROKEN).reconcile()
     assert (patterns(plan), condition(plan, "ConfigurationChecked").status) == (["/mine/*"], "False")
+
+
+def test_adopted_pods_get_copies_only_with_their_first_rollout():
+    pattern, spec = SOURCES["configMaps"]
+    world = AdoptedCluster("Alertmanager", spec)
+    world.secret("alertmanager-x", **{"alertmanager.yaml": f"{BASE_CONFIG}templates: ['{pattern}']\n"})
+    world.config_map("t", x_tmpl=VALID)
+
+    def published_files():
+        world.reconcile()
+        data = world.live["Secret", "alertmanager-x-generated"]["data"]
+        return [base64.b64decode(content) for key, content in data.items() if key != "alertmanager.yaml.gz"]
+
+    assert (published_files(), world.adopted()) == ([], ["alertmanager-x"])
+    world.edit(logLevel="debug")
+    assert (published_files(), world.adopted()) == ([VALID.encode()], [])
 
 
 def test_template_that_an_earlier_release_published_stops_only_rollouts():

@@ -237,4 +237,4 @@ GATE = (
     "prom-rollouts",
     "watched-namespaces",
 )
-"""The slices of `make release-gate`, which has two hours on two cores. docs/development/testing.md has the reasons."""
+"""The slices of `make release-gate`, whose goal is two hours. docs/development/testing.md has the reasons."""

@@ -109,6 +109,12 @@ RESTORE_FROM = setting(
     "Restores a new server from its backups, if there are any.",
     fields=("restoreFrom",),
 )
+COPY_OF = setting(
+    "copy-of",
+    [On.CLUSTERS, "Prometheus"],
+    ValueType.TEXT,
+    "Isolates a restored cluster from the original with this name. Remove it to make the copy a replacement.",
+)
 SKIP_INITIAL_RESTORE = setting(
     "skip-initial-restore",
     [On.CLUSTERS, "Prometheus"],

@@ -1,0 +1,22 @@
+"""Recognizes a copy: a cluster that has the data of another one, and must not be taken for it. Pure."""
+
+from __future__ import annotations
+
+from common.keys import user_keys
+from common.kube.objects import ObjectMeta
+from common.workload import rehearsal_copy
+
+COPY_OF = user_keys.COPY_OF
+
+
+def original_of(cluster: ObjectMeta) -> str:
+    """Return the name of the cluster that this one is a lasting copy of, or an empty string."""
+    return cluster.annotations.get(COPY_OF, "")
+
+
+def is_copy(cluster: ObjectMeta) -> bool:
+    """Whether a cluster must stay isolated from its original, as the copy of a restore or of a rehearsal.
+
+    Only the annotation makes a restored cluster a copy, so one that is in production without it stays there.
+    """
+    return bool(original_of(cluster)) or rehearsal_copy.is_copy(cluster)

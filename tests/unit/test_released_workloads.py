@@ -80,6 +80,9 @@ def test_an_upgrade_leaves_the_workloads_unchanged(path, case, manifests, tmp_pa
     for key, old in released.items():
         new = today[key]
         if "job" in old:
+            # The baseline is of a new cluster, whose CronJobs may be suspended until it starts.
+            if old["job"].get("suspend"):
+                del old["job"]["suspend"]
             assert extends(new, old), key
         elif "spec" in old:
             assert new["spec"] == old["spec"], key

@@ -106,7 +106,7 @@ if __name__ == "__main__":
     recorders = {"pods": record_pods, "crds": record_crds, "python": record_python}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("commit")
-    parser.add_argument("--only", nargs="+", choices=recorders, default=recorders)
+    parser.add_argument("--only", nargs="+", choices=recorders, default=("pods", "crds"))
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
         extract(options.commit, folder)

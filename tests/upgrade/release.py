@@ -38,6 +38,13 @@ RELEASES = {
         retains_credentials=True,
         operations=True,
     ),
+    "e8eea342": Release(
+        "v3.14.0",
+        ("prometheus", "alertmanager", "config-reloader"),
+        continuous_backup=True,
+        retains_credentials=True,
+        operations=True,
+    ),
 }
 
 

@@ -88,7 +88,7 @@ def labels(app: ReplicatedApplication, key: Key, job: str = "") -> dict[str, str
 def state_config_map(app: ReplicatedApplication, observed: ClusterObservation) -> Manifest:
     """Return the state ConfigMap, whose data only calls write. It describes the PVCs, and like them has no owner."""
     manifest = owned(app, observed.resource, CONFIG_MAP, "-state")
-    if not observed.is_copy:
+    if not observed.is_disposable:
         del manifest["metadata"]["ownerReferences"]
     manifest["metadata"]["annotations"] = {RESOURCE_UID: observed.resource.metadata.uid, **state_annotations(observed)}
     if (volume := last_volume(observed)) is not None:
@@ -204,11 +204,11 @@ def pod_annotations(app: ReplicatedApplication, observed: ClusterObservation) ->
 
 
 def claim_template(app: ReplicatedApplication, observed: ClusterObservation, name: str = "data") -> JsonDict:
-    """Return the metadata and spec of a member's PVC. It outlives the resource, unless that is a copy."""
+    """Return the metadata and spec of a member's PVC. It outlives the resource, unless that is disposable."""
     storage = observed.spec.storage
     spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": str(storage.size)}}}
     metadata: JsonDict = {"name": name, "labels": labels(app, observed.key), "annotations": dict(PRUNE_PROTECTION)}
-    if observed.is_copy:
+    if observed.is_disposable:
         owner = manifests.owner_reference(app.kind.resource, observed.resource.metadata)
         del owner["blockOwnerDeletion"]  # the StatefulSet controller may lack the permission to set it
         metadata["ownerReferences"] = [owner]

@@ -136,6 +136,11 @@ class ClusterObservation(Struct, Generic[SpecT, FactsT], frozen=True, kw_only=Tr
         return Key(self.resource.kind.key, self.resource.metadata.namespace, self.resource.metadata.name)
 
     @property
+    def is_disposable(self) -> bool:
+        """Whether it is the copy of a rehearsal, whose volumes and Secrets are deleted with it."""
+        return is_copy(self.resource.metadata)
+
+    @property
     def is_copy(self) -> bool:
         """Whether it is the disposable copy of a rehearsal, which must affect nothing outside itself."""
         return is_copy(self.resource.metadata)

@@ -149,6 +149,11 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True, metaclass=Rena
         return self.names is AGENT
 
     @property
+    def is_disposable(self) -> bool:
+        """Whether this is the copy of a rehearsal."""
+        return self.names is COPY
+
+    @property
     def is_copy(self) -> bool:
         """Whether this is the disposable copy of a rehearsal."""
         return self.names is COPY

@@ -15,6 +15,9 @@ RUN_RECORD = record(
     "run-record", [On.SNAPSHOTS, On.RESTORES], ValueType.JSON, "The result, which keeps a copy from running again."
 )
 RESTORE_UID = record("restore-uid", [On.RESOURCES, "PVC"], ValueType.UID, "The restore that created the object.")
+COPY_HIDDEN_LABELS = record(
+    "copy-hidden-labels", [On.RESOURCES], ValueType.TEXT, "The labels that the pods lack while the cluster is a copy."
+)
 REHEARSAL_UID = record("rehearsal-uid", [On.RESOURCES], ValueType.UID, "The rehearsal whose copy the cluster is.")
 REHEARSAL_PROGRESS = record("rehearsal-progress", [On.RESOURCES], ValueType.JSON, "What a rehearsal did to its copy.")
 REHEARSAL_DEADLINE = record(

@@ -111,9 +111,9 @@ RESTORE_FROM = setting(
 )
 COPY_OF = setting(
     "copy-of",
-    [On.CLUSTERS, "Prometheus"],
+    [On.CLUSTERS, "Prometheus", On.RESTORES],
     ValueType.TEXT,
-    "Isolates a restored cluster from the original with this name. Remove it to make the copy a replacement.",
+    "Marks a copy of the named cluster. Remove it to make a replacement. A restore passes it to its new cluster.",
 )
 SKIP_INITIAL_RESTORE = setting(
     "skip-initial-restore",

@@ -93,7 +93,11 @@ def state_steps(app: ReplicatedApplication, observed: ClusterObservation) -> tup
     """Apply the state ConfigMap. An apply cannot remove the owner that an earlier release gave it."""
     if _is_inherited(observed):
         return ()
-    if observed.state_metadata is not None and observed.state_metadata.controller is not None and not observed.is_copy:
+    if (
+        observed.state_metadata is not None
+        and observed.state_metadata.controller is not None
+        and not observed.is_disposable
+    ):
         adoption = AdoptState(observed.resource.metadata.uid, observed.state_version)
         return (Step(adoption, "Keeping the state for as long as the volumes"),)
     return apply_all([objects.state_config_map(app, observed)], objects.APPLYING)

@@ -67,7 +67,7 @@ def _start(app: ReplicatedApplication, observed: ClusterObservation) -> Plan | N
         options["ancestry"] = encode_ancestry(backup_search(observed).decision.ancestry)
     else:
         return await_search(backup_search(observed))
-    required = {**selection, "no-hold": observed.is_copy}  # an older image must fail rather than write
+    required = {**selection, "no-hold": observed.is_disposable}  # an older image must fail rather than write
     template = objects.job_template(app, observed, "restore", destination, required, {}, options)
     job = Apply(build_job(job_name(observed.key.name, "restore"), template))
     return proceed("Restoring", "Restoring the snapshot to the first volume", *_first_claim(app, observed), job)

@@ -107,7 +107,7 @@ def await_initial_restore(observed: Observation, desired: Plan) -> Plan:
     if _has_started(observed):
         return replace(desired, steps=(*desired.steps, *_record_restore(observed)))
     plan = None
-    if observed.is_copy:
+    if observed.is_disposable:
         plan = _restore_copy(observed)
     elif data_origin(observed) == "optional":
         _refuse_invalid(observed)

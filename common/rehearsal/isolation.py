@@ -33,8 +33,8 @@ _ANNOUNCING_DOMAINS = (
     "kapp.k14s.io",
 )
 """Through these labels and annotations, another system would address, publish, scrape, back up or claim the copy."""
-_CLAIM_SOURCES = ("volumeName", "selector", "dataSource", "dataSourceRef")
-_INTERNAL_SERVICE_FIELDS = ("ipFamilyPolicy", "ipFamilies")
+CLAIM_SOURCES = ("volumeName", "selector", "dataSource", "dataSourceRef")
+INTERNAL_SERVICE_FIELDS = ("ipFamilyPolicy", "ipFamilies")
 
 
 class CopySpec(Struct, frozen=True, kw_only=True):
@@ -83,7 +83,7 @@ class Isolation:
         kept: JsonDict = {}
         for part, selected in (("labels", self.selected_labels), ("annotations", ())):
             entries = as_mapping(as_mapping(metadata).get(part))
-            dropped = sorted(key for key in entries if key in selected or _announces(key))
+            dropped = sorted(key for key in entries if key in selected or announces(key))
             if dropped:
                 self.note(f"{path}.{part} lacks {', '.join(dropped)}, so that nothing takes the copy for the original")
             if entries:
@@ -121,14 +121,14 @@ class Isolation:
         settings = settings or {}
         if settings.get("type", "ClusterIP") != "ClusterIP" or settings.get("annotations") or settings.get("labels"):
             self.note(f"{path} is a plain ClusterIP Service, so access from outside is not checked")
-        return {name: settings[name] for name in _INTERNAL_SERVICE_FIELDS if name in settings}
+        return {name: settings[name] for name in INTERNAL_SERVICE_FIELDS if name in settings}
 
     def claim_spec(self, spec: JsonMapping | None, path: str) -> JsonDict:
         """Return the spec of a PVC that gets a new, empty volume."""
         spec = spec or {}
-        for name in filter(spec.get, _CLAIM_SOURCES):
+        for name in filter(spec.get, CLAIM_SOURCES):
             self.note(f"{path}.{name} is not set, so that the copy gets new volumes")
-        return {name: value for name, value in spec.items() if name not in _CLAIM_SOURCES}
+        return {name: value for name, value in spec.items() if name not in CLAIM_SOURCES}
 
     def drop(self, spec: JsonDict, names: Iterable[str], consequence: str, path: str = "spec") -> None:
         """Remove fields in place, and report those that were set. `consequence` follows the word "so"."""
@@ -137,6 +137,7 @@ class Isolation:
                 self.note(f"{path}.{name} is not set, so {consequence}")
 
 
-def _announces(key: str) -> bool:
+def announces(key: str) -> bool:
+    """Whether a label or annotation makes another system address, publish, scrape, back up or claim an object."""
     domain = f".{key.rpartition('/')[0]}"
     return any(domain.endswith(f".{known}") for known in _ANNOUNCING_DOMAINS)

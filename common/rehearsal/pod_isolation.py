@@ -28,7 +28,12 @@ _READ_ONLY_SOURCES = ("nfs", "csi", "hostPath")
 
 def isolate_pod_spec(spec: JsonDict, containers: Collection[str]) -> list[str]:
     """Change a pod spec in place. Return the differences, each of which starts with its field."""
-    return [*_drop_fields(spec), *_drop_sidecars(spec, containers), *_drop_host_ports(spec), *_replace_volumes(spec)]
+    return [*separate_pod_spec(spec, containers), *replace_shared_volumes(spec)]
+
+
+def separate_pod_spec(spec: JsonDict, containers: Collection[str]) -> list[str]:
+    """Make the changes that every copy needs, and that can be undone without losing data."""
+    return [*_drop_fields(spec), *_drop_sidecars(spec, containers), *_drop_host_ports(spec)]
 
 
 def _drop_fields(spec: JsonDict) -> Iterator[str]:
@@ -64,7 +69,8 @@ def _drop_host_ports(spec: JsonDict) -> Iterator[str]:
                     yield f"{field}[{container.get('name')}] has no hostPort, so the copy takes no port of a node"
 
 
-def _replace_volumes(spec: JsonDict) -> Iterator[str]:
+def replace_shared_volumes(spec: JsonDict) -> Iterator[str]:
+    """Replace the volumes that the original can write to, in place. Yield the differences."""
     for volume in _items(spec, "volumes"):
         name = volume.get("name")
         if volume.keys() <= _PRIVATE_VOLUME_FIELDS or _is_read_only(volume, spec):

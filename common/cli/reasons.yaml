@@ -26,6 +26,8 @@
       with a copy have it.
     DrillFailed: Set to `True` when the last restore drill of any schedule or shard failed. Only resources with a drill
       have it.
+    NetworkIsolated: What the [NetworkPolicy of a drill or a restored copy](../network-policies.md#copies-and-drills) leaves
+      open. It is `Unknown` while the policy exists, and `False` if the operator cannot create it.
     EarlierBackupsIgnored: Set to `True` when a new cluster started empty although the data of an earlier one exists. It
       is `Unknown` until the destinations of its schedules have been read.
     MaintenancePending: Set to `True` while work waits for a [maintenance window](../maintenance-windows.md). The message
@@ -269,7 +271,12 @@
     CheckNotStarted: The Job of `spec.check` could not run. | Correct `spec.check`.
     NoBackup: The cluster has no backup to restore. | Take a snapshot, and rehearse again.
     NothingToRehearse: The edit changes only fields that the copy does not have. | Preview it with `triad plan {namespace}`.
-    CopyNotIsolated: A Service or PodDisruptionBudget would select the copy's pods. | Narrow its selector.
+    CopyNotIsolated: A Service or PodDisruptionBudget would select the copy's pods, or the operator may not create their
+      NetworkPolicy. | Narrow the selector, or apply the RBAC rules of this release.
+    EnforcementNotVerified: The NetworkPolicy of a drill or a restored copy exists. Kubernetes does not report whether
+      the network plugin enforces it.
+    NetworkPolicyDenied: The operator may not manage the NetworkPolicy of a drill or a restored copy. | Apply the RBAC
+      rules of this release, or correct the quota or admission policy that the message names.
     QuotaExceeded: A ResourceQuota does not admit the copy. | Raise the quota, or lower `spec.members`.
     Unschedulable: A pod could not be scheduled for 10 minutes. | Add capacity, or lower `spec.members`.
     OriginalNeedsCapacity: The original ran short of quota or nodes, so the copy was removed. | Add capacity, or lower

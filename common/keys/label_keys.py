@@ -9,6 +9,9 @@ SCHEDULE = label("schedule", ["CronJob", "Job"], ValueType.TEXT, "The schedule t
 SNAPSHOT = label("snapshot", ["Job"], ValueType.TEXT, "The resource that requested the snapshot.")
 COPY = label("copy", ["CronJob", "Job"], ValueType.TEXT, "The schedule whose backups are copied.")
 RESTORE = label("restore", ["Job"], ValueType.TEXT, "The resource that requested the restore.")
+ISOLATED = label(
+    "isolated", ["Pod"], ValueType.TEXT, "Marks a pod of a rehearsal or drill. The value names its NetworkPolicy."
+)
 AWAITS_INITIAL_RESTORE = label(
     "awaits-initial-restore",
     ["Service"],

@@ -115,6 +115,12 @@ COPY_OF = setting(
     ValueType.TEXT,
     "Marks a copy of the named cluster. Remove it to make a replacement. A restore passes it to its new cluster.",
 )
+TRUSTED_CONTAINERS = setting(
+    "trusted-containers",
+    [On.CLUSTERS, "Prometheus"],
+    ValueType.TEXT,
+    "Names the containers, separated by commas, that keep their ServiceAccount and Secrets in rehearsals and drills.",
+)
 SKIP_INITIAL_RESTORE = setting(
     "skip-initial-restore",
     [On.CLUSTERS, "Prometheus"],

@@ -327,6 +327,9 @@ class DrillStatus(Struct, rename="camel", frozen=True, kw_only=True):
     key: Annotated[str, doc("Key of the snapshot that was tested.")] = ""
     succeeded: Annotated[bool, doc("Whether the snapshot was restored and verified.")] = False
     message: Annotated[str, doc("Details of the result.")] = ""
+    unchecked: Annotated[str, doc("What a drill that succeeded could not compare. Absent if it compared all data.")] = (
+        ""
+    )
 
 
 def reject_source_with_optional(restore_from: Struct, allowed: Collection[str]) -> None:

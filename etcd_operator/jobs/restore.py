@@ -65,6 +65,7 @@ def parser() -> argparse.ArgumentParser:
     add("keep", _keep, "back up the data directory before a rebuild", _volume_options)
     add("tidy", _tidy, "delete the data from before a restore", _folder_options)
     add("drill", _drill, "download the newest snapshot for a drill", _query_options, _folder_options)
+    add("access", _access, "let the drill log in to the restored data", _folder_options)
     add("compare", _compare, "compare the pod's etcd with the drill's snapshot", _folder_options)
     add("check", _check, "wait until the pod's etcd is a single-member cluster", _member_options, _volume_options)
     add("notify", _notify, "record a standby's promotion in the primary's backup", _promotion_options)
@@ -189,21 +190,26 @@ def _tidy(options: argparse.Namespace) -> RestoreResult:
 
 
 def _drill(options: argparse.Namespace) -> RestoreResult:
-    from etcd_operator.jobs.restore_choose import download_for_drill
+    from etcd_operator.jobs.restore_choose import choose_for_drill
+    from etcd_operator.jobs.restore_drill import download
 
     bucket = open_storage(bucket_config_from(options))
-    return RestoreResult(chosen=download_for_drill(bucket, options))
+    selected = choose_for_drill(bucket, options)
+    download(bucket, options.prefix, selected, options.folder)
+    return RestoreResult(chosen=selected)
+
+
+def _access(options: argparse.Namespace) -> RestoreResult:
+    from etcd_operator.jobs.restore_drill import grant_access
+
+    grant_access(options.folder)
+    return RestoreResult()
 
 
 def _compare(options: argparse.Namespace) -> RestoreResult:
-    from etcd_operator.jobs.replay.drill import verify_replayed_data
-    from etcd_operator.jobs.restore_select import read_drill_selection
-    from etcd_operator.jobs.restore_verify import LocalEtcd, verify_restored_data
+    from etcd_operator.jobs.restore_drill import compare
 
-    selected = read_drill_selection(options.folder)
-    if selected.replay is not None:
-        return verify_replayed_data(LocalEtcd(), selected, options.folder)
-    return verify_restored_data(LocalEtcd(), selected)
+    return compare(options.folder)
 
 
 def _check(options: argparse.Namespace) -> RestoreResult:

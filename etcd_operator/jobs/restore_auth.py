@@ -1,4 +1,4 @@
-"""Applies an AuthReset to a restored database that etcd has not opened yet.
+"""Changes the users of a restored database that etcd has not opened yet.
 
 Only the three small buckets of the auth store are written, after the last page, so the time does not depend on the
 size of the data. Sources: etcd server/storage/schema (auth.go, auth_users.go, auth_roles.go) and server/auth/store.go.
@@ -7,6 +7,8 @@ size of the data. Sources: etcd server/storage/schema (auth.go, auth_users.go, a
 from __future__ import annotations
 
 import os
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
 from aetcd import rpc
@@ -25,19 +27,38 @@ _REVISION_KEY = b"authRevision"
 _TRUE = b"\x01"
 _ROOT = ROOT.encode()
 _RECORD_ROLE = auth_record.RECORD_ROLE.encode()
+_BCRYPT_COST = 4  # the minimum; a random password needs no slow hash
 _AuthStore = dict[bytes, dict[bytes, bytes]]
 
 
 def reset_auth(database: Path, reset: AuthReset) -> None:
     """Change the database in place. This is safe to interrupt, and repeating it changes nothing."""
+    with _edit_auth_store(database) as store:
+        _revoke(store, reset)
+        if reset.enable and store[_STATUS].get(_ENABLED_KEY) != _TRUE:
+            _enable(store)
+
+
+def set_root_password(database: Path, password: str) -> None:
+    """Let root log in with a random password, if the database has authentication enabled."""
+    import bcrypt  # only a drill needs it
+
+    with _edit_auth_store(database) as store:
+        if store[_STATUS].get(_ENABLED_KEY) == _TRUE:
+            root = rpc.User.FromString(store[_USERS].get(_ROOT, b""))
+            root.password = bcrypt.hashpw(password.encode(), bcrypt.gensalt(_BCRYPT_COST))
+            root.options.no_password = False
+            store[_USERS][_ROOT] = root.SerializeToString()
+
+
+@contextmanager
+def _edit_auth_store(database: Path) -> Iterator[_AuthStore]:
     with database.open("r+b") as file, translate_format_errors():
         reader = BoltReader(lambda first, length: os.pread(file.fileno(), length, first))
         buckets = reader.bucket_headers()
         before = {name: dict(reader.items(name)) if name in buckets else {} for name in (_STATUS, _USERS, _ROLES)}
         store = {name: dict(items) for name, items in before.items()}
-        _revoke(store, reset)
-        if reset.enable and store[_STATUS].get(_ENABLED_KEY) != _TRUE:
-            _enable(store)
+        yield store
         if store == before:
             return
         revision = int.from_bytes(store[_STATUS].get(_REVISION_KEY, b""))

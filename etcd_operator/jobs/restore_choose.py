@@ -19,7 +19,6 @@ from etcd_operator.jobs.lineage import OtherBranches, ancestry_of, other_branche
 from etcd_operator.jobs.replay.target import Target, target_from
 from etcd_operator.jobs.restore_select import (
     SnapshotQuery,
-    download_selected,
     read_manifest,
     select_snapshot,
     with_warning,
@@ -54,16 +53,14 @@ def choose(bucket: Storage, options: argparse.Namespace) -> SelectedSnapshot:
     return with_warning(selected, request.warning)
 
 
-def download_for_drill(bucket: Storage, options: argparse.Namespace) -> SelectedSnapshot:
-    """Write the data that a restore of the latest backup would select. Raises Failure."""
-    from etcd_operator.jobs.replay.drill import replay_for_drill
+def choose_for_drill(bucket: Storage, options: argparse.Namespace) -> SelectedSnapshot:
+    """Select the data that a restore of the latest backup would. Raises Failure, also for damage that it would skip."""
+    from etcd_operator.jobs.replay.choose import ContinuousBackup
 
     request = _request(bucket, options)
-    if request.target is not None:
-        return replay_for_drill(bucket, request.query, request.target, options.folder)
-    selected = select_snapshot(bucket, request.query)
-    download_selected(bucket, request.query, selected, options.folder)
-    return selected
+    if request.target is None:
+        return select_snapshot(bucket, request.query)
+    return ContinuousBackup(bucket, options.prefix).select(request.target, request.query.version, newest_base_only=True)
 
 
 def _request(bucket: Storage, options: argparse.Namespace) -> _Request:

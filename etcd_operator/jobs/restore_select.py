@@ -4,9 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable
-from pathlib import Path
 
-import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
@@ -15,10 +13,8 @@ from common.snapshot import failure
 from common.snapshot.formats.manifest import MANIFEST_SUFFIX, Manifest
 from common.snapshot.formats.result import shorten
 from common.snapshot.programs.catalog import Catalog, read_manifest_at
-from common.snapshot.runtime.volume_errors import remove, translate_volume_errors
 from common.snapshot.transfer.storage import Storage
 from etcd_operator.api.versions import parse_version
-from etcd_operator.jobs.restore_volume import write_file
 from etcd_operator.jobs.snapshot_file import VerifiedStream, read_revision
 from etcd_operator.observation.restore_result import (
     SNAPSHOT_MISSING,
@@ -29,8 +25,6 @@ from etcd_operator.observation.restore_result import (
 
 _LEGACY_BACKUP_NAME = re.compile(r"(\d+\.\d+\.\d+)_([0-9a-f]{16})_etcd\.backup")
 MAX_WARNING_BYTES = 800
-DRILL_SNAPSHOT_FILE = "snapshot.db"
-DRILL_SELECTION_FILE = "chosen.json"
 
 
 class SnapshotQuery(Struct, frozen=True, kw_only=True):
@@ -141,25 +135,3 @@ def read_manifest(bucket: Storage, key: str) -> Manifest | None:
     """Return the manifest, or None for a snapshot from another tool, which only etcd's trailing checksum can verify."""
     found = read_manifest_at(bucket, key + MANIFEST_SUFFIX)
     return found if found is not None and found.key == key else None
-
-
-def download_selected(bucket: Storage, query: SnapshotQuery, selected: SelectedSnapshot, folder: Path) -> None:
-    """Write a drill's snapshot and its description to the folder. Raises Failure."""
-    remove(folder / "data")  # left by an earlier attempt if the pod restarted
-    _reject_newer_corrupt(bucket, query, selected)
-    with translate_volume_errors(folder):
-        write_file(folder / DRILL_SNAPSHOT_FILE, bucket.contents(selected.key))
-    (folder / DRILL_SELECTION_FILE).write_bytes(msgspec.json.encode(selected))
-
-
-def _reject_newer_corrupt(bucket: Storage, query: SnapshotQuery, selected: SelectedSnapshot) -> None:
-    """Raise Failure if a newer snapshot is truncated. A restore skips it, but a drill has to report it."""
-    for manifest in Catalog.directly_under(bucket, query.prefix).corrupt():
-        if manifest.time > selected.time:
-            message = f"{bucket.name}/{manifest.key} does not have the recorded size of {manifest.size} bytes"
-            raise Failure(failure.CHECKSUM_MISMATCH, f"{message}; the newest restorable snapshot is {selected.key}")
-
-
-def read_drill_selection(folder: Path) -> SelectedSnapshot:
-    """Return the snapshot that the drill downloaded."""
-    return msgspec.json.decode((folder / DRILL_SELECTION_FILE).read_bytes(), type=SelectedSnapshot)

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import re
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from functools import partial
 from http.client import HTTPConnection
 
@@ -15,9 +16,9 @@ from msgspec import Struct
 from common.sdk import Failure
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.client.channel import BASE_CHANNEL_OPTIONS, EMPTY_USER_ERROR
-from etcd_operator.observation.restore_result import DRILL_DIFFERS, ETCD_UNREACHABLE, RestoreResult, SelectedSnapshot
+from etcd_operator.jobs.login import BlockingLoginChannel, Login
+from etcd_operator.observation.restore_result import DRILL_DIFFERS, ETCD_UNREACHABLE, SelectedSnapshot
 
-NO_CREDENTIALS_MESSAGE = "Only the revision was compared: authentication is enabled, and a drill has no credentials"
 STARTUP_TIMEOUT_SECONDS = 600.0
 """Allows for loading a large database or replaying a long log."""
 READ_TIMEOUT_SECONDS = 30.0
@@ -40,9 +41,12 @@ class LocalStatus(Struct, frozen=True, kw_only=True):
 class LocalEtcd:
     """A client for the etcd on this pod's loopback address."""
 
-    def __init__(self, port: int = CLIENT_PORT, timeout: float = STARTUP_TIMEOUT_SECONDS) -> None:
+    def __init__(
+        self, port: int = CLIENT_PORT, timeout: float = STARTUP_TIMEOUT_SECONDS, login: Login | None = None
+    ) -> None:
         self._address = f"127.0.0.1:{port}"
         self._timeout = timeout
+        self._login = login
 
     def status(self) -> LocalStatus:
         """Wait until the member is the leader, and return its status. Raises Failure."""
@@ -56,20 +60,15 @@ class LocalEtcd:
                     raise Failure(ETCD_UNREACHABLE, f"etcd did not start serving: {why}") from None
                 time.sleep(0.5)
 
-    def hash_at(self, revision: int) -> tuple[int, int] | None:
-        """Return the KV hash at a revision and the compact revision, or None if authentication prevents the request."""
-        try:
-            with self._channel() as channel:
-                request = rpc.HashKVRequest(revision=revision)
-                response = rpc.MaintenanceStub(channel).HashKV(request, timeout=HASH_TIMEOUT_SECONDS)
-        except grpc.RpcError as error:
-            if EMPTY_USER_ERROR not in str(error.details()):
-                raise
-            return None
+    def hash_at(self, revision: int) -> tuple[int, int]:
+        """Return the KV hash at a revision and the compact revision."""
+        with self._channel() as channel:
+            request = rpc.HashKVRequest(revision=revision)
+            response = rpc.MaintenanceStub(channel).HashKV(request, timeout=HASH_TIMEOUT_SECONDS)
         return int(response.hash), int(response.compact_revision)
 
-    def read_keys(self, revision: int, visit: Callable[[bytes], None]) -> bool:
-        """Pass each encoded mvccpb.KeyValue at a revision to `visit`. Return False if authentication prevents that.
+    def read_keys(self, revision: int, visit: Callable[[bytes], None]) -> None:
+        """Pass each encoded mvccpb.KeyValue at a revision to `visit`.
 
         etcd counts a whole range even with a limit, so the values are read in small ranges between listed keys.
         """
@@ -78,19 +77,14 @@ class LocalEtcd:
             request = partial(rpc.RangeRequest, revision=revision)
             start = b"\0"
             while True:
-                try:
-                    listed = read(request(key=start, range_end=b"\0", keys_only=True, limit=KEYS_PER_LISTING))
-                except grpc.RpcError as error:
-                    if EMPTY_USER_ERROR not in str(error.details()):
-                        raise
-                    return False
+                listed = read(request(key=start, range_end=b"\0", keys_only=True, limit=KEYS_PER_LISTING))
                 for first in range(0, len(listed.kvs), VALUES_PER_READ):
                     end = listed.kvs[first : first + VALUES_PER_READ][-1].key + b"\0"
                     for key_value in read(request(key=start, range_end=end)).kvs:
                         visit(key_value.SerializeToString())
                     start = end
                 if not listed.more:
-                    return True
+                    return
 
     def has_revoked_leases(self) -> bool:
         """Whether a lease has ended since etcd started."""
@@ -138,10 +132,11 @@ class LocalEtcd:
             status = rpc.MaintenanceStub(channel).Status(rpc.StatusRequest(), timeout=READ_TIMEOUT_SECONDS)
         return LocalStatus(member=status.header.member_id, revision=status.header.revision, members=len(listed.members))
 
-    def _channel(self) -> grpc.Channel:
-        return grpc.insecure_channel(
-            self._address, options=(*BASE_CHANNEL_OPTIONS, ("grpc.max_receive_message_length", -1))
-        )
+    @contextmanager
+    def _channel(self) -> Iterator[grpc.Channel]:
+        options = (*BASE_CHANNEL_OPTIONS, ("grpc.max_receive_message_length", -1))
+        with grpc.insecure_channel(self._address, options=options) as channel:
+            yield channel if self._login is None else BlockingLoginChannel(channel, self._login)
 
 
 def verify_single_member(local_etcd: LocalEtcd, member: int) -> int:
@@ -163,21 +158,3 @@ def verify_revision(local_etcd: LocalEtcd, selected: SelectedSnapshot) -> int:
     if found < expected or (found > expected and not local_etcd.has_revoked_leases()):
         raise Failure(DRILL_DIFFERS, f"{selected.key}: restored revision {found}, expected {expected}")
     return expected
-
-
-def verify_restored_data(local_etcd: LocalEtcd, selected: SelectedSnapshot) -> RestoreResult:
-    """Raise Failure if the revision or the KV hash differs from the manifest. The result names a skipped comparison."""
-    revision = verify_revision(local_etcd, selected)
-    hashed = local_etcd.hash_at(selected.revision) if selected.hash_kv else None
-    if hashed is None:
-        message = (
-            NO_CREDENTIALS_MESSAGE
-            if selected.hash_kv
-            else "Only the revision was compared: the snapshot has no KV hash"
-        )
-        return RestoreResult(chosen=selected, revision=revision, message=message)
-    if hashed != (selected.hash_kv, selected.compact_revision):
-        actual = f"{hashed[0]} (compact revision {hashed[1]})"
-        expected = f"{selected.hash_kv} (compact revision {selected.compact_revision})"
-        raise Failure(DRILL_DIFFERS, f"{selected.key}: the restored data has KV hash {actual}, expected {expected}")
-    return RestoreResult(chosen=selected, revision=revision)

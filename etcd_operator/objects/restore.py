@@ -192,11 +192,12 @@ def drill_cron_job(observed: Observation, schedule: EtcdSchedule, *, suspend: bo
     labels |= {RESTORE_PART_LABEL: "drill", SCHEDULE_LABEL: schedule.name}
     bring = {"name": "bring", "image": context.image, "arguments": drill_args(source, version)}
     put = {"name": "put", "image": image, "command": restore_command(parsed), "arguments": drill_restore_args()}
+    access = {"name": "access", "image": context.image, "arguments": subcommand_args("access", f"--folder={DATA_DIR}")}
     template = _pod_template(
         context,
         labels,
         location=schedule.destination,
-        steps=[bring, put],
+        steps=[bring, put, access],
         etcd={"image": image, "arguments": standalone_etcd_args(f"{DATA_DIR}/data")},
         arguments=subcommand_args("compare", f"--folder={DATA_DIR}"),
         data={"emptyDir": {}},

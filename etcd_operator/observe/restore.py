@@ -10,6 +10,7 @@ from common.control.condition import epoch
 from common.control.errors.failures import FAILED
 from common.control.metadata.manifests import built_hash
 from common.control.reporting.one_shot import RUN, is_tool_managed, may_run
+from common.kube.json_types import JsonDict
 from common.sdk import CONFIG_MAP, CustomResource, Destination, Job, Key, Pod, RawObject, StatefulSet, World
 from common.snapshot.one_time.on_demand import FINAL_PHASES
 from common.snapshot.one_time.restore import CREATED_BY_RESTORE
@@ -84,7 +85,7 @@ def observe_restores(
         drills=ObservedDrills(
             cron_jobs=observe_cron_jobs(key, world, RESTORE_APPLICATION),
             ended=tuple(observe_drill(run) for run in runs if run.part == "drill" and run.ended),
-            reported=resource.status.get("drill"),
+            reported=reported_drill(resource.status),
         ),
     )
 
@@ -282,7 +283,17 @@ def observe_drill(run: ObservedRestoreJob) -> ObservedDrill:
         reason=run.outcome.reason,
         message=run.why,
         note=". ".join(filter(None, (replayed, run.outcome.message))),
+        unchecked=run.outcome.message,
     )
+
+
+def reported_drill(status: JsonDict) -> JsonDict | None:
+    """Return the last drill in a status. Up to release 0.3.0, only its message said what it had not compared."""
+    reported: JsonDict | None = status.get("drill")
+    if not reported or not reported.get("succeeded"):
+        return reported
+    _, start, rest = str(reported.get("message", "")).partition("Only the revision was compared")
+    return {**reported, "unchecked": start + rest} if start else reported
 
 
 def _is_scaled_to_zero(found: StatefulSet | None, stuck_pods: int) -> bool:

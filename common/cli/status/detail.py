@@ -81,7 +81,6 @@ def describe(api: Api, cluster: Cluster, ask: Callable[[Api, Cluster, Sequence[O
     details = {
         "users": users,
         "certificatesExpire": value(cluster.object, str, "status", "certificatesExpire"),
-        "lastDrill": value(cluster.object, dict, "status", "drill"),
         "restores": [_restore_data(run) for run in restores.result() if is_unfinished(run)],
         "rehearsals": rehearsals.result(),
         **facts.cluster,

@@ -123,6 +123,7 @@ def summarize(
         "version": summary.version or _deployed_version(workload.pod if workload else None),
         "created": cluster.object["metadata"]["creationTimestamp"],
         **(_backups(cluster, own) if backed_up else {}),
+        **_last_drill(cluster, own),
         "operations": _operations(cluster),
         "blockers": [_finding_data(finding) for finding in state.blockers],
         "warnings": [_finding_data(f) | {"advisory": f.reason in module.ADVISORY_REASONS} for f in found],
@@ -164,6 +165,17 @@ def _last_backup(cluster: Cluster, snapshots: Sequence[Object]) -> str | None:
     succeeded = (run for run in snapshots if value(run, str, "status", "phase") == "Succeeded")
     times += [value(run, str, "status", "completionTime") for run in succeeded]
     return max(filter(seconds, times), key=seconds, default=None)
+
+
+def _last_drill(cluster: Cluster, snapshots: Sequence[Object]) -> Data:
+    """Where each schedule is a resource with a drill of its own, the worst result counts, and then the oldest."""
+    drills = filter(None, (value(resource, dict, "status", "drill") for resource in (cluster.object, *snapshots)))
+
+    def assurance(drill: Data) -> tuple[bool, bool, float]:
+        return bool(drill.get("succeeded")), not drill.get("unchecked"), seconds(value(drill, str, "time"))
+
+    worst = min(drills, key=assurance, default=None)
+    return {} if worst is None else {"lastDrill": worst}
 
 
 def schedule_warnings(cluster: Cluster, snapshots: Sequence[Object]) -> Iterable[Finding]:

@@ -35,7 +35,8 @@ _MEMBER_COLUMNS: dict[str, tuple[str, Callable[[Any], Part]]] = {
 def overview_lines(items: Sequence[Data], now: float, *, namespaces: bool, width: int | None = None) -> list[Line]:
     """Return a header and a row for each cluster. Messages are shortened to fit into `width`."""
     first_column = 0 if namespaces else 1
-    header = ("NAMESPACE", "NAME", "STATE", "READY", "VERSION", "LAST BACKUP", "AGE")[first_column:]
+    drill_column = ("LAST DRILL",) if any("lastDrill" in item for item in items) else ()
+    header = ("NAMESPACE", "NAME", "STATE", "READY", "VERSION", "LAST BACKUP", *drill_column, "AGE")[first_column:]
     rows = [
         (
             item["namespace"],
@@ -44,6 +45,7 @@ def overview_lines(items: Sequence[Data], now: float, *, namespaces: bool, width
             f"{item['ready']}/{item['desired']}",
             item["version"] or "-",
             _last_backup(item, now),
+            *([_last_drill(item, now)] if drill_column else []),
             duration(now - seconds(item["created"])),
         )[first_column:]
         for item in items
@@ -163,6 +165,20 @@ def _last_backup(item: Data, now: float) -> str:
     return _ago(point["time"], now) if point["time"] else "none"
 
 
+def _last_drill(item: Data, now: float) -> Part:
+    if "lastDrill" not in item:
+        return "-"
+    result, style = _drill_result(item["lastDrill"])
+    return Styled(f"{result} {_ago(value(item['lastDrill'], str, 'time'), now)}", style)
+
+
+def _drill_result(drill: Data) -> tuple[str, str]:
+    """Return the word and its style."""
+    if not drill.get("succeeded"):
+        return "failed", "red"
+    return ("incomplete", "yellow") if drill.get("unchecked") else ("passed", "")
+
+
 def _summary_rows(data: Data, now: float) -> Iterator[tuple[str, Part]]:
     yield "Ready:", f"{data['ready']} of {data['desired']}"
     yield "Version:", " -> ".join(filter(None, (data["version"], data.get("targetVersion")))) or "unknown"
@@ -201,8 +217,10 @@ def _backup_rows(data: Data, now: float) -> Iterator[tuple[str, Part]]:
             f"revision {value(standby, int, 'revision')} of {_when(value(standby, str, 'time'), now)}{lag}",
         )
     if drill := data.get("lastDrill"):
-        result = "passed" if drill.get("succeeded") else "failed"
-        yield "Last drill:", f"{result} {_when(value(drill, str, 'time'), now)}"
+        result, style = _drill_result(drill)
+        yield "Last drill:", Styled(f"{result} {_when(value(drill, str, 'time'), now)}", style)
+        if unchecked := value(drill, str, "unchecked"):
+            yield "Not compared:", unchecked
     for restore in data.get("restores", ()):
         yield "Restore:", ", ".join(restore.values())
     for rehearsal in data.get("rehearsals", ()):

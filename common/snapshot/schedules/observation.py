@@ -182,7 +182,9 @@ class ObservedDrill(Struct, frozen=True, kw_only=True):
     reason: str = ""
     message: str = ""
     note: str = ""
-    """What to report about a drill that succeeded, such as the indices that it skipped."""
+    """What to report about a drill that succeeded."""
+    unchecked: str = ""
+    """The data that it could not compare, such as the indices that it skipped."""
 
 
 class ObservedDrills(Struct, frozen=True, kw_only=True, metaclass=RenamedFields):
@@ -203,7 +205,8 @@ class ObservedDrills(Struct, frozen=True, kw_only=True, metaclass=RenamedFields)
         if timestamp(last.ended) < str(reported.get("time", "")):
             return reported
         message = last.note if last.succeeded else f"{last.reason or 'Failed'}: {last.message}"
-        return {"time": timestamp(last.ended), "key": last.key, "succeeded": last.succeeded, "message": message}
+        status = {"time": timestamp(last.ended), "key": last.key, "succeeded": last.succeeded, "message": message}
+        return status | {"unchecked": last.unchecked} if last.succeeded and last.unchecked else status
 
 
 class OnDemandObservation(Struct, frozen=True, kw_only=True):

@@ -292,7 +292,10 @@ def drill_condition(drills: ObservedDrills, schedules: Sequence[ScheduleWithDril
         if is_retrying(drills, cron_job, schedule):
             message = f"Schedule {schedule.name}: the previous drill did not pass, and the next has not finished yet"
             return Condition(DRILL_CONDITION, "Unknown", "NoneYet", message)
-    return Condition(DRILL_CONDITION, "False", "Restored", f"{last['key']} passed the drill at {last['time']}")
+    message = f"{last['key']} passed the drill at {last['time']}"
+    if unchecked := last.get("unchecked"):
+        message = f"{last['key']} was restored at {last['time']}, but the drill was incomplete: {unchecked}"
+    return Condition(DRILL_CONDITION, "False", "Restored", message[:MAX_MESSAGE_LENGTH])
 
 
 def drill_status(drills: ObservedDrills) -> dict[str, object]:

@@ -109,6 +109,17 @@ def apply_revisions(file: Path, revisions: Callable[[], Iterable[Revision]], tar
     return database.digest
 
 
+def digest_snapshot(file: Path) -> KeyspaceDigest:
+    """Return the digest of the keys that a snapshot has at its revision. Raises Failure."""
+    digest = KeyspaceDigest()
+    with file.open("rb") as opened, translate_format_errors():
+        database = BoltReader(lambda first, length: os.pread(opened.fileno(), length, first))
+        for revision, encoded in last_changes(lambda: database.items(b"key"), database.revision()):
+            if rpc.KeyValue.FromString(encoded).key and not is_tombstone(revision):
+                digest.add(encoded)
+    return digest
+
+
 class _Database:
     def __init__(self, base: BoltReader, revisions: Callable[[], Iterable[Revision]], target: int) -> None:
         self._base = base

@@ -26,8 +26,8 @@ from common.snapshot.transfer.storage import BucketConfig
 from common.snapshot.workloads.arguments import format_args
 from etcd_operator.jobs import restore
 from etcd_operator.jobs.replay.database import apply_revisions
-from etcd_operator.jobs.replay.drill import verify_replayed_data
 from etcd_operator.jobs.replay.target import format_time
+from etcd_operator.jobs.restore_drill import compare
 from etcd_operator.jobs.restore_fetch import WAL_BYTES, empty_snapshot
 from etcd_operator.jobs.restore_verify import KEYS_PER_LISTING, LocalEtcd
 from etcd_operator.jobs.snapshot_file import read_revision
@@ -364,32 +364,33 @@ def test_free_space_includes_the_replay(backup: Backup, monkeypatch: pytest.Monk
 def test_drill_compares_every_key_with_the_stream(backup: Backup) -> None:
     backup.timeline(keys=KEYS_PER_LISTING // 40)
     etcd = Etcd(backup.folder)
-    chosen = backup.drill()
+    backup.drill()
     restore_snapshot(backup.folder / "snapshot.db", etcd)
     with running(etcd):
-        local = LocalEtcd(etcd.port)
-        assert verify_replayed_data(local, chosen, backup.folder).revision == 50
+        assert compare(backup.folder, etcd.port).revision == 50
         backup.timeline("2-b", keys=KEYS_PER_LISTING // 40, start=100)
         (other := backup.folder / "other").mkdir()
         backup.run("drill", prefix=backup.prefix, to_latest=True, folder=other)
-        with pytest.raises(Failure, match=r"DrillDiffers: .*restored keys differ"):
-            verify_replayed_data(local, chosen, other)
         etcd.ctl("user", "add", "root:secret")
         etcd.ctl("user", "grant-role", "root", "root")
         etcd.ctl("auth", "enable")
-        assert "Only the revision" in verify_replayed_data(local, chosen, backup.folder).message
+        for folder in (backup.folder, other):
+            (folder / "root-password").write_text("secret")
+        assert compare(backup.folder, etcd.port).revision == 50
+        with pytest.raises(Failure, match=r"DrillDiffers: .*restored keys differ"):
+            compare(other, etcd.port)
 
 
 def test_drill_passes_although_a_restored_lease_has_expired(backup: Backup) -> None:
     backup.timeline(lease_ttl=1)
     etcd = Etcd(backup.folder)
-    chosen = backup.drill()
+    backup.drill()
     restore_snapshot(backup.folder / "snapshot.db", etcd)
     with running(etcd) as client:
         local = LocalEtcd(etcd.port)
         eventually(local.has_revoked_leases)
         assert not client.keys()
-        assert verify_replayed_data(local, chosen, backup.folder).revision == 50
+        assert compare(backup.folder, etcd.port).revision == 50
 
 
 def test_listing_has_the_windows_and_previews_a_target(backup: Backup) -> None:

@@ -16,7 +16,7 @@ import pytest
 
 from common.snapshot.failure import Failure
 from common.snapshot.programs.catalog import HOLD_SECONDS, HOLD_SUFFIX
-from etcd_operator.jobs.restore_verify import LocalEtcd, verify_restored_data, verify_single_member
+from etcd_operator.jobs.restore_verify import LocalEtcd, verify_revision, verify_single_member
 from etcd_operator.observation.restore_result import SelectedSnapshot
 from tests.integration.snapshot.conftest import ROOT, Snapshots
 from tests.support.etcd.history import RandomHistory, running
@@ -213,7 +213,7 @@ def test_unrestorable_snapshot_is_rejected_with_a_reason(volume: Volume, snapsho
 
 
 def test_etcd_with_authentication_is_checked_without_credentials(etcd: Etcd) -> None:
-    """Users and roles are part of the data, and a drill or a rebuild does not know the root password."""
+    """Users and roles are part of the data, and a rebuild does not know the root password."""
     etcd.fill(3, 10)
     etcd.ctl("user", "add", "root:secret")
     etcd.ctl("user", "grant-role", "root", "root")
@@ -222,11 +222,9 @@ def test_etcd_with_authentication_is_checked_without_credentials(etcd: Etcd) -> 
     beside = LocalEtcd(etcd.port, timeout=3.0)
     assert verify_single_member(beside, member) == 4
     chosen = SelectedSnapshot(bucket="b", key="k", size=1, sha256="", revision=4, hash_kv=1)
-    verified = verify_restored_data(beside, chosen)
-    assert verified.revision == 4
-    assert "authentication is enabled" in verified.message
+    assert verify_revision(beside, chosen) == 4
     with pytest.raises(Failure):
-        verify_restored_data(beside, msgspec.structs.replace(chosen, revision=5))
+        verify_revision(beside, msgspec.structs.replace(chosen, revision=5))
 
 
 def test_drill_accepts_a_later_revision_only_after_a_lease_has_expired(tmp_path: Path) -> None:
@@ -237,9 +235,7 @@ def test_drill_accepts_a_later_revision_only_after_a_lease_has_expired(tmp_path:
         beside = LocalEtcd(etcd.port)
         client.put(b"unexplained")
         with pytest.raises(Failure, match="restored revision 2, expected 1"):
-            verify_restored_data(beside, chosen)
+            verify_revision(beside, chosen)
         restored = RandomHistory(client, seed=0).expire_lease() - 1
         eventually(beside.has_revoked_leases)
-        verified = verify_restored_data(beside, msgspec.structs.replace(chosen, revision=restored))
-        assert verified.revision == restored
-        assert "no KV hash" in verified.message
+        assert verify_revision(beside, msgspec.structs.replace(chosen, revision=restored)) == restored

@@ -35,9 +35,9 @@ def test_repeated_reset_equals_a_single_one(tmp_path, monkeypatch, syncs):
     once = database(tmp_path / "once")
     reset_auth(once, RESET)
     repeated = database(tmp_path / "repeated")
-    remaining = iter(range(syncs))
-    with monkeypatch.context() as patched, suppress(StopIteration):
-        patched.setattr(os, "fsync", lambda _: next(remaining))
+    remaining = set(range(syncs))
+    with monkeypatch.context() as patched, suppress(KeyError):
+        patched.setattr(os, "fsync", lambda _: remaining.pop())
         reset_auth(repeated, RESET)
     reset_auth(repeated, RESET)
     assert contents(repeated) == contents(once)

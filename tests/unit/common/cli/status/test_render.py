@@ -28,6 +28,24 @@ def test_list_shows_backups_and_omits_advice():
     ]
 
 
+def test_list_has_the_worst_drill_and_never_calls_an_incomplete_one_passed():
+    passed = {"time": CREATED, "succeeded": True}
+    incomplete = passed | {"unchecked": "index logs"}
+    schedules = [{"status": {"drill": drill}} for drill in (passed, passed | {"succeeded": False}, incomplete)]
+    items = [
+        summarize(sample("etcd", drill=passed), None, []),
+        summarize(sample("es", drill=incomplete), None, []),
+        summarize(sample("prometheus"), None, schedules),
+        summarize(sample("etcd"), None, []),
+    ]
+    header, *rows = listed(*items)
+    column = slice(header.index("LAST DRILL"), header.index("AGE"))
+    assert [row[column].strip() for row in rows] == ["passed 3h ago", "incomplete 3h ago", "failed 3h ago", "-"]
+    assert items[1]["lastDrill"] == incomplete
+    shown = [" ".join(plain(line).split()) for line in detail_lines(items[1] | {"members": []}, NOW)]
+    assert {f"Last drill: incomplete 3h ago ({CREATED})", "Not compared: index logs"} <= set(shown)
+
+
 def test_only_a_terminal_shortens_messages():
     item = summarize(sample("etcd", f"Degraded=True Alarm {'x' * 200}"), None, [])
     assert listed(item)[1].endswith("x" * 200)

@@ -16,7 +16,7 @@ from etcd_operator.api.v1_stream import ContinuousBackupStatus
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.restore import ObservedRestoreJob, RestoreObservation
 from etcd_operator.observation.restore_result import RestoreResult, SelectedSnapshot
-from etcd_operator.observe.restore import observe_drill
+from etcd_operator.observe.restore import observe_drill, reported_drill
 from tests.support.etcd import streams
 from tests.support.etcd.observations import applied, cluster
 
@@ -63,7 +63,7 @@ def test_etcd_of_a_drill_gets_the_resources_of_a_member_if_the_job_has_some() ->
 
     assert not any(limits().values())
     assert limits(podTemplate={"spec": {"containers": [{"name": "job", "resources": job}]}}) == {
-        **dict.fromkeys(("bring", "restore"), job["limits"]),
+        **dict.fromkeys(("bring", "access", "restore"), job["limits"]),
         **dict.fromkeys(("put", "etcd"), member["limits"]),
     }
 
@@ -72,7 +72,8 @@ def test_the_newest_snapshot_is_restored_by_the_version_of_the_cluster_and_compa
     spec = applied(drilled(), "CronJob", ["db-drill-snapshot-h"])["spec"]
     assert spec["schedule"] == "@daily"
     pod = spec["jobTemplate"]["spec"]["template"]["spec"]
-    bring, put, etcd = pod["initContainers"]
+    bring, put, access, etcd = pod["initContainers"]
+    assert access["args"][:3] == ["etcd_operator", "restore", "access"]
     assert "--prefix=default/db" in bring["args"]
     assert put["image"] == etcd["image"] == "quay.io/coreos/etcd:v3.6.16"
     assert put["args"][:2] == ["snapshot", "restore"]
@@ -112,8 +113,16 @@ def test_invalid_drill_schedule_is_reported_and_not_applied() -> None:
 
 def test_the_status_says_what_a_successful_drill_did_not_compare() -> None:
     outcome = RestoreResult(chosen=CHOSEN, revision=41, message="Only the revision was compared")
-    status = analyze(drilled(run(100.0, succeeded=True, outcome=outcome))).status["drill"]
-    assert (status["succeeded"], status["message"]) == (True, outcome.message)
+    plan = analyze(drilled(run(100.0, succeeded=True, outcome=outcome)))
+    assert (plan.status["drill"]["succeeded"], plan.status["drill"]["unchecked"]) == (True, outcome.message)
+    (message,) = (c.message for c in plan.conditions if c.type == "DrillFailed")
+    assert message.endswith("the drill was incomplete: Only the revision was compared")
+
+
+def test_stored_result_of_an_earlier_release_says_what_it_did_not_compare() -> None:
+    stored = {"succeeded": True, "message": "Restored 1.db. Only the revision was compared: no credentials"}
+    assert reported_drill({"drill": stored}) == stored | {"unchecked": "Only the revision was compared: no credentials"}
+    assert "unchecked" not in reported_drill({"drill": stored | {"message": "Restored 1.db"}})
 
 
 def drill_waits(observed, **snapshots):

@@ -53,6 +53,8 @@ class World:
         self.stores: dict[Resource, Store[Any]] = {w.resource: Store(w.key_of, compact=w.compact) for w in watches}
         self.offline = offline
         """True under `plan`, where the application cannot be queried."""
+        self.is_preview = False
+        """True in the live caches of `triad plan`, where no Job has run for a resource that is only a manifest."""
         self.reads_file_secrets = False
         """Whether an offline plan uses the values of the Secrets in the files, or placeholders."""
         self.file_secret_keys: dict[tuple[str, str], frozenset[str]] = {}

@@ -8,12 +8,12 @@ from typing import Any
 from common.control.key import owner_key
 from common.kube.resource import CRON_JOB, DISRUPTION_BUDGET, NAMESPACE
 from common.sdk import JOB, SERVICE, STATEFUL_SET, Key, Object, ObjectMeta, RawObject, Resource, World
+from common.workload.copies import is_copy
 from common.workload.names import APPLICATION, INSTANCE
-from common.workload.rehearsal_copy import is_copy
 from prom_operator.api import alertmanager, v1, v1_snapshot
 from prom_operator.api.alertmanager import AlertmanagerSpec
 from prom_operator.api.alertmanager_config import V1ALPHA1
-from prom_operator.server.names import ALL_SERVERS, COPY
+from prom_operator.server.names import ALL_SERVERS, COPY, RESTORED_COPY
 from prom_operator.server.observation.budgets import BUDGET_ANNOTATION
 from prom_operator.server.observation.selectors import (
     is_selectable,
@@ -26,7 +26,7 @@ from prom_operator.server.observation.workload import ServerSpec
 from prom_operator.server.observe.references import ReferenceCache
 from prom_operator.server.observe.views import REFERENCE_KINDS, SelectableView
 
-_KIND_BY_APPLICATION = {names.application: names.kind.key for names in (*ALL_SERVERS.values(), COPY)}
+_KIND_BY_APPLICATION = {names.application: names.kind.key for names in (*ALL_SERVERS.values(), COPY, RESTORED_COPY)}
 
 
 def affected_keys(resource: Resource, old: Any, new: Any, world: World, cache: ReferenceCache) -> Iterable[Key]:

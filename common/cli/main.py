@@ -27,6 +27,7 @@ COMMANDS = {
     "backup": ("backups", "Take a snapshot and wait for it."),
     "backups": ("backups", "List, verify, copy or download the backups of a cluster."),
     "restore": ("backups", "Restore a snapshot, after showing what it replaces."),
+    "delete-copy": ("copies", "Delete a restored copy with its volumes and Secrets."),
     "restart": ("edits", "Restart the pods of a cluster one at a time."),
     "maintain": ("edits", "Run the work that waits for a maintenance window now."),
     "hibernate": ("edits", "Stop all pods of a cluster, and keep its volumes."),
@@ -50,7 +51,7 @@ class _Commands(click.Group):
         if cmd_name not in COMMANDS:
             return None
         module, summary = COMMANDS[cmd_name]
-        command: click.Command = getattr(import_module(f"common.cli.commands.{module}"), cmd_name)
+        command: click.Command = getattr(import_module(f"common.cli.commands.{module}"), cmd_name.replace("-", "_"))
         command.short_help = summary
         return command
 

@@ -8,7 +8,7 @@ from common.control.plan import Delete, Manifest, Refused
 from common.keys import core_keys
 from common.kube.objects import ObjectMeta
 from common.kube.resource import CONFIG_MAP, DISRUPTION_BUDGET, JOB, POD, PVC, SECRET, SERVICE, STATEFUL_SET, Resource
-from common.replicated.application import ReplicatedApplication
+from common.replicated.application import Rehearsals, ReplicatedApplication
 from common.replicated.observation import ClusterObservation
 from common.workload.manifests import owned_object
 
@@ -43,7 +43,7 @@ def is_allowed(app: ReplicatedApplication, observed: ClusterObservation, manifes
     """Whether a cluster gets an extra object. In a copy, one that is not named after it could be the original's."""
     if not observed.is_copy:
         return True
-    is_harmless = app.rehearsals is not None and manifest["kind"] in app.rehearsals.object_kinds
+    is_harmless = manifest["kind"] in (app.rehearsals or Rehearsals()).object_kinds
     return is_harmless and observed.key.name in manifest["metadata"]["name"]
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from copy import deepcopy
 from posixpath import dirname
 
 from common.certificates.secret_keys import certificate_volume
@@ -11,13 +12,15 @@ from common.control.key import Key
 from common.control.objects.closed_service import closing_selector, must_be_closed
 from common.control.objects.pvc_protection import PRUNE_PROTECTION
 from common.control.plan import Manifest
+from common.copies.spec import part
 from common.keys import core_keys
-from common.kube.json_types import JsonDict
+from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import ObjectMeta
 from common.kube.quantity import to_bytes
 from common.kube.resource import CONFIG_MAP, PVC, SERVICE, STATEFUL_SET, Resource
 from common.operations.growth import MEBIBYTE, grown_volume_bytes
 from common.operations.moves import VolumeSpec
+from common.rehearsal.pod_isolation import separate_pod_spec
 from common.replicated import job_context
 from common.replicated.application import DATA_DIRECTORY, TLS_DIRECTORY, ReplicatedApplication
 from common.replicated.observation import BOOTSTRAP, ClusterObservation, client_service_state
@@ -155,6 +158,15 @@ def _copy_container(container: JsonDict) -> JsonDict:
     return container | without_empty({"ports": ports, "terminationMessagePolicy": "FallbackToLogsOnError"})
 
 
+def _pod_template(app: ReplicatedApplication, observed: ClusterObservation) -> JsonMapping:
+    """Return the user's pod template. Only the application knows its container from the sidecars that a copy lacks."""
+    if not observed.is_copy:
+        return observed.spec.pod_template
+    template = deepcopy(dict(observed.spec.pod_template))
+    separate_pod_spec(part(template, "spec"), [app.name])
+    return template
+
+
 def desired_version(app: ReplicatedApplication, observed: ClusterObservation) -> str:
     """Return the image tag of an up-to-date pod. The application and the podTemplate can override the spec's."""
     template = merge_pod_template({"spec": {"containers": [_container(app, observed)]}}, observed.spec.pod_template)
@@ -236,7 +248,7 @@ def stateful_set(app: ReplicatedApplication, observed: ClusterObservation, repli
         tls_volume=certificate_volume("tls", desired_certificates(key).secrets["member"]),
     )
     template = merge_pod_template(spec["template"], {"spec": {"containers": [_container(app, observed)]}})
-    spec["template"] = with_pod_metadata(merge_pod_template(template, observed.spec.pod_template), observed.spec)
+    spec["template"] = with_pod_metadata(merge_pod_template(template, _pod_template(app, observed)), observed.spec)
     manifest = owned(app, observed.resource, STATEFUL_SET, "", spec=spec)
     volume = template_volume(observed) or desired_volume(observed)  # the claim template is immutable
     manifest["metadata"]["annotations"] = {DIGEST: annotations[DIGEST], **_volume_annotations(volume)}

@@ -25,9 +25,9 @@ from common.resources.kind import CustomResource
 from common.snapshot.formats.result import BaseResult
 from common.snapshot.recovery.search import BackupSearch
 from common.snapshot.schedules.observation import ObservedJob, ObservedSnapshots
-from common.workload import names
+from common.workload import names, rehearsal_copy
+from common.workload.copies import is_copy
 from common.workload.pvc import ObservedPVC
-from common.workload.rehearsal_copy import is_copy
 
 SpecT = TypeVar("SpecT", bound=ClusterSpec, covariant=True, default=ClusterSpec)
 AppSpecT = TypeVar("AppSpecT", bound=ClusterSpec, default=Any)
@@ -138,11 +138,11 @@ class ClusterObservation(Struct, Generic[SpecT, FactsT], frozen=True, kw_only=Tr
     @property
     def is_disposable(self) -> bool:
         """Whether it is the copy of a rehearsal, whose volumes and Secrets are deleted with it."""
-        return is_copy(self.resource.metadata)
+        return rehearsal_copy.is_copy(self.resource.metadata)
 
     @property
     def is_copy(self) -> bool:
-        """Whether it is the disposable copy of a rehearsal, which must affect nothing outside itself."""
+        """Whether it is the copy of a rehearsal or a restore, which must affect nothing outside itself."""
         return is_copy(self.resource.metadata)
 
     @property

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import msgspec
-from msgspec.structs import FieldInfo, fields, replace
+from msgspec.structs import FieldInfo, replace
 
 from common.control.key import Key
 from common.control.plan import Reason, Refused
@@ -13,14 +13,13 @@ from common.rehearsal.values import NO_BACKUP
 from common.replicated import objects
 from common.replicated.api import ClusterSpec, RestoreSource
 from common.replicated.application import Rehearsals, ReplicatedApplication
+from common.replicated.copy_spec import own_fields
 from common.replicated.observation import ClusterObservation
 from common.snapshot.one_time.restore import without_nulls
 from common.snapshot.workloads.arguments import key_prefix
 from common.workload.manifests import to_unstructured
 
 NOT_ISOLATED = "CopyNotIsolated"
-_REDEFINABLE = ("service", "common_metadata", "rehearsal")
-"""An application may have had fields of these names before the core did."""
 
 
 def newest_snapshot(app: ReplicatedApplication, observed: ClusterObservation) -> RestoreSource | Reason:
@@ -70,16 +69,6 @@ def isolate(
     return CopySpec(spec=spec, pod_labels=(objects.labels(app, key), objects.labels(app, key, "restore")))
 
 
-def own_fields(spec: type[ClusterSpec]) -> list[FieldInfo]:
-    """Return the fields whose effect only the application knows."""
-    core = {field.name: field.type for field in fields(ClusterSpec)}
-    return [
-        field
-        for field in fields(spec)
-        if field.name not in core or (field.name in _REDEFINABLE and field.type != core[field.name])
-    ]
-
-
 def _take_own_fields(
     app: ReplicatedApplication, rehearsals: Rehearsals, spec: JsonDict, isolation: Isolation
 ) -> JsonDict:
@@ -88,7 +77,7 @@ def _take_own_fields(
     No guess is safe: a kept field could reach another system, and a dropped one could turn authentication off.
     """
     kept = {}
-    for field in own_fields(app.kind.spec):
+    for field in own_fields(app.kind.spec, ClusterSpec):
         name = field.encode_name
         if name not in spec:
             continue

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
+from copy import deepcopy
 from typing import Any, NamedTuple, TypeVar
 
 import msgspec
 
-from common.kube.json_types import JsonMapping
+from common.keys.user_keys import COPY_OF
+from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import ObjectMeta, shared_json
 from common.resources.fields import PATTERN_DESCRIPTIONS, describe_pattern, in_plain_words
 from common.resources.kind import CustomResource, Kind, Problem
@@ -57,7 +59,7 @@ def decode(kind: Kind, raw: bytes | msgspec.Raw | JsonMapping) -> CustomResource
         raise malformed from None
     status = manifest.get("status")
     spec, problem, ignored_keys = _decode_spec(kind, manifest.get("spec"))
-    return CustomResource(
+    resource: CustomResource = CustomResource(
         kind=kind,
         metadata=metadata,
         spec=spec,
@@ -66,6 +68,27 @@ def decode(kind: Kind, raw: bytes | msgspec.Raw | JsonMapping) -> CustomResource
         spec_json=_canonical(manifest.get("spec") or {}) if kind.accepted_spec else b"",
         ignored_keys=ignored_keys,
     )
+    return with_isolation(resource, manifest.get("spec") or {})
+
+
+def with_isolation(resource: CustomResource, raw: JsonMapping) -> CustomResource:
+    """Give a copy its isolated spec in place of the one that was decoded from `raw`, so that no reader can miss it."""
+    if resource.kind.isolate_copy is None or resource.spec is None or not resource.metadata.annotations.get(COPY_OF):
+        return resource
+    try:
+        spec, problem = decode_spec(resource.kind, isolated_spec(resource.kind, resource.metadata, raw))
+    except (AttributeError, TypeError):  # an embedded object, such as a pod template, has no schema
+        spec = None
+        problem = Problem("InvalidSpec", "spec: A pod field has the wrong type; correct the last edit", "spec")
+    return msgspec.structs.replace(resource, spec=spec, problem=problem)
+
+
+def isolated_spec(kind: Kind, copy: ObjectMeta, raw: JsonMapping) -> JsonDict:
+    """Return the spec in effect for a copy, as plain values."""
+    spec = deepcopy(dict(raw))
+    if kind.isolate_copy is not None:
+        kind.isolate_copy(spec, copy)
+    return spec
 
 
 def decode_spec(kind: Kind, raw: object, *, root: tuple[str, ...] = ("spec",)) -> tuple[Any, Problem | None]:

@@ -11,7 +11,7 @@ from typing_extensions import TypeVar
 
 from common.keys.declaration import MetadataKey
 from common.kube.json_types import JsonDict, JsonMapping
-from common.kube.objects import Object
+from common.kube.objects import Object, ObjectMeta
 from common.kube.resource import Resource
 
 SpecT = TypeVar("SpecT", covariant=True, default=Any)
@@ -199,6 +199,8 @@ class Kind(Generic[SpecT]):
     """Whether the operator also runs if the CRD of this kind, or the RBAC rules for it, are not installed."""
     metadata_keys: tuple[MetadataKey, ...] = ()
     """The application's own labels and annotations, which are checked along with triad's."""
+    isolate_copy: Callable[[JsonDict, ObjectMeta], None] | None = None
+    """For a kind that a restore can create: changes a valid spec, in place, into the one in effect for a copy."""
 
     def __post_init__(self) -> None:
         if len(self.key) > MAX_LABEL_LENGTH:

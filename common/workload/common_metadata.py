@@ -8,7 +8,7 @@ from typing import Annotated
 import msgspec
 from msgspec import Meta, Struct
 
-from common.keys import core_keys
+from common.keys import core_keys, user_keys
 from common.kube.json_types import JsonDict, JsonMapping
 from common.resources.fields import doc
 from common.workload.manifests import decode_or
@@ -68,7 +68,8 @@ def recorded_entries(metadata: JsonMapping) -> Entries:
 
     def recorded(part: str) -> dict[str, str]:
         values = as_mapping(metadata.get(part))
-        return {key: values[key] for key in getattr(keys, part) if key in values and not why_reserved(key)}
+        added = (key for key in getattr(keys, part) if key == user_keys.COPY_OF or not why_reserved(key))
+        return {key: values[key] for key in added if key in values}
 
     return Entries(recorded("labels"), recorded("annotations"))
 

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-from common.keys import user_keys
+from common.keys import core_keys, user_keys
 from common.kube.objects import ObjectMeta
 from common.workload import rehearsal_copy
 
 COPY_OF = user_keys.COPY_OF
+"""On a cluster, it makes that a copy. On a generated object, it says that the object was made for a copy."""
+HIDDEN_LABELS = core_keys.COPY_HIDDEN_LABELS
 
 
 def original_of(cluster: ObjectMeta) -> str:
@@ -20,3 +22,8 @@ def is_copy(cluster: ObjectMeta) -> bool:
     Only the annotation makes a restored cluster a copy, so one that is in production without it stays there.
     """
     return bool(original_of(cluster)) or rehearsal_copy.is_copy(cluster)
+
+
+def hidden_labels(copy: ObjectMeta) -> list[str]:
+    """Return the keys of the user's labels by which a Service or a disruption budget would select a copy's pods."""
+    return [key for key in copy.annotations.get(HIDDEN_LABELS, "").split(",") if key]

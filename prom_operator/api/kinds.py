@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import replace
 from typing import TypeVar
 
 from msgspec import Struct
 
-from common.sdk import Column, Kind, Resource, Scale
+from common.sdk import Column, JsonDict, Kind, ObjectMeta, Resource, Scale
 from prom_operator.api.descriptions import DESCRIPTIONS
 from prom_operator.api.shared import CONTAINER_RESOURCES
 
@@ -51,6 +52,7 @@ def server_kind(
     scale: Scale | None = None,
     replicas_column: str = "Replicas",
     container_resources: str = CONTAINER_RESOURCES,
+    isolate_copy: Callable[[JsonDict, ObjectMeta], None] | None = None,
 ) -> Kind[_Spec]:
     """Declare a kind of prometheus-operator that runs pods."""
     columns = Column("Version", ".spec.version", "string"), Column(replicas_column, ".spec.replicas", "integer")
@@ -65,4 +67,5 @@ def server_kind(
         operations="annotations",
         accepted_spec="annotation",
         live_status=LIVE_STATUS,
+        isolate_copy=isolate_copy,
     )

@@ -8,6 +8,7 @@ from msgspec import Meta, field
 
 from common.resources.fields import Duration, EmbeddedList, IntOrText, check_pvc
 from common.sdk import Conditions, Embedded, ObservedGeneration, Quantity, Resource, doc
+from prom_operator.api.copy_spec import isolate_copy
 from prom_operator.api.kinds import SHARD_SCALE, server_kind
 from prom_operator.api.scraping import (
     AlertingSpec,
@@ -334,4 +335,5 @@ KIND = server_kind(
     scale=SHARD_SCALE,
     replicas_column="Desired",
     container_resources=f"{CONTAINER_RESOURCES}, and spec.thanos.resources for a sidecar",
+    isolate_copy=isolate_copy,
 )

@@ -16,7 +16,7 @@ from common.sdk import (
     doc,
 )
 from common.snapshot.api import SnapshotTime
-from common.snapshot.one_time.kinds import MESSAGE, PHASE, BaseRunStatus, run_kind
+from common.snapshot.one_time.kinds import MESSAGE, PHASE, BaseRunStatus, CopyOf, run_kind
 
 
 class RestoreSource(Struct, rename="camel", frozen=True, kw_only=True):
@@ -71,6 +71,7 @@ class PrometheusRestoreSpec(Struct, rename="camel", frozen=True, kw_only=True):
     template: Annotated[Embedded, doc("Spec of the new Prometheus. It must set storage.volumeClaimTemplate.")]
     jobs: JobSettings = JobSettings()
     recovery: Recovery | None = None
+    copy_of: CopyOf = None
 
 
 class RestoredSamples(Struct, rename="camel", frozen=True, kw_only=True):
@@ -101,7 +102,7 @@ KIND = run_kind(
     PrometheusRestoreStatus,
     columns=(PHASE, MESSAGE),
     doc="A one-time restore of a snapshot into a new Prometheus.",
-    revision=7,
+    revision=8,
     short_names=("promrestore",),
     target="prometheus",
 )

@@ -7,6 +7,8 @@ import msgspec
 from common.cli.api import Api, Object
 from common.cli.errors import CommandError
 from common.cli.features.backup import Backup, JobPod, Place, RestoreRequest, Row, Subject, destination_fields
+from common.copies.spec import part
+from common.copies.template import detach_claim, detach_volumes
 from common.resources.decode import decode_spec
 from common.sdk import Key, ObjectMeta
 from common.snapshot.workloads.arguments import without_empty
@@ -25,7 +27,12 @@ class PrometheusBackups(Backup):
     CLUSTER_KINDS = (v1.KIND,)
     SNAPSHOT_KIND = v1_snapshot.KIND
     APPLICATION = "prometheus"
-    NOT_COPIED = ("remoteWrite", "alerting", "additionalAlertManagerConfigs", "thanos", "externalUrl")
+    COPY_ISOLATION = "it gets none of its queries, and does not scrape, evaluate rules, write remotely or upload"
+
+    def detach(self, spec: Object) -> list[str]:
+        """Give the new server its own volumes."""
+        claim = part(spec, "storage", "volumeClaimTemplate", "spec")
+        return [*detach_claim(claim, "spec.storage.volumeClaimTemplate.spec"), *detach_volumes(spec, "spec")]
 
     def own_places(self, api: Api, subject: Subject) -> list[Place]:
         """Return none: schedules are PrometheusSnapshots."""
@@ -71,6 +78,8 @@ class PrometheusBackups(Backup):
         """Say for how long the new server keeps the samples."""
         spec = _template(request)
         retention = " or ".join(filter(None, (spec.retention, spec.retention_size))) or "24h"
+        if request.target != request.subject.name:
+            return [("Retention", f"unlimited; only a replacement deletes the samples that exceed {retention}")]
         return [("Retention", f"{retention}; the new server deletes the restored samples that exceed it")]
 
 

@@ -58,7 +58,7 @@ class ServerNames(Struct, frozen=True, kw_only=True):
     @property
     def container(self) -> str:
         """The container that runs the server."""
-        return self.application.removesuffix("-agent").removesuffix("-rehearsal")
+        return self.application.removesuffix("-agent").removesuffix("-rehearsal").removesuffix("-copy")
 
     def stateful_set(self, name: str, shard: int = 0) -> str:
         """The StatefulSet of a shard."""
@@ -134,6 +134,8 @@ SERVER = PrometheusNames(
 )
 COPY = replace(SERVER, application="prometheus-rehearsal")
 """For the copy of a rehearsal. Services, budgets and anti-affinities select servers by their application label."""
+RESTORED_COPY = replace(SERVER, application="prometheus-copy")
+"""For a copy that a restore has created, until it becomes a replacement."""
 AGENT = PrometheusNames(
     kind=agent.KIND,
     prefix="prom-agent",

@@ -10,7 +10,7 @@ from common.cli.api import Api, Object
 from common.cli.backup.subject import manifest_of
 from common.cli.editing import require_active
 from common.cli.errors import USAGE, CommandError
-from common.cli.features.backup import Subject
+from common.cli.features.backup import Row, Subject
 from common.cli.features.cluster import Cluster
 from common.control.outcome import format_names
 from common.control.spec.accepted_spec import json_in_effect
@@ -19,6 +19,7 @@ from common.resources.kind import CustomResource, InvalidResource
 from common.snapshot.one_time.on_demand import FINAL_PHASES
 from common.snapshot.one_time.restore import without_nulls
 from common.workload import names
+from common.workload.copies import COPY_OF
 from common.workload.manifests import to_unstructured
 
 _NOT_INHERITED = ("restoreFrom", "paused", "hibernated")
@@ -33,6 +34,8 @@ class Target:
     """The spec of the cluster to create; None to restore in place."""
     origin: str = ""
     """Where the template comes from."""
+    copy_of: str = ""
+    """The original, unless the cluster recovers its own data."""
 
 
 def choose_target(subject: Subject, into: str | None) -> Target:
@@ -52,10 +55,37 @@ def choose_target(subject: Subject, into: str | None) -> Target:
         raise CommandError(f"{subject} no longer exists. Give its manifest with -f, to create the cluster from.")
     spec = {field: value for field, value in v1_spec(subject, source).items() if field not in _NOT_INHERITED}
     origin = f"the manifest of {source.metadata.name}" if own or original else f"the spec of {subject}"
-    omitted = [] if own else [field for field in subject.feature.NOT_COPIED if spec.pop(field, None)]
-    if omitted:
+    if name == subject.name:
+        return Target(name, spec, origin)
+    if own is None and (omitted := subject.feature.detach(spec)):
         origin += f", without {', '.join(omitted)}"
-    return Target(name, spec, origin)
+    return Target(name, spec, origin, subject.name)
+
+
+def creation_fields(target: Target, prefix: str) -> Object:
+    """Return the fields of the restore resource that describe a new cluster. `prefix` is that of the snapshot."""
+    if target.template is None:
+        return {}
+    if not target.copy_of and target.name in prefix.split("/"):
+        return {"template": target.template}  # an operator that does not know copyOf can recover, too
+    return {"template": target.template, "copyOf": target.copy_of}
+
+
+def describe_copy(subject: Subject, target: Target) -> list[Row]:
+    """Say in the summary of a restore that it creates a copy."""
+    return [("Copy", f"of {target.copy_of}: {subject.feature.COPY_ISOLATION}")] if target.copy_of else []
+
+
+def copy_advice(subject: Subject, target: Target) -> list[str]:
+    """Say what can become of a copy."""
+    if not target.copy_of:
+        return []
+    resource = subject.feature.CLUSTER_KINDS[0].resource.qualified_name
+    return [
+        f"{target.name} is an isolated copy of {target.copy_of}.",
+        f"To make it a replacement: kubectl -n {subject.namespace} annotate {resource} {target.name} {COPY_OF}-",
+        f"To delete it with its data: triad delete-copy -n {subject.namespace} {target.name}",
+    ]
 
 
 def v1_spec(subject: Subject, resource: CustomResource) -> Object:
@@ -91,5 +121,6 @@ def check_target(api: Api, subject: Subject, target: Target) -> None:
     if left := volumes(api, subject, target.name):
         raise CommandError(
             f"A new {target.name} would start from the data on the PVCs of an earlier one ({format_names(left)}). "
-            "Give --into another name, or delete them. To use their data, apply the cluster's manifest."
+            "Give --into another name, or delete them, such as with `triad delete-copy`. To use their data, apply the "
+            "cluster's manifest."
         )

@@ -25,7 +25,7 @@ _BROKEN = ("Degraded", "Unavailable", "Rejected")
 def check_health(namespace: Namespace) -> Iterator[Finding]:
     """Report the state and the warnings of each cluster."""
     for cluster in namespace.clusters:
-        if copy := copy_data(cluster):
+        if "copy" in (copy := copy_data(cluster)):
             yield _judge_copy(cluster, copy)
             continue
         try:

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from msgspec.structs import replace
 
 from common.cli.applications import applications
-from common.cli.doctor import buckets, health, images, operators, rbac, secrets, storage
+from common.cli.doctor import buckets, copies, health, images, operators, rbac, secrets, storage
 from common.cli.doctor.findings import Check, Finding
 from common.cli.doctor.profile import profile_of
 from common.cli.doctor.survey import Namespace, Survey, guarded
@@ -41,6 +41,7 @@ def _check_namespace(namespace: Namespace, *, jobs: bool) -> Iterator[Finding]:
         for name, check in (profile_of(application).checks or {}).items():
             yield from guarded(Check(name), check(namespace))
     yield from guarded(storage.STORAGE, storage.check_storage(namespace))
+    yield from guarded(storage.STORAGE, copies.check_leftovers(namespace))
     yield from guarded(storage.QUOTAS, storage.check_quotas(namespace))
     yield from guarded(images.IMAGES, images.check_images(namespace, probed))
     yield from guarded(secrets.SECRETS, secrets.check_secrets(namespace))

@@ -12,6 +12,8 @@ import msgspec
 from common.cli.api import Api, Object
 from common.cli.features.application import Application, ClusterKind
 from common.cli.features.cluster import Cluster
+from common.copies.spec import part
+from common.copies.template import detach_volumes
 from common.manifests.document import Document
 from common.resources.kind import CustomResource, Kind
 from common.snapshot.api import CopySchedule, Destination
@@ -124,12 +126,16 @@ class Backup(ABC):
     """Whether a restore can write to an existing cluster."""
     SKIP_SAFETY_ANNOTATION = ""
     """The annotation that makes a restore skip its safety snapshot, if its spec has no field for that."""
-    NOT_COPIED: Sequence[str] = ("snapshots",)
-    """Fields with which a copy would interfere with the original."""
+    COPY_ISOLATION = "it takes no scheduled backups, and has no address outside the Kubernetes cluster"
+    """What a copy does not do, for the summary of a restore."""
 
     def hub_spec(self, resource: CustomResource) -> Any:
         """Return the spec as that of the first kind. Raises Refused."""
         return resource.spec
+
+    def detach(self, spec: Object) -> list[str]:
+        """Remove from the original's spec, in place, what no other cluster can share. Return the paths."""
+        return detach_volumes(part(spec, "podTemplate", "spec"), "spec.podTemplate.spec")
 
     def own_places(self, api: Api, subject: Subject) -> list[Place]:
         """Return the destinations that are not in a resource of SNAPSHOT_KIND."""

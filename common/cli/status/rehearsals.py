@@ -1,4 +1,4 @@
-"""What `status` and `why` show of rehearsals and their copies."""
+"""What `status` and `why` show of rehearsals, and of the copies of rehearsals and restores."""
 
 from __future__ import annotations
 
@@ -11,21 +11,24 @@ from common.cli.features.status import known
 from common.cli.features.values import value
 from common.kube.json_types import JsonDict
 from common.kube.objects import ObjectMeta
+from common.workload.copies import COPY_OF
 from common.workload.rehearsal_copy import REHEARSAL_UID, is_copy
 
 
 def copy_data(cluster: Cluster) -> JsonDict:
-    """Return the field that marks a copy and names its rehearsal, or nothing for any other cluster."""
+    """Return the field that marks a copy and names its rehearsal or original, or nothing for any other cluster."""
     metadata = cluster.object["metadata"]
     uid = value(metadata, str, "annotations", REHEARSAL_UID)
     if not uid or not is_copy(msgspec.convert(metadata, ObjectMeta)):
-        return {}
+        return known({"copyOf": value(metadata, str, "annotations", COPY_OF)})
     owners = (owner["name"] for owner in metadata.get("ownerReferences", ()) if owner["uid"] == uid)
     return {"copy": {"rehearsal": next(owners, "")}}
 
 
 def copy_note(data: JsonDict) -> str:
     """Describe that field, if the data has it."""
+    if "copyOf" in data:
+        return f"Copy of {data['copyOf']}; to make it a replacement, remove the annotation {COPY_OF}"
     if "copy" not in data:
         return ""
     name = data["copy"]["rehearsal"]

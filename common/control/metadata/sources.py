@@ -10,6 +10,7 @@ from common.control.operator import World
 from common.keys import user_keys
 from common.resources.kind import CustomResource
 from common.workload.common_metadata import CommonMetadata, Entries, entries_of, merge_entries
+from common.workload.copies import COPY_OF, original_of
 from common.workload.rehearsal_copy import copy_name
 
 
@@ -20,12 +21,25 @@ def requested_entries(resource: CustomResource, world: World) -> Entries | None:
     if resource.kind.family == "rehearsal":  # the original's labels could put the check behind its Services
         copy = next(_clusters(resource, copy_name(resource.metadata.uid), world), None)
         return None if copy is None else own_entries(copy)
-    own = own_entries(resource)
+    own = _marked_entries(resource)
     cluster = next(_clusters(resource, cluster_name(resource), world), None)
     if cluster is None:
         return None if cluster_name(resource) and not own else own
-    inherited = None if cluster.spec is None else own_entries(cluster)
+    inherited = None if cluster.spec is None else _marked_entries(cluster)
     return None if inherited is None else merge_entries((inherited, entries_of(resource.spec)))
+
+
+def _marked_entries(resource: CustomResource) -> Entries | None:
+    """What is made for a copy says so, because its PVCs and Secrets outlive it. A replacement loses these marks."""
+    entries = own_entries(resource)
+    original = ""
+    if resource.kind.isolate_copy is not None:
+        original = original_of(resource.metadata)
+    elif resource.kind.family == "restore":
+        original = getattr(resource.spec, "copy_of", None) or ""
+    if entries is None or not original:
+        return entries
+    return merge_entries((entries, Entries(annotations={COPY_OF: original})))
 
 
 def cluster_name(resource: CustomResource) -> str:

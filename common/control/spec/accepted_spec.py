@@ -21,7 +21,7 @@ from common.control.plan import Condition, Reason
 from common.keys import core_keys
 from common.kube.json_types import JsonDict
 from common.limits.compression import decompress
-from common.resources.decode import decode_spec
+from common.resources.decode import decode_spec, with_isolation
 from common.resources.fields import doc
 from common.resources.kind import CustomResource, Kind, SpecT
 from common.workload.manifests import decode_or_none
@@ -84,8 +84,9 @@ def fallback(resource: CustomResource) -> CustomResource | None:
     encoded = stored_spec(resource)
     if not encoded or _decompressed(encoded) == resource.spec_json:
         return None
-    spec = _spec(resource.kind, encoded, is_paused(resource))
-    return None if spec is None else msgspec.structs.replace(resource, spec=spec, problem=None, submitted=resource)
+    spec, raw = _spec(resource.kind, encoded, is_paused(resource))
+    accepted = with_isolation(msgspec.structs.replace(resource, spec=spec, problem=None, submitted=resource), raw)
+    return None if accepted.spec is None else accepted
 
 
 def json_in_effect(resource: CustomResource) -> bytes:
@@ -184,6 +185,11 @@ def _decompressed(encoded: str) -> bytes:
 
 
 @lru_cache(maxsize=64)
-def _spec(kind: Kind, encoded: str, paused: bool) -> object:
+def _spec(kind: Kind, encoded: str, paused: bool) -> tuple[object, JsonDict]:
+    """Return the spec, or None if it is invalid, and the values that it was decoded from."""
     raw = decode_or_none(_decompressed(encoded), dict)
-    return None if raw is None else decode_spec(kind, {**raw, "paused": True} if paused else raw)[0]
+    if raw is None:
+        return None, {}
+    if paused:
+        raw["paused"] = True
+    return decode_spec(kind, raw)[0], raw

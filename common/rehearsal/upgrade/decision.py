@@ -17,7 +17,7 @@ from common.rehearsal.api import FAILED, SUCCEEDED, RehearsalOptions
 from common.rehearsal.upgrade.api import RehearsalSettings
 from common.rehearsal.upgrade.policy import VERSION
 from common.rehearsal.upgrade.releases import Releases
-from common.resources.decode import decode_spec
+from common.resources.decode import decode_spec, with_isolation
 from common.resources.kind import CustomResource, Kind
 from common.workload.manifests import json_digest, owner_reference, to_unstructured
 
@@ -130,7 +130,8 @@ class Upgrade:
 
 def _with_spec(resource: CustomResource, raw: JsonDict) -> CustomResource:
     spec, problem = decode_spec(resource.kind, raw)
-    return replace(resource, spec=spec, problem=problem, spec_json=msgspec.json.encode(raw, order="sorted"))
+    edited = replace(resource, spec=spec, problem=problem, spec_json=msgspec.json.encode(raw, order="sorted"))
+    return with_isolation(edited, raw)
 
 
 def is_finished(rehearsal: CustomResource) -> bool:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated, Literal
 
-from msgspec import Struct
+from msgspec import Meta, Struct
 
 from common.kube.resource import Resource
 from common.resources.fields import CompletionTime, Conditions, ObservedGeneration, StartTime, doc
@@ -14,6 +14,13 @@ from common.snapshot.job_settings import CLUSTER_JOB_RESOURCES, JOB_RESOURCES
 
 SnapshotDestination = Annotated[
     Destination | None, doc("Where to store it. Defaults to the destination of the cluster's first schedule.")
+]
+CopyOf = Annotated[
+    Annotated[str, Meta(max_length=1024)] | None,
+    doc(
+        "Cluster that the new one is an isolated copy of. Defaults to the one that took the snapshot, unless that has "
+        "the new one's name. An empty string creates an ordinary cluster."
+    ),
 ]
 PHASE = Column("Phase", ".status.phase")
 SIZE = Column("Size", ".status.size", "integer", "Size in bytes.")

@@ -5,22 +5,35 @@ from __future__ import annotations
 import json
 from typing import Any
 
-from common.control.plan import Call
+from msgspec import Struct
+
+from common.control.plan import Call, Refused
 from common.keys import core_keys, user_keys
 from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import ObjectMeta
 from common.kube.resource import Resource
+from common.workload.copies import COPY_OF, HIDDEN_LABELS
 from common.workload.manifests import owner_reference, to_unstructured
 
 CREATED_BY_RESTORE = core_keys.RESTORE_UID
 """The annotation that holds the UID of the restore that created a cluster."""
 SKIP_INITIAL_RESTORE = user_keys.SKIP_INITIAL_RESTORE
 """Its value is the resource's UID, so that a copy in Git does not skip the next recovery too."""
+SELECTOR_RETRY_SECONDS = 10.0  # the user's Services are not watched
 
 
 def skips_initial_restore(cluster: ObjectMeta) -> bool:
     """Whether the user wants a new cluster to serve clients without its data."""
     return cluster.annotations.get(SKIP_INITIAL_RESTORE) == cluster.uid != ""
+
+
+class NewCopy(Struct, frozen=True, kw_only=True):
+    """How the cluster that a restore creates is isolated from the one whose backup it gets."""
+
+    original: str
+    hidden_labels: tuple[str, ...] = ()
+    blocker: str = ""
+    """Why it would get the traffic of other pods in spite of that."""
 
 
 class CreateCluster(Call, frozen=True):
@@ -59,10 +72,17 @@ def create_cluster_call(
     restore_uid: str,
     spec: object,
     metadata: JsonMapping | None = None,
+    copy: NewCopy | None = None,
 ) -> CreateCluster:
-    """Return the call that creates a cluster with this spec, given as Structs or plain values."""
+    """Return the call that creates a cluster with this spec, given as Structs or plain values. Raises Refused."""
     metadata = metadata or {}
     annotations = {**metadata.get("annotations", {}), CREATED_BY_RESTORE: restore_uid}
+    if copy is not None:
+        if copy.blocker:
+            raise Refused("CopyNotIsolated", copy.blocker, SELECTOR_RETRY_SECONDS)
+        annotations[COPY_OF] = copy.original
+        if copy.hidden_labels:
+            annotations[HIDDEN_LABELS] = ",".join(copy.hidden_labels)
     manifest = {
         "apiVersion": resource.api_version,
         "kind": resource.kind,

@@ -19,7 +19,7 @@ from prom_operator.config.prometheus.split import JOB_FILE_COUNTS
 from prom_operator.config.references import reloader_variables
 from prom_operator.config.rule_files.generate import SelectedRule
 from prom_operator.config.version import parse
-from prom_operator.server.names import AGENT, COPY, SERVER, PrometheusNames
+from prom_operator.server.names import AGENT, COPY, RESTORED_COPY, SERVER, PrometheusNames
 from prom_operator.server.observation.bindings import BindingState
 from prom_operator.server.observation.restored_volumes import STATE_ANNOTATION
 from prom_operator.server.observation.workload import Workload
@@ -155,5 +155,5 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True, metaclass=Rena
 
     @property
     def is_copy(self) -> bool:
-        """Whether this is the disposable copy of a rehearsal."""
-        return self.names is COPY
+        """Whether this is the copy of a rehearsal or of a restore, whose server connects to nothing."""
+        return self.names in (COPY, RESTORED_COPY)

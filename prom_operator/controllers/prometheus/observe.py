@@ -13,6 +13,7 @@ from common.snapshot.recovery.search import BackupSearch, Location
 from common.snapshot.recovery.search_observe import copy_location, observe_search
 from common.snapshot.workloads.arguments import key_prefix
 from common.workload import names as common_names
+from common.workload.copies import original_of
 from common.workload.pvc import observe_pvc
 from common.workload.rehearsal_copy import is_copy
 from prom_operator.api import v1, v1_restore, v1_snapshot
@@ -23,7 +24,7 @@ from prom_operator.config.prometheus.unsupported import unsupported_fields
 from prom_operator.config.references import Reference, references_in
 from prom_operator.controllers.prometheus.objects.replica import Replica, volume_blocker
 from prom_operator.controllers.prometheus.observation import CopySource, InitialRestore, Observation
-from prom_operator.server.names import BY_KIND, COPY, OPERATOR, SNAPSHOT_APPLICATION
+from prom_operator.server.names import BY_KIND, COPY, OPERATOR, RESTORED_COPY, SNAPSHOT_APPLICATION, PrometheusNames
 from prom_operator.server.observation.defaults import prometheus_defaults
 from prom_operator.server.observation.restored_volumes import STATE_ANNOTATION, UNFINISHED
 from prom_operator.server.observation.selectors import is_config_unmanaged
@@ -37,7 +38,7 @@ from prom_operator.settings import settings_of
 
 async def observe(key: Key, resource: CustomResource, world: World, cache: ReferenceCache) -> Observation:
     """Observe one Prometheus or PrometheusAgent."""
-    names = COPY if key.kind == v1.KIND.key and is_copy(resource.metadata) else BY_KIND[key.kind]
+    names = _names(key, resource.metadata)
     desired = resource.hub.spec
     spec: PrometheusSpec = as_server(desired) if isinstance(desired, PrometheusAgentSpec) else desired
     spec = prometheus_defaults(spec, settings_of(world))
@@ -65,6 +66,12 @@ async def observe(key: Key, resource: CustomResource, world: World, cache: Refer
     if observed.version is not None and (omitted := unsupported_fields(spec, observed.version)):
         observed = replace(observed, ignored_fields=omitted)
     return await workload.observe_workload(observed, resource, world, cache, _references(key, spec, monitors))
+
+
+def _names(key: Key, meta: ObjectMeta) -> PrometheusNames:
+    if key.kind == v1.KIND.key and is_copy(meta):
+        return COPY
+    return RESTORED_COPY if key.kind == v1.KIND.key and original_of(meta) else BY_KIND[key.kind]
 
 
 def _references(key: Key, spec: PrometheusSpec, monitors: Iterable[Monitor]) -> frozenset[Reference]:

@@ -102,7 +102,8 @@ def _restore(observed: RestoreObservation, location: SnapshotLocation) -> Plan:
         return _finished(observed)
     name = observed.spec.prometheus_name
     meta = observed.meta
-    call = create_cluster_call(PROMETHEUS, meta.namespace, name, meta.uid, _server_spec(observed), observed.assignment)
+    spec = _server_spec(observed)
+    call = create_cluster_call(PROMETHEUS, meta.namespace, name, meta.uid, spec, observed.assignment, observed.new_copy)
     step = Step(call, f"Creating Prometheus {name} on the restored volumes")
     return _in_progress(observed, Reason("Restoring", f"Creating Prometheus {name}"), step)
 

@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from msgspec import Struct
 
 from common.sdk import Call, Destination, Gate, Manifest, ObjectMeta, ObservedJob
+from common.snapshot.one_time.restore import NewCopy
 from common.snapshot.schedules.observation import OnDemandObservation
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.api.v1_restore import PrometheusRestoreSpec
@@ -42,6 +43,8 @@ class RestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
     """Whether the target Prometheus created this restore and waits for it. Its spec is then the template."""
     copy: ObjectMeta | None = None
     """The target, if it is the copy of a rehearsal."""
+    new_copy: NewCopy | None = None
+    """Set if the Prometheus that this restore has yet to create is a copy."""
     template: PrometheusSpec | str = ""
     """The decoded template, or the validation error."""
     location: SnapshotLocation | str = ""

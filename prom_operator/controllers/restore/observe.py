@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
+from common.copies.observe import observe_new_copy
 from common.keys import user_keys
 from common.resources.decode import decode
 from common.sdk import PVC, CustomResource, Key, ObjectMeta, World
@@ -20,6 +21,7 @@ from prom_operator.controllers.prometheus.objects.replica import Replica, volume
 from prom_operator.controllers.restore.objects import APPLICATION
 from prom_operator.controllers.restore.observation import MAX_VOLUMES, RestoreObservation, SnapshotLocation
 from prom_operator.controllers.snapshot.observe import missing_secret
+from prom_operator.server.names import RESTORED_COPY
 from prom_operator.server.observation.job_results import RestoreResult
 from prom_operator.server.observe.gate import cached_gate
 from prom_operator.settings import CONTROLLER_ID, Settings, settings_of
@@ -42,6 +44,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> RestoreOb
     if copy is not None and isinstance(location, SnapshotLocation):
         location = replace(location, keys={}, schedule="", owner_uid=_original_uid(spec, namespace, world))
     replicas = _replicas(name, decoded.spec, world) if decoded.spec is not None else ()
+    pod_labels = RESTORED_COPY.owned_labels(name) | RESTORED_COPY.pod_selector(name, 0)
     return RestoreObservation(
         key=key,
         meta=resource.metadata,
@@ -51,6 +54,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> RestoreOb
         created_by=None if found is None else found.metadata.annotations.get(CREATED_BY_RESTORE, ""),
         initial=initial,
         copy=copy,
+        new_copy=await observe_new_copy(resource, world, pod_labels) if found is None else None,
         template=decoded.problem.message if decoded.problem is not None else decoded.spec,
         location=location,
         missing_secret="" if isinstance(location, str) else missing_secret(namespace, location.destination, world),

@@ -10,8 +10,10 @@ from common.control.objects.storage import orphan_stateful_set
 from common.control.outcome import REQUEUE_SOON_SECONDS
 from common.kube.compare import covers
 from common.sdk import Manifest, Plan, Reason, Refused, proceed, wait
+from common.workload.copies import COPY_OF
 from common.workload.manifests import json_digest
-from prom_operator.server.names import TEMPLATE_ANNOTATION
+from common.workload.names import APPLICATION
+from prom_operator.server.names import RESTORED_COPY, SERVER, TEMPLATE_ANNOTATION
 from prom_operator.server.observation.shards import Shard, is_on_delete
 from prom_operator.server.observation.workload import Workload
 
@@ -83,6 +85,8 @@ def recreate_next(observed: Workload, changed: Mapping[str, str]) -> Plan | None
     if not changed or len(desired) < observed.shard_count or not others_stable:
         return None
     shard = min((s for s in desired if s.name in changed), key=rollout_order)
+    if _has_other_application(observed, shard):
+        return _relabel(observed, shard)
     keeps_pods = has_desired_volume(observed, shard)
     if not keeps_pods and shard.deletes_pvcs and shard.claim_templates:
         raise Refused.at(
@@ -95,6 +99,26 @@ def recreate_next(observed: Workload, changed: Mapping[str, str]) -> Plan | None
     why = f"Recreating StatefulSet {shard.name} to change {changed[shard.name]}; {pods}"
     delete = orphan_stateful_set(observed.meta.namespace, shard.name, shard.uid)
     return proceed(RECREATING, why, delete if keeps_pods else replace(delete, propagation="Foreground"))
+
+
+def _has_other_application(observed: Workload, shard: Shard) -> bool:
+    """Whether a copy has become a replacement, or the reverse. The label is part of the immutable selector."""
+    deployed = shard.template.get("metadata", {}).get("labels", {}).get(APPLICATION)
+    return {deployed, observed.names.application} == {SERVER.application, RESTORED_COPY.application}
+
+
+def _relabel(observed: Workload, shard: Shard) -> Plan:
+    """Delete a StatefulSet with its pods, because the new one cannot adopt them."""
+    if shard.deletes_pvcs and shard.claim_templates:
+        raise Refused.at(
+            "WouldDeleteVolumes",
+            f"metadata.annotations[{COPY_OF}]",
+            f"it recreates StatefulSet {shard.name}, which would delete its PVCs. Remove the annotation, and first "
+            "set spec.persistentVolumeClaimRetentionPolicy.whenDeleted to Retain.",
+        )
+    why = f"Recreating StatefulSet {shard.name} and its pods with other labels; the PVCs stay"
+    delete = orphan_stateful_set(observed.meta.namespace, shard.name, shard.uid)
+    return proceed(RECREATING, why, replace(delete, propagation="Foreground"))
 
 
 def has_desired_volume(observed: Workload, shard: Shard) -> bool:
@@ -114,6 +138,8 @@ def immutable_changes(observed: Workload) -> dict[str, str]:
 
 
 def _changed_field(observed: Workload, shard: Shard) -> str:
+    if _has_other_application(observed, shard):
+        return "selector"
     if shard.service_name != observed.governing_service:
         return "serviceName"
     if shard.pod_management != observed.pod_management:

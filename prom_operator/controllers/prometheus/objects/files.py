@@ -47,7 +47,7 @@ class PrometheusFiles(Struct, frozen=True):
     digest: str
     """The digest of all mounted files."""
     offline: str = ""
-    """What the copy of a rehearsal loads instead of `configuration`."""
+    """What a copy loads instead of `configuration`."""
 
 
 def build_files(observed: Observation) -> PrometheusFiles:

@@ -211,7 +211,9 @@ def prometheus_status(observed: Observation) -> dict[str, object]:
 
 def prometheus_conditions(observed: Observation, rendered: PrometheusFiles) -> Iterator[Condition]:
     """Yield the conditions of a Prometheus whose objects are applied."""
-    if not rendered.configuration:
+    if observed.is_copy and not observed.is_disposable:
+        yield Condition("Reconciled", "True", "Applied", "A copy has no scrape jobs and no rules")
+    elif not rendered.configuration:
         secret = observed.names.config_secret(observed.name)
         message = f"No monitor selector is set, so you manage the configuration in Secret {secret}"
         message += ". Otherwise set one, or the flag --disable-unmanaged-prometheus-configuration"

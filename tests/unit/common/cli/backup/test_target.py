@@ -7,7 +7,7 @@ import pytest
 
 from common.cli.backup.bucket import listing_job
 from common.cli.backup.subject import subject_of
-from common.cli.backup.target import choose_target
+from common.cli.backup.target import choose_target, creation_fields
 from common.cli.clusters import all_kinds
 from common.cli.errors import CommandError
 from common.cli.features.backup import Place
@@ -69,9 +69,23 @@ def test_the_listing_job_has_the_clusters_labels():
     assert job["metadata"]["labels"]["team"] == job["spec"]["template"]["metadata"]["labels"]["team"] == "shop"
 
 
-def test_a_copy_does_not_write_to_the_destination_of_the_original():
-    target = choose_target(live(etcd("db", snapshots=[SCHEDULE], paused=True)), "copy")
-    assert (target.template, target.origin) == ({"version": "3.6.16"}, "the spec of etcd/db, without snapshots")
+def test_a_copy_keeps_the_schedules_that_only_its_replacement_runs():
+    subject = live(etcd("db", snapshots=[SCHEDULE], paused=True))
+    fields = creation_fields(choose_target(subject, "copy"), "db")
+    assert fields == {"template": {"version": "3.6.16", "snapshots": [SCHEDULE]}, "copyOf": "db"}
+
+
+@pytest.mark.parametrize(("prefix", "fields"), [("team/db", {}), ("team/db/uid-1", {}), ("main", {"copyOf": ""})])
+def test_a_deleted_cluster_that_gets_its_own_name_is_no_copy(prefix, fields):
+    subject = replace(live(etcd("db")), live=None, documents=[document(etcd("db"))])
+    assert creation_fields(choose_target(subject, None), prefix) == {"template": {"version": "3.6.16"}, **fields}
+
+
+def test_a_copy_gets_no_writable_volume_of_the_original():
+    volumes = [{"name": "logs", "persistentVolumeClaim": {"claimName": "logs"}}, {"name": "a", "emptyDir": {}}]
+    target = choose_target(live(etcd("db", podTemplate={"spec": {"volumes": volumes}})), "copy")
+    assert target.template["podTemplate"]["spec"]["volumes"] == [{"name": "logs", "emptyDir": {}}, volumes[1]]
+    assert target.origin == "the spec of etcd/db, without spec.podTemplate.spec.volumes[logs]"
 
 
 def test_the_manifest_of_the_new_cluster_is_used_as_it_is():

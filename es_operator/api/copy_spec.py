@@ -1,0 +1,77 @@
+"""The spec in effect for a copy of an Elasticsearch cluster, and the settings that reach other clusters."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from common.copies.spec import drop, isolate_cluster, isolate_pod_template, part
+from common.sdk import JsonDict, ObjectMeta
+
+IDENTITY_SETTINGS = (
+    "cluster.name",
+    "cluster.initial_",
+    "discovery.seed_hosts",
+    "discovery.seed_providers",
+    "discovery.zen.hosts_provider",
+    "discovery.zen.ping.unicast.hosts",
+    "network.publish_host",
+    "transport.publish_",
+    "http.publish_",
+    "cluster.remote_store.",
+    "node.attr.remote_store.",
+    "node.attr.remote_publication.",
+)
+"""Prefixes of the settings with which a node joins another cluster, takes its address or shares its storage."""
+OUTBOUND_SETTINGS = (
+    "cluster.remote.",
+    "search.remote.",
+    "tribe.",
+    "reindex.remote.",
+    "telemetry.",
+    "tracing.apm.",
+    "xpack.monitoring.collection.enabled",
+    "xpack.security.audit.index.client.",
+    "plugins.security.audit.",
+    "opendistro_security.audit.",
+)
+"""Prefixes of those with which it connects to another cluster, or writes to another system."""
+EXPORTER_SETTINGS = "xpack.monitoring.exporters."
+
+
+def isolate_copy(spec: JsonDict, copy: ObjectMeta) -> None:
+    """Remove in place what would let a copy stand in for its original, or act on other systems."""
+    isolate_cluster(spec, copy)
+    drop(spec, "kibana", "extraServices")  # Kibana would run the alerting rules that were restored
+    drop(part(spec, "tls"), "names")
+    drop(part(spec, "auth"), "clientAddress")
+    _disconnect(part(spec, "config"))
+    for node_set in spec.get("nodeSets") or ():
+        _disconnect(part(node_set, "config"))
+        isolate_pod_template(part(node_set, "podTemplate"), copy, ("elasticsearch",))
+
+
+def _disconnect(config: JsonDict) -> None:
+    """A monitoring exporter is disabled and not removed, because keystore entries depend on it."""
+    drop_settings(config, OUTBOUND_SETTINGS)
+    settings = (name for _, _, name in _settings(config) if name.startswith(EXPORTER_SETTINGS))
+    exporters = {name.removeprefix(EXPORTER_SETTINGS).split(".")[0] for name in settings}
+    switches = tuple(f"{EXPORTER_SETTINGS}{exporter}.enabled" for exporter in sorted(exporters))
+    drop_settings(config, switches)
+    config.update(dict.fromkeys(switches, False))
+
+
+def drop_settings(config: JsonDict, prefixes: tuple[str, ...]) -> list[str]:
+    """Remove in place the settings with these prefixes, however they are nested. Return their names."""
+    found = [setting for setting in _settings(config) if setting[2].startswith(prefixes)]
+    for parent, key, _ in found:
+        del parent[key]
+    return [name for _, _, name in found]
+
+
+def _settings(config: JsonDict, prefix: str = "") -> Iterator[tuple[JsonDict, str, str]]:
+    """Yield the mapping, the key and the full name of each setting."""
+    for key, value in config.items():
+        if isinstance(value, dict):
+            yield from _settings(value, f"{prefix}{key}.")
+        else:
+            yield config, key, f"{prefix}{key}"

@@ -53,7 +53,8 @@ def initial_restore_steps(observed: Observation) -> tuple[Step, ...]:
         annotations[SOURCES_ANNOTATION] = msgspec.json.encode(_recovery_sources(observed)).decode()
     source = without_nulls(to_unstructured(_resolve_source(observed, requested)))
     del source["optional"]
-    contents = without_empty({field: source.pop(field) for field in ("indices", "includeGlobalState", "featureStates")})
+    fields = ("indices", "includeGlobalState", "featureStates")
+    contents = without_empty({field: source.pop(field, None) for field in fields})
     if _restores_everything(observed, requested):
         # A new node creates system indices, from 8.18 also the security index. None of them holds anything to save.
         contents |= {"featureStates": [ALL_FEATURE_STATES], "skipSafetySnapshot": True}

@@ -141,6 +141,7 @@ nav:
       - Keep data safe: data-safety.md
       - Maintain:
           - Rehearse an upgrade: rehearsal.md
+          - Work with a copy: copies.md
           - Combine operations: operations.md
           - Set a maintenance window: maintenance-windows.md
           - Hibernate a cluster: hibernation.md

@@ -46,12 +46,14 @@
       [Rebalancing](../rebalancing.md).
     VolumesHaveRoom: Set to `False` when a nearly full volume cannot [grow](../volume-growth.md) any further.
     AnnotationsValid: Set to `False` when a [label or annotation](annotations.md) is unknown, misplaced or invalid.
+    Isolated: Set to `True` while the cluster is a [copy](../copies.md). Other clusters do not have it.
     Standby: Set to `True` while all members of a [standby cluster](../etcd/standby.md) are current. Only standbys have it.
     Succeeded: The result of a snapshot or restore resource. It is `Unknown` until the run has ended.
 - title: Reasons of all operators
   entries:
     Settled: The cluster matches the spec.
     Paused: Reconciliation is paused by `spec.paused`. | To continue, run `triad resume {cluster}`.
+    Copy: The cluster is an isolated [copy](../copies.md) of another one.
     Scheduled: The snapshot schedule is in effect.
     PodsNotReady: The spec is applied, but some pods are not ready yet. | If it lasts, check their events and logs.
     ServiceClosed: A new or restored cluster has started, but the operator has yet to open its client Service. | If this

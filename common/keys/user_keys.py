@@ -111,9 +111,9 @@ RESTORE_FROM = setting(
 )
 COPY_OF = setting(
     "copy-of",
-    [On.CLUSTERS, "Prometheus", On.RESTORES],
+    [On.CLUSTERS, "Prometheus"],
     ValueType.TEXT,
-    "Marks a copy of the named cluster. Remove it to make a replacement. A restore passes it to its new cluster.",
+    "Marks a [copy](../copies.md) of the named cluster, and what is made for it. Remove it to make a replacement.",
 )
 TRUSTED_CONTAINERS = setting(
     "trusted-containers",

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import replace
+from functools import partial
 from typing import Annotated, ClassVar, Literal, TypeVar
 
 from msgspec import Meta, Struct, defstruct
@@ -18,13 +19,14 @@ from common.operations.api import Hibernated, MaintenanceWindows, MaxSize
 from common.operations.resize.decision import BLOCKED_REASONS
 from common.rehearsal.api import RehearsalOptions, rehearsal_kind
 from common.rehearsal.upgrade.api import RehearsalSettings
+from common.replicated.copy_spec import isolate_copy
 from common.resources import fields
 from common.resources.fields import Embedded, Image, Label, ObjectName, Quantity, Resources, Text, doc, keyed
 from common.resources.kind import AGE, Column, Kind, Readiness, Scale
 from common.snapshot import api as snapshot
 from common.snapshot.api import Destination, SnapshotSchedule
 from common.snapshot.job_settings import JOB_RESOURCES, JobSettings
-from common.snapshot.one_time.kinds import KEY, PHASE, BaseRunStatus, SnapshotDestination, run_kind
+from common.snapshot.one_time.kinds import KEY, PHASE, BaseRunStatus, CopyOf, SnapshotDestination, run_kind
 from common.workload.client_service import ClientService
 from common.workload.common_metadata import CommonMetadata
 
@@ -138,6 +140,7 @@ class RestoreSpec(Struct, rename="camel", frozen=True, kw_only=True):
     cluster_name: Annotated[Label, doc("Name of the new cluster in the same namespace.")]
     source: RestoreSource
     template: ClusterSpec
+    copy_of: CopyOf = None
 
     def __post_init__(self) -> None:
         if self.source.optional:
@@ -197,6 +200,7 @@ def cluster_kind(
         container_resources={"StatefulSet": "spec.resources", **JOB_RESOURCES},
         operations="spec",
         metadata_keys=tuple(metadata_keys),
+        isolate_copy=partial(isolate_copy, spec, ClusterSpec),
     )
 
 

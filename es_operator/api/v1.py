@@ -31,6 +31,7 @@ from common.sdk import (
 from common.snapshot.api import CopyStatuses, DrillStatus, LastSnapshotTime
 from common.snapshot.job_settings import JOB_RESOURCES
 from es_operator.api.auxiliary import DisruptionBudget, Exporter, HttpService, Kibana, KibanaStatus
+from es_operator.api.copy_spec import isolate_copy
 from es_operator.api.distribution import DistributionName
 from es_operator.api.node_attributes import NodeAttribute
 from es_operator.api.readiness import CLUSTER_READINESS
@@ -276,6 +277,7 @@ KIND = Kind(
     doc="An Elasticsearch cluster.",
     revision=20,
     operations="spec",
+    isolate_copy=isolate_copy,
     container_resources={
         "StatefulSet": "spec.nodeSets[].resources",
         "Deployment": "spec.kibana.resources or spec.exporter.resources",

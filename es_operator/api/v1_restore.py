@@ -8,7 +8,7 @@ from msgspec import Meta, Struct
 
 from common.resources.fields import CompletionTime, StartTime, StatusMessage
 from common.sdk import Column, Conditions, Label, ObservedGeneration, Resource, doc
-from common.snapshot.one_time.kinds import KEY, MESSAGE, PHASE, run_kind
+from common.snapshot.one_time.kinds import KEY, MESSAGE, PHASE, CopyOf, run_kind
 from es_operator.api.snapshots import (
     FeatureStates,
     IncludeGlobalState,
@@ -42,6 +42,7 @@ class ElasticsearchRestoreSpec(Struct, rename="camel", frozen=True, kw_only=True
         bool, doc("Overwrite closed indices, global state and feature states without taking a snapshot first.")
     ] = False
     template: Annotated[ElasticsearchClusterSpec | None, doc("Cluster to create if it does not exist.")] = None
+    copy_of: CopyOf = None
 
 
 class ElasticsearchRestoreStatus(Struct, rename="camel", frozen=True, kw_only=True):
@@ -77,6 +78,6 @@ KIND = run_kind(
         MESSAGE,
     ),
     doc="A one-time restore of Elasticsearch indices from a snapshot.",
-    revision=11,
+    revision=12,
     short_names=("esrestore",),
 )

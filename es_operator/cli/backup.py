@@ -9,11 +9,14 @@ from common.cli.connection.endpoint import choose_pod, read_endpoint
 from common.cli.errors import CommandError
 from common.cli.features.backup import Backup, JobPod, Place, RestoreRequest, Row, Subject
 from common.cli.status.probe import get
+from common.copies.spec import part
+from common.copies.template import detach_certificates, detach_fields, detach_volumes
 from common.kube.errors import Forbidden
 from common.sdk import CustomResource, Destination, JobSettings, Key, format_names
 from common.workload import names
 from common.workload.assigned_uids import without_fixed_ids
 from es_operator.api import enterprises_v1, v1, v1_snapshot
+from es_operator.api.copy_spec import IDENTITY_SETTINGS, drop_settings
 from es_operator.api.snapshots import NO_FEATURE_STATES
 from es_operator.api.versions import Version, parse_version
 from es_operator.objects import names as es_names
@@ -31,7 +34,19 @@ class ElasticsearchBackups(Backup):
     SNAPSHOT_KIND = v1_snapshot.KIND
     APPLICATION = es_names.APPLICATION
     IN_PLACE = True
-    NOT_COPIED = ("snapshots", "service", "kibana")
+    COPY_ISOLATION = "it takes no scheduled backups, and has no Kibana, remote clusters or outside address"
+
+    def detach(self, spec: Object) -> list[str]:
+        """Give the new cluster its own name, nodes, volumes and certificates."""
+        omitted = detach_fields(spec, "spec", "clusterName", "takeover")
+        omitted += detach_certificates(spec, "httpSecret", "issuerSecret", "transportSecret")
+        omitted += drop_settings(part(spec, "config"), IDENTITY_SETTINGS)
+        for node_set in spec.get("nodeSets") or ():
+            path = f"spec.nodeSets[{node_set['name']}]"
+            omitted += detach_fields(part(node_set, "statefulSet"), f"{path}.statefulSet", "name", "serviceName")
+            omitted += drop_settings(part(node_set, "config"), IDENTITY_SETTINGS)
+            omitted += detach_volumes(part(node_set, "podTemplate", "spec"), f"{path}.podTemplate.spec")
+        return omitted
 
     def hub_spec(self, resource: CustomResource) -> v1.ElasticsearchClusterSpec:
         """Return the v1 spec."""

@@ -6,6 +6,7 @@ from msgspec.structs import replace
 
 from common.control.errors.failures import FAILED
 from common.control.outcome import REQUEUE_WAIT_SECONDS
+from common.copies.observe import observe_new_copy
 from common.operations.report import OPERATION_WAITS
 from common.sdk import (
     Apply,
@@ -33,18 +34,20 @@ from common.snapshot.one_time.on_demand import (
     name_too_long,
     status_with_start_time,
 )
-from common.snapshot.one_time.restore import CREATED_BY_RESTORE, CreateCluster, create_cluster_call
+from common.snapshot.one_time.restore import CREATED_BY_RESTORE, CreateCluster, NewCopy, create_cluster_call
 from common.snapshot.schedules.observation import OnDemandObservation
 from common.snapshot.schedules.observe import find_missing_secrets, jobs_with_pods, observe_job
 from common.snapshot.schedules.operations import run_operation, waiting_reason
 from common.snapshot.workloads.arguments import default_destination, without_empty
 from common.snapshot.workloads.jobs import build_job, on_demand_job_name
+from common.workload import names
 from common.workload.rehearsal_copy import is_copy
 from es_operator.api import v1, v1_restore
 from es_operator.api.plain_spec import plain_spec
 from es_operator.api.v1_restore import ElasticsearchRestoreSpec
 from es_operator.controllers.access import ClusterAccess, add_repository_keys, observe_access
 from es_operator.objects.backup import RESTORE_APPLICATION, repository_for
+from es_operator.objects.names import APPLICATION, MASTER_LABEL, OPERATOR, SERVING_LABEL
 from es_operator.objects.restore import RESTORE_JOB_SUFFIX, restore_task
 from es_operator.observation.recovery_sources import destination_id, recorded_sources
 from es_operator.observation.restore import Recovery, RestoreResult, SnapshotLocation, SourceRepository
@@ -62,6 +65,7 @@ class RestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
     spec: ElasticsearchRestoreSpec
     source: ClusterAccess | None = None
     """None if the cluster does not exist."""
+    new_copy: NewCopy | None = None
     formed: bool = False
     """Whether the cluster has ever elected a master."""
     place: SnapshotLocation | str = ""
@@ -114,7 +118,9 @@ async def _observe_alone(key: Key, resource: CustomResource, world: World) -> Re
     observed = RestoreObservation(key=key, meta=resource.metadata, spec=spec, status=resource.status, now=world.now)
     found = find_cluster(world, key.namespace, spec.cluster_name)
     if found is None or found[1].spec is None:
-        return observed
+        labels = names.labels(OPERATOR, APPLICATION, v1.KIND.key, spec.cluster_name)
+        pod_labels = labels | {MASTER_LABEL: "true", SERVING_LABEL: "true"}
+        return replace(observed, new_copy=await observe_new_copy(resource, world, pod_labels))
     cluster_key, cluster = found
     place = locate_snapshot(spec, key.namespace, world)
     sources = locate_sources(recorded_sources(resource.metadata.annotations), cluster.hub.snapshots)
@@ -257,7 +263,9 @@ def _without_cluster(observed: RestoreObservation) -> Plan:
         message = f"Elasticsearch cluster {name} does not exist. Create it or set spec.template."
         return _in_progress(observed, "Pending", message)
     template = plain_spec(replace(observed.spec.template, restore_from=None))  # prevents a second restore
-    call = create_cluster_call(v1.KIND.resource, observed.key.namespace, name, observed.meta.uid, template)
+    call = create_cluster_call(
+        v1.KIND.resource, observed.key.namespace, name, observed.meta.uid, template, copy=observed.new_copy
+    )
     message = f"Creating cluster {name} from spec.template"
     return _in_progress(observed, "Pending", message, (Step(call, message),))
 

@@ -7,6 +7,7 @@ import re
 from common.rehearsal.isolation import Isolation
 from common.sdk import JsonDict, JsonMapping, Refused, format_names
 from common.workload.pod_template import as_mapping, as_mappings, find_container
+from es_operator.api.copy_spec import EXPORTER_SETTINGS, IDENTITY_SETTINGS, OUTBOUND_SETTINGS
 from es_operator.api.distribution import Distribution
 from es_operator.objects.drill_node import setting_name
 from es_operator.objects.names import CONTAINER
@@ -14,32 +15,7 @@ from es_operator.observation.rehearsal import Original
 from es_operator.observation.restrictions import BLOCK_SETTINGS
 from es_operator.observation.settings import ALLOCATION_SETTING, MINIMUM_MASTERS_SETTING, flatten_settings
 
-_EXPORTERS = "xpack.monitoring.exporters."
-_CONNECTING = (
-    "cluster.name",
-    "cluster.initial_",
-    "discovery.seed_hosts",
-    "discovery.seed_providers",
-    "discovery.zen.hosts_provider",
-    "discovery.zen.ping.unicast.hosts",
-    "network.publish_host",
-    "transport.publish_",
-    "http.publish_",
-    "cluster.remote.",
-    "search.remote.",
-    "tribe.",
-    "reindex.remote.",
-    "cluster.remote_store.",
-    "node.attr.remote_store.",
-    "node.attr.remote_publication.",
-    "telemetry.",
-    "tracing.apm.",
-    "xpack.monitoring.collection.enabled",
-    "xpack.security.audit.index.client.",
-    "plugins.security.audit.",
-    "opendistro_security.audit.",
-    _EXPORTERS,
-)
+_CONNECTING = (*IDENTITY_SETTINGS, *OUTBOUND_SETTINGS, EXPORTER_SETTINGS)
 """Prefixes of the settings with which a node joins another cluster, connects to one, or writes to another system."""
 _NODE_FILTERS = tuple(f"cluster.routing.allocation.{kind}." for kind in ("exclude", "include", "require"))
 _SIZE_DEPENDENT = (
@@ -61,9 +37,11 @@ def is_carried_over(persistent_setting: str) -> bool:
 def isolate_config(config: JsonMapping, path: str, isolation: Isolation, *, reduced: bool) -> JsonDict:
     """Return the copy's `config`. A monitoring exporter is disabled instead, because keystore entries depend on it."""
     names = flatten_settings(config)
-    exporters = sorted({name.removeprefix(_EXPORTERS).split(".")[0] for name in names if name.startswith(_EXPORTERS)})
-    switches = {f"{_EXPORTERS}{exporter}.enabled": False for exporter in exporters}
-    dropped = [name for name in names if _is_dropped(name, reduced) and not name.startswith(_EXPORTERS)]
+    exporters = sorted(
+        {name.removeprefix(EXPORTER_SETTINGS).split(".")[0] for name in names if name.startswith(EXPORTER_SETTINGS)}
+    )
+    switches = {f"{EXPORTER_SETTINGS}{exporter}.enabled": False for exporter in exporters}
+    dropped = [name for name in names if _is_dropped(name, reduced) and not name.startswith(EXPORTER_SETTINGS)]
     _note_dropped(dropped, path, isolation)
     if exporters:
         isolation.note(f"{path} disables the monitoring exporter {format_names(exporters)}")

@@ -19,12 +19,12 @@ import yaml
 class Relay:
     """Forwards a local port to `host` and `port`, in threads. A round trip takes `round_trip` seconds longer."""
 
-    def __init__(self, host, port, round_trip=0.0):
+    def __init__(self, host, port, round_trip=0.0, address=("127.0.0.1", 0)):
         self._target = (host, port)
         self._delay = round_trip / 2
         self._sockets = set()
         self._lock = threading.Lock()
-        self._listener = socket.create_server(("127.0.0.1", 0))
+        self._listener = socket.create_server(address)
         self.port = self._listener.getsockname()[1]
         self.cuts = 0
         self.discards_request = self.discards_response = lambda data: False

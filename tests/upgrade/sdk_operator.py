@@ -1,29 +1,32 @@
 """A ReplicatedApplication that never changes, so that a difference in its pods or CRDs comes from the core."""
 
-import sys
-
 from common import sdk
+
+DUMP = b"data"
 
 
 async def _probe(connection):
-    raise ConnectionError("This application is only planned, and never runs")
+    raise ConnectionError("This application has no server")
 
 
-OPERATOR = sdk.build_operator(
-    sdk.ReplicatedApplication(
-        name="store",
-        package="sdk_operator",
-        kind=sdk.cluster_kind(
-            sdk.Resource("example.triad.dev", "v1", "StoreCluster", "storeclusters"), sdk.ClusterSpec, sdk.ClusterStatus
-        ),
-        image="registry.example.com/store",
-        port=7000,
-        user=1000,
-        container=lambda observed: {"command": ["store", sdk.DATA_DIRECTORY]},
-        probe=_probe,
-        backups=sdk.Backups(take=lambda connection: [b"data"], load=lambda chunks, directory: None),
-    )
+def _load(chunks, directory):
+    (directory / "dump").write_bytes(b"".join(chunks))
+
+
+APPLICATION = sdk.ReplicatedApplication(
+    name="store",
+    package="sdk_operator",
+    kind=sdk.cluster_kind(
+        sdk.Resource("example.triad.dev", "v1", "StoreCluster", "storeclusters"), sdk.ClusterSpec, sdk.ClusterStatus
+    ),
+    image="registry.example.com/store",
+    port=7000,
+    user=1000,
+    container=lambda observed: {"command": ["store", sdk.DATA_DIRECTORY]},
+    probe=_probe,
+    backups=sdk.Backups(take=lambda connection: [DUMP], load=_load),
 )
+OPERATOR = sdk.build_operator(APPLICATION)
 
 if __name__ == "__main__":
-    sys.exit(sdk.main(OPERATOR))
+    sdk.run_application(APPLICATION)

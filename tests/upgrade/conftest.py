@@ -15,12 +15,14 @@ from tests.e2e.conftest import cluster, kubeconfig, kubectl
 from tests.e2e.dump import dump
 from tests.upgrade.operations import Operations
 from tests.upgrade.release import RELEASES, ROOT, extract
+from tests.upgrade.restarted import Restarted
 from tests.upgrade.scenario import NEW_IMAGE, OLD_IMAGE, Scenario, install
 from tests.upgrade.stream import Stream
 
 __all__ = ["cluster", "kubeconfig", "kubectl"]
 
 NAMESPACE = "upgrade"
+RESTARTED_NAMESPACE = "restarted"
 COMMIT = os.environ.get("UPGRADE_FROM") or list(RELEASES)[-1]
 if COMMIT not in RELEASES:
     raise pytest.UsageError(f"{COMMIT} is not a release. Choose from {', '.join(RELEASES)}.")
@@ -31,11 +33,32 @@ if not RELEASE.continuous_backup:
     collect_ignore.append("test_stream.py")
 if not RELEASE.operations:
     collect_ignore.append("test_operations.py")
+if not RELEASE.starts_empty_beside_backups:
+    collect_ignore.append("test_upgrade_keeps_open.py")
 
 
 @pytest.fixture(params=["plain", "encrypted"] if RELEASE.operations else ["plain"])
 def stream(upgraded, request):
     return upgraded.streams[request.param]
+
+
+@pytest.fixture(scope="module")
+def restarted(upgraded, request):
+    """Its namespace is deleted afterwards, which leaves the CPU to the later tests."""
+    yield upgraded.restarted
+    if not request.session.testsfailed:
+        upgraded.cluster.delete("v1", "Namespace", None, RESTARTED_NAMESPACE)
+
+
+def create_namespace(cluster, name):
+    """Create a namespace with access to a bucket of its own, and return the bucket."""
+    cluster.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}})
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("AWS_EC2_METADATA_DISABLED", "true")
+        bucket = Bucket(cluster, name)
+    bucket.create()
+    bucket.give_access(cluster, name)
+    return bucket
 
 
 @pytest.fixture(scope="session")
@@ -45,16 +68,11 @@ def upgraded(cluster, kubectl, tmp_path_factory, request):
     @request.addfinalizer
     def dump_after_failure():
         if request.session.testsfailed:
-            dump(cluster, operators(), (NAMESPACE,), f"upgrade-{COMMIT}")
+            dump(cluster, operators(), (NAMESPACE, RESTARTED_NAMESPACE), f"upgrade-{COMMIT}")
 
     make_images(cluster.kubeconfig, *RELEASE.images)
     install(cluster, kubectl, extract(COMMIT, tmp_path_factory.mktemp("release")), OLD_IMAGE)
-    kubectl("create", "namespace", NAMESPACE)
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setenv("AWS_EC2_METADATA_DISABLED", "true")
-        bucket = Bucket(cluster, NAMESPACE)
-    bucket.create()
-    bucket.give_access(cluster, NAMESPACE)
+    bucket = create_namespace(cluster, NAMESPACE)
     scenario = Scenario(cluster, NAMESPACE, bucket, RELEASE)
     scenario.create()
     if RELEASE.continuous_backup:
@@ -62,6 +80,11 @@ def upgraded(cluster, kubectl, tmp_path_factory, request):
     if RELEASE.operations:
         scenario.operations = Operations(scenario)
         scenario.operations.create()
+    if RELEASE.starts_empty_beside_backups:
+        own_bucket = create_namespace(cluster, RESTARTED_NAMESPACE)
+        scenario.restarted = Restarted(cluster, RESTARTED_NAMESPACE, own_bucket, RELEASE)
+        scenario.restarted.create()
+        scenario.restarted.record()
     scenario.record()
     with ExitStack() as writers:
         for stream in scenario.streams.values():

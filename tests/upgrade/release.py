@@ -18,6 +18,8 @@ class Release:
     """Whether generated credentials have no owner, so that they are retained with the PVCs."""
     operations: bool = False
     """Whether it has encrypted backups, standbys, hibernation and ElasticsearchConfig."""
+    starts_empty_beside_backups: bool = False
+    """Whether a new cluster finds its predecessor's backups, reports them, and serves without them."""
 
 
 # The Makefile's FROM lists them too.
@@ -44,6 +46,7 @@ RELEASES = {
         continuous_backup=True,
         retains_credentials=True,
         operations=True,
+        starts_empty_beside_backups=True,
     ),
 }
 

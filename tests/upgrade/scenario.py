@@ -93,19 +93,20 @@ class Scenario:
 
     def _create_with_snapshots(self, name):
         tour = self.tours[name]
-        self._create_with_schedule(name, tour)
+        self.create_with_schedule(name)
         tour.write()
         tour.snapshot(self.bucket.destination(f"on-demand/{name}"))
         self.run_job(self.cron_job(name))
         if name == "etcd":
             self.restore_ephemeral_etcd(self.applications["ephemeral-etcd"].name, {"snapshotName": SNAPSHOT}, size=3)
 
-    def _create_with_schedule(self, name, tour):
+    def create_with_schedule(self, name):
+        tour = self.tours[name]
         schedule = {"schedule": NEVER_DUE, "destination": self.bucket.destination(f"scheduled/{name}")}
         if name == "etcd":
             schedule |= {"drill": NEVER_DUE} | ({"continuous": True} if self.release.continuous_backup else {})
         if name == "prometheus":
-            tour.create(version=self.release.prometheus)
+            tour.create(version=self.release.prometheus, enableAdminAPI=True)  # the releases' snapshots need it
             on_demand.create(
                 tour.application, "PrometheusSnapshot", "yearly", schedule | {"prometheusName": tour.application.name}
             )

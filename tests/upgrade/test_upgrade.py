@@ -23,15 +23,6 @@ def test_the_new_operator_reconciles_and_the_data_is_intact(upgraded, name):
     assert conditions["Available"] == "True"
 
 
-@pytest.mark.parametrize("name", APPLICATIONS)
-def test_no_endpoint_was_dropped_even_briefly(upgraded, name):
-    upgraded.await_reconcile(name)
-    before = upgraded.old_endpoints[name]
-    after = upgraded.endpoints(name)
-    assert before
-    assert {slice_: after.get(slice_) for slice_ in before} == before
-
-
 @both_images
 @pytest.mark.parametrize("name", APPLICATIONS)
 def test_a_cron_job_as_the_release_stored_it_takes_a_snapshot(upgraded, name, image):
@@ -93,6 +84,16 @@ def test_the_objects_of_the_release_keep_their_owners(upgraded):
     for secret in released:
         metadata = upgraded.cluster.get("v1", "Secret", upgraded.namespace, secret.partition("/")[2])["metadata"]
         assert PREEXISTING not in metadata.get("annotations", {}), secret
+
+
+@pytest.mark.parametrize("name", APPLICATIONS)
+def test_no_endpoint_was_dropped_even_briefly(upgraded, name):
+    """It runs late, to cover the searches for backups and the copies that the other tests restored."""
+    upgraded.await_reconcile(name)
+    before = upgraded.old_endpoints[name]
+    after = upgraded.endpoints(name)
+    assert before
+    assert {slice_: after.get(slice_) for slice_ in before} == before
 
 
 @pytest.mark.parametrize("name", [*APPLICATIONS, "ephemeral-etcd", "alertmanager"])

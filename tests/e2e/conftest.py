@@ -48,7 +48,8 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     for item in items:
         if item.get_closest_marker("timeout") is None:
             item.add_marker(pytest.mark.timeout(TEST_SECONDS))
-        shares = item.path.parent.name == "etcd" and item.path.stem != "test_under_load"
+        is_etcd = item.path.parent.name == "etcd" and item.path.stem != "test_under_load"
+        shares = is_etcd or item.path.stem == "test_two_losses"
         if not shares or (isinstance(item, pytest.Function) and "operator" in signature(item.function).parameters):
             item.add_marker("alone")
     if os.environ.get("SHORT"):

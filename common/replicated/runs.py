@@ -7,6 +7,7 @@ from msgspec.structs import replace
 from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Plan, Reason, Step
+from common.copies.observe import observe_new_copy
 from common.kube.resource import PVC
 from common.replicated import objects, origin
 from common.replicated.api import RestoreSpec, SnapshotInfo, SnapshotSpec
@@ -17,7 +18,7 @@ from common.replicated.operations import cached_gate, is_interrupted
 from common.resources.kind import CustomResource
 from common.snapshot.api import Destination
 from common.snapshot.one_time import on_demand
-from common.snapshot.one_time.restore import CREATED_BY_RESTORE, create_cluster_call
+from common.snapshot.one_time.restore import CREATED_BY_RESTORE, NewCopy, create_cluster_call
 from common.snapshot.schedules.observation import OnDemandObservation, OnDemandSnapshot
 from common.snapshot.schedules.observe import observe_snapshot_request, observe_snapshot_run
 from common.snapshot.workloads.arguments import default_destination
@@ -66,6 +67,7 @@ class Restore(OnDemandObservation, frozen=True, kw_only=True):
     cluster: ClusterObservation | None
     is_name_taken: bool
     """Whether the name belongs to a cluster or to PVCs that this restore did not create."""
+    new_copy: NewCopy | None = None
 
 
 async def observe_restore(
@@ -84,6 +86,7 @@ async def observe_restore(
         spec=resource.spec,
         cluster=observe_objects(app, target, cluster, world) if own and cluster and not cluster.problem else None,
         is_name_taken=not own and (cluster is not None or bool(world.owned(target, PVC))),
+        new_copy=await observe_new_copy(resource, world, objects.labels(app, target)) if cluster is None else None,
     )
 
 
@@ -101,7 +104,9 @@ def analyze_restore(app: ReplicatedApplication, observed: Restore) -> Plan:
         if app.validate is not None:
             app.validate(observed.spec.template)
         spec = replace(observed.spec.template, restore_from=observed.spec.source)
-        call = create_cluster_call(app.kind.resource, observed.key.namespace, name, observed.meta.uid, spec)
+        call = create_cluster_call(
+            app.kind.resource, observed.key.namespace, name, observed.meta.uid, spec, copy=observed.new_copy
+        )
         steps = (Step(call, message),)
     elif RESTORED in cluster.state and cluster.resource.condition("Available").get("status") == "True":
         return _finished(on_demand.final_status(observed, None) | {"key": cluster.state[RESTORED]})

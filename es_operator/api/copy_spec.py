@@ -53,25 +53,27 @@ def isolate_copy(spec: JsonDict, copy: ObjectMeta) -> None:
 def _disconnect(config: JsonDict) -> None:
     """A monitoring exporter is disabled and not removed, because keystore entries depend on it."""
     drop_settings(config, OUTBOUND_SETTINGS)
-    settings = (name for _, _, name in _settings(config) if name.startswith(EXPORTER_SETTINGS))
+    settings = (name for name in _names(config) if name.startswith(EXPORTER_SETTINGS))
     exporters = {name.removeprefix(EXPORTER_SETTINGS).split(".")[0] for name in settings}
     switches = tuple(f"{EXPORTER_SETTINGS}{exporter}.enabled" for exporter in sorted(exporters))
     drop_settings(config, switches)
     config.update(dict.fromkeys(switches, False))
 
 
-def drop_settings(config: JsonDict, prefixes: tuple[str, ...]) -> list[str]:
+def drop_settings(config: JsonDict, prefixes: tuple[str, ...], parent: str = "") -> list[str]:
     """Remove in place the settings with these prefixes, however they are nested. Return their names."""
-    found = [setting for setting in _settings(config) if setting[2].startswith(prefixes)]
-    for parent, key, _ in found:
-        del parent[key]
-    return [name for _, _, name in found]
+    dropped = []
+    for key, value in list(config.items()):
+        if isinstance(value, dict) and value:
+            dropped += drop_settings(value, prefixes, f"{parent}{key}.")
+            if not value:
+                del config[key]
+        elif f"{parent}{key}".startswith(prefixes):
+            dropped.append(f"{parent}{key}")
+            del config[key]
+    return dropped
 
 
-def _settings(config: JsonDict, prefix: str = "") -> Iterator[tuple[JsonDict, str, str]]:
-    """Yield the mapping, the key and the full name of each setting."""
+def _names(config: JsonDict, parent: str = "") -> Iterator[str]:
     for key, value in config.items():
-        if isinstance(value, dict):
-            yield from _settings(value, f"{prefix}{key}.")
-        else:
-            yield config, key, f"{prefix}{key}"
+        yield from _names(value, f"{parent}{key}.") if isinstance(value, dict) else [f"{parent}{key}"]

@@ -203,13 +203,15 @@ class RecoveryStatus(Struct, rename="camel", frozen=True, kw_only=True):
 
 
 class RestoreFrom(Struct, rename="camel", frozen=True, kw_only=True):
-    """Selects a snapshot by name, the newest one that matches, or a point in a continuous backup."""
+    """Selects a snapshot or a point in a continuous backup. The default is the most recent data that is stored."""
 
     snapshot_name: Annotated[ObjectName | None, doc("Name of an EtcdSnapshot in the same namespace.")] = None
-    destination: Annotated[Destination | None, doc("Location to search, with the source cluster's prefix.")] = None
+    destination: Annotated[
+        Destination | None, doc("Location to search, with the source cluster's prefix. Defaults to the cluster's own.")
+    ] = None
     key: Annotated[
         Annotated[str, Meta(min_length=1, max_length=1024)] | None,
-        doc("Object key of the snapshot, from which toRevision replays. Defaults to the newest valid snapshot."),
+        doc("Object key of the snapshot, from which toRevision replays."),
     ] = None
     before: Annotated[
         Timestamp | None, doc("Use the last snapshot before this time, such as 2026-01-31T12:00:00Z.")
@@ -231,7 +233,9 @@ class RestoreFrom(Struct, rename="camel", frozen=True, kw_only=True):
     to_time: Annotated[
         Timestamp | None, doc("Replay the continuous backup up to this time, such as 2026-01-31T12:00:00.250+01:00.")
     ] = None
-    to_latest: Annotated[bool, doc("Replay the continuous backup to its end.")] = False
+    to_latest: Annotated[
+        bool, doc("Replay the continuous backup to its end, and fail if it is missing or damaged.")
+    ] = False
     timeline: Annotated[
         Annotated[
             str,
@@ -265,6 +269,12 @@ class RestoreFrom(Struct, rename="camel", frozen=True, kw_only=True):
     def point_in_time(self) -> bool:
         """Whether the data comes from a continuous backup, and not only from a snapshot."""
         return bool(self.to_revision or self.to_time or self.to_latest)
+
+    @property
+    def names_nothing(self) -> bool:
+        """Whether it asks for the most recent data in any of the cluster's destinations."""
+        named = (self.snapshot_name, self.destination, self.key, self.before, self.before_revision)
+        return not any(named) and not self.point_in_time
 
 
 class InitialRestore(RestoreFrom, rename="camel", frozen=True, kw_only=True):

@@ -18,7 +18,7 @@ class EtcdRestoreSpec(Struct, rename="camel", frozen=True, kw_only=True):
     cluster_name: Annotated[Label, doc("Name of the target cluster in the same namespace. Its data is replaced.")]
     source: Annotated[
         RestoreFrom,
-        doc("Snapshot or point in time to restore. Defaults to the newest snapshot of the cluster's first schedule."),
+        doc("Snapshot or point in time to restore. Defaults to the most recent data in the cluster's backups."),
     ] = RestoreFrom()
     template: Annotated[EtcdClusterSpec | None, doc("Spec of the cluster to create if it does not exist.")] = None
 

@@ -114,11 +114,14 @@ class EtcdBackups(Backup):
             lost = f"after revision {request.point.revision}"
             replaced = "and users and roles with those of the snapshot"
             work = "replayed the backup"
-        return [
+        rows = [
             ("Replaces", f"all data{current}, {replaced}; every write {lost} is lost"),
             ("Downtime", f"all members stop until they have {work}, and later restart one at a time"),
             ("Safety snapshot", saved),
         ]
+        if request.point is not None and request.point.revision == revision:
+            rows.append(("Warning", "the cluster has this revision now; to undo a mistake, add --to or --from"))
+        return rows
 
 
 BACKUP = EtcdBackups()

@@ -19,7 +19,6 @@ from common.sdk import (
     Client,
     Condition,
     CustomResource,
-    Delete,
     Key,
     Operation,
     OperationType,
@@ -48,7 +47,7 @@ from etcd_operator.api import coreos_v1beta2_restore, v1
 from etcd_operator.api.hub import spec_of
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.objects.names import APPLICATION, DATA_VOLUME, VERSION_ANNOTATION
-from etcd_operator.objects.restore import JobContext, ensure_job, selection_job
+from etcd_operator.objects.restore import RESELECTING, JobContext, discard_selection, selection_steps
 from etcd_operator.observation.members import MAX_MEMBERS
 from etcd_operator.observation.recovery import FinishedRecovery, RecoveryState, describe_selection
 from etcd_operator.observation.restore import (
@@ -58,6 +57,7 @@ from etcd_operator.observation.restore import (
     restore_volume_problem,
 )
 from etcd_operator.observation.restore_result import VOLUME_TOO_SMALL
+from etcd_operator.observation.restore_selection import OTHER_DESTINATION_REMEDY, select
 from etcd_operator.observation.state import ClusterRecord
 from etcd_operator.observe.gate import cached_gate
 from etcd_operator.observe.pods import is_stuck_terminating, pod_problem
@@ -67,6 +67,7 @@ from etcd_operator.observe.restore import (
     find_repeated_restore,
     is_finished,
     legacy_final_status,
+    newest_on_demand,
     observe_restore_jobs,
     pending_requests,
     read_record,
@@ -113,7 +114,7 @@ class EtcdRestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
     recovery_state: RecoveryState = RecoveryState()
     repeats: FinishedRecovery | None = None
     """The finished restore that this resource appears to repeat."""
-    run: ObservedRestoreJob | None = None
+    runs: tuple[ObservedRestoreJob, ...] = ()
     missing_secret: str = ""
     volumes: tuple[int, ...] = ()
     """The size in bytes of each member's PVC."""
@@ -121,6 +122,13 @@ class EtcdRestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
     """Why the cluster cannot take its safety snapshot, according to its status."""
     awaited: Operation | None = None
     """The operation of the cluster that has to finish first."""
+
+    @property
+    def run(self) -> ObservedRestoreJob | None:
+        """The selection Job that decides how the restore goes on."""
+        if self.request.source is None:
+            return next((run for run in self.runs if (run.id, run.part) == (self.request.id, "choose")), None)
+        return select(self.request, self.runs).run
 
 
 async def observe(key: Key, resource: CustomResource, world: World) -> EtcdRestoreObservation:
@@ -153,16 +161,18 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdResto
     named += [] if spec.restore_from is None else [spec.restore_from.snapshot_name]
     taken = restorable_snapshots(world, key.namespace, named, spec.snapshots)
     ours = cluster.metadata.annotations.get(CREATED_BY_RESTORE) == resource.metadata.uid
-    request = request_for(resource, spec.snapshots, taken)
-    if request.source is not None and not request.source.key:
-        request = replace(request, source=replace(request.source, backups_of=cluster.metadata.uid))
+    on_demand = newest_on_demand(cluster_key, world, spec.snapshots)
+    request = request_for(resource, spec.snapshots, taken, on_demand, cluster.metadata.uid)
     if ours and spec.restore_from is not None:
         request = replace(request, id=restore_from_id(cluster.metadata.uid, spec.restore_from))
     first = next((w for w in pending_requests(cluster_key, cluster, world, spec.snapshots, taken)), None)
     missing: Sequence[str] = ()
     unusable = None
-    if (source := request.source) is not None and not is_finished(resource):
-        missing = find_missing_secrets(key, world, source.destination.secret_names)
+    runs = observe_restore_jobs(cluster_key, world)
+    if request.source is not None and not is_finished(resource):
+        source, _, searches = select(request, runs)
+        secrets = (name for search in searches for name in search.source.destination.secret_names)
+        missing = find_missing_secrets(key, world, tuple(dict.fromkeys(secrets)))
         volumes = await observe_volumes(key.namespace, [source.destination], world)
         unusable = restore_volume_problem(volumes, source, spec.size)
     members = find_members_config_map(cluster, world)
@@ -189,9 +199,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdResto
         started=members is not None,
         recovery_state=record.recovery,
         repeats=find_repeated_restore(resource, request, world),
-        run=next(
-            (r for r in observe_restore_jobs(cluster_key, world) if (r.id, r.part) == (request.id, "choose")), None
-        ),
+        runs=runs,
         missing_secret=next(iter(missing), ""),
         volumes=_pvc_sizes(world, key.namespace, name),
         safety_blocker=degraded.get("message", "") if degraded.get("reason") == SAFETY_SNAPSHOT_BLOCKED else "",
@@ -243,26 +251,32 @@ def _select_snapshot(observed: EtcdRestoreObservation, context: JobContext) -> P
     if observed.request.source is None:
         return _in_progress(observed, "Pending", observed.request.complaint)
     if observed.missing_secret:
-        return _in_progress(observed, "Pending", missing_secret_message(observed.missing_secret))
+        message = missing_secret_message(observed.missing_secret)
+        if observed.request.source.alternatives:
+            message = f"{message.removesuffix('.')}. {OTHER_DESTINATION_REMEDY}"
+        return _in_progress(observed, "Pending", message)
     if observed.awaited is not None and (state := _LASTING_WAITS.get(observed.awaited.type)):
         return _in_progress(observed, "Pending", f"Cluster {observed.cluster} {state}")
     if observed.blocker:  # checked first: a finished Job expires, and its successor would read the snapshot again
         return _in_progress(observed, "Pending", observed.blocker)
-    run = observed.run
-    if run is not None and not run.reads(observed.request.source.destination):
-        message = "Selecting the snapshot again, because its destination has changed"
-        delete = Delete("batch/v1", "Job", context.namespace, run.name, run.uid, propagation="Foreground")
-        return _in_progress(observed, "Verifying", message, () if run.terminating else (Step(delete, message),))
+    return _verify(observed, context)
+
+
+def _verify(observed: EtcdRestoreObservation, context: JobContext) -> Plan:
+    selection = select(observed.request, observed.runs)
+    run = selection.run
+    if run is not None and not run.reads(selection.source.destination):
+        return _in_progress(observed, "Verifying", RESELECTING, discard_selection(context.namespace, run))
     if run is not None and run.ended and not run.succeeded:
         return _failed(observed, run.outcome.reason or "Failed", run.why)
     if run is not None and run.outcome.chosen is not None:
         if small := insufficient_space(run.outcome.chosen.restored_bytes, observed.volumes):
             return _failed(observed, VOLUME_TOO_SMALL, small)
-        message = f"Verified {describe_selection(run.outcome.chosen)}. {_next_step(observed)}"
-        return _in_progress(observed, "Verifying", message)
+        sentences = (f"Verified {describe_selection(run.outcome.chosen)}", run.outcome.chosen.warning)
+        return _in_progress(observed, "Verifying", ". ".join(filter(None, (*sentences, _next_step(observed)))))
     message = (run.complaint if run is not None else "") or "Selecting and verifying the snapshot"
-    manifest = selection_job(context, observed.request, observed.request.source, observed.version)
-    return _in_progress(observed, "Verifying", message, ensure_job(manifest, run, "Selecting a snapshot"))
+    steps = selection_steps(context, observed.request, selection, observed.version)
+    return _in_progress(observed, "Verifying", message, steps)
 
 
 def _next_step(observed: EtcdRestoreObservation) -> str:

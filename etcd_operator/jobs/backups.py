@@ -5,6 +5,9 @@ from __future__ import annotations
 import time
 from collections.abc import Iterator, Sequence
 from functools import partial
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import BinaryIO
 
 from msgspec.structs import replace
 
@@ -14,12 +17,19 @@ from common.snapshot.programs.backups_program import BackupFormat, run_backups_p
 from common.snapshot.programs.copying import Copier, transfer_archive
 from common.snapshot.programs.list_program import ListRequest
 from common.snapshot.programs.verification import check_manifests, check_snapshots, checked_contents
+from common.snapshot.runtime.volume_errors import translate_volume_errors
 from common.snapshot.transfer.storage import Storage
 from etcd_operator.jobs.backups_stream import check_timeline, copy_timelines
 from etcd_operator.jobs.listing import read_snapshots
+from etcd_operator.jobs.replay.choose import ContinuousBackup
+from etcd_operator.jobs.replay.database import replay_stream
+from etcd_operator.jobs.replay.target import Target
+from etcd_operator.jobs.restore_volume import download_verified
 from etcd_operator.jobs.snapshot_file import VerifiedStream
 from etcd_operator.jobs.stream.retention import prune_segments, stream_series
 from etcd_operator.jobs.stream.store import StreamStore
+
+_CHUNK_BYTES = 1 << 20
 
 
 def verify(storage: Storage, request: ListRequest, snapshots: Sequence[StoredSnapshot], whole: bool) -> Iterator[Check]:
@@ -90,8 +100,22 @@ def collect(storage: Storage, prefix: str) -> str:
 
 
 def contents(storage: Storage, snapshot: StoredSnapshot) -> Iterator[bytes]:
-    """Yield the file that `etcdutl snapshot restore` takes."""
-    return checked_contents(storage, snapshot.key, VerifiedStream)
+    """Return the file that `etcdutl snapshot restore` takes. A replay ends before the first chunk is asked for."""
+    if not snapshot.timeline:
+        return checked_contents(storage, snapshot.key, VerifiedStream)
+    target = Target(revision=snapshot.revision, timeline=snapshot.timeline, base_key=snapshot.key)
+    selected = ContinuousBackup(storage, snapshot.prefix).select(target, version="")
+    assert selected.replay is not None  # noqa: S101
+    with TemporaryDirectory() as folder, translate_volume_errors(Path(folder)):
+        file = Path(folder, "snapshot.db")
+        download_verified(storage, selected.key, selected.sha256, file)
+        replay_stream(storage, selected.key, selected.replay, file)
+        return _chunks(file.open("rb"))  # an open file outlives its folder
+
+
+def _chunks(file: BinaryIO) -> Iterator[bytes]:
+    with file:
+        yield from iter(partial(file.read, _CHUNK_BYTES), b"")
 
 
 main = partial(run_backups_program, "etcd-operator", BackupFormat(read_snapshots, verify, copy, contents, collect))

@@ -18,8 +18,8 @@ from common.snapshot.programs.list_program import ListRequest, described_snapsho
 from common.snapshot.transfer.storage import Storage, StoredObject
 from etcd_operator.jobs.lineage import OtherBranches, other_branches, stream_inventory
 from etcd_operator.jobs.replay.choose import preview_point
-from etcd_operator.jobs.replay.target import add_target_options, target_from
-from etcd_operator.jobs.replay.timelines import read_timelines
+from etcd_operator.jobs.replay.target import Target, add_target_options, target_from
+from etcd_operator.jobs.replay.timelines import may_be_ahead_of_snapshots, read_timelines
 from etcd_operator.jobs.stream.store import StreamStore
 
 _SAFETY = r"/before-restore-[^/]+"
@@ -66,19 +66,25 @@ def _coreos_backup(stored: StoredObject, prefix: str) -> StoredSnapshot | None:
 
 def _with_continuous_backup(bucket: Storage, options: argparse.Namespace, listing: Listing) -> Listing:
     """Add the recoverable windows, or else resolve the requested target as a restore would."""
+    store = StreamStore(bucket, options.prefix)
     target = target_from(options)
-    if target is None:
-        timelines = () if options.select else read_timelines(StreamStore(bucket, options.prefix))
+    is_default = options.most_recent and options.select == LATEST
+    if target is None and not is_default:
+        timelines = () if options.select else read_timelines(store)
         windows = [window for timeline in timelines for window in timeline.windows]
         return Listing(snapshots=listing.snapshots, windows=tuple(reversed(windows)))
+    target = target or Target()
     others = OtherBranches()
     if target.latest and not target.timeline:
-        others = other_branches(StreamStore(bucket, options.prefix), options.owner_uid)
-    key, point = preview_point(bucket, options.prefix, replace(target, excluded=others.excluded))
+        others = other_branches(store, options.owner_uid)
+    if is_default and not may_be_ahead_of_snapshots(store, others.excluded):
+        return listing
+    target = replace(target, excluded=others.excluded)
+    key, point = preview_point(bucket, options.prefix, target, best_effort=is_default)
     point = replace(point, warning=". ".join(filter(None, (point.warning, others.warning))))
     snapshots: Sequence[StoredSnapshot] = listing.snapshots
-    if all(snapshot.key != key for snapshot in snapshots):  # it was written after the listing
-        snapshots = read_snapshots(bucket, request_from(ListRequest, options))
+    if all(snapshot.key != key for snapshot in snapshots):  # it is not the latest, or was written after the listing
+        snapshots = read_snapshots(bucket, request_from(ListRequest, options, select=""))
     return Listing(snapshots=tuple(s for s in snapshots if s.key == key), target=point)
 
 
@@ -90,4 +96,6 @@ def main(arguments: Sequence[str]) -> int:
     """Run the command and return its exit code."""
     parser = list_parser("etcd-operator")
     add_target_options(parser)
+    text = "with --select latest, go on to the last reachable revision of the continuous backup"
+    parser.add_argument("--most-recent", action="store_true", help=text)
     return run_list_program(parser, arguments, read_snapshots, _with_continuous_backup, _inventory)

@@ -9,14 +9,16 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from common.control.condition import epoch
 from common.sdk import Failure
 from common.snapshot.failure import PERMANENT_REASONS
 from common.snapshot.lineage.store import hand_over_prefix
-from common.snapshot.programs.catalog import hold_snapshot
+from common.snapshot.programs.catalog import Catalog, hold_snapshot
 from common.snapshot.programs.entrypoint import owner_from
 from common.snapshot.transfer.storage import Storage
 from etcd_operator.jobs.lineage import OtherBranches, ancestry_of, other_branches
 from etcd_operator.jobs.replay.target import Target, target_from
+from etcd_operator.jobs.replay.timelines import may_be_ahead_of_snapshots
 from etcd_operator.jobs.restore_select import (
     SnapshotQuery,
     read_manifest,
@@ -33,6 +35,8 @@ class _Request(NamedTuple):
     query: SnapshotQuery
     target: Target | None
     warning: str
+    is_default: bool
+    """Whether nothing was named, so that the most recent data is wanted."""
 
 
 def choose(bucket: Storage, options: argparse.Namespace) -> SelectedSnapshot:
@@ -43,7 +47,10 @@ def choose(bucket: Storage, options: argparse.Namespace) -> SelectedSnapshot:
     else:
         from etcd_operator.jobs.replay.choose import select_point  # only a replay needs to load gRPC
 
-        selected = select_point(bucket, request.query, request.target, best_effort=options.best_effort)
+        best_effort = options.best_effort or request.is_default
+        selected = select_point(bucket, request.query, request.target, best_effort=best_effort)
+    if request.is_default or options.best_effort:
+        selected = with_warning(selected, _truncated_warning(bucket, options.prefix, selected))
     if not options.read_only:
         hold_snapshot(bucket, selected.key)
     store = StreamStore(bucket, selected.key.rpartition("/")[0])
@@ -55,12 +62,19 @@ def choose(bucket: Storage, options: argparse.Namespace) -> SelectedSnapshot:
 
 def choose_for_drill(bucket: Storage, options: argparse.Namespace) -> SelectedSnapshot:
     """Select the data that a restore of the latest backup would. Raises Failure, also for damage that it would skip."""
-    from etcd_operator.jobs.replay.choose import ContinuousBackup
+    from etcd_operator.jobs.replay.choose import select_for_drill
 
     request = _request(bucket, options)
     if request.target is None:
         return select_snapshot(bucket, request.query)
-    return ContinuousBackup(bucket, options.prefix).select(request.target, request.query.version, newest_base_only=True)
+    return select_for_drill(bucket, request.query, request.target)
+
+
+def _truncated_warning(bucket: Storage, prefix: str, selected: SelectedSnapshot) -> str:
+    newest = next(Catalog.directly_under(bucket, prefix).corrupt(), None)
+    if newest is None or newest.taken <= epoch(selected.restored_time):
+        return ""
+    return f"Skipped the newer snapshot {newest.key}, which does not have its recorded size"
 
 
 def _request(bucket: Storage, options: argparse.Namespace) -> _Request:
@@ -69,8 +83,12 @@ def _request(bucket: Storage, options: argparse.Namespace) -> _Request:
     names_snapshot = options.key or options.before or options.before_revision is not None
     names_point = target is not None and (target.timeline or not target.latest)
     others = OtherBranches()
+    store = StreamStore(bucket, options.prefix)
     if not names_snapshot and not names_point:
-        others = other_branches(StreamStore(bucket, options.prefix), options.backups_of)
+        others = other_branches(store, options.backups_of)
+    is_default = not names_snapshot and target is None
+    if is_default and may_be_ahead_of_snapshots(store, others.excluded):
+        target = Target()
     query = SnapshotQuery(
         prefix=options.prefix,
         key=options.key,
@@ -79,7 +97,7 @@ def _request(bucket: Storage, options: argparse.Namespace) -> _Request:
         version=options.etcd_version,
         excluded=others.excluded,
     )
-    return _Request(query, target and replace(target, excluded=others.excluded), others.warning)
+    return _Request(query, target and replace(target, excluded=others.excluded), others.warning, is_default)
 
 
 def _with_ancestry(store: StreamStore, selected: SelectedSnapshot) -> SelectedSnapshot:

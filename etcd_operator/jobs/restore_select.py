@@ -76,6 +76,7 @@ def verify_snapshot(bucket: Storage, key: str, manifest: Manifest | None, versio
         revision=read_revision(bucket.ranges(key)),
         version=manifest.version if manifest is not None else "",
         time=manifest.time if manifest is not None else "",
+        cluster_id=manifest.owner.cluster_id if manifest is not None else "",
         hash_kv=manifest.hash_kv if manifest is not None else 0,
         volume_bytes=(manifest.volume_bytes or 0) if manifest is not None else 0,
         compact_revision=manifest.compact_revision if manifest is not None else 0,

@@ -54,6 +54,7 @@ from etcd_operator.observation.restore import (
     RestoreSource,
     destination_digest,
 )
+from etcd_operator.observation.restore_selection import Selection
 
 RESTORE_APPLICATION = "etcd-restore"
 """The application label, which keeps these pods out of the Services and the member count."""
@@ -63,6 +64,7 @@ RESTORE_MEMBER_LABEL = label_keys.RESTORE_MEMBER
 RESTORE_NAME_LABEL = label_keys.RESTORE
 """Labels with the restore's ID, the Job's type, the pod whose volume it uses, and the EtcdRestore's name."""
 RESTORE_SOURCE_LABEL = label_keys.RESTORE_SOURCE
+RESELECTING = "Selecting the snapshot again, because its destination has changed"
 _TTL_SECONDS = 900
 _TTL_WITH_PVC_SECONDS = 30
 
@@ -117,6 +119,23 @@ def selection_job(context: JobContext, request: RestoreRequest, source: RestoreS
     job = _job(context, request.id, "choose", resource_name=name, location=source.destination, arguments=arguments)
     labels = {**job["metadata"]["labels"], RESTORE_SOURCE_LABEL: destination_digest(source.destination)}
     return {**job, "metadata": {**job["metadata"], "labels": labels}}
+
+
+def selection_steps(
+    context: JobContext, request: RestoreRequest, selection: Selection, version: str
+) -> tuple[Step, ...]:
+    """Return the steps that run a selection Job for each destination."""
+    steps: list[Step] = []
+    for search in selection.searches:
+        job = selection_job(context, msgspec.structs.replace(request, id=search.id), search.source, version)
+        steps += ensure_job(job, search.run, "Selecting a snapshot")
+    return tuple(steps)
+
+
+def discard_selection(namespace: str, run: ObservedRestoreJob) -> tuple[Step, ...]:
+    """Return the step that deletes the Job of a former destination."""
+    delete = Delete("batch/v1", "Job", namespace, run.name, run.uid, propagation="Foreground")
+    return () if run.terminating else (Step(delete, RESELECTING),)
 
 
 def notification_job(observed: Observation, destination: Destination, prefix: str, notice: PromotionNotice) -> Manifest:

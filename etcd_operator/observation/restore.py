@@ -38,6 +38,17 @@ _ALWAYS_IN_ID = frozenset({"snapshotName", "destination", "key", "before", "befo
 """The fields of release 0.1.0. A later one is part of a restore's ID only if it is set."""
 
 
+class Alternative(Struct, frozen=True, kw_only=True):
+    """Another place that may have the most recent data."""
+
+    destination: Destination
+    prefix: str = ""
+    is_schedule: bool = False
+    key: str = ""
+    time: str = ""
+    """The key and the completion time of an on-demand snapshot."""
+
+
 class RestoreSource(Struct, frozen=True, kw_only=True):
     """The location of the snapshots and the criteria for selecting one."""
 
@@ -60,6 +71,8 @@ class RestoreSource(Struct, frozen=True, kw_only=True):
     """What a search of all destinations knows of that cluster's ancestors."""
     read_only: bool = False
     """Whether the restore writes nothing, not even the hold that protects the snapshot from retention."""
+    alternatives: tuple[Alternative, ...] = ()
+    """The cluster's other destinations, if the most recent data is wanted."""
 
 
 class RestoreRequest(Struct, frozen=True, kw_only=True):
@@ -76,6 +89,8 @@ class RestoreRequest(Struct, frozen=True, kw_only=True):
     skip_safety_snapshot: bool = False
     obstacle: str = ""
     """Why its controller does not select the snapshot, as a noun phrase."""
+    abandoned: frozenset[str] = frozenset()
+    """The IDs of the selection Jobs that it no longer waits for."""
 
     @property
     def description(self) -> str:
@@ -149,6 +164,8 @@ class RestoreObservation(Struct, frozen=True, kw_only=True):
     """True if the StatefulSet's controller reports zero replicas, apart from pods stuck on dead nodes."""
     taken: Mapping[str, tuple[Destination, str]] = {}
     """The destination and key of each successful EtcdSnapshot that a restore of the cluster names."""
+    on_demand: Alternative | None = None
+    """The newest successful EtcdSnapshot of the cluster."""
     drills: ObservedDrills = ObservedDrills()
 
     def run(self, id_: str, part: RestoreJobType, pod: str = "") -> ObservedRestoreJob | None:
@@ -167,12 +184,16 @@ def destination_digest(destination: Destination) -> str:
 
 
 def resolve_source(
-    requested: RestoreFrom, prefix: str, schedules: Sequence[EtcdSchedule], taken: Mapping[str, SnapshotLocation]
+    requested: RestoreFrom,
+    prefix: str,
+    schedules: Sequence[EtcdSchedule],
+    taken: Mapping[str, SnapshotLocation],
+    on_demand: Alternative | None = None,
 ) -> RestoreSource | str:
     """Return the source of a restore, or a message that says why it is unknown.
 
-    The destination defaults to that of the first schedule, or for a point in time the first continuous one. Its prefix
-    defaults to `prefix`.
+    A request that names nothing searches all destinations. Otherwise the destination defaults to that of the first
+    schedule, or for a point in time the first continuous one. Its prefix defaults to `prefix`.
     """
     if requested.snapshot_name is not None:
         found = taken.get(requested.snapshot_name)
@@ -182,9 +203,11 @@ def resolve_source(
     if requested.point_in_time:
         schedules = streaming_schedules(schedules) or [s for s in schedules if s.continuous] or schedules
     destination = requested.destination or default_destination(schedules)
+    if destination is None and requested.names_nothing and on_demand is not None:
+        return RestoreSource(destination=on_demand.destination, key=on_demand.key, bump=requested.bump_revision)
     if destination is None:
         return "The snapshot location is unknown; set source.destination or add a snapshot schedule to the cluster"
-    return RestoreSource(
+    source = RestoreSource(
         destination=destination,
         prefix=(destination.prefix or prefix).strip("/"),
         key=requested.key or "",
@@ -195,11 +218,31 @@ def resolve_source(
         if requested.point_in_time
         else None,
     )
+    return with_alternatives(source, prefix, schedules, on_demand) if requested.names_nothing else source
+
+
+def with_alternatives(
+    source: RestoreSource, prefix: str, schedules: Sequence[EtcdSchedule], on_demand: Alternative | None
+) -> RestoreSource:
+    """Add the other destinations of the schedules, then their second copies, then a snapshot outside of those."""
+    originals = [(schedule.destination, True) for schedule in schedules]
+    copies = [(schedule.copy.readable(schedule.destination), False) for schedule in schedules if schedule.copy]
+    known = {source.destination.address(source.prefix)}
+    alternatives = []
+    for destination, is_schedule in (*originals, *copies):
+        path = (destination.prefix or prefix).strip("/")
+        if destination.address(path) not in known:
+            known.add(destination.address(path))
+            alternatives.append(Alternative(destination=destination, prefix=path, is_schedule=is_schedule))
+    if on_demand is not None and on_demand.destination.address(on_demand.key.rpartition("/")[0]) not in known:
+        alternatives.append(on_demand)
+    return msgspec.structs.replace(source, alternatives=tuple(alternatives))
 
 
 def restore_volume_problem(volumes: Mapping[str, ClaimState], source: RestoreSource, size: int) -> Reason | None:
     """Return why the members could not mount the source's PVC, which they would only try after they have stopped."""
-    return volume_problem(volumes, source.destination, RESTORING_MEMBERS if size > 1 else "")
+    members_read_it = size > 1 and not source.alternatives
+    return volume_problem(volumes, source.destination, RESTORING_MEMBERS if members_read_it else "")
 
 
 def build_request(id_: str, asked_by: str, source: RestoreSource | str, resource_name: str = "") -> RestoreRequest:

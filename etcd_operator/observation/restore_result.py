@@ -58,7 +58,7 @@ class SelectedSnapshot(Struct, frozen=True, omit_defaults=True, rename="camel", 
     warning: str = ""
     """How the selection differs from what was requested, for the user."""
     cluster_id: str = ""
-    """The etcd cluster that it was taken from, if it was selected for being newer than the continuous backup."""
+    """The etcd cluster that it was taken from, in hexadecimal; empty if it has no manifest."""
     ancestry: Ancestry | None = None
     """That of a cluster that starts from this data; None if the snapshot has no manifest."""
     volume_bytes: int = 0
@@ -73,6 +73,11 @@ class SelectedSnapshot(Struct, frozen=True, omit_defaults=True, rename="camel", 
     def restored_revision(self) -> int:
         """The revision of the restored data, before any bump."""
         return self.replay.revision if self.replay is not None else self.revision
+
+    @property
+    def restored_time(self) -> str:
+        """When the restored data was stored; empty if the snapshot has no manifest."""
+        return self.replay.time if self.replay is not None else self.time
 
 
 class RestoreResult(BaseResult, frozen=True, kw_only=True):

@@ -40,6 +40,7 @@ from etcd_operator.objects.restore import (
 from etcd_operator.observation.recovery import FinishedRecovery, RecoveryState, describe_selection
 from etcd_operator.observation.restore import (
     SKIP_SAFETY_SNAPSHOT,
+    Alternative,
     ObservedRestoreJob,
     RestoreObservation,
     RestoreRequest,
@@ -75,6 +76,7 @@ def observe_restores(
     schedules = spec.snapshots
     taken = restorable_snapshots(world, key.namespace, named, schedules)
     runs = observe_restore_jobs(key, world)
+    on_demand = newest_on_demand(key, world, schedules)
     return RestoreObservation(
         requests=tuple(pending_requests(key, resource, world, schedules, taken)),
         runs=runs,
@@ -82,6 +84,7 @@ def observe_restores(
         registry=world.registry,
         stopped=_is_scaled_to_zero(stateful_set, stuck_pods),
         taken=taken,
+        on_demand=on_demand,
         drills=ObservedDrills(
             cron_jobs=observe_cron_jobs(key, world, RESTORE_APPLICATION),
             ended=tuple(observe_drill(run) for run in runs if run.part == "drill" and run.ended),
@@ -108,8 +111,21 @@ def observe_survivors(report: ClusterReport) -> tuple[Survivor, ...]:
 def restore_destinations(restores: RestoreObservation, spec: EtcdClusterSpec) -> list[Destination]:
     """Return the destinations from which a requested or an initial restore reads."""
     initial = spec.restore_from and resolve_source(spec.restore_from, "", spec.snapshots, restores.taken)
-    sources = (initial, *(request.source for request in restores.requests))
-    return [source.destination for source in sources if source and not isinstance(source, str)]
+    sources = [one for one in (initial, *(r.source for r in restores.requests)) if isinstance(one, RestoreSource)]
+    others = [alternative.destination for source in sources for alternative in source.alternatives]
+    return [*(source.destination for source in sources), *others]
+
+
+def newest_on_demand(cluster: Key, world: World, schedules: Sequence[EtcdSchedule]) -> Alternative | None:
+    """Return the location of the cluster's EtcdSnapshot that succeeded last."""
+    found = []
+    for snapshot in world.runs(v1_snapshot.KIND, cluster.namespace, cluster.name):
+        status = snapshot.status
+        destination = snapshot.spec.destination or default_destination(schedules)
+        if destination is not None and status.get("phase") == "Succeeded" and status.get("key"):
+            time = status.get("completionTime") or snapshot.metadata.creation_timestamp
+            found.append(Alternative(destination=destination, key=status["key"], time=time))
+    return max(found, key=lambda snapshot: (snapshot.time, snapshot.key), default=None)
 
 
 def pending_requests(
@@ -130,7 +146,8 @@ def pending_requests(
         and resource.metadata.uid != owner.metadata.annotations.get(CREATED_BY_RESTORE)
     ]
     pending.sort(key=lambda r: (r.metadata.creation_timestamp, r.metadata.name, r.metadata.uid))
-    requests = ((r, request_for(r, schedules, taken)) for r in pending)
+    on_demand = newest_on_demand(cluster, world, schedules) if pending else None
+    requests = ((r, request_for(r, schedules, taken, on_demand, owner.metadata.uid)) for r in pending)
     return [
         msgspec.structs.replace(request, obstacle=_obstacle(r, world.now))
         for r, request in requests
@@ -194,14 +211,20 @@ def legacy_final_status(status: Mapping[str, object]) -> dict[str, object] | Non
 
 
 def request_for(
-    resource: CustomResource, schedules: Sequence[EtcdSchedule], taken: Mapping[str, tuple[Destination, str]]
+    resource: CustomResource,
+    schedules: Sequence[EtcdSchedule],
+    taken: Mapping[str, tuple[Destination, str]],
+    on_demand: Alternative | None = None,
+    cluster_uid: str = "",
 ) -> RestoreRequest:
     """Return the restore request of an EtcdRestore."""
     meta = resource.metadata
     source: RestoreSource | str
     if resource.kind is v1_restore.KIND:
         prefix = f"{meta.namespace}/{resource.spec.cluster_name}"
-        source = resolve_source(resource.spec.source, prefix, schedules, taken)
+        source = resolve_source(resource.spec.source, prefix, schedules, taken, on_demand)
+        if isinstance(source, RestoreSource) and not source.key:
+            source = msgspec.structs.replace(source, backups_of=cluster_uid)
     else:
         source = resolve_legacy_source(resource.spec)
     request = build_request(make_restore_id(meta.uid), f"EtcdRestore {meta.name}", source, meta.name)

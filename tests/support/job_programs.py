@@ -68,11 +68,11 @@ class Jobs:
             "backups", action="copy", target=msgspec.json.encode(target).decode(), target_prefix=prefix, **options
         )
 
-    def download(self, *tokens: bytes, select: str = "latest") -> tuple[dict, list[bytes | None]]:
+    def download(self, *tokens: bytes, select: str = "latest", **options) -> tuple[dict, list[bytes | None]]:
         """Return the result, and what a client with each token receives: None unless the file is complete."""
         port = free_port()
         digest = hashlib.sha256(TOKEN).hexdigest()
-        end = self.start("backups", action="download", select=select, port=port, token_sha256=digest)
+        end = self.start("backups", action="download", select=select, port=port, token_sha256=digest, **options)
 
         def connect():
             with suppress(ConnectionError):

@@ -42,6 +42,7 @@ TTL_SECONDS = 60  # Kubernetes deletes the Job if the command is killed before i
 POLL_SECONDS = 0.5
 START_SECONDS = 900.0
 """How long the pod may take to start, however long the Job may run."""
+_SCRATCH_DIRECTORY = "/tmp"  # noqa: S108 - a volume of its own
 _PULL_ERRORS = ("ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull")
 T = TypeVar("T")
 S = TypeVar("S", bound=msgspec.Struct)
@@ -63,12 +64,16 @@ def read_bucket(
     *,
     select: str = "",
     target: RecoveryTarget | None = None,
+    most_recent: bool = False,
     probe: bool = False,
     image: str = "",
     timeout: float = DEFAULT_TIMEOUT_SECONDS,
 ) -> Listing:
-    """Return all snapshots, those that a restore of `select` or `target` reads, or with `probe` none."""
-    query = {"select": select, "probe": probe, **(target.options() if target else {})}
+    """Return all snapshots, those that a restore of `select` or `target` reads, or with `probe` none.
+
+    With `most_recent`, the latest snapshot is followed by as much of the continuous backup as can be reached.
+    """
+    query = {"select": select, "most-recent": most_recent, "probe": probe, **(target.options() if target else {})}
     with bucket_job(api, subject, place, PROGRAM, query, image=image, timeout=timeout) as job:
         return job.result(f"{'restore from' if target else 'read'} {url_of(subject, place)}", Listing)
 
@@ -144,12 +149,23 @@ def listing_job(
     if subject.resource is not None and (entries := own_entries(subject.resource)):
         for part in (job, job["spec"]["template"]):
             part["metadata"] = with_defaults(part["metadata"], entries)
+    if program != PROGRAM and query.get("timeline"):
+        _add_scratch_volume(job["spec"]["template"]["spec"], program)
     limits = {
         "activeDeadlineSeconds": max(1, round(timeout)),
         "backoffLimit": 0,
         "ttlSecondsAfterFinished": TTL_SECONDS if program == PROGRAM else TTL_SECONDS + round(OUTAGE_SECONDS),
     }
     return job | {"spec": job["spec"] | limits}
+
+
+def _add_scratch_volume(pod: Object, container_name: str) -> None:
+    """A download replays a continuous backup in a temporary file, and the root file system is read-only."""
+    container = next(container for container in pod["containers"] if container["name"] == container_name)
+    mounts = container.get("volumeMounts", [])
+    if all(mount["mountPath"] != _SCRATCH_DIRECTORY for mount in mounts):
+        container["volumeMounts"] = [*mounts, {"name": "triad-scratch", "mountPath": _SCRATCH_DIRECTORY}]
+        pod["volumes"] = [*pod.get("volumes", ()), {"name": "triad-scratch", "emptyDir": {}}]
 
 
 class BucketJob:

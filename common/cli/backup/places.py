@@ -112,6 +112,17 @@ def choose_place(subject: Subject, places: Sequence[Place], flags: DestinationFl
     return replace(places[0], destination=parse_destination(destination_fields(places[0].destination) | flags.fields))
 
 
+def places_to_search(subject: Subject, places: Sequence[Place], flags: DestinationFlags) -> list[Place]:
+    """Return the destination of the flags, or else each one once: the schedules, their copies, and the others."""
+    if flags.schedule or flags.fields or not places:
+        return [choose_place(subject, places, flags)]
+    schedules = [place for place in places if place.schedule]
+    distinct: dict[str, Place] = {}
+    for place in (*schedules, *copy_places(schedules), *places):
+        distinct.setdefault(url_of(subject, place), place)
+    return list(distinct.values())
+
+
 def parse_destination(fields: Object, url_flag: str = "--destination") -> Destination:
     """Validate the fields that flags have set. Raises CommandError, which names the flag."""
     try:

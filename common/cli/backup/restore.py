@@ -1,4 +1,4 @@
-"""`triad restore`: resolves the snapshot, shows what it replaces, asks, and runs the restore."""
+"""`triad restore`: finds the data, shows what it replaces, asks, and runs the restore."""
 
 from __future__ import annotations
 
@@ -8,17 +8,18 @@ from common.cli import terminal, units
 from common.cli.api import Api, Object
 from common.cli.backup.bucket import read_bucket
 from common.cli.backup.flags import DestinationFlags
+from common.cli.backup.most_recent import Found, find_most_recent
 from common.cli.backup.places import choose_place, find_places, place_of, snapshot_resources, url_of
-from common.cli.backup.point_in_time import parse_target
+from common.cli.backup.point_in_time import has_continuous_backups, parse_target
 from common.cli.backup.run import RunOptions, one_shot, run, validate
 from common.cli.backup.subject import require_elasticsearch
 from common.cli.backup.target import Target, check_target, choose_target, volumes
 from common.cli.clusters import member_pods
 from common.cli.errors import USAGE, CommandError
-from common.cli.features.backup import Place, RestoreRequest, Row, Subject
+from common.cli.features.backup import RestoreRequest, Row, Subject
 from common.control.condition import epoch
 from common.control.outcome import format_names
-from common.snapshot.formats.listing import COMPLETE, LATEST, PARTIAL, Listing
+from common.snapshot.formats.listing import COMPLETE, LATEST, PARTIAL
 from common.snapshot.one_time.target import RecoveryTarget
 
 
@@ -26,7 +27,8 @@ from common.snapshot.one_time.target import RecoveryTarget
 class RestoreFlags:
     """What the user asked for."""
 
-    snapshot: str
+    snapshot: str | None
+    """None for the most recent data, unless `to` is set."""
     into: str | None
     destination: DestinationFlags
     fields: Object
@@ -39,7 +41,7 @@ class RestoreFlags:
 
 def restore_snapshot(api: Api, subject: Subject, flags: RestoreFlags, options: RunOptions) -> None:
     """Nothing but a Job that reads the bucket is created before the user has agreed."""
-    if not flags.snapshot:
+    if flags.snapshot == "":
         raise CommandError("--from: Expected the name of a snapshot, or latest", USAGE)
     own, annotations = _fields_and_annotations(subject, flags)
     to = _recovery_target(api, subject, flags)
@@ -47,10 +49,10 @@ def restore_snapshot(api: Api, subject: Subject, flags: RestoreFlags, options: R
     if target.template is None and not subject.feature.IN_PLACE:
         raise CommandError(f"{subject} cannot be restored in place. Add --into NAME to create another one.")
     check_target(api, subject, target)
-    place, found = _resolve(api, subject, flags) if to is None else _resolve_point(api, subject, flags, to)
-    point = found.target if found.target and found.target.timeline else None  # a snapshot may be newer than the stream
+    found = _resolve(api, subject, flags) if to is None else _resolve_point(api, subject, flags, to)
+    snapshots = found.listing.snapshots
     request = RestoreRequest(
-        subject, place, found.snapshots, target.name, target.template, flags.fields, api.now(), point
+        subject, found.place, snapshots, target.name, target.template, flags.fields, api.now(), found.point
     )
     spec = {subject.application.cluster_field: target.name, **subject.feature.restore_fields(request), **own}
     if target.template is not None:
@@ -62,9 +64,9 @@ def restore_snapshot(api: Api, subject: Subject, flags: RestoreFlags, options: R
     validate(api, kind, manifest)
     rows = [*_describe_point(request), *describe_snapshots(request), *_describe_target(api, subject, target)]
     rows += subject.feature.restore_effects(api, request)
-    rows += (("Leaves out", data) for data in found.left_out)
-    if found.target is not None and found.target.warning:
-        rows.append(("Warning", found.target.warning))
+    rows += (("Leaves out", data) for data in found.listing.left_out)
+    if found.warning:
+        rows.append(("Warning", found.warning))
     terminal.show(terminal.table((), ([terminal.Styled(f"{a}:", "bold"), b] for a, b in rows), prose=True), stderr=True)
     if not (options.dry_run or flags.yes):
         action = f"This overwrites data of {subject}." if target.template is None else f"This creates {target.name}."
@@ -87,27 +89,29 @@ def _recovery_target(api: Api, subject: Subject, flags: RestoreFlags) -> Recover
         if flags.timeline is not None:
             raise CommandError("--timeline needs --to, such as --to latest.", USAGE)
         return None
-    if subject.application.title != "etcd":
+    if not has_continuous_backups(subject):
         raise CommandError(f"--to applies only to etcd, and not to {subject}. Select a snapshot with --from.", USAGE)
-    if flags.snapshot != LATEST:
+    if flags.snapshot not in (None, LATEST):
         raise CommandError("--to selects its own snapshot. Remove --from or --to.", USAGE)
     return parse_target(flags.to, flags.timeline, api.now())
 
 
-def _resolve_point(api: Api, subject: Subject, flags: RestoreFlags, to: RecoveryTarget) -> tuple[Place, Listing]:
+def _resolve_point(api: Api, subject: Subject, flags: RestoreFlags, to: RecoveryTarget) -> Found:
     """Find the revision in the continuous backup, and the snapshot from which it is replayed."""
     places = find_places(api, subject)
     continuous = [place for place in places if place.continuous and not flags.destination.schedule]
     place = choose_place(subject, continuous or places, flags.destination)
     terminal.note(f"Reading {url_of(subject, place)} (from {place.origin})")
-    return place, read_bucket(api, subject, place, target=to, image=flags.image)
+    return Found(place, read_bucket(api, subject, place, target=to, image=flags.image))
 
 
-def _resolve(api: Api, subject: Subject, flags: RestoreFlags) -> tuple[Place, Listing]:
+def _resolve(api: Api, subject: Subject, flags: RestoreFlags) -> Found:
     """Find the snapshot in the bucket. The name of a snapshot resource stands for its key and its destination."""
     wanted = flags.snapshot
+    if wanted is None or wanted == LATEST:
+        return find_most_recent(api, subject, flags.destination, flags.image, snapshot_only=wanted == LATEST)
     places = find_places(api, subject)
-    named = next((r for r in snapshot_resources(api, subject) if r["metadata"]["name"] == wanted != LATEST), None)
+    named = next((r for r in snapshot_resources(api, subject) if r["metadata"]["name"] == wanted), None)
     if named is not None:
         status = named.get("status") or {}
         wanted = (status.get("snapshots") or [status])[0].get("key", "")
@@ -120,13 +124,11 @@ def _resolve(api: Api, subject: Subject, flags: RestoreFlags) -> tuple[Place, Li
     listing = read_bucket(api, subject, place, select=wanted, image=flags.image)
     snapshots = listing.snapshots
     if not snapshots:
-        what = "no complete snapshot" if wanted == LATEST else f"no snapshot {wanted}"
-        raise CommandError(f"There is {what} in {url}. `triad backups {subject.argument}` lists the snapshots.")
+        advice = f"`triad backups {subject.argument}` lists the snapshots."
+        raise CommandError(f"There is no snapshot {wanted} in {url}. {advice}")
     if broken := [snapshot for snapshot in snapshots if snapshot.state not in (COMPLETE, PARTIAL)]:
         raise CommandError(f"Snapshot {broken[0].name} is {broken[0].state}. Select another one with --from.")
-    others = {url_of(subject, other) for other in places if wanted == LATEST and other.schedule} - {url}
-    unread = (f"whatever is only in {other}, which was not read" for other in sorted(others))
-    return place, Listing(snapshots=snapshots, left_out=(*listing.left_out, *unread))
+    return Found(place, listing)
 
 
 def _describe_point(request: RestoreRequest) -> list[Row]:

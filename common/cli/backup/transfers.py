@@ -20,6 +20,7 @@ from common.cli import terminal, units
 from common.cli.api import Api
 from common.cli.backup.bucket import POLL_SECONDS, BucketJob, bucket_job
 from common.cli.backup.flags import DestinationFlags
+from common.cli.backup.most_recent import find_most_recent
 from common.cli.backup.places import choose_place, find_places, parse_destination, url_of
 from common.cli.errors import FAILED, USAGE, CommandError
 from common.cli.features.backup import Place, Subject, destination_fields
@@ -50,6 +51,21 @@ class Transfer:
     def source(self) -> Place:
         """Return the destination to read."""
         return choose_place(self.subject, find_places(self.api, self.subject), self.flags)
+
+    def download_source(self, snapshot: str) -> tuple[Place, dict[str, object]]:
+        """Return the destination of a download, and the options that select its data there."""
+        subject = self.subject
+        if snapshot not in ("", LATEST):
+            return self.source(), {"select": snapshot}
+        found = find_most_recent(self.api, subject, self.flags, self.image, snapshot_only=snapshot == LATEST)
+        for data in found.listing.left_out:
+            terminal.note(f"The download leaves out {data}")
+        if found.warning:
+            terminal.note(f"Warning: {found.warning}")
+        if found.point is None:
+            return found.place, {"select": LATEST}
+        replay = {"timeline": found.point.timeline, "to-revision": found.point.revision}
+        return found.place, {"select": found.listing.snapshots[0].key, **replay}
 
     def job(
         self, place: Place, query: Mapping[str, object], target: Destination | None = None
@@ -124,10 +140,10 @@ def download_backup(transfer: Transfer, snapshot: str, file: Path) -> int:
     exists = CommandError(f"{file} exists. Delete it, or choose another name.")
     if os.path.lexists(file):
         raise exists
-    place = transfer.source()
+    place, selection = transfer.download_source(snapshot)
     token = secrets.token_bytes(32)
     url = url_of(transfer.subject, place)
-    query = {"action": "download", "select": snapshot or LATEST, "token-sha256": hashlib.sha256(token).hexdigest()}
+    query = {"action": "download", **selection, "token-sha256": hashlib.sha256(token).hexdigest()}
     with tempfile.NamedTemporaryFile(dir=file.parent, prefix=f".{file.name}.") as partial:
         terminal.note(f"Downloading from {url} (from {place.origin})")
         with transfer.job(place, query) as job:

@@ -77,10 +77,10 @@ def copy(session: Session, target: dict[str, object], **options: Any) -> int:
 @click.command()
 @click.argument("name", type=CLUSTER_NAME)
 @click.argument("file", type=click.Path(dir_okay=False, path_type=Path))
-@click.option("--from", "snapshot", default="", metavar="SNAPSHOT", help="The snapshot. Default: latest.")
+@click.option("--from", "snapshot", default="", metavar="SNAPSHOT", help="Only this snapshot, or the latest.")
 @_transfer_flags
 def download(session: Session, file: Path, snapshot: str, **options: Any) -> int:
-    """Save a snapshot as a decrypted file that the application's own tools read.
+    """Save the most recent data, or a snapshot, as a decrypted file that the application's own tools read.
 
     \b
       triad backups download db snapshot.db
@@ -169,9 +169,8 @@ def backup(session: Session, name: str, destination: DestinationFlags, indices: 
 @click.option(
     "--from",
     "snapshot",
-    default="latest",
     metavar="SNAPSHOT",
-    help="A name from `triad backups`, or of a snapshot resource. Default: latest.",
+    help="Only this snapshot: a name from `triad backups` or of a snapshot resource, or latest.",
 )
 @click.option(
     "--to",
@@ -198,10 +197,10 @@ def backup(session: Session, name: str, destination: DestinationFlags, indices: 
 @output_flag
 @with_session
 def restore(session: Session, name: str, files: tuple[str, ...], rename: tuple[str, str] | None, **flags: Any) -> None:
-    """Restore a snapshot or a point in time, in place or into a new cluster.
+    """Restore the most recent data, a snapshot or a point in time, in place or into a new cluster.
 
-    The command shows the snapshot and what it replaces, and asks before it changes anything. If you interrupt it
-    afterwards, the restore continues.
+    By default, it reads all of the cluster's destinations, including a continuous backup. It shows what it restores
+    and replaces, and asks before it changes anything. If you interrupt it afterwards, the restore continues.
 
     \b
       triad restore db

@@ -69,7 +69,10 @@ class BackupFormat(NamedTuple):
     copy: Callable[[Copier, Sequence[StoredSnapshot]], Iterable[Check]] = Copier.snapshots
     """Copies and verifies what the target lacks, and applies its retention."""
     contents: Callable[[Storage, StoredSnapshot], Iterable[bytes]] = lambda at, one: checked_contents(at, one.key)
-    """Yields the file that the application's own tool reads. Raises Failure unless it is intact."""
+    """Yields the file that the application's own tool reads. Raises Failure unless it is intact.
+
+    If the snapshot has a timeline, the file includes that up to the snapshot's `revision`.
+    """
     collect: Callable[[Storage, str], str] = lambda storage, prefix: ""
     """Deletes the shared objects that no snapshot of a copy needs after its retention, and returns a warning."""
 
@@ -82,6 +85,8 @@ def _parser(operator: str) -> argparse.ArgumentParser:
     add_bucket_options(command)
     add("--prefix", default="", help="key prefix of the cluster")
     add("--select", default="", metavar="SNAPSHOT", help="verify or download only this snapshot, or the latest")
+    add("--timeline", default="", metavar="ID", help="download the snapshot with this continuous backup replayed on it")
+    add("--to-revision", type=int, metavar="N", help="with --timeline, the last revision to replay")
     add("--owner-uid", default="", help="UID of the cluster, if it exists")
     add("--target", default="", metavar="JSON", help="the destination of a copy")
     add("--target-prefix", default="", help="key prefix of a copy")
@@ -204,7 +209,12 @@ def _download(
 ) -> Report:
     if chosen is None:
         return Report()
-    sent = HashingStream(backups.contents(storage, chosen))
+    wanted = chosen
+    details = f"taken at {chosen.time}"
+    if options.timeline:
+        wanted = msgspec.structs.replace(chosen, timeline=options.timeline, revision=options.to_revision)
+        details += f", with timeline {options.timeline} up to revision {options.to_revision}"
+    sent = HashingStream(backups.contents(storage, wanted))
     with _await_client(options.port, options.token_sha256) as client:
         for frame in _frames(sent):
             try:
@@ -214,9 +224,7 @@ def _download(
         with suppress(OSError):
             client.recv(1)  # a port forward can drop data that is still in transit when the pod ends
     others = (Check(one.name, "Skipped", "Another shard; download it too") for one in snapshots if one != chosen)
-    return Report(
-        checks=(Check(chosen.name, "OK", f"taken at {chosen.time}"), *others), size=sent.size, sha256=sent.sha256
-    )
+    return Report(checks=(Check(chosen.name, "OK", details), *others), size=sent.size, sha256=sent.sha256)
 
 
 def _frames(chunks: Iterable[bytes]) -> Iterator[bytes]:

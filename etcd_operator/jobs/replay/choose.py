@@ -52,6 +52,7 @@ _UNUSABLE_BASE = {
     SNAPSHOT_TOO_NEW,
     SNAPSHOT_TOO_OLD,
 }
+_UNUSABLE_STREAM = {STREAM_MISSING, TARGET_NOT_RECOVERABLE, *_UNUSABLE_BASE}
 
 
 class InGap(Failure):
@@ -74,42 +75,65 @@ def select_point(bucket: Storage, query: SnapshotQuery, target: Target, *, best_
     except InGap as gap:
         return _verify_newer(bucket, _snapshot_in_gap(bucket, target, gap), query.version, target)
     except Failure as failure:
-        if not best_effort or failure.reason not in {STREAM_MISSING, TARGET_NOT_RECOVERABLE, *_UNUSABLE_BASE}:
+        if not best_effort or failure.reason not in _UNUSABLE_STREAM:
             raise
-        return with_warning(select_snapshot(bucket, query), f"Using the newest full snapshot. {failure.message}")
-    newer = _newer_snapshot(bucket, target, selected.replay)
+        return with_warning(select_snapshot(bucket, query), _without_stream(failure))
+    newer = _newer_snapshot(bucket, target, selected.replay, selected.time)
     if newer is None:
         return selected
     try:
-        return _verify_newer(bucket, newer, query.version, target)
+        verified = _verify_newer(bucket, newer, query.version, target, selected.replay)
     except Failure as failure:
         if failure.reason not in _UNUSABLE_BASE:
             raise
         return with_warning(selected, _skipped(newer, failure))
+    return with_warning(verified, selected.warning if target.latest else "")
 
 
-def preview_point(bucket: Storage, prefix: str, target: Target) -> tuple[str, RecoveryPoint]:
+def select_for_drill(bucket: Storage, query: SnapshotQuery, target: Target) -> SelectedSnapshot:
+    """Like `select_point` for the latest revision, but raise Failure for damage that a restore would work around."""
+    selected = ContinuousBackup(bucket, query.prefix).select(target, query.version, newest_base_only=True)
+    newer = _newer_snapshot(bucket, target, selected.replay, selected.time)
+    return selected if newer is None else _verify_newer(bucket, newer, query.version, target, selected.replay)
+
+
+def preview_point(
+    bucket: Storage, prefix: str, target: Target, *, best_effort: bool = False
+) -> tuple[str, RecoveryPoint]:
     """Return the snapshot's key and the point that `select_point` finds if that snapshot is intact. Raises Failure."""
     try:
-        base, end, warning = ContinuousBackup(bucket, prefix).preview(target)
+        base, end, warning = ContinuousBackup(bucket, prefix).preview(target, best_effort=best_effort)
     except InGap as gap:
-        return _snapshot_point(_snapshot_in_gap(bucket, target, gap), target)
-    if (newer := _newer_snapshot(bucket, target, end)) is not None:
-        return _snapshot_point(newer, target)
+        snapshot = _snapshot_in_gap(bucket, target, gap)
+        return _snapshot_point(snapshot, _newer_snapshot_warning(snapshot, target))
+    except Failure as failure:
+        if not best_effort or failure.reason not in _UNUSABLE_STREAM:
+            raise
+        newest = newest_matching(Catalog.directly_under(bucket, prefix).good(), SnapshotQuery(excluded=target.excluded))
+        if newest is None:
+            raise
+        return _snapshot_point(newest, _without_stream(failure))
+    if (newer := _newer_snapshot(bucket, target, end, base.manifest.time)) is not None:
+        warnings = (_newer_snapshot_warning(newer, target, end), warning if target.latest else "")
+        return _snapshot_point(newer, ". ".join(filter(None, warnings)))
     return base.manifest.key, RecoveryPoint(
         timeline=end.timeline, revision=end.revision, time=end.time, warning=warning
     )
 
 
-def _snapshot_point(snapshot: Manifest, target: Target) -> tuple[str, RecoveryPoint]:
-    warning = _newer_snapshot_warning(snapshot, target)
+def _without_stream(failure: Failure) -> str:
+    return f"Using the newest full snapshot. {failure.message}"
+
+
+def _snapshot_point(snapshot: Manifest, warning: str) -> tuple[str, RecoveryPoint]:
     return snapshot.key, RecoveryPoint(timeline="", revision=snapshot.revision, time=snapshot.time, warning=warning)
 
 
-def _verify_newer(bucket: Storage, snapshot: Manifest, version: str, target: Target) -> SelectedSnapshot:
+def _verify_newer(
+    bucket: Storage, snapshot: Manifest, version: str, target: Target, end: Replay | None = None
+) -> SelectedSnapshot:
     selected = verify_snapshot(bucket, snapshot.key, snapshot, version)
-    selected = replace(selected, cluster_id=snapshot.owner.cluster_id)
-    return with_warning(selected, _newer_snapshot_warning(snapshot, target))
+    return with_warning(selected, _newer_snapshot_warning(snapshot, target, end))
 
 
 def _snapshot_in_gap(bucket: Storage, target: Target, gap: InGap) -> Manifest:
@@ -118,8 +142,11 @@ def _snapshot_in_gap(bucket: Storage, target: Target, gap: InGap) -> Manifest:
     return snapshot
 
 
-def _newer_snapshot(bucket: Storage, target: Target, end: Replay | None) -> Manifest | None:
-    """Return the full snapshot that is closer to the target, because no streamer had recorded its revision by then."""
+def _newer_snapshot(bucket: Storage, target: Target, end: Replay | None, base_time: str = "") -> Manifest | None:
+    """Return the full snapshot that is closer to the target, because no streamer had recorded its revision by then.
+
+    At the latest revision, it is enough to be newer than the base: only snapshots have the users and roles.
+    """
     if end is None or target.revision is not None or target.timeline:
         return None
     good = Catalog.directly_under(bucket, end.prefix).good()
@@ -130,11 +157,15 @@ def _newer_snapshot(bucket: Storage, target: Target, end: Replay | None) -> Mani
     seconds_later = newest.taken - epoch(end.time)
     if newest.owner.cluster_id != end.cluster_id:
         return newest if seconds_later > 0 else None
+    if newest.revision == end.revision:
+        return newest if target.latest and newest.taken > epoch(base_time) else None
     rolled_back = newest.revision < end.revision and seconds_later > MAX_CLOCK_SKEW_SECONDS
     return newest if newest.revision > end.revision or rolled_back else None
 
 
-def _newer_snapshot_warning(snapshot: Manifest, target: Target) -> str:
+def _newer_snapshot_warning(snapshot: Manifest, target: Target, end: Replay | None = None) -> str:
+    if end is not None and (end.cluster_id, end.revision) == (snapshot.owner.cluster_id, snapshot.revision):
+        return ""
     using = f"Using full snapshot {snapshot.key}, which is newer than"
     if target.time is None:
         return f"{using} the end of the continuous backup"
@@ -156,25 +187,27 @@ class ContinuousBackup:
         self, target: Target, version: str, *, best_effort: bool = False, newest_base_only: bool = False
     ) -> SelectedSnapshot:
         """Verify a base and the revisions from it to the target."""
-        timelines = eligible = self._eligible(target)
-        if best_effort:  # the newest timeline may not have got its first snapshot
-            timelines = [t for t in timelines if t.bases] or timelines
-        timeline = pick_timeline(timelines, target)
+        timeline, skipped = self._pick(target, best_effort=best_effort)
         bases = timeline.bases_for(target)
         base, selected = self._first_usable(bases[:1] if newest_base_only else bases, version)
-        if timeline.number < eligible[-1].number and target.latest and not target.timeline:
-            selected = with_warning(selected, f"Timeline {eligible[-1].record.id} has no full snapshot to start from")
         replay, warning = self._follow(timeline, base, target, Growth(), best_effort=best_effort)
-        return with_warning(replace(selected, replay=replay), warning)
+        return with_warning(with_warning(replace(selected, replay=replay), skipped), warning)
 
-    def preview(self, target: Target) -> tuple[Base, Replay, str]:
+    def preview(self, target: Target, *, best_effort: bool = False) -> tuple[Base, Replay, str]:
         """Return the base, the revisions and a warning, without downloading the base."""
-        timeline = pick_timeline(self._eligible(target), target)
+        timeline, skipped = self._pick(target, best_effort=best_effort)
         base = timeline.bases_for(target)[0]
-        return base, *self._follow(timeline, base, target, None, best_effort=False)
+        replay, warning = self._follow(timeline, base, target, None, best_effort=best_effort)
+        return base, replay, ". ".join(filter(None, (skipped, warning)))
 
-    def _eligible(self, target: Target) -> list[StoredTimeline]:
-        return [timeline for timeline in self._timelines if timeline.record.cluster_id not in target.excluded]
+    def _pick(self, target: Target, *, best_effort: bool) -> tuple[StoredTimeline, str]:
+        """Return the timeline to replay, and a warning if a newer one has not got its first snapshot."""
+        eligible = [timeline for timeline in self._timelines if timeline.record.cluster_id not in target.excluded]
+        with_bases = [timeline for timeline in eligible if timeline.bases] if best_effort else []
+        timeline = pick_timeline(with_bases or eligible, target)
+        if timeline.number < eligible[-1].number and target.latest and not target.timeline:
+            return timeline, f"Timeline {eligible[-1].record.id} has no full snapshot to start from"
+        return timeline, ""
 
     def _first_usable(self, bases: Sequence[Base], version: str) -> tuple[Base, SelectedSnapshot]:
         failures: list[Failure] = []

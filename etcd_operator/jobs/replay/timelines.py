@@ -9,7 +9,10 @@ from msgspec import Struct
 from common.control.condition import epoch
 from common.sdk import Failure
 from common.snapshot.formats.listing import RecoverableWindow
+from common.snapshot.lineage.decision import MAX_CLOCK_SKEW_SECONDS
+from common.snapshot.programs.catalog import Catalog
 from etcd_operator.jobs.replay.target import Target, format_time
+from etcd_operator.jobs.restore_select import SnapshotQuery, newest_matching
 from etcd_operator.jobs.stream.store import (
     Base,
     StreamStore,
@@ -58,6 +61,23 @@ def read_timelines(store: StreamStore) -> list[StoredTimeline]:
         windows = recoverable_windows(bases, runs)
         found.append(StoredTimeline(record=record, bases=bases, windows=windows, last_revision=last))
     return found
+
+
+def may_be_ahead_of_snapshots(store: StreamStore, excluded: frozenset[str]) -> bool:
+    """Whether the prefix has a continuous backup, unless the newest snapshot has all of its writes.
+
+    Only names are read. A continuous backup that ended long ago may be archived, or its key may have been retired.
+    """
+    segments = (segment for timeline in store.timeline_ids() for segment in store.segments(timeline))
+    last = max(segments, key=lambda segment: (segment.observed, segment.last), default=None)
+    if last is None:
+        return False
+    newest = newest_matching(
+        Catalog.directly_under(store.bucket, store.prefix).good(), SnapshotQuery(excluded=excluded)
+    )
+    if newest is None:
+        return True
+    return last.last > newest.revision or last.observed / 1000 > newest.taken - MAX_CLOCK_SKEW_SECONDS
 
 
 def pick_timeline(timelines: Sequence[StoredTimeline], target: Target) -> StoredTimeline:

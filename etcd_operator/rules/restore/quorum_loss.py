@@ -26,8 +26,10 @@ from etcd_operator.observation.restore import (
     build_request,
     make_restore_id,
     resolve_source,
+    with_alternatives,
 )
 from etcd_operator.observation.restore_result import SelectedSnapshot
+from etcd_operator.observation.restore_selection import select
 from etcd_operator.rules.restore.auth import invalidate_passwords
 from etcd_operator.rules.restore.report import describe_recovery, with_loss_event
 from etcd_operator.rules.restore.stages import select_snapshot
@@ -114,14 +116,14 @@ def _rebuild_from_survivor(observed: Observation, gone: tuple[str, ...], message
         waiting = f"{message}; waiting for {who} to respond{observed.pod_problems}"
         # Nothing shows that the backup is ahead of a member that does not respond.
         if streaming_schedules(observed.spec.snapshots):
-            waiting += ". To restore the continuous backup instead, create an EtcdRestore with source.toLatest"
+            waiting += ". To restore the continuous backup instead, run `triad restore`, or create an EtcdRestore"
         return wait("QuorumLost", waiting)
     if unresponsive and observed.now - observed.recovery_state.doubted_since < SURVIVOR_TIMEOUT_SECONDS:
         who = join_names(unresponsive)
         return wait("QuorumLost", f"{message}; waiting for {who}, which may have newer data{observed.pod_problems}")
     best = max(answering, key=_log_position)
     known = [s.revision for s in answering] + [s.revision for s in observed.snapshots.catalogue]
-    stream = _restore_from_stream(observed, gone, best)
+    stream = _restore_from_backup(observed, gone, best)
     if isinstance(stream, Plan):
         return stream
     rebuild = ActiveRebuild(
@@ -140,37 +142,58 @@ def _rebuild_from_survivor(observed: Observation, gone: tuple[str, ...], message
 
 
 def _automatic_request(observed: Observation, gone: tuple[str, ...]) -> RestoreRequest:
-    """Request the latest data in S3. Without a schedule it has no source, and manual action is required."""
+    """Request the most recent data of all destinations. Without a schedule, manual action is required."""
     prefix = f"{observed.key.namespace}/{observed.key.name}"
-    continuous = bool(streaming_schedules(observed.spec.snapshots))
-    source = resolve_source(RestoreFrom(to_latest=continuous), prefix, observed.spec.snapshots, {})
+    schedules = observed.spec.snapshots
+    continuous = bool(streaming_schedules(schedules))
+    source = resolve_source(RestoreFrom(to_latest=continuous), prefix, schedules, {})
     if not isinstance(source, str):
+        source = with_alternatives(source, prefix, schedules, observed.restores.on_demand)
         source = replace(source, best_effort=continuous, backups_of=observed.meta.uid)
     id_ = make_restore_id(observed.meta.uid, "snapshot", str(observed.recovery_state.doubted_since))
     return build_request(id_, f"The data of {join_names(gone)} is gone", source)
 
 
-def _restore_from_stream(observed: Observation, gone: tuple[str, ...], best: Survivor) -> Plan | str:
-    """Restore the continuous backup if it is ahead of the survivor, which may have lagged behind the lost members.
+def _restore_from_backup(observed: Observation, gone: tuple[str, ...], best: Survivor) -> Plan | str:
+    """Restore the backup if it is ahead of the survivor, which may have lagged behind the lost members.
 
     Otherwise return why it could not be used, or an empty string if it has nothing that the survivor lacks.
     """
     request = _automatic_request(observed, gone)
-    if request.source is None or request.source.target is None:
+    snapshot_is_ahead = any(taken.revision > best.revision for taken in observed.snapshots.catalogue)
+    if request.source is None or (request.source.target is None and not snapshot_is_ahead):
         return ""
-    run = observed.restores.run(request.id, "choose")
-    if run is not None and (problem := _stream_problem(run, observed.now)):
-        return f"The continuous backup could not be read: {problem}"
+    backup = "The backup" if request.source.target is None else "The continuous backup"
+    request, problem = _without_unreadable(observed, request)
+    unreadable = f"{backup} could not be read: {problem}" if problem else ""
+    _, run, searches = select(request, observed.restores.runs)
+    if all(search.id in request.abandoned for search in searches):
+        return unreadable
     selected = None if run is None else run.outcome.chosen
     if selected is not None:
         if not _is_ahead(observed, selected, best):
-            return ""
-        ahead = f"The continuous backup reaches revision {selected.restored_revision}, but"
+            return unreadable
+        ahead = f"{backup} reaches revision {selected.restored_revision}, but"
         if not fits_on_volumes(observed, selected):
             return f"{ahead} the volumes are too small to restore it"
         if not can_restore_without(stuck_pods(observed), observed.record, observed.spec.size):
             return f"{ahead} too many pods are stuck on dead nodes to restore it"
     return select_snapshot(observed, request, ConfirmLoss(gone))
+
+
+def _without_unreadable(observed: Observation, request: RestoreRequest) -> tuple[RestoreRequest, str]:
+    """Stop waiting for the destinations that fail or take too long, and return the problem of the first.
+
+    A survivor has nearly all data, so no destination is worth a longer outage.
+    """
+    problems: dict[str, str] = {}
+    for _ in range(2):  # giving up a destination can bring an on-demand snapshot into the selection
+        searches = select(request, observed.restores.runs).searches
+        runs = ((search.id, search.run) for search in searches if search.run is not None)
+        problems = {id_: problem for id_, run in runs if (problem := _stream_problem(run, observed.now))}
+        request = replace(request, abandoned=frozenset(problems))
+    empty = {search.id for search in searches[1:] if search.found_nothing}
+    return request, next((problem for id_, problem in problems.items() if id_ not in empty), "")
 
 
 def _stream_problem(run: ObservedRestoreJob, now: float) -> str:

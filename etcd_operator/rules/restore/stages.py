@@ -16,7 +16,15 @@ from common.snapshot.api import StoredLocation
 from common.workload.rehearsal_copy import is_copy
 from etcd_operator.objects.cluster import members_config_map
 from etcd_operator.objects.names import peer_url
-from etcd_operator.objects.restore import cleanup_job, ensure_job, job_context, member_version, selection_job
+from etcd_operator.objects.restore import (
+    RESELECTING,
+    cleanup_job,
+    discard_selection,
+    ensure_job,
+    job_context,
+    member_version,
+    selection_steps,
+)
 from etcd_operator.objects.restore_args import DEFAULT_REVISION_BUMP
 from etcd_operator.objects.restore_containers import cleans_up_at_start
 from etcd_operator.observation.calls import ConfirmLoss, ConfirmRestore, ConfirmStopped
@@ -36,6 +44,7 @@ from etcd_operator.observation.restore import (
     restore_volume_problem,
 )
 from etcd_operator.observation.restore_result import SelectedSnapshot
+from etcd_operator.observation.restore_selection import select
 from etcd_operator.observation.standby import STANDBY_FIELD
 from etcd_operator.observation.state import ClusterRecord
 from etcd_operator.rules.restore.auth import auth_reset, invalidate_passwords, is_recreating_users
@@ -101,6 +110,9 @@ def _next_request(observed: Observation) -> _Verified | None:
     if rebuild_is_running(observed) or awaits_restore(observed) or stop_obstacle(observed, request):
         return None
     run = observed.restores.run(request.id, "choose")
+    if request.source is not None:
+        source, run, _ = select(request, observed.restores.runs)
+        request = replace(request, source=source)
     if run is None or not run.succeeded or run.outcome.chosen is None:
         return None
     if request.source is not None and not run.reads(request.source.destination):
@@ -130,22 +142,25 @@ def select_snapshot(observed: Observation, request: RestoreRequest, *confirmatio
     """Select a snapshot for a restore that the cluster requests, which starts only after the live `confirmations`."""
     if request.source is None:
         return wait("RestoreFailed", f"{request.asked_by}: {request.complaint}")
-    if (unusable := restore_volume_problem(observed.snapshots.volumes, request.source, observed.spec.size)) is not None:
+    selection = select(request, observed.restores.runs)
+    source, run, _ = selection
+    if (unusable := restore_volume_problem(observed.snapshots.volumes, source, observed.spec.size)) is not None:
         return wait("RestoreFailed", f"{request.asked_by}: {unusable.message}")
-    run = observed.restores.run(request.id, "choose")
+    if run is not None and not run.reads(source.destination):
+        steps = discard_selection(observed.key.namespace, run)
+        return Plan(steps, reasons=(Reason("Verifying", RESELECTING),), requeue_after=REQUEUE_WAIT_SECONDS)
     if run is not None and run.ended and not run.succeeded:
         retry = f"It is retried every 15 minutes; to retry it now, delete Job {run.name}"
         return wait("RestoreFailed", f"{request.asked_by}: {run.why.removesuffix('.')}. {retry}")
     if run is None or run.outcome.chosen is None:
-        job = selection_job(job_context(observed), request, request.source, member_version(observed))
-        steps = ensure_job(job, run, "Selecting a snapshot")
+        steps = selection_steps(job_context(observed), request, selection, member_version(observed))
         detail = f"; {run.complaint}" if run is not None and run.complaint else ""
         message = Reason("Verifying", f"Selecting and verifying the snapshot{detail}")
         return Plan(steps=steps, reasons=(message,), requeue_after=REQUEUE_WAIT_SECONDS)
     selected = run.outcome.chosen
     if selected.ancestry is not None:
-        selected = replace(selected, ancestry=selected.ancestry.after(request.source.ancestry))
-    state, reason = _initial_state(observed, request, request.source, selected)
+        selected = replace(selected, ancestry=selected.ancestry.after(source.ancestry))
+    state, reason = _initial_state(observed, request, source, selected)
     return save_recovery_state(observed, state, reason, ConfirmRestore(request.id), *confirmations)
 
 

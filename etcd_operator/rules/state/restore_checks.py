@@ -10,6 +10,7 @@ from etcd_operator.observation.backup import ObservedSnapshotJob
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import deletion_releases_data
 from etcd_operator.observation.restore import RestoreRequest, restore_volume_problem
+from etcd_operator.observation.restore_selection import select
 from etcd_operator.rules.state.attempts import current_attempt
 from etcd_operator.rules.state.recovery_progress import can_restore_without, fits_on_volumes, stuck_pods
 
@@ -29,10 +30,10 @@ def restore_obstacle(observed: Observation, request: RestoreRequest) -> str:
         return "its source"
     if obstacle := stop_obstacle(observed, request) or request.obstacle:
         return obstacle
-    run = observed.restores.run(request.id, "choose")
+    source, run, _ = select(request, observed.restores.runs)
     if run is not None and (run.complaint or (run.ended and run.outcome.chosen is None)):
         return f"the result of Job {run.name}"
-    return "its safety snapshot" if _safety_is_stuck(observed, request, request.source.destination) else ""
+    return "its safety snapshot" if _safety_is_stuck(observed, request, source.destination) else ""
 
 
 def stop_obstacle(observed: Observation, request: RestoreRequest) -> str:
@@ -41,11 +42,12 @@ def stop_obstacle(observed: Observation, request: RestoreRequest) -> str:
         return f"{join_names(stuck_pods(observed))} to stop"
     if pinned := [pod.name for pod in observed.pods if deletion_releases_data(observed, pod.name)]:
         return f"the PVC of {join_names(pinned)}, which is being deleted"
-    run = observed.restores.run(request.id, "choose")
+    if request.source is None:
+        return ""
+    source, run, _ = select(request, observed.restores.runs)
     if run is not None and run.outcome.chosen is not None and not fits_on_volumes(observed, run.outcome.chosen):
         return "larger volumes"
-    source = request.source
-    if source is not None and restore_volume_problem(observed.snapshots.volumes, source, observed.spec.size):
+    if restore_volume_problem(observed.snapshots.volumes, source, observed.spec.size):
         return "a backup volume that all members can mount"
     return ""
 

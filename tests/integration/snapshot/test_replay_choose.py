@@ -317,8 +317,8 @@ def test_only_best_effort_goes_back_from_a_timeline_without_a_base(backup: Backu
 
 @pytest.mark.parametrize(
     ("revision", "start", "cluster", "newer"),
-    [(70, 0, "c1", True), (50, 900, "c1", False), (20, 900, "c1", True), (20, 900, "c2", True), (70, -90, "c2", False)],
-    ids=["streamer down", "idle", "rolled back", "restored since", "restored before"],
+    [(70, 0, "c1", True), (50, 900, "c1", True), (20, 900, "c1", True), (20, 900, "c2", True), (70, -90, "c2", False)],
+    ids=["streamer down", "idle but for its users", "rolled back", "restored since", "restored before"],
 )
 def test_latest_is_a_full_snapshot_if_that_is_newer(
     backup: Backup, revision: int, start: int, cluster: str, newer: bool

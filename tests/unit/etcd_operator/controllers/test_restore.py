@@ -43,6 +43,8 @@ def observation(**fields: Any) -> EtcdRestoreObservation:
         "cluster": "db",
         "request": REQUEST, "context": PLACE, "version": "3.6.16",
     }  # fmt: skip
+    if "run" in fields:
+        fields["runs"] = (fields.pop("run"),)
     return EtcdRestoreObservation(**(known | fields))
 
 

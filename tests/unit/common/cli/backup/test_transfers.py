@@ -23,7 +23,8 @@ def download(monkeypatch, file, meanwhile):
     job = Mock(result=lambda *_: Report(size=len(SNAPSHOT), sha256=digest))
     monkeypatch.setattr(transfers, "_receive", receive)
     monkeypatch.setattr(transfers, "url_of", lambda *_: "s3://backups")
-    transfers.download_backup(Mock(job=lambda *_: nullcontext(job)), "", file)
+    transfer = Mock(job=lambda *_: nullcontext(job), download_source=lambda _: (Mock(), {}))
+    transfers.download_backup(transfer, "", file)
 
 
 def no_hard_links(source, target):

@@ -42,7 +42,7 @@ TIME = "2026-11-25T03:00:00.250Z"
 REPLAY = Replay(prefix="default/db", timeline="1-ab", revision=50, time=TIME, cluster_id="7", highest_revision=57)
 DAILY = {"name": "daily", "schedule": "@daily", "destination": {"bucket": "cold"}, "drill": "@daily"}
 STREAM = DAILY | {"name": "stream", "destination": {"bucket": "hot"}, "continuous": True}
-REBUILD = {"snapshots": [DAILY, STREAM], **ALLOWED}
+REBUILD = {"snapshots": [STREAM], **ALLOWED}
 AUTOMATIC = make_restore_id("uid-of-db", "snapshot", "900.0")
 
 
@@ -265,4 +265,4 @@ def test_revisions_that_an_earlier_rebuild_discarded_do_not_replace_the_survivor
 def test_survivor_that_does_not_respond_is_not_replaced_by_the_stream():
     plan = analyze(with_job(lost("bc", since=900.0, now=9000.0, **REBUILD), selected(AUTOMATIC)))
     assert (plan.reasons[0].code, confirmations(plan)) == ("QuorumLost", [])
-    assert plan.reasons[0].message.endswith("create an EtcdRestore with source.toLatest")
+    assert plan.reasons[0].message.endswith("run `triad restore`, or create an EtcdRestore")

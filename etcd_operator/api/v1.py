@@ -52,6 +52,7 @@ from common.snapshot.api import (
     reject_source_with_optional,
 )
 from common.snapshot.job_settings import JOB_RESOURCES
+from etcd_operator.api.copy_spec import isolate_copy
 from etcd_operator.api.readiness import CLUSTER_READINESS
 from etcd_operator.api.v1_import import ImportFrom, ImportStatus
 from etcd_operator.api.v1_security import TLS, Auth
@@ -378,8 +379,9 @@ KIND = Kind(
     columns=COLUMNS,
     scale=Scale(".spec.size", ".status.size", ".status.selector"),
     doc="An etcd cluster.",
-    revision=14,
+    revision=15,
     operations="spec",
+    isolate_copy=isolate_copy,
     container_resources={"StatefulSet": "spec.resources", "Deployment": JOB_RESOURCES["Job"], **JOB_RESOURCES},
     accepted_spec="status",
     live_status=("phase", "size", "readyMembers", "members", "alarms", "operations"),

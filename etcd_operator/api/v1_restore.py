@@ -8,7 +8,7 @@ from msgspec import Struct
 
 from common.resources.fields import CompletionTime, StartTime
 from common.sdk import Column, Conditions, Label, ObservedGeneration, Resource, doc
-from common.snapshot.one_time.kinds import KEY, MESSAGE, PHASE, run_kind
+from common.snapshot.one_time.kinds import KEY, MESSAGE, PHASE, CopyOf, run_kind
 from etcd_operator.api.v1 import EtcdClusterSpec, RestoreFrom
 
 
@@ -21,6 +21,7 @@ class EtcdRestoreSpec(Struct, rename="camel", frozen=True, kw_only=True):
         doc("Snapshot or point in time to restore. Defaults to the most recent data in the cluster's backups."),
     ] = RestoreFrom()
     template: Annotated[EtcdClusterSpec | None, doc("Spec of the cluster to create if it does not exist.")] = None
+    copy_of: CopyOf = None
 
     def __post_init__(self) -> None:
         if self.template is not None and self.template.import_from is not None:
@@ -56,5 +57,5 @@ KIND = run_kind(
     EtcdRestoreStatus,
     columns=(PHASE, Column("Revision", ".status.revision", "integer"), KEY, MESSAGE),
     doc="A one-time restore of an etcd cluster from a snapshot or a continuous backup.",
-    revision=10,
+    revision=11,
 )

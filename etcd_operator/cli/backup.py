@@ -10,6 +10,8 @@ from common.cli.errors import CommandError
 from common.cli.features.backup import Backup, JobPod, Place, RestoreRequest, Row, Subject
 from common.cli.features.cluster import Cluster
 from common.cli.status.probe import scrape
+from common.copies.spec import part
+from common.copies.template import detach_certificates, detach_claim, detach_fields
 from common.resources.decode import decode_spec
 from common.sdk import CustomResource, JobSettings
 from common.snapshot.workloads.arguments import default_destination
@@ -37,7 +39,15 @@ class EtcdBackups(Backup):
     APPLICATION = etcd_names.APPLICATION
     IN_PLACE = True
     SKIP_SAFETY_ANNOTATION = SKIP_SAFETY_SNAPSHOT
-    NOT_COPIED = ("snapshots", "service")
+
+    def detach(self, spec: Object) -> list[str]:
+        """Give the new cluster its own data, volumes and certificates."""
+        return [
+            *detach_fields(spec, "spec", "standby", "importFrom"),
+            *detach_certificates(spec, "peerSecret", "serverSecret", "clientSecret"),
+            *detach_claim(part(spec, "storage", "claimSpec"), "spec.storage.claimSpec"),
+            *super().detach(spec),
+        ]
 
     def hub_spec(self, resource: CustomResource) -> EtcdClusterSpec:
         """Return the v1 spec."""

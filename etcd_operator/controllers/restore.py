@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from common.control.errors import failures
 from common.control.reporting.one_shot import block
 from common.control.spec import accepted_spec
+from common.copies.observe import observe_new_copy
 from common.kube.quantity import to_bytes
 from common.operations.gate import waiting_message
 from common.sdk import (
@@ -38,7 +39,7 @@ from common.snapshot.one_time.on_demand import (
     name_too_long,
     status_with_start_time,
 )
-from common.snapshot.one_time.restore import CREATED_BY_RESTORE, CreateCluster, create_cluster_call
+from common.snapshot.one_time.restore import CREATED_BY_RESTORE, CreateCluster, NewCopy, create_cluster_call
 from common.snapshot.schedules.observation import OnDemandObservation
 from common.snapshot.schedules.observe import find_missing_secrets, job_image, observe_volumes
 from common.workload import names
@@ -46,7 +47,7 @@ from common.workload.manifests import owner_reference, to_unstructured
 from etcd_operator.api import coreos_v1beta2_restore, v1
 from etcd_operator.api.hub import spec_of
 from etcd_operator.api.v1 import EtcdClusterSpec
-from etcd_operator.objects.names import APPLICATION, DATA_VOLUME, VERSION_ANNOTATION
+from etcd_operator.objects.names import APPLICATION, DATA_VOLUME, VERSION_ANNOTATION, object_labels
 from etcd_operator.objects.restore import RESELECTING, JobContext, discard_selection, selection_steps
 from etcd_operator.observation.members import MAX_MEMBERS
 from etcd_operator.observation.recovery import FinishedRecovery, RecoveryState, describe_selection
@@ -99,6 +100,7 @@ class EtcdRestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
     """True if a legacy EtcdRestore is not named after its cluster, as that API requires."""
     template: dict[str, object] | None = None
     """The spec of the cluster to create if it does not exist."""
+    new_copy: NewCopy | None = None
     context: JobContext | None = None
     """None if the cluster does not exist."""
     cluster_invalid: bool = False
@@ -153,7 +155,8 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdResto
         else {**to_unstructured(template), "restoreFrom": to_unstructured(resource.spec.source)},
     )
     if found is None:
-        return observed
+        pod_labels = object_labels(Key(v1.KIND.key, key.namespace, name))
+        return replace(observed, new_copy=await observe_new_copy(resource, world, pod_labels))
     cluster_key, cluster = found
     spec = spec_of(cluster)
     if spec is None:
@@ -292,7 +295,12 @@ def _create_cluster(observed: EtcdRestoreObservation) -> Plan:
         message = f"Cluster {observed.cluster} does not exist; create it or set spec.template"
         return _in_progress(observed, "Pending", message)
     call = create_cluster_call(
-        v1.KIND.resource, observed.key.namespace, observed.cluster, observed.meta.uid, observed.template
+        v1.KIND.resource,
+        observed.key.namespace,
+        observed.cluster,
+        observed.meta.uid,
+        observed.template,
+        copy=observed.new_copy,
     )
     step = Step(call, f"Creating cluster {observed.cluster} from spec.template")
     return _in_progress(observed, "Verifying", f"Creating cluster {observed.cluster}", (step,))

@@ -13,7 +13,15 @@ from common.cli.backup.places import choose_place, find_places, place_of, snapsh
 from common.cli.backup.point_in_time import has_continuous_backups, parse_target
 from common.cli.backup.run import RunOptions, one_shot, run, validate
 from common.cli.backup.subject import require_elasticsearch
-from common.cli.backup.target import Target, check_target, choose_target, volumes
+from common.cli.backup.target import (
+    Target,
+    check_target,
+    choose_target,
+    copy_advice,
+    creation_fields,
+    describe_copy,
+    volumes,
+)
 from common.cli.clusters import member_pods
 from common.cli.errors import USAGE, CommandError
 from common.cli.features.backup import RestoreRequest, Row, Subject
@@ -55,8 +63,7 @@ def restore_snapshot(api: Api, subject: Subject, flags: RestoreFlags, options: R
         subject, found.place, snapshots, target.name, target.template, flags.fields, api.now(), found.point
     )
     spec = {subject.application.cluster_field: target.name, **subject.feature.restore_fields(request), **own}
-    if target.template is not None:
-        spec["template"] = target.template
+    spec |= creation_fields(target, snapshots[0].prefix)
     kind = subject.application.restore
     manifest = one_shot(kind, subject.namespace, target.name, spec)
     if annotations:
@@ -72,7 +79,7 @@ def restore_snapshot(api: Api, subject: Subject, flags: RestoreFlags, options: R
         action = f"This overwrites data of {subject}." if target.template is None else f"This creates {target.name}."
         terminal.confirm(action, target.name)
     check_target(api, subject, target)
-    run(api, kind, manifest, options, lambda status: terminal.show([line] for line in _result(target, status)))
+    run(api, kind, manifest, options, lambda status: terminal.show([line] for line in _result(subject, target, status)))
 
 
 def _fields_and_annotations(subject: Subject, flags: RestoreFlags) -> tuple[Object, dict[str, str]]:
@@ -168,6 +175,7 @@ def _describe_target(api: Api, subject: Subject, target: Target) -> list[Row]:
         kind = subject.feature.CLUSTER_KINDS[0].resource.kind
         return [
             ("Creates", f"{kind} {target.name} in namespace {subject.namespace}, from {target.origin}"),
+            *describe_copy(subject, target),
             ("Replaces", "nothing"),
         ]
     return [
@@ -177,8 +185,8 @@ def _describe_target(api: Api, subject: Subject, target: Target) -> list[Row]:
     ]
 
 
-def _result(target: Target, status: Object) -> list[str]:
+def _result(subject: Subject, target: Target, status: Object) -> list[str]:
     keys = ", ".join(status.get("keys") or [status.get("key", "")])
     lines = [status.get("message") or f"Restored {keys} into {target.name}", status.get("undo")]
     lines += (f"Skipped {skipped}" for skipped in status.get("skipped") or ())
-    return list(filter(None, lines))
+    return [*filter(None, lines), *copy_advice(subject, target)]

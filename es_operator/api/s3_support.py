@@ -32,6 +32,14 @@ def derives_endpoint_from_region(version: Version) -> bool:
     return version >= Version(9, 1, 0) or Version(8, 19, 0) <= version < Version(9, 0, 0)
 
 
+def requires_region(version: Version) -> bool:
+    """Whether the S3 client fails without a region. Earlier versions ask AWS for that of the bucket.
+
+    Source: OpenSearch, S3Service and S3AsyncService, which use version 2 of the AWS SDK from 2.9 on.
+    """
+    return version.is_opensearch and version >= Version(2, 9, 0)
+
+
 def encryption_error(version: Version, algorithm: str) -> str:
     """Return why the nodes cannot request this server-side encryption, or an empty string if they can."""
     if algorithm != "aws:kms" or has_encryption_types(version):

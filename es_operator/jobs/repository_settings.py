@@ -24,14 +24,13 @@ _DESTINATION_SETTINGS = ("endpoint", "protocol", "region", "path_style_access", 
 """The settings of the default client that are not copied to a repository with another: they decide where data goes."""
 
 
-async def settings_for_nodes(snapshots: SnapshotClient, settings: Mapping[str, str]) -> dict[str, str]:
+async def settings_for_nodes(
+    snapshots: SnapshotClient, settings: Mapping[str, str], *, default_region: bool = True
+) -> dict[str, str]:
     """Return the settings to register. Raises Failure if the version cannot do what they ask for."""
     version = snapshots.version
     adapted = _with_encryption(settings, snapshots.version)
     keyless = adapted.get("client", DEFAULT_CLIENT) == DEFAULT_CLIENT
-    regional = (
-        "region" in adapted and "endpoint" not in adapted and not s3_support.derives_endpoint_from_region(version)
-    )
     response = await snapshots.request("GET", f"/_nodes/settings?filter_path={_NODE_FIELDS}")
     nodes = [node for _, node in sorted(response.get("nodes", {}).items())]
     if keyless and any(node.get("attributes", {}).get(ROLE_ATTRIBUTE, NO_ROLE) != NO_ROLE for node in nodes):
@@ -39,12 +38,15 @@ async def settings_for_nodes(snapshots: SnapshotClient, settings: Mapping[str, s
     configured = next(filter(None, (_client_settings(node, DEFAULT_CLIENT) for node in nodes)), {})
     if adapted.get("client", DEFAULT_CLIENT) != DEFAULT_CLIENT:
         adapted |= {name: str(value) for name, value in configured.items() if name not in _DESTINATION_SETTINGS}
-    if version.is_opensearch and "endpoint" in adapted:
-        adapted.setdefault("region", str(configured.get("region", DEFAULT_REGION)))  # its SDK has no default
-        if s3_support.defaults_to_crt_client(version):
-            adapted["s3_async_client_type"] = "netty"
+    clients = [_client_settings(node, adapted.get("client", DEFAULT_CLIENT)) for node in nodes]
+    if (default_region and s3_support.requires_region(version)) or (version.is_opensearch and "endpoint" in adapted):
+        regions = (str(client["region"]) for client in (*clients, configured) if "region" in client)
+        adapted.setdefault("region", next(regions, DEFAULT_REGION))
+    if "endpoint" in adapted and s3_support.defaults_to_crt_client(version):
+        adapted["s3_async_client_type"] = "netty"
+    regional = "region" in adapted and not s3_support.derives_endpoint_from_region(version)
     # The repository's endpoint would override one that the user has configured, such as that of a VPC.
-    if regional and not any("endpoint" in _client_settings(n, adapted.get("client", DEFAULT_CLIENT)) for n in nodes):
+    if regional and "endpoint" not in adapted and not any("endpoint" in client for client in clients):
         adapted["endpoint"] = aws_endpoint(adapted["region"])
     return adapted
 

@@ -36,6 +36,7 @@ from es_operator.act.users import invalidate_credentials
 from es_operator.act.volume_move import drop_surplus_copies, replace_volume
 from es_operator.api.v1_restore import KIND as RESTORE
 from es_operator.client.cluster import Client, connect
+from es_operator.client.lifecycle import resume_lifecycle
 from es_operator.client.security_index import SecurityIndexClient
 from es_operator.objects.names import FILES_ANNOTATION, OPERATOR
 from es_operator.observation import calls, settings
@@ -155,6 +156,14 @@ async def _call_elasticsearch(client: Client, call: Call) -> None:
             await client.put_setting(settings.AWARENESS_SETTING, attribute)
         case calls.SetMinimumMasters(count=count):
             await client.put_setting(settings.MINIMUM_MASTERS_SETTING, count)
+        case _:
+            await _maintain_indices(client, call)
+
+
+async def _maintain_indices(client: Client, call: Call) -> None:
+    match call:
+        case calls.ResumeLifecycle():
+            await resume_lifecycle(client)
         case calls.Flush():
             await client.flush(max(await node_versions(client)))
         case calls.MigrateFeatures():

@@ -31,15 +31,19 @@ FeatureStates = Annotated[
     doc(
         "Features whose system indices are replaced from the snapshot, such as security or kibana, or all or "
         "none. If all indices are restored, the default is all for a new cluster, and otherwise the features that "
-        "have no system index in the cluster yet."
+        "have no system index in the cluster yet. A new cluster gets watcher only by name."
     ),
     Meta(max_length=50),
 ]
 IncludeGlobalState = Annotated[
-    bool, doc("Also restore templates, pipelines and persistent settings, except shard allocation settings.")
+    bool | None,
+    doc(
+        "Restore templates, pipelines, lifecycle policies, scripts and persistent settings. Defaults to true for a "
+        "new cluster, and to false for one that is running, because it replaces them."
+    ),
 ]
 RestoredParts = Annotated[list[str], doc("What a new cluster got from each snapshot, with the time of the snapshot.")]
-SkippedParts = Annotated[list[str], doc("Indices and data streams that were not restored, each with the reason.")]
+SkippedParts = Annotated[list[str], doc("What was not restored, each with the reason.")]
 
 
 class InitialRestoreStatus(Struct, rename="camel", frozen=True, kw_only=True):
@@ -95,7 +99,7 @@ class RestoreFrom(RestoreSource, rename="camel", frozen=True, kw_only=True):
     """Selects a snapshot, and what a new cluster takes from it."""
 
     indices: Indices = []
-    include_global_state: IncludeGlobalState = False
+    include_global_state: IncludeGlobalState = None
     feature_states: FeatureStates = []
     optional: OptionalRestore = False
 

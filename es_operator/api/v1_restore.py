@@ -36,7 +36,7 @@ class ElasticsearchRestoreSpec(Struct, rename="camel", frozen=True, kw_only=True
     ] = RestoreSource()
     indices: Indices = []
     rename: Rename | None = None
-    include_global_state: IncludeGlobalState = False
+    include_global_state: IncludeGlobalState = None
     feature_states: FeatureStates = []
     skip_safety_snapshot: Annotated[
         bool, doc("Overwrite closed indices, global state and feature states without taking a snapshot first.")

@@ -88,6 +88,11 @@ class Version(base.Version):
         return self.api >= Version(7, 0, 0)
 
     @property
+    def reconciles_data_streams(self) -> bool:
+        """Whether a snapshot reduces a data stream that changed meanwhile to the indices that were saved."""
+        return self.api >= Version(7, 11, 0)
+
+    @property
     def has_feature_states(self) -> bool:
         """Whether system indices are restored together with a snapshot's global state by default."""
         return self.api >= Version(7, 12, 0)

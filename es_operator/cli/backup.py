@@ -21,8 +21,8 @@ from es_operator.api.snapshots import NO_FEATURE_STATES
 from es_operator.api.versions import Version, parse_version
 from es_operator.objects import names as es_names
 from es_operator.objects.backup import SNAPSHOT_APPLICATION, job_pod_template, repository_for, with_node_user
-from es_operator.observation.restore import INTERNAL_PREFIXES, Inventory, SnapshotContents
-from es_operator.rules.restore_selection import data_stream_of, select
+from es_operator.observation.restore import INTERNAL_PREFIXES, Inventory, SnapshotContents, data_stream_of
+from es_operator.rules.restore_selection import select
 
 FIRST_WITH_HIDDEN_INDICES = Version(7, 7, 0)
 

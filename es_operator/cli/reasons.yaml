@@ -283,8 +283,12 @@
       new restore.
     IndexProtected: OpenSearch's security plugin rejected the restore. | Remove `.opendistro_security` and other system
       indices from `spec.indices`.
-    GlobalStateUnsupported: OpenSearch's security plugin does not allow restoring global state. | Remove
-      `spec.includeGlobalState`.
+    GlobalStateUnsupported: OpenSearch's security plugin does not allow restoring global state into a running cluster. |
+      Remove `spec.includeGlobalState`, or restore into a new cluster.
+    DataDiffers: An index that a drill restored lacks documents or writes that it had before the snapshot. | Take another
+      snapshot, run the drill again, and check the storage.
+    WriteRejected: An index, alias or data stream that a drill restored takes no write or cannot roll over. | Create
+      what the message names in the cluster, and take another snapshot.
     RestoreFailed: The restore that the cluster was created for has failed or is gone. | Read its status. The message says
       how to retry it, and how to open the cluster without it.
     RestoreIncomplete: Some indices were not restored completely. | Check `_cluster/allocation/explain`. The message
@@ -303,6 +307,7 @@
     EnableAllocation: Restricts shard allocation for a restart, or enables it again.
     RetryAllocation: Retries shard allocations that have failed.
     SetAwareness: Sets or resets the attribute for shard allocation awareness.
+    ResumeLifecycle: Starts the lifecycle policies of a cluster that is no longer a copy.
     SetMinimumMasters: Sets `minimum_master_nodes` before version 7, or removes it afterwards.
     MigrateFeatures: Migrates system indices for the next major version.
     LetWriteAgain: Removes the read-only block that a full disk caused.

@@ -28,6 +28,7 @@ from es_operator.observation.settings import (
     ALLOCATION_SETTING,
     AWARENESS_SETTING,
     DISK_THRESHOLD_SETTING,
+    LIFECYCLE_PAUSED_SETTING,
     MINIMUM_MASTERS_SETTING,
     Disk,
     Watermark,
@@ -142,7 +143,13 @@ class Client:
 
     async def settings(self) -> dict[str, str]:
         """Return the dynamic settings that the rules read. Transient values override persistent ones."""
-        names = (ALLOCATION_SETTING, AWARENESS_SETTING, MINIMUM_MASTERS_SETTING, *FILTER_GROUPS)
+        names = (
+            ALLOCATION_SETTING,
+            AWARENESS_SETTING,
+            MINIMUM_MASTERS_SETTING,
+            LIFECYCLE_PAUSED_SETTING,
+            *FILTER_GROUPS,
+        )
         fields = ",".join(f"{kind}.{name}" for kind in ("persistent", "transient") for name in names)
         body = await self.request("GET", f"/_cluster/settings?filter_path={fields}")
         merged = {**flatten_settings(body.get("persistent", {})), **flatten_settings(body.get("transient", {}))}

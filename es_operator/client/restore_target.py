@@ -9,19 +9,12 @@ from urllib.parse import quote
 import msgspec
 from msgspec import Struct
 
-from common.sdk import Failure
+from common.sdk import Failure, JsonDict
 from es_operator.client.snapshots import REQUEST_REJECTED, SnapshotClient
 from es_operator.observation.restore import Inventory, LiveIndex
 from es_operator.observation.settings import DISK_THRESHOLD_SETTING, flatten_settings
 
-BACKGROUND_JOBS_OFF = {
-    "data_streams.lifecycle.poll_interval": "3650d",
-    "plugins.index_state_management.enabled": False,
-    "plugins.scheduled_jobs.enabled": False,  # alerting monitors, which would send notifications
-}
-"""Settings that exist only with some modules and plugins, so they cannot be in elasticsearch.yml."""
 LIMITS_OFF = {"cluster.max_shards_per_node": 1_000_000, DISK_THRESHOLD_SETTING: False}
-"""A rehearsal's copy may have fewer nodes than the original, and gets its persistent settings after the restore."""
 _MOUNTED_STORE_TYPES = ("snapshot", "remote_snapshot")
 _INDEX_FIELDS = ("state", "system", "aliases", "settings.index.creation_date")
 
@@ -54,11 +47,28 @@ async def read_inventory(snapshots: SnapshotClient, *, features: bool = True) ->
 
 async def _features(snapshots: SnapshotClient, system: frozenset[str]) -> dict[str, frozenset[str]]:
     """Return the system indices of each feature. If the server does not say, each feature may own all of them."""
-    owners = await _if_supported(snapshots, "GET", "/_migration/system_features") if system else None
+    owners = await if_supported(snapshots, "GET", "/_migration/system_features") if system else None
     if owners is not None:
         return {f["feature_name"]: frozenset(i["index"] for i in f["indices"]) for f in owners["features"]}
     installed = await snapshots.request("GET", "/_features")
     return {feature["name"]: system for feature in installed.get("features", [])}
+
+
+async def read_data_streams(snapshots: SnapshotClient) -> dict[str, list[str]]:
+    """Return the backing indices of each data stream, with the write index last."""
+    path = "/_cluster/state/metadata?filter_path=metadata.data_stream.data_stream.*.indices.index_name"
+    metadata = (await snapshots.request("GET", path)).get("metadata", {})
+    streams = metadata.get("data_stream", {}).get("data_stream", {})
+    return {name: [index["index_name"] for index in stream["indices"]] for name, stream in streams.items()}
+
+
+async def read_aliases(snapshots: SnapshotClient) -> dict[str, dict[str, JsonDict]]:
+    """Return the properties of each alias, by its name and its index."""
+    aliases: dict[str, dict[str, JsonDict]] = {}
+    for index, entry in (await snapshots.request("GET", "/_alias")).items():
+        for name, properties in entry.get("aliases", {}).items():
+            aliases.setdefault(name, {})[index] = properties
+    return aliases
 
 
 async def delete_indices(snapshots: SnapshotClient, names: Iterable[str], data_streams: Collection[str]) -> None:
@@ -79,21 +89,13 @@ async def has_security_plugin(snapshots: SnapshotClient) -> bool:
     """Whether this is OpenSearch with its security plugin enabled."""
     if not snapshots.version.is_opensearch:
         return False
-    return await _if_supported(snapshots, "GET", "/_plugins/_security/health") is not None
+    return await if_supported(snapshots, "GET", "/_plugins/_security/health") is not None
 
 
-async def stop_background_jobs(snapshots: SnapshotClient) -> None:
-    """Keep a drill's node from acting on the restored policies and monitors."""
-    for name, value in BACKGROUND_JOBS_OFF.items():
-        await _if_supported(snapshots, "PUT", "/_cluster/settings", {"persistent": {name: value}})
-
-
-async def prepare_copy(snapshots: SnapshotClient) -> None:
-    """Prepare the copy of a rehearsal for its restore. A new cluster has ILM policies of its own."""
-    await stop_background_jobs(snapshots)
+async def lift_limits(snapshots: SnapshotClient) -> None:
+    """Let the node of a drill, or the copy of a rehearsal, hold the shards of a larger cluster."""
     for name, value in LIMITS_OFF.items():
-        await _if_supported(snapshots, "PUT", "/_cluster/settings", {"persistent": {name: value}})
-    await _if_supported(snapshots, "POST", "/_ilm/stop")
+        await if_supported(snapshots, "PUT", "/_cluster/settings", {"persistent": {name: value}})
 
 
 async def mounted_indices(snapshots: SnapshotClient) -> list[str]:
@@ -104,7 +106,7 @@ async def mounted_indices(snapshots: SnapshotClient) -> list[str]:
     return sorted(name for name, store_type in types.items() if store_type in _MOUNTED_STORE_TYPES)
 
 
-async def _if_supported(snapshots: SnapshotClient, method: str, path: str, body: object = None) -> Any:
+async def if_supported(snapshots: SnapshotClient, method: str, path: str, body: object = None) -> Any:
     """Return the response, or None if the server rejects the request."""
     try:
         return await snapshots.request(method, path, body)

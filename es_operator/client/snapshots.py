@@ -8,12 +8,13 @@ from urllib.parse import quote
 
 import msgspec
 from msgspec import Struct, field
+from msgspec.structs import replace
 
 from common.sdk import Failure, JsonDict
 from common.snapshot import failure
 from es_operator.api.versions import Version
 from es_operator.client.cluster import Client, Unreachable
-from es_operator.observation.restore import SnapshotContents, is_user_index
+from es_operator.observation.restore import SnapshotContents, data_stream_of, is_user_index
 
 KEYS_NOT_LOADED = "KeysNotRead"
 PLUGIN_MISSING = "PluginMissing"
@@ -92,6 +93,8 @@ class SnapshotInfo(Struct, frozen=True, kw_only=True):
     feature_states: list[FeatureState] = field(default_factory=list)
     uuid: str = ""
     include_global_state: bool = True
+    vanished_streams: tuple[str, ...] = ()
+    """The data streams that the server lists although none of their indices was saved. It cannot restore them."""
 
     @property
     def contents(self) -> SnapshotContents:
@@ -99,6 +102,7 @@ class SnapshotInfo(Struct, frozen=True, kw_only=True):
         return SnapshotContents(
             indices=tuple(sorted(self.indices)),
             data_streams=frozenset(self.data_streams),
+            vanished_streams=self.vanished_streams,
             features={state.feature_name: state.indices for state in self.feature_states},
         )
 
@@ -122,7 +126,7 @@ class SnapshotClient:
     """A snapshot client for one cluster."""
 
     def __init__(self, client: Client, version: Version) -> None:
-        self._client = client
+        self.client = client
         self.version = version
 
     async def reload_secure_settings(self) -> None:
@@ -161,7 +165,9 @@ class SnapshotClient:
         path = f"/_snapshot/{_quote(repository)}/{_quote(names)}?ignore_unavailable=true{sizes}"
         response = await self.request("GET", path)
         found = msgspec.convert(response.get("snapshots") or [], list[SnapshotInfo])
-        return sorted(found, key=lambda s: (s.start_time_in_millis, s.snapshot))
+        if not self.version.reconciles_data_streams:
+            found = list(map(_without_vanished_streams, found))
+        return sorted(map(_without_deleted_indices, found), key=lambda s: (s.start_time_in_millis, s.snapshot))
 
     async def delete(self, repository: str, name: str) -> None:
         """Delete a snapshot and wait for the deletion to finish."""
@@ -177,12 +183,33 @@ class SnapshotClient:
     ) -> Any:
         """Send a request and return the response body."""
         try:
-            status, response = await self._client.send(method, path, body, timeout)
+            status, response = await self.client.send(method, path, body, timeout)
         except Unreachable as error:
             raise Failure(UNREACHABLE, str(error)) from None
         if status >= 400:
             raise failure_from_response(response)
         return response
+
+
+def _without_deleted_indices(snapshot: SnapshotInfo) -> SnapshotInfo:
+    """OpenSearch reports failed shards for an index that was deleted meanwhile, although nothing is missing.
+
+    Source: SnapshotsService, which lists only the indices that still exist at the end.
+    """
+    saved = set(snapshot.indices)
+    failures = [failure for failure in snapshot.failures if failure.index in saved or not failure.index]
+    if snapshot.state != "PARTIAL" or failures == snapshot.failures:
+        return snapshot
+    return replace(snapshot, state="PARTIAL" if failures else "SUCCESS", failures=failures)
+
+
+def _without_vanished_streams(snapshot: SnapshotInfo) -> SnapshotInfo:
+    saved = set(map(data_stream_of, snapshot.indices))
+    return replace(
+        snapshot,
+        data_streams=[name for name in snapshot.data_streams if name in saved],
+        vanished_streams=tuple(name for name in snapshot.data_streams if name not in saved),
+    )
 
 
 def failure_from_response(response: object) -> Failure:

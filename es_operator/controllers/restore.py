@@ -41,6 +41,7 @@ from common.snapshot.schedules.operations import run_operation, waiting_reason
 from common.snapshot.workloads.arguments import default_destination, without_empty
 from common.snapshot.workloads.jobs import build_job, on_demand_job_name
 from common.workload import names
+from common.workload.copies import original_of
 from common.workload.rehearsal_copy import is_copy
 from es_operator.api import v1, v1_restore
 from es_operator.api.plain_spec import plain_spec
@@ -84,6 +85,8 @@ class RestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
     rehearsal: bool = False
     """Whether the cluster is the copy of a rehearsal."""
     fewer_nodes: bool = False
+    copy: bool = False
+    """Whether the cluster is a lasting copy."""
 
 
 async def observe(key: Key, resource: CustomResource, world: World) -> RestoreObservation:
@@ -153,6 +156,7 @@ async def _observe_alone(key: Key, resource: CustomResource, world: World) -> Re
         new_cluster=new_cluster,
         rehearsal=is_copy(cluster.metadata),
         fewer_nodes=is_copy(cluster.metadata) and has_fewer_nodes(cluster, world),
+        copy=bool(original_of(cluster.metadata)),
     )
 
 
@@ -217,6 +221,7 @@ def _start_in_turn(observed: RestoreObservation, cluster: ClusterAccess, place: 
         meta.uid,
         observed.safety_repository,
         new_cluster=observed.new_cluster,
+        copy=observed.copy,
         recovery=recovery,
     )
     step = Step(Apply(build_job(on_demand_job_name(meta, RESTORE_JOB_SUFFIX), desired)), "Starting the restore Job")

@@ -14,8 +14,8 @@ from datetime import UTC, datetime
 import msgspec
 from msgspec.structs import replace
 
-from common.sdk import Failure, timestamp
-from common.snapshot.coverage import shrinkage_warning
+from common.sdk import Failure, format_names, timestamp
+from common.snapshot.coverage import in_scope, shrinkage_warning
 from common.snapshot.failure import (
     OBJECT_LOCKED,
     PERMANENT_REASONS,
@@ -41,7 +41,8 @@ from es_operator.api.s3_support import DESTINATION_UNSUPPORTED
 from es_operator.api.versions import Version
 from es_operator.client.restore_target import read_inventory
 from es_operator.client.snapshots import PLUGIN_MISSING, SnapshotClient, SnapshotInfo
-from es_operator.jobs.coverage import label_of, proven_scope, scope_of, with_scope
+from es_operator.jobs.coverage import label_of, proven_scope, requested_indices, scope_of, with_scope
+from es_operator.jobs.fingerprint import read_fingerprints, with_sample
 from es_operator.jobs.ownership import (
     HeldByNamesake,
     claim_path,
@@ -62,6 +63,8 @@ from es_operator.jobs.retention import last_copies, locked_snapshots, lost_indic
 from es_operator.jobs.schedule_record import ScheduleRecord, write_record
 from es_operator.jobs.storage_errors import SNAPSHOT_FAILED, SNAPSHOT_PARTIAL, with_remedy
 from es_operator.observation.backup import SnapshotEntry, SnapshotResult
+from es_operator.observation.restore import is_user_index
+from es_operator.rules.restore_selection import part_of
 
 log = logging.getLogger(__name__)
 OLDEST_WITH_METADATA = Version(7, 3, 0)
@@ -132,6 +135,8 @@ async def take_snapshot(
 
     Without the `bucket`, in which the path is claimed, its snapshots tell whether another cluster writes there.
     """
+    if all(term.startswith("-") for term in scope_of(request.indices)):  # the server would exclude them from nothing
+        request = replace(request, indices=("*", *request.indices))
     settings = repository_settings(request.place, request.base_path, request.client)
     await ensure_repository(
         snapshots, request.repository, settings, KEY_PROPAGATION_SECONDS, provider=request.place.provider
@@ -185,6 +190,7 @@ def _record(
         schedule=request.schedule,
         scope=proven_scope(done, scope_of(request.indices)),
         volumes=request.volumes,
+        complete=done.state == "SUCCESS",
         namesakes=tuple(one.snapshot for one in alike if not belongs_to_schedule(one, request, owner)),
     )
 
@@ -192,9 +198,20 @@ def _record(
 async def _require_contents(
     snapshots: SnapshotClient, request: SnapshotRequest, owner: Owner, done: SnapshotInfo
 ) -> None:
-    """Raise Failure if a schedule has stopped saving indices. A new cluster has none, and that is no failure."""
-    if not done.empty or any(pattern.startswith(".") for pattern in request.indices):
+    """Raise Failure if a snapshot has none of the cluster's data, or a schedule has stopped saving any.
+
+    A new cluster has none, and that is no failure. Nor is a snapshot of internal indices that were asked for.
+    """
+    internal = [term for term in scope_of(request.indices) if not is_user_index(term)]
+    if not done.empty or any(in_scope(part_of(index, done.data_streams), internal) for index in done.indices):
         return
+    live = (await read_inventory(snapshots, features=False)).indices
+    if unsaved := sorted(name for name, index in live.items() if is_user_index(name) and index.created < done.taken):
+        raise Failure(
+            SNAPSHOT_EMPTY,
+            f"Snapshot {done.snapshot} has none of your indices, although the cluster has {format_names(unsaved)}. "
+            f"Correct `indices`, which is {','.join(scope_of(request.indices))}, or open them if they are closed.",
+        )
     for one in reversed(await snapshots.list_(request.repository)):
         if one.state == "SUCCESS" and not one.empty and belongs_to_schedule(one, request, owner):
             raise Failure(
@@ -241,7 +258,10 @@ async def _start_snapshot(
     if snapshots.version.api >= OLDEST_WITH_METADATA:
         live = await read_inventory(snapshots, features=False)
         metadata = {"owner": owner.uid, "cluster": owner.cluster_id, "schedule": request.schedule, "run": request.run}
-        body["metadata"] = with_scope(metadata, request.indices, live, lost_indices(earlier, owner, live))
+        metadata = with_scope(metadata, request.indices, live, lost_indices(earlier, owner, live))
+        requested = set(filter(is_user_index, requested_indices(request.indices, live)))
+        fingerprints = {index: one for index, one in (await read_fingerprints(snapshots)).items() if index in requested}
+        body["metadata"] = with_sample(metadata, fingerprints, live, name)
     await retry_while_busy(lambda: snapshots.start(request.repository, name, body))
     return name
 

@@ -13,8 +13,8 @@ import msgspec
 
 from common.snapshot.coverage import Coverage, Part, in_scope
 from es_operator.client.snapshots import SnapshotInfo
-from es_operator.observation.restore import Inventory
-from es_operator.rules.restore_selection import GLOBAL_STATE, data_stream_of, feature_part, part_of
+from es_operator.observation.restore import Inventory, data_stream_of
+from es_operator.rules.restore_selection import GLOBAL_STATE, feature_part, part_of
 
 MAX_METADATA_BYTES = 1024
 """Source: Elasticsearch, CreateSnapshotRequest."""
@@ -73,6 +73,12 @@ def with_scope(
             if len(msgspec.json.encode(extended)) <= MAX_METADATA_BYTES:
                 return extended
     return dict(metadata)
+
+
+def requested_indices(patterns: Sequence[str], live: Inventory) -> list[str]:
+    """Return the live indices that a schedule's `indices` select."""
+    scope = scope_of(patterns)
+    return [name for name in live.indices if _is_requested(name, scope, live)]
 
 
 def _is_requested(name: str, scope: Sequence[str], live: Inventory) -> bool:

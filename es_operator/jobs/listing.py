@@ -27,8 +27,8 @@ from es_operator.jobs.coverage import label_of
 from es_operator.jobs.ownership import is_own_folder, recorded_owner
 from es_operator.jobs.repository_files import newest_generation
 from es_operator.jobs.schedule_record import ScheduleRecord, read_records
-from es_operator.observation.restore import is_user_index
-from es_operator.rules.restore_selection import GLOBAL_STATE, data_stream_of
+from es_operator.observation.restore import data_stream_of, is_user_index
+from es_operator.rules.restore_selection import GLOBAL_STATE
 
 SNAPSHOT_BLOB_PREFIX = "snap-"
 """The prefix of the blob that each snapshot adds at the root of its repository."""
@@ -100,6 +100,8 @@ def _snapshots_at(bucket: Storage, path: str) -> Iterator[StoredSnapshot]:
     written = {o.key: o.modified for o in bucket.list_(blob)}  # old versions record no time in index-N
     owner = _owner(bucket, path)
     records = read_records(bucket, path)
+    complete = {record.snapshot for record in records if record.complete}
+    data.snapshots = [replace(one, state=_SUCCESS) if one.name in complete else one for one in data.snapshots]
     coverages = _coverages(data, records, abridged=counts.total() > MAX_LISTED_PARTS) | _partial_coverages(data)
     for one in data.snapshots:
         record = _record_of(one.name, records)

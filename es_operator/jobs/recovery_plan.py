@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 
 from common.sdk import format_names, timestamp
 from common.snapshot.coverage import Coverage, Part, Piece, assemble, in_scope
 from es_operator.client.snapshots import SnapshotInfo
 from es_operator.jobs.coverage import CoveredSnapshot, schedule_of, state_parts, unsaved_among, unsaved_patterns
 from es_operator.jobs.ownership import owner_of
-from es_operator.observation.restore import is_user_index
-from es_operator.rules.restore_selection import GLOBAL_STATE, data_stream_of, is_selected, is_state, part_of
+from es_operator.observation.restore import data_stream_of, is_user_index
+from es_operator.rules.restore_selection import GLOBAL_STATE, is_selected, is_state, part_of
 
 SnapshotPiece = Piece[CoveredSnapshot]
 
@@ -38,6 +38,28 @@ def _without_backing_indices(pieces: Sequence[SnapshotPiece]) -> Iterator[Snapsh
             yield Piece(piece.backup, parts)
 
 
+def fallback_pieces(
+    newest_first: Sequence[CoveredSnapshot], failed: CoveredSnapshot, names: Collection[str]
+) -> list[SnapshotPiece]:
+    """Return these parts from the snapshots before one that cannot restore them."""
+    pieces = assemble(one for one in newest_first if one.taken < failed.taken)
+    reduced = (Piece(piece.backup, tuple(part for part in piece.parts if part.name in names)) for piece in pieces)
+    return [piece for piece in reduced if piece.parts]
+
+
+def predecessor_states(newest_first: Sequence[CoveredSnapshot], source: CoveredSnapshot) -> list[CoveredSnapshot]:
+    """Return the last snapshot with the global state of each cluster that came before the one that took `source`."""
+    last: dict[str, CoveredSnapshot] = {}
+    for one in newest_first:
+        if one.taken <= source.taken and one.info.include_global_state:
+            owner = owner_of(one.info)
+            last.setdefault(owner.cluster_id if owner is not None else one.repository, one)
+    # A snapshot that triad did not take names no cluster, so it stands for one only in a repository of its own.
+    with_owner = {one.repository for one in last.values() if owner_of(one.info) is not None}
+    states = [one for one in last.values() if owner_of(one.info) is not None or one.repository not in with_owner]
+    return states[1:]
+
+
 def whole_snapshot(snapshot: SnapshotInfo, repository: str) -> SnapshotPiece:
     """Return all that a named snapshot has, even if it is partial."""
     names = {part_of(index, snapshot.data_streams) for index in snapshot.indices}
@@ -63,6 +85,14 @@ def user_parts(piece: SnapshotPiece) -> list[str]:
 
 def _is_user_part(name: str) -> bool:
     return is_user_index(name) and not is_state(name)
+
+
+def unsaved_parts(pieces: Sequence[SnapshotPiece]) -> list[str]:
+    """Return the user's data that was incomplete, closed or lost in a snapshot, and that no other one supplies."""
+    lacking = {
+        name for piece in pieces for name in (*piece.backup.covers.missing, *unsaved_patterns(piece.backup.info))
+    }
+    return sorted(filter(_is_user_part, lacking.difference(*map(part_names, pieces))))
 
 
 def describe(snapshot: SnapshotInfo) -> str:

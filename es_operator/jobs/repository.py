@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import logging
+import re
 import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
 from contextlib import asynccontextmanager
@@ -12,18 +13,25 @@ from functools import partial
 from pathlib import Path
 from typing import TypeVar
 
-from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE
+from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY
 from common.sdk import Failure, Provider
 from common.snapshot.failure import OBJECT_MISSING
 from common.snapshot.transfer.storage import BucketConfig
 from common.snapshot.workloads.jobs import SECRETS_DIRECTORY as SECRETS
 from es_operator.api.versions import parse_versions
 from es_operator.client.cluster import RequestFailed, Unreachable, connect
-from es_operator.client.credentials import Credentials, parse_credentials
-from es_operator.client.snapshots import BUSY, KEYS_NOT_LOADED, UNREACHABLE, SnapshotClient, SnapshotInfo
+from es_operator.client.credentials import Credentials, parse_admin_credentials, parse_credentials
+from es_operator.client.snapshots import (
+    BUSY,
+    KEYS_NOT_LOADED,
+    REQUEST_REJECTED,
+    UNREACHABLE,
+    SnapshotClient,
+    SnapshotInfo,
+)
 from es_operator.jobs.repository_settings import ENCRYPTION, KMS_KEY, settings_for_nodes, with_fixed_paths
 from es_operator.jobs.storage_errors import SNAPSHOT_FAILED, with_remedy
-from es_operator.observation.backup import TRUST_MOUNT, USER_MOUNT
+from es_operator.observation.backup import ADMIN_MOUNT, TRUST_MOUNT, USER_MOUNT
 
 log = logging.getLogger(__name__)
 KEY_PROPAGATION_SECONDS = 180.0
@@ -34,6 +42,7 @@ OUTAGE_TIMEOUT_SECONDS = 600.0
 """How long Elasticsearch may be unreachable during an operation, for example while its only master restarts."""
 RETRY_SECONDS = 3.0
 VERIFICATION_SUFFIX = "-trial"
+_WRONG_REGION = re.compile(r"Status Code: 301|specified endpoint|region .* is wrong")
 T = TypeVar("T")
 SECRETS_DIRECTORY = Path(SECRETS)
 CONNECT_TIMEOUT_SECONDS = 60.0  # covers a master election or a newly created Service
@@ -53,8 +62,25 @@ async def ensure_repository(
     The client's name changes with its credentials (see objects/keystore.py), so a node with a stale keystore reports
     an unknown client. New settings are verified on every node in a temporary repository first.
     """
-    if provider == "s3":
-        settings = await settings_for_nodes(snapshots, settings)
+    if provider != "s3":
+        return await _register(snapshots, name, settings, timeout, provider)
+    adapted = await settings_for_nodes(snapshots, settings)
+    try:
+        await _register(snapshots, name, adapted, timeout, provider)
+    except Failure as failed:
+        # The bucket may be in the region that the nodes take from their environment, which no API shows.
+        without_default = await settings_for_nodes(snapshots, settings, default_region=False)
+        if without_default == adapted or not _WRONG_REGION.search(failed.message):
+            raise
+        try:
+            await _register(snapshots, name, without_default, timeout, provider)
+        except Failure:
+            raise failed from None
+
+
+async def _register(
+    snapshots: SnapshotClient, name: str, settings: Mapping[str, str], timeout: float, provider: Provider
+) -> None:
     settings = with_fixed_paths(settings, snapshots.version)
     register = partial(snapshots.register, settings=settings, type_="fs" if provider == "volume" else provider)
     found = await snapshots.repository(name)
@@ -143,6 +169,9 @@ def read_mounted_credentials(folder: Path, host: str) -> Credentials | None:
         return None
     trust = folder / TRUST_MOUNT
     http_secret = {name: (trust / name).read_bytes() for name in (CA_BUNDLE, CERTIFICATE)} if trust.is_dir() else None
+    if http_secret is not None and (admin := folder / ADMIN_MOUNT).is_dir():
+        key_pair = {name: (admin / name).read_bytes() for name in (CERTIFICATE, KEY)}
+        return parse_admin_credentials(http_secret, key_pair, host)
     return parse_credentials(http_secret, {"password": (folder / USER_MOUNT / "password").read_bytes()}, host)
 
 
@@ -173,6 +202,10 @@ async def connect_when_ready(
             yield SnapshotClient(client, min(versions)), uuid
         except Failure as failed:
             raise with_remedy(failed) from None
+        except Unreachable as error:
+            raise Failure(UNREACHABLE, str(error)) from None
+        except RequestFailed as error:
+            raise Failure(REQUEST_REJECTED, str(error)) from None
 
 
 async def await_snapshot(snapshots: SnapshotClient, repository: str, name: str) -> SnapshotInfo:

@@ -11,6 +11,7 @@ from msgspec.structs import replace
 
 from common.sdk import Failure, format_names
 from common.snapshot.backends import open_storage
+from common.snapshot.coverage import Coverage
 from common.snapshot.failure import ACCESS_DENIED, CREDENTIALS_MISSING, IDENTITY_REJECTED, PERMANENT_REASONS
 from common.snapshot.formats.listing import PARTIAL, StoredSnapshot
 from common.snapshot.lineage import store
@@ -21,9 +22,9 @@ from common.snapshot.programs.entrypoint import request_from, run_restore_job
 from common.snapshot.transfer.storage import Storage
 from es_operator.client.restore_target import has_security_plugin, read_inventory
 from es_operator.client.snapshots import PLUGIN_MISSING, SnapshotClient, SnapshotInfo
-from es_operator.jobs import safety
+from es_operator.jobs import drill, global_state, safety
 from es_operator.jobs.assembly import recover
-from es_operator.jobs.coverage import covered_snapshots
+from es_operator.jobs.coverage import CoveredSnapshot, covered_snapshots
 from es_operator.jobs.listing import SNAPSHOT_BLOB_PREFIX, stored_snapshots
 from es_operator.jobs.ownership import has_own_access, is_own_folder, recorded_owner, successor_path
 from es_operator.jobs.recovery import RESTORE_INCOMPLETE, await_restore, await_running_restores, restore_has_started
@@ -42,11 +43,11 @@ from es_operator.jobs.restore_steps import (
     SNAPSHOT_MISSING,
     fitting_lines,
     register_source,
-    reset_allocation_settings,
     select_contents,
     select_snapshot,
     start_restore,
 )
+from es_operator.jobs.rollovers import finish_rollovers
 from es_operator.observation.restore import RestoreResult, Selection, SourceRepository
 from es_operator.rules.restore_selection import is_selected, selects_everything
 
@@ -64,6 +65,8 @@ PERMANENT_FAILURES = PERMANENT_REASONS | {
     GLOBAL_STATE_UNSUPPORTED,
     INDEX_PROTECTED,
     NOTHING_TO_RESTORE,
+    drill.DATA_DIFFERS,
+    drill.WRITE_REJECTED,
 }
 
 
@@ -169,7 +172,10 @@ async def restore_from_path(snapshots: SnapshotClient, request: RestoreRequest, 
     try:
         chosen, elsewhere = _choose(await snapshots.list_(request.repository, request.key or "*"), request, base)
         log.info("Selected the snapshot to restore", extra={"snapshot": chosen.snapshot, "state": chosen.state})
-        overwrites = bool(request.global_state or request.replaces_features)
+        replaces_state = request.restores_global_state and not request.is_new_cluster
+        # OpenSearch fails if the state comes with some indices, and not with those of every data stream.
+        state_follows = replaces_state and not snapshots.version.reconciles_data_streams and _has_data_streams(chosen)
+        overwrites = replaces_state or request.replaces_features
         saved = safety.snapshot_name(request.repository)
         selection = None
         if not await restore_has_started(snapshots, request.repository):
@@ -183,11 +189,19 @@ async def restore_from_path(snapshots: SnapshotClient, request: RestoreRequest, 
                 await safety.await_repository(snapshots, request.safety_repository, saved)
             if overwrites and await safety.is_registered(snapshots, request.safety_repository):
                 await safety.take_safety_snapshot(snapshots, request.safety_repository, saved, targets)
-            selection = await start_restore(snapshots, request, chosen)
+            if request.is_new_cluster:
+                elsewhere += await _prepare_new_cluster(snapshots, request, chosen)
+            selection = await start_restore(
+                snapshots, request, chosen, global_state=replaces_state and not state_follows
+            )
         saved = saved if await safety.exists(snapshots, request.safety_repository, saved) else ""
-        if request.global_state:  # also when resuming: the earlier pod may have exited before this step
-            await reset_allocation_settings(snapshots)
+        if state_follows:
+            await start_restore(snapshots, request, chosen, (), global_state=True)
+        if replaces_state:  # also when resuming: the earlier pod may have exited before this step
+            await global_state.settle_running_cluster(snapshots, request)
         names = await await_restore(snapshots, request.repository, saved)
+        if not request.rename_pattern:
+            elsewhere += await finish_rollovers(snapshots, dict.fromkeys(names, chosen.taken))
         if selection is None:  # an earlier pod started the restore
             live = (await read_inventory(snapshots)).without(names)
             selection = select_contents(chosen, live, snapshots.version, request)
@@ -202,6 +216,20 @@ async def restore_from_path(snapshots: SnapshotClient, request: RestoreRequest, 
         feature_states=selection.features,
         skipped=_skipped_report(selection, *request.left_out, *elsewhere),
     )
+
+
+def _has_data_streams(snapshot: SnapshotInfo) -> bool:
+    return bool(snapshot.data_streams or snapshot.vanished_streams)
+
+
+async def _prepare_new_cluster(snapshots: SnapshotClient, request: RestoreRequest, chosen: SnapshotInfo) -> list[str]:
+    """Give a new cluster that gets renamed indices the global state first. Return the notes for the status."""
+    if not (request.restores_global_state and chosen.include_global_state):
+        await global_state.quiet_background_jobs(snapshots, request)
+        return []
+    source = CoveredSnapshot(chosen, Coverage(), request.repository)
+    _, notes = await global_state.restore_into_new_cluster(snapshots, request, source)
+    return list(notes)
 
 
 def _choose(found: Sequence[SnapshotInfo], request: RestoreRequest, base: str) -> tuple[SnapshotInfo, list[str]]:
@@ -227,11 +255,11 @@ async def _require_support(snapshots: SnapshotClient, request: RestoreRequest) -
     if request.replaces_features and not snapshots.version.has_feature_states:
         message = "spec.featureStates needs Elasticsearch 7.12 or later. Use spec.indices instead."
         raise Failure(FEATURE_STATES_UNSUPPORTED, message)
-    if request.global_state and await has_security_plugin(snapshots):
+    if request.global_state and not request.is_new_cluster and await has_security_plugin(snapshots):
         raise Failure(
             GLOBAL_STATE_UNSUPPORTED,
-            "OpenSearch's security plugin does not allow restoring global state. Remove spec.includeGlobalState, and "
-            "create templates and pipelines through their APIs.",
+            "OpenSearch's security plugin does not allow restoring global state into a running cluster. Remove "
+            "spec.includeGlobalState, or restore into a new cluster.",
         )
 
 

@@ -35,7 +35,8 @@ class RestoreRequest(Struct, frozen=True, kw_only=True):
     indices: tuple[str, ...] = ()
     rename_pattern: str = ""
     rename_replacement: str = ""
-    global_state: bool = False
+    global_state: bool | None = None
+    """None for the default, see `restores_global_state`."""
     feature_states: tuple[str, ...] = ()
     safety_repository: str = ""
     """Where the safety snapshot goes; empty to take none."""
@@ -49,6 +50,8 @@ class RestoreRequest(Struct, frozen=True, kw_only=True):
     """Whether the target is the copy of a rehearsal."""
     fewer_nodes: bool = False
     """Whether that copy has fewer nodes than the cluster that took the snapshots."""
+    copy: bool = False
+    """Whether the target is a lasting copy, which has to keep what it restores."""
     closed_since: str = ""
     """When the cluster was created, if it has never been open to clients."""
     cluster_id: str = ""
@@ -62,9 +65,21 @@ class RestoreRequest(Struct, frozen=True, kw_only=True):
     """The backups that are not among the sources, each with the reason."""
 
     @property
+    def is_new_cluster(self) -> bool:
+        """Whether the target has never had a client, so that a restore overwrites nothing of value."""
+        return self.drill or bool(self.closed_since)
+
+    @property
+    def restores_global_state(self) -> bool:
+        """By default, only a new cluster gets it. The copy of a rehearsal gets that of its live original instead."""
+        if self.global_state is None:
+            return self.is_new_cluster and not self.rehearsal
+        return self.global_state
+
+    @property
     def recovers(self) -> bool:
         """Whether the target has no data of its own, and gets all that the snapshots cover."""
-        return (self.drill or bool(self.closed_since)) and not self.rename_pattern
+        return self.is_new_cluster and not self.rename_pattern
 
     @property
     def is_disposable(self) -> bool:
@@ -109,7 +124,8 @@ def parser() -> argparse.ArgumentParser:
     add("--index", dest="indices", action="append", default=[], metavar="PATTERN", help="index to restore (repeatable)")
     add("--rename-pattern", default="", help="regular expression that matches the index names to change")
     add("--rename-replacement", default="", help="replacement for --rename-pattern, such as restored-$1")
-    add("--global-state", action="store_true", help="also restore the global cluster state")
+    state = "restore the global cluster state (default: only into a new cluster)"
+    add("--global-state", action=argparse.BooleanOptionalAction, help=state)
     features = "feature state to restore (repeatable)"
     add("--feature-state", dest="feature_states", action="append", default=[], metavar="NAME", help=features)
     add("--require-safety-snapshot", action="store_true", help="fail rather than overwrite data that was not saved")
@@ -126,6 +142,7 @@ def _add_recovery_options(command: argparse.ArgumentParser) -> None:
     add = command.add_argument
     add("--closed-since", default="", metavar="TIME", help="creation time of a cluster that has never had a client")
     add("--rehearsal", action="store_true", help="restore into a rehearsal's copy: no lifecycle or background jobs")
+    add("--copy", action="store_true", help="restore into a copy: pause its lifecycle policies")
     add("--fewer-nodes", action="store_true", help="restore without replicas and allocation filters")
     add("--cluster-id", default="", metavar="UUID", help="prefer the snapshots of this cluster")
     add("--ancestry", default="", metavar="JSON", help="ancestry to report for the sources")

@@ -21,9 +21,9 @@ from es_operator.jobs.repository import (
     repository_settings,
 )
 from es_operator.jobs.restore_request import RestoreRequest
+from es_operator.jobs.rollovers import MISSING_BACKING_INDEX, restore_despite_rollovers
 from es_operator.observation.auth import SECURITY_INDEX
 from es_operator.observation.restore import Inventory, Selection, SourceRepository
-from es_operator.observation.restrictions import BLOCK_SETTINGS
 from es_operator.rules.restore_selection import select
 
 log = logging.getLogger(__name__)
@@ -40,8 +40,16 @@ NODE_FILTER_SETTINGS = [
     for by in ("_name", "_id", "_ip", "_host", "_host_ip", "_publish_ip")
 ]
 """Index settings that name nodes of the source cluster. If restored, they would leave shards unassigned."""
-ALLOCATION_SETTINGS = ("enable", "awareness.*", "exclude.*", "include.*", "require.*")
-"""Settings to reset after restoring global state: the source cluster may have been draining a node."""
+_DEFECTS = (
+    MISSING_BACKING_INDEX,
+    "wasn't fully snapshotted",
+    "snapshot_missing_exception",
+    "no_such_file_exception",
+    "corrupt_state_exception",
+    "corrupt_index_exception",
+)
+"""Any other refusal, such as that of a limit or a version, is for the user to fix: older data must not hide it."""
+FULL_DISK_BLOCK = "index.blocks.read_only_allow_delete"
 
 
 async def register_source(
@@ -87,8 +95,8 @@ def select_contents(
     *,
     protect_plugins: bool = False,
 ) -> Selection:
-    """Return what the request takes from the snapshot. A disposable target may lose its own system indices."""
-    if request.is_disposable:
+    """Return what the request takes from the snapshot. A new cluster may lose its own system indices."""
+    if request.recovers:
         live = replace(live, features=dict.fromkeys(live.features, frozenset()))
     patterns = request.indices
     features = request.feature_states
@@ -102,6 +110,7 @@ def select_contents(
         renames=renames,
         protect_plugins=protect_plugins,
         parts=parts,
+        new_cluster=request.is_new_cluster,
     )
 
 
@@ -113,6 +122,7 @@ async def start_restore(
     restored: Collection[str] = (),
     *,
     aliases: bool = True,
+    global_state: bool = False,
 ) -> Selection:
     """Start the restore. If the server rejects it, try again for as long as that leads to a different selection.
 
@@ -128,13 +138,14 @@ async def start_restore(
         if refusal is not None and selection in tried:
             raise _with_remedy(refusal, snapshots.version)
         tried.append(selection)
-        if not (selection.indices or selection.features or request.global_state):
+        if not (selection.indices or selection.features or global_state):
             return selection
         body = _restore_body(request, chosen, selection, snapshots.version)
+        body["include_global_state"] = global_state
         if not aliases:
             body["include_aliases"] = False
         try:
-            await snapshots.restore(request.repository, chosen.snapshot, body)
+            await restore_despite_rollovers(snapshots, request.repository, chosen, selection, body)
         except Failure as refused:
             if refused.reason != REQUEST_REJECTED:
                 raise
@@ -151,7 +162,6 @@ def _restore_body(
         "indices": selection.expression,
         "ignore_unavailable": True,
         "partial": chosen.state == "PARTIAL" and bool(request.key),
-        "include_global_state": request.global_state,
         "ignore_index_settings": _ignored_settings(request),
     }
     if version.has_feature_states:
@@ -169,7 +179,13 @@ def _restore_body(
 def _ignored_settings(request: RestoreRequest) -> list[str]:
     """ILM must not delete or shrink an index before it is verified."""
     placement = ["index.routing.allocation.*"] if request.ignores_placement else NODE_FILTER_SETTINGS
-    return [*placement, "index.lifecycle.*"] if request.is_disposable else placement
+    ignored = [*placement, FULL_DISK_BLOCK] if request.is_new_cluster else placement
+    return [*ignored, "index.lifecycle.*"] if request.is_disposable else ignored
+
+
+def is_defect(refused: Failure) -> bool:
+    """Whether the server has refused a restore for a fault of the snapshot, which an older one may not have."""
+    return any(text in refused.message for text in _DEFECTS)
 
 
 def _is_forbidden(refused: Failure, version: Version) -> bool:
@@ -181,6 +197,9 @@ def _with_remedy(refused: Failure, version: Version) -> Failure:
         return Failure(INDEX_EXISTS, f"{refused.message}. Delete the index or set spec.rename.")
     if TWO_WRITE_INDICES in refused.message:
         return Failure(INDEX_EXISTS, f"{refused.message}. Set spec.rename, which restores no aliases.")
+    if MISSING_BACKING_INDEX in refused.message and not version.reconciles_data_streams:
+        remedy = "If a data stream rolled over during the snapshot, restore it without spec.rename, or name its indices"
+        return Failure(refused.reason, f"{refused.message}. {remedy}.")
     if _is_forbidden(refused, version):
         return Failure(
             INDEX_PROTECTED,
@@ -188,16 +207,3 @@ def _with_remedy(refused: Failure, version: Version) -> Failure:
             f"system indices: remove them from spec.indices. {refused.message}",
         )
     return refused
-
-
-async def reset_allocation_settings(snapshots: SnapshotClient) -> None:
-    """Remove the allocation settings and the blocks that came with the global state.
-
-    A restored block takes effect with the next change of any setting, and would fail the rest of the restore.
-    """
-    restored = (await snapshots.request("GET", "/_cluster/settings?flat_settings=true"))["persistent"]
-    for name in BLOCK_SETTINGS.values():
-        if restored.get(name) == "true":
-            await snapshots.request("PUT", "/_cluster/settings", {"persistent": {name: None}})
-    settings = {f"cluster.routing.allocation.{name}": None for name in ALLOCATION_SETTINGS}
-    await snapshots.request("PUT", "/_cluster/settings", {"persistent": settings})

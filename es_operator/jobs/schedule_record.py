@@ -24,6 +24,8 @@ class ScheduleRecord(Struct, frozen=True, rename="camel", kw_only=True, omit_def
     """The largest volume of each node set that has outgrown its spec, in bytes."""
     namesakes: tuple[str, ...] = ()
     """The snapshots that are named like the schedule's, but that it did not take."""
+    complete: bool = False
+    """Whether it lacks nothing. OpenSearch stores it as partial if an index was deleted meanwhile."""
 
 
 def write_record(bucket: Storage, path: str, record: ScheduleRecord) -> str:

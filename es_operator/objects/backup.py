@@ -193,6 +193,7 @@ def job_target(observed: Observation) -> JobTarget:
     key = observed.key
     secrets = observed.layout.secrets
     tls = observed.tls.config
+    credentials = JobCredentials(secrets.operator_user, secrets.http if tls.https else "", secrets.admin)
     return JobTarget(
         key=key,
         owner=owner_reference(observed.resource, observed.meta),
@@ -200,7 +201,7 @@ def job_target(observed: Observation) -> JobTarget:
         host=service_name(key, observed.layout),
         discovery_host=f"{observed.layout.discovery_service}.{key.namespace}.svc",
         image=observed.snapshots.image,
-        access=JobCredentials(secrets.operator_user, secrets.http if tls.https else "") if tls.secured else None,
+        access=credentials if tls.secured else None,
         pod_template=job_pod_template(observed.hub),
         settings=observed.hub.jobs,
         lineage=_lineage_options(observed),

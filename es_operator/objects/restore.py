@@ -8,10 +8,11 @@ from collections.abc import Iterable
 import msgspec
 from msgspec.structs import replace
 
+from common.certificates.secret_keys import CERTIFICATE, KEY
 from common.keys import label_keys
 from common.snapshot.schedules.observation import SCHEDULE_LABEL
 from common.snapshot.workloads.arguments import bucket_options, without_empty
-from common.snapshot.workloads.jobs import JobTemplate, Manifest, build_cron_job, drill_name
+from common.snapshot.workloads.jobs import JobTemplate, Manifest, SecretMount, build_cron_job, drill_name
 from common.workload.manifests import container_security
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.snapshots import IndexSchedule
@@ -31,7 +32,7 @@ from es_operator.objects.metadata import TEMPLATES
 from es_operator.objects.repository_access import plugin_installer, with_repository_access
 from es_operator.objects.settings import java_options, render_settings
 from es_operator.objects.storage import group_pvcs, storage_class_for, volume_bytes
-from es_operator.observation.backup import JobTarget
+from es_operator.observation.backup import ADMIN_MOUNT, JobTarget
 from es_operator.observation.cluster import Observation
 from es_operator.observation.layout import NodeGroup
 from es_operator.observation.restore import Recovery, SnapshotLocation
@@ -54,6 +55,7 @@ def restore_task(
     safety_repository: str = "",
     *,
     new_cluster: bool = False,
+    copy: bool = False,
     recovery: Recovery | None = None,
 ) -> JobTemplate:
     """Return the restore Job's template. The repository name contains the UID, so a replacement pod can resume."""
@@ -74,6 +76,8 @@ def restore_task(
         "require-safety-snapshot": bool(safety_repository) and not (spec.skip_safety_snapshot or new_cluster),
         "path-style": to.path_style,
         "global-state": spec.include_global_state,
+        "no-global-state": spec.include_global_state is False,
+        "copy": copy,
         "earlier-paths": place.earlier_paths,
         **_source_options(place.cluster_id, place.schedules),
     }
@@ -88,7 +92,12 @@ def restore_task(
             "rehearsal": recovery.rehearsal,
             "fewer-nodes": recovery.fewer_nodes,
         }
-    return job_template(target, "restore", options, {RESTORE_LABEL: name}, to)
+    task = job_template(target, "restore", options, {RESTORE_LABEL: name}, to)
+    if recovery is None or recovery.rehearsal or target.access is None or not target.access.admin_certificate:
+        return task
+    # OpenSearch's security plugin lets no user restore the global state, or the indices that hold ISM policies.
+    admin = SecretMount(target.access.admin_certificate, (CERTIFICATE, KEY))
+    return replace(task, secrets={**task.secrets, ADMIN_MOUNT: admin})
 
 
 def _source_options(cluster_id: str, schedules: Iterable[IndexSchedule]) -> dict[str, object]:

@@ -14,6 +14,7 @@ BackupObservation = observation.ObservedSnapshots[SnapshotSummary]
 # The directories in which a Job mounts the Secrets.
 USER_MOUNT = "user"
 TRUST_MOUNT = "trust"
+ADMIN_MOUNT = "admin"
 
 
 class Repository(Struct, frozen=True, kw_only=True):
@@ -30,6 +31,8 @@ class JobCredentials(Struct, frozen=True):
     user: str
     http_certificate: str
     """Empty for plain HTTP."""
+    admin_certificate: str = ""
+    """Only OpenSearch has one, and only the restore of a new cluster gets it."""
 
 
 class JobTarget(Struct, frozen=True, kw_only=True):

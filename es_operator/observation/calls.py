@@ -54,6 +54,10 @@ class SetAwareness(Call, frozen=True):
     attribute: str | None
 
 
+class ResumeLifecycle(Call, frozen=True):
+    """Start the lifecycle policies that were paused while the cluster was a copy."""
+
+
 class SetMinimumMasters(Call, frozen=True):
     """Set minimum_master_nodes before 7.0. None removes the setting, which 7 ignores and 8 rejects."""
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Mapping
 
 from msgspec import Struct
@@ -11,11 +12,20 @@ from es_operator.api.snapshots import IndexSchedule
 
 INTERNAL_PREFIXES = (".", "ilm-history-", "security-auditlog-", "top_queries-")
 """The names that servers, their plugins and Kibana use. A restore skips those that conflict with a live index."""
+# ILM puts a prefix such as shrink-abcd- before the name, and the reindexing for a major upgrade inserts `migrated-`.
+# OpenSearch puts no date in it.
+_BACKING_INDEX = re.compile(r"(?:.*?-)??\.(?:migrated-)*[df]s-(.+?)(?:-\d{4}\.\d\d\.\d\d)?-\d{6}")
+
+
+def data_stream_of(index: str) -> str | None:
+    """Return the data stream that an index is named after, or None."""
+    found = _BACKING_INDEX.fullmatch(index)
+    return found[1] if found else None
 
 
 def is_user_index(name: str) -> bool:
     """Whether an index, or the data stream that it backs, is not one that even an unused cluster can have."""
-    return not name.removeprefix(".ds-").startswith(INTERNAL_PREFIXES)
+    return not (data_stream_of(name) or name).startswith(INTERNAL_PREFIXES)
 
 
 class RestoreResult(BaseResult, frozen=True, kw_only=True):
@@ -33,6 +43,10 @@ class RestoreResult(BaseResult, frozen=True, kw_only=True):
     parts: tuple[str, ...] = ()
     """What a recovery took from each snapshot; as many as fit."""
     ancestry: str = ""
+    verified: str = ""
+    """What a drill has proved."""
+    unchecked: str = ""
+    """The data that a drill could not restore, or not write to."""
 
 
 class RestoreReport(Struct, frozen=True, kw_only=True):
@@ -88,6 +102,7 @@ class SnapshotContents(Struct, frozen=True, kw_only=True):
     indices: tuple[str, ...] = ()
     """Includes system indices and the backing indices of data streams."""
     data_streams: frozenset[str] = frozenset()
+    vanished_streams: tuple[str, ...] = ()
     features: Mapping[str, tuple[str, ...]] = {}
     """The system indices of each feature state."""
 

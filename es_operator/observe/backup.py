@@ -69,6 +69,7 @@ def _finished_drill(job: Job, pods: Sequence[Pod]) -> ObservedDrill:
     end = job.end
     result = read_result(pods, RestoreResult)
     assert end is not None  # noqa: S101 - observe_drills passes only finished Jobs
+    skipped = f"Skipped {'; '.join(result.skipped)}" if result.skipped else ""
     return ObservedDrill(
         name=job.metadata.name,
         ended=epoch(job.status.completion_time or end.last_transition_time),
@@ -76,7 +77,8 @@ def _finished_drill(job: Job, pods: Sequence[Pod]) -> ObservedDrill:
         key=result.key,
         reason=result.reason or end.reason,
         message=result.message or end.message,
-        note=f"Skipped {'; '.join(result.skipped)}" if result.skipped else "",
+        note=". ".join(filter(None, (result.verified, skipped))),
+        unchecked=result.unchecked,
     )
 
 

@@ -5,11 +5,17 @@ from __future__ import annotations
 from collections import defaultdict
 
 from common.sdk import Plan, format_names, step
+from common.workload.copies import is_copy
 from es_operator.objects.settings import NODE_ATTRIBUTE, quorum
 from es_operator.observation import calls
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import RESTART_TIMEOUT_SECONDS, ClusterState, ShardCopy
-from es_operator.observation.settings import AWARENESS_SETTING, MINIMUM_MASTERS_SETTING, flatten_settings
+from es_operator.observation.settings import (
+    AWARENESS_SETTING,
+    LIFECYCLE_PAUSED_SETTING,
+    MINIMUM_MASTERS_SETTING,
+    flatten_settings,
+)
 from es_operator.observation.workloads import Pod
 from es_operator.rules.admission import queued_removals
 from es_operator.rules.drain import nodes_to_drain, terminating_drained_nodes
@@ -107,6 +113,15 @@ def clear_read_only_blocks(observed: Observation) -> Plan | None:
         return None
     why = f"Removing the write block from {format_names(observed.cluster.full)}: the disks have free space again"
     return step(calls.LetWriteAgain(), why=why)
+
+
+def resume_lifecycle(observed: Observation) -> Plan | None:
+    """Start the lifecycle policies of a copy that has become a replacement. Its indices would never roll over."""
+    if observed.cluster is None or LIFECYCLE_PAUSED_SETTING not in observed.cluster.settings:
+        return None
+    if is_copy(observed.meta) or observed.is_restoring:
+        return None
+    return step(calls.ResumeLifecycle(), why="Starting the lifecycle policies: the cluster is no longer a copy")
 
 
 def retry_failed_allocations(observed: Observation) -> Plan | None:

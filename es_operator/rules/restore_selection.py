@@ -14,7 +14,8 @@ from common.snapshot.coverage import in_scope
 from es_operator.api.snapshots import ALL_FEATURE_STATES, NO_FEATURE_STATES
 from es_operator.api.versions import Version
 from es_operator.observation.auth import SECURITY_INDEX
-from es_operator.observation.restore import INTERNAL_PREFIXES, Inventory, Selection, SnapshotContents
+from es_operator.observation.restore import INTERNAL_PREFIXES, Inventory, Selection, SnapshotContents, data_stream_of
+from es_operator.rules.cluster_bound import ACTING_FEATURES, ACTING_INDICES
 
 FIRST_WITH_FEATURE_STATES_ONLY = Version(8, 0, 0)
 """From this version on, a system index cannot be restored by name."""
@@ -22,8 +23,6 @@ IN_CLUSTER = "the cluster has its own"
 PROTECTED = "protected by the security plugin"
 NOT_IN_SNAPSHOT = "not in the snapshot"
 GLOBAL_STATE = "global state"
-# ILM puts a prefix such as shrink-abcd- before the name. OpenSearch puts no date in it.
-_BACKING_INDEX = re.compile(r"(?:.*?-)??\.[df]s-(.+?)(?:-\d{4}\.\d\d\.\d\d)?-\d{6}")
 
 
 def select(
@@ -36,21 +35,26 @@ def select(
     renames: bool = False,
     protect_plugins: bool = False,
     parts: Collection[str] | None = None,
+    new_cluster: bool = False,
 ) -> Selection:
     """Return what to restore. `protect_plugins` also skips the system indices of OpenSearch's plugins.
 
     Only wildcards skip anything. An index that is asked for by name is restored, or the server rejects it.
-    Given `parts`, it takes only those, because the others come from other snapshots.
+    Given `parts`, it takes only those, because the others come from other snapshots. A `new_cluster` gets the jobs
+    that act on other systems only by name.
     """
     terms = _terms(patterns)
     feature_of = {index: name for name, indices in snapshot.features.items() for index in indices}
     everything = not renames and selects_everything(patterns)
     restored_features = _features(snapshot, live, terms, features, everything=everything)
     restored_features = tuple(name for name in restored_features if parts is None or feature_part(name) in parts)
+    unwanted = set(ACTING_FEATURES).difference(features) if new_cluster else set()
+    restored_features = tuple(name for name in restored_features if name not in unwanted)
     conflicts = _Conflicts(live)
     skipped = {t: NOT_IN_SNAPSHOT for t in terms if not t.startswith("-") and not _matches_any(t, snapshot)}
     indices: list[str] = []
     excluded = [name for name in sorted(snapshot.data_streams) if (_deciding_term(terms, name) or "").startswith("-")]
+    excluded += snapshot.vanished_streams
     for index in snapshot.indices:
         stream = data_stream_of(index) if data_stream_of(index) in snapshot.data_streams else None
         name = stream or index
@@ -65,6 +69,9 @@ def select(
         elif index in feature_of and not (named and version < FIRST_WITH_FEATURE_STATES_ONLY):
             excluded.append(index)
             skipped[index] = f"add {feature_of[index]} to featureStates to restore it"
+        elif new_cluster and not named and in_scope(index, ACTING_INDICES):
+            excluded.append(index)
+            skipped[index] = "its jobs would act on other systems; name it in indices to restore it"
         elif why := "" if named else _skip_reason(name, conflicts, protect_plugins=protect_plugins):
             excluded += [name, index]
             skipped[name] = why
@@ -106,12 +113,6 @@ def feature_part(feature: str) -> str:
 def is_state(part: str) -> bool:
     """Whether a part is the global state or a feature state. The name of an index has no space."""
     return " " in part
-
-
-def data_stream_of(index: str) -> str | None:
-    """Return the data stream that an index is named after, or None."""
-    found = _BACKING_INDEX.fullmatch(index)
-    return found[1] if found else None
 
 
 def _terms(patterns: Sequence[str]) -> list[str]:

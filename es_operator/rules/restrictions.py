@@ -21,6 +21,7 @@ _METADATA_WRITES = (
     calls.LetWriteAgain,
     calls.MigrateFeatures,
     calls.RegisterShutdown,
+    calls.ResumeLifecycle,
     calls.RetryAllocation,
     calls.SetAwareness,
     calls.SetMinimumMasters,

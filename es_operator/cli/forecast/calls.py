@@ -28,7 +28,7 @@ DisruptiveCall = (
 ClusterCall = (
     calls.ExcludeFromAllocation | calls.EnableAllocation | calls.SetAwareness | calls.SetMinimumMasters
     | calls.ExcludeFromVoting | calls.ClearVotingExclusions | calls.RegisterShutdown | calls.DeleteShutdown
-    | calls.MigrateFeatures
+    | calls.MigrateFeatures | calls.ResumeLifecycle
 )  # fmt: skip
 """These change what Elasticsearch reports."""
 ObjectCall = (

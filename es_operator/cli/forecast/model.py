@@ -265,6 +265,8 @@ def _after_request(cluster: ClusterState, call: ClusterCall) -> ClusterState:
             return _with_setting(cluster, settings.EXCLUDE_SETTING, cluster.exclusions.with_drained(nodes))
         case calls.EnableAllocation(shards):
             return _with_setting(cluster, settings.ALLOCATION_SETTING, None) if shards is None else cluster
+        case calls.ResumeLifecycle():
+            return _with_setting(cluster, settings.LIFECYCLE_PAUSED_SETTING, None)
         case calls.SetAwareness(attribute):
             return replace(_with_setting(cluster, settings.AWARENESS_SETTING, attribute), explanation="")
         case calls.SetMinimumMasters(count):

@@ -7,31 +7,15 @@ import re
 from common.rehearsal.isolation import Isolation
 from common.sdk import JsonDict, JsonMapping, Refused, format_names
 from common.workload.pod_template import as_mapping, as_mappings, find_container
-from es_operator.api.copy_spec import EXPORTER_SETTINGS, IDENTITY_SETTINGS, OUTBOUND_SETTINGS
+from es_operator.api.copy_spec import EXPORTER_SETTINGS
 from es_operator.api.distribution import Distribution
 from es_operator.objects.drill_node import setting_name
 from es_operator.objects.names import CONTAINER
 from es_operator.observation.rehearsal import Original
-from es_operator.observation.restrictions import BLOCK_SETTINGS
-from es_operator.observation.settings import ALLOCATION_SETTING, MINIMUM_MASTERS_SETTING, flatten_settings
+from es_operator.observation.settings import flatten_settings
+from es_operator.rules.cluster_bound import CONNECTING, SIZE_DEPENDENT
 
-_CONNECTING = (*IDENTITY_SETTINGS, *OUTBOUND_SETTINGS, EXPORTER_SETTINGS)
-"""Prefixes of the settings with which a node joins another cluster, connects to one, or writes to another system."""
-_NODE_FILTERS = tuple(f"cluster.routing.allocation.{kind}." for kind in ("exclude", "include", "require"))
-_SIZE_DEPENDENT = (
-    "cluster.routing.allocation.awareness.",
-    "cluster.routing.allocation.total_",
-    "gateway.expected_",
-    "gateway.recover_after_",
-    *_NODE_FILTERS,
-)
-_MOMENTARY = (ALLOCATION_SETTING, MINIMUM_MASTERS_SETTING, *BLOCK_SETTINGS.values())
 _WORD = re.compile(r"(?:-E)?([\w.]+)")
-
-
-def is_carried_over(persistent_setting: str) -> bool:
-    """Whether a copy gets a persistent setting of the original."""
-    return not persistent_setting.startswith((*_CONNECTING, *_SIZE_DEPENDENT, *_MOMENTARY))
 
 
 def isolate_config(config: JsonMapping, path: str, isolation: Isolation, *, reduced: bool) -> JsonDict:
@@ -49,7 +33,7 @@ def isolate_config(config: JsonMapping, path: str, isolation: Isolation, *, redu
 
 
 def _is_dropped(setting: str, reduced: bool) -> bool:
-    return setting.startswith(_CONNECTING) or (reduced and setting.startswith(_SIZE_DEPENDENT))
+    return setting.startswith(CONNECTING) or (reduced and setting.startswith(SIZE_DEPENDENT))
 
 
 def _note_dropped(names: list[str], path: str, isolation: Isolation) -> None:
@@ -95,7 +79,7 @@ def require_known_settings(template: JsonMapping, path: str, distribution: Distr
     """Raise Refused if a pod template gives the node settings that cannot be removed."""
     node = find_container(template, CONTAINER)
     words = _WORD.findall(f"{node.get('command')} {node.get('args')}".replace("\\n", " "))
-    if found := [word for word in words if setting_name(word).startswith(_CONNECTING)]:
+    if found := [word for word in words if setting_name(word).startswith(CONNECTING)]:
         problem = f"sets {found[0]} on the command line"
     elif _replaces_settings_file(template, distribution):
         problem = f"replaces {distribution.program}.yml"

@@ -12,9 +12,13 @@ from pathlib import Path
 
 import pytest
 
+from common.kube.address import ForwardedAddress
 from deploy.install.waiting import State, eventually
 from deploy.local import conda
 from deploy.local.images import elasticsearch, opensearch
+from es_operator.client.cluster import connect
+from es_operator.jobs import backup, recovery, repository, restore
+from tests.integration.es_releases.jobs import Cluster
 from tests.support.ports import free_port
 
 HOST = "127.0.0.1"
@@ -80,6 +84,7 @@ def install(node, folder):
             *elasticsearch.MODULES_OF_6,
             "analysis-common",
             "lang-painless",
+            "x-pack-ilm",
         ):
             shutil.rmtree(module)
     lines = (
@@ -120,3 +125,15 @@ def node(request):
             yield node
         finally:
             node.kill()
+
+
+@pytest.fixture
+async def cluster(node, monkeypatch):
+    monkeypatch.setattr(recovery, "POLL_SECONDS", 0.1)
+    monkeypatch.setattr(repository, "POLL_SECONDS", (0.1, 0.1))
+    async with connect([ForwardedAddress(HOST, lambda _: (HOST, node.port))], None) as client:
+        cluster = Cluster(node, client)
+        monkeypatch.setattr(backup, "connect_when_ready", cluster.connected)
+        monkeypatch.setattr(restore, "connect_when_ready", cluster.connected)
+        await cluster.lose()
+        yield cluster

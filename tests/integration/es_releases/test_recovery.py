@@ -2,105 +2,19 @@
 
 import asyncio
 import os
-import time
-import uuid
-from contextlib import asynccontextmanager
 
 import pytest
 
-from common.control.condition import timestamp
-from common.kube.address import ForwardedAddress
 from common.snapshot.failure import Failure
 from common.snapshot.formats.manifest import Owner
-from common.snapshot.lineage.model import decode_ancestry
-from common.snapshot.transfer.storage import BucketConfig
-from es_operator.api.versions import parse_version
-from es_operator.client.cluster import connect
-from es_operator.client.restore_target import read_inventory
-from es_operator.client.snapshots import SnapshotClient
-from es_operator.jobs import backup, recovery, repository, restore
+from es_operator.jobs import backup
 from es_operator.jobs.storage_errors import with_remedy
-from tests.integration.es_releases.conftest import HOST, RELEASES
+from tests.integration.es_releases.conftest import RELEASES
+from tests.integration.es_releases.jobs import ONE_SHARD, SCHEDULES
 from tests.support.es.setting_scenarios import READ_ONLY, put
 
 pytestmark = pytest.mark.timeout(1200)
-PREFIX = "search"
-SCHEDULES = {"nightly": [], "hourly": ["orders*"]}
-ONE_SHARD = {"number_of_shards": 1, "number_of_replicas": 0}
 THROTTLE = "indices.recovery.max_bytes_per_sec"
-
-
-class Cluster:
-    def __init__(self, node, client):
-        self.node = node
-        self.client = client
-        self.api = SnapshotClient(client, parse_version(node.release.split("-")[1]))
-        self.folder = node.folder / "snapshots" / uuid.uuid4().hex
-        self.folder.mkdir(parents=True)
-        self.place = BucketConfig(provider="volume", bucket="backups", directory=str(self.folder))
-
-    @asynccontextmanager
-    async def connected(self, *_):
-        yield self.api, self.owner.cluster_id
-
-    async def lose(self):
-        await self.client.send("DELETE", "/_data_stream/*")
-        for name in (await read_inventory(self.api)).indices:
-            await self.client.send("DELETE", f"/{name}")
-        self.owner = Owner(uid=str(uuid.uuid4()), namespace="ns", name="c", cluster_id=uuid.uuid4().hex)
-        self.ancestry = None
-        await asyncio.sleep(1)  # times have whole seconds
-        self.created = timestamp(time.time())
-
-    async def write(self, *indices, **document):
-        for index in indices:
-            await self.client.send("PUT", f"/{index}", {"settings": ONE_SHARD}, 60)
-            await self.api.request("POST", f"/{index}/_doc?refresh=true", {"@timestamp": 1, **document})
-
-    async def counts(self):
-        rows = await self.api.request("GET", "/_cat/indices?format=json&h=index")
-        names = (row["index"] for row in rows if not row["index"].startswith("."))
-        return {name: (await self.api.request("GET", f"/{name}/_count"))["count"] for name in names}
-
-    async def snapshot(self, schedule, **more):
-        await asyncio.sleep(1)  # so do names
-        request = backup.SnapshotRequest(
-            host=HOST,
-            place=self.place,
-            base_path=PREFIX,
-            repository=self.owner.uid,
-            owner=self.owner,
-            ancestry=self.ancestry,
-            schedule=schedule,
-            label=schedule,
-            indices=SCHEDULES[schedule],
-            **more,
-        )
-        backup.claim_repository(request, self.owner)
-        self.node.own(self.folder)  # in a pod, the Job runs as the nodes' user
-        return (await backup.run_backup(request))[0]
-
-    async def restore(self, **more):
-        name = f"restore-{uuid.uuid4()}"
-        request = restore.RestoreRequest(host=HOST, place=self.place, base_path=PREFIX, repository=name, **more)
-        return await restore.run_restore(request)
-
-    async def recover(self, **more):
-        result = await self.restore(closed_since=self.created, **more)
-        self.ancestry = decode_ancestry(result.ancestry)
-        return result
-
-
-@pytest.fixture
-async def cluster(node, monkeypatch):
-    monkeypatch.setattr(recovery, "POLL_SECONDS", 0.1)
-    monkeypatch.setattr(repository, "POLL_SECONDS", (0.1, 0.1))
-    async with connect([ForwardedAddress(HOST, lambda _: (HOST, node.port))], None) as client:
-        cluster = Cluster(node, client)
-        monkeypatch.setattr(backup, "connect_when_ready", cluster.connected)
-        monkeypatch.setattr(restore, "connect_when_ready", cluster.connected)
-        await cluster.lose()
-        yield cluster
 
 
 async def test_second_recovery_combines_the_schedules_and_the_predecessor(cluster):

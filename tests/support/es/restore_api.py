@@ -42,6 +42,7 @@ class Target:
     known_settings: tuple[str, ...] = ("cluster.",)
     """The prefixes of the cluster settings that exist."""
     settings: dict[str, Any] = field(default_factory=dict)
+    snapshot_policies: dict[str, Any] = field(default_factory=dict)
     deleted: list[str] = field(default_factory=list)
     """The system indices that restores have deleted."""
 
@@ -68,10 +69,16 @@ class Target:
                 return 200, {"status": "UP"}
             case "GET", ["_features" | "_migration" | "_plugins", *_]:
                 return NO_HANDLER
+            case "GET", ["_slm", "policy"]:
+                return 200, dict(self.snapshot_policies)
+            case "DELETE", ["_slm", "policy", name]:
+                return 200, self.snapshot_policies.pop(name)
+            case "GET", [_, "_search"]:
+                return 200, {"hits": {"hits": []}}
             case "GET", ["_cluster", "settings"]:
                 return 200, {"persistent": {name: value for name, value in self.settings.items() if value is not None}}
             case "PUT", ["_cluster", "settings"]:
-                if not all(name.startswith(self.known_settings) for name in body["persistent"]):
+                if not all(name.startswith((*self.known_settings, "archived.")) for name in body["persistent"]):
                     return 400, {"error": {"type": "illegal_argument_exception", "reason": "not recognized"}}
                 self.settings |= body["persistent"]
                 return 200, {"acknowledged": True}

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 import msgspec
+import pytest
 
 from common.control.key import Key
 from common.control.operator import World
@@ -14,13 +15,21 @@ from common.kube.objects import Job, Object, Pod
 from common.kube.resource import JOB, POD, SECRET
 from common.resources.decode import decode
 from common.resources.kind import Kind
+from common.sdk import Destination
 from common.snapshot.one_time.restore import CreateCluster
+from common.snapshot.programs.entrypoint import request_from
 from es_operator.api import v1, v1_restore, v1_snapshot
+from es_operator.jobs.restore_request import RestoreRequest, parser
+from es_operator.objects.backup import job_target
+from es_operator.objects.restore import restore_task
 from es_operator.observation import state
+from es_operator.observation.backup import ADMIN_MOUNT
 from es_operator.observation.calls import KeepKeys
+from es_operator.observation.restore import Recovery, SnapshotLocation
 from es_operator.observation.state import KeyOrigin, KeystoreState
+from es_operator.observation.tls import TlsObservation
 from es_operator.operator import OPERATOR
-from tests.support.es.observations import spec_of
+from tests.support.es.observations import new, spec_of
 
 PLACE = {"bucket": "backups", "secretName": "s3"}
 KEYS = KeystoreState(formats=frozenset({7}), origins={"s3": KeyOrigin(version="1", client="s3-a1")})
@@ -161,3 +170,29 @@ async def test_restore_into_a_new_cluster_waits_for_all_nodes() -> None:
     assert "(1 missing)" in (await env.plan(key)).reasons[0].message
     env.add(v1.KIND, "c", spec_of(snapshots=schedules), clusterUUID="u", nodes=3)
     assert "--repository=restore-r" in await env.job_args(key)
+
+
+@pytest.mark.parametrize(
+    ("asked", "into_new", "into_running"),
+    [({}, True, False), ({"includeGlobalState": False}, False, False), ({"includeGlobalState": True}, True, True)],
+)
+async def test_global_state_is_the_default_only_for_a_new_cluster(asked, into_new, into_running) -> None:
+    env = FakeCaches()
+    env.cluster(place=PLACE)
+    args = [arg for arg in await env.job_args(env.restore(**asked)) if arg.startswith("--")]
+    for more, expected in (([], into_running), (["--closed-since=2026-01-01T00:00:00Z"], into_new)):
+        request = request_from(RestoreRequest, parser().parse_args([*args, *more]))
+        assert request.restores_global_state == expected
+
+
+@pytest.mark.parametrize(
+    ("recovery", "mounted"),
+    [(None, False), (Recovery(closed_since="t"), True), (Recovery(closed_since="t", rehearsal=True), False)],
+)
+def test_only_the_restore_of_a_new_opensearch_cluster_gets_the_admin_certificate(recovery, mounted) -> None:
+    spec = spec_of(version="2.19.4", distribution="opensearch")
+    target = job_target(new(spec, tls=TlsObservation(config=state.TlsConfig(secured=True))))
+    place = SnapshotLocation(destination=Destination(bucket="backups"))
+    restore = v1_restore.ElasticsearchRestoreSpec(cluster_name="c")
+    task = restore_task(target, place, "", restore, "again", "uid", recovery=recovery)
+    assert (ADMIN_MOUNT in task.secrets) == mounted

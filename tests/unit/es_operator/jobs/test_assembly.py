@@ -54,13 +54,10 @@ async def test_each_index_comes_from_its_newest_snapshot_and_a_deleted_one_stays
     result = await recover(es)
     assert schedules(es) == {"orders": "hourly", "customers": "nightly"}
     assert result.parts == (
-        "orders: snapshot 20261125t025511z-hourly of 2026-11-25T02:56:11Z",
+        "orders, global state: snapshot 20261125t025511z-hourly of 2026-11-25T02:56:11Z",
         "customers: snapshot 20261125t025411z-nightly of 2026-11-25T02:55:11Z",
     )
-    assert result.skipped == (
-        "orders-old: deleted, according to a later snapshot",
-        "global state: includeGlobalState is not set",
-    )
+    assert result.skipped == ("orders-old: deleted, according to a later snapshot",)
     assert decode_ancestry(result.ancestry).forks[0].ids == (OWNER.uid,)
     assert es.repositories == {}
 
@@ -102,7 +99,7 @@ async def test_states_come_from_the_newest_snapshot_only():
     nightly["feature_states"].append({"feature_name": "tasks", "indices": [".tasks"]})
     await recover(es, global_state=True, feature_states=("all",))
     requests = [(body["include_global_state"], body["feature_states"]) for body in es.bodies if "indices" in body]
-    assert requests == [(True, ["security"]), (False, ["none"])]
+    assert requests == [(True, ["security"]), (False, ["none"]), (False, ["none"])]
 
 
 async def test_ancestor_in_another_bucket_counts_up_to_the_fork():

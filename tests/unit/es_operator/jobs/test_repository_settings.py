@@ -6,8 +6,9 @@ from common.snapshot.failure import Failure
 from common.snapshot.transfer.storage import BucketConfig
 from es_operator.api.versions import parse_version
 from es_operator.client.snapshots import SnapshotClient
-from es_operator.jobs.repository import repository_settings
+from es_operator.jobs.repository import ensure_repository, repository_settings
 from es_operator.jobs.repository_settings import settings_for_nodes
+from tests.support.es.snapshot_api import Elasticsearch, error
 
 
 class Nodes:
@@ -50,6 +51,7 @@ async def test_opensearch_uses_its_token_only_with_a_role_and_without_keys(clien
 async def test_encryption_is_requested_in_the_words_of_the_version():
     assert await sent("8.19.0", encryption="AES256") == {"server_side_encryption": "true"}
     assert await sent("3.1.0", encryption="aws:kms", kms_key_id="alias/a") == {
+        "endpoint": "https://s3.us-east-1.amazonaws.com",
         "server_side_encryption_type": "aws:kms",
         "server_side_encryption_kms_key_id": "alias/a",
     }
@@ -75,6 +77,33 @@ async def test_opensearch_always_gets_a_region_with_an_endpoint(given, region):
     assert (await settings_for_nodes(SnapshotClient(Nodes(None), parse_version("2.19.4")), settings))[
         "region"
     ] == region
+
+
+@pytest.mark.parametrize(
+    ("version", "region"), [("1.3.20", None), ("2.8.0", None), ("2.9.0", "us-east-1"), ("3.4.0", "us-east-1")]
+)
+async def test_opensearch_gets_a_region_for_aws_once_its_client_cannot_find_one(version, region):
+    settings = repository_settings(BucketConfig(bucket="b"), "", "keys")
+    found = await settings_for_nodes(SnapshotClient(Nodes(None), parse_version(version)), settings)
+    assert found.get("region") == region
+
+
+async def test_configured_region_takes_the_place_of_the_default():
+    node = {"settings": {"s3": {"client": {"default": {"region": "eu-west-1"}}}}}
+    assert (await sent("2.19.4", "keys", node))["endpoint"] == "https://s3.eu-west-1.amazonaws.com"
+
+
+async def test_default_region_does_not_break_a_bucket_in_the_region_of_the_nodes():
+    class InEurope(Elasticsearch):
+        def _verify(self, name):
+            if "region" in self.repositories[name]["settings"]:
+                return error(500, "repository_verification_exception", "no access", "(Service: S3, Status Code: 301)")
+            return super()._verify(name)
+
+    es = InEurope("keys")
+    settings = repository_settings(BucketConfig(bucket="b"), "", "keys")
+    await ensure_repository(SnapshotClient(es, parse_version("3.4.0")), "backups", settings)
+    assert "region" not in es.repositories["backups"]["settings"]
 
 
 @pytest.mark.parametrize(("version", "client"), [("3.2.0", None), ("3.3.0", "netty"), ("9.2.0", None)])

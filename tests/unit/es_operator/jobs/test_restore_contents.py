@@ -8,6 +8,7 @@ from common.snapshot.formats.result import MAX_MESSAGE_BYTES
 from es_operator.api.versions import Version
 from es_operator.client.snapshots import SnapshotClient
 from es_operator.jobs.restore import PERMANENT_FAILURES, restore_from_path
+from es_operator.observation.restore import is_user_index
 from tests.unit.es_operator.jobs.test_restore import holding, make_request
 from tests.unit.es_operator.jobs.test_safety import final_status
 
@@ -217,12 +218,13 @@ async def test_what_the_security_plugin_forbids_is_explained():
 
 
 async def test_drill_verifies_every_feature_state_on_one_node_without_lifecycle_actions():
-    known = ("data_streams.",)
+    known = ("data_streams.", "cluster.")
     es = cluster(V9, features=FEATURES, system={".geoip_databases": "geoip"}, known_settings=known)
     assert (await restore(es, drill=True)).feature_states == ("geoip", "security")
-    assert es.bodies[-1]["index_settings"] == {"index.number_of_replicas": 0}
-    assert {"index.routing.allocation.*", "index.lifecycle.*"} <= set(es.bodies[-1]["ignore_index_settings"])
-    assert list(es.target.settings) == ["data_streams.lifecycle.poll_interval"]
+    body = [body for body in es.bodies if "indices" in body][-1]
+    assert body["index_settings"] == {"index.number_of_replicas": 0}
+    assert {"index.routing.allocation.*", "index.lifecycle.*"} <= set(body["ignore_index_settings"])
+    assert es.target.settings["data_streams.lifecycle.poll_interval"] == "3650d"
 
 
 async def test_status_lists_what_was_skipped_and_the_list_fits_the_termination_message():
@@ -232,3 +234,28 @@ async def test_status_lists_what_was_skipped_and_the_list_fits_the_termination_m
     status = await final_status(result)
     assert status["skipped"][-1].startswith(f"{101 - len(status['skipped'])} more")
     assert status["featureStates"] == ["geoip", "security"]
+
+
+@pytest.mark.parametrize(("asked", "restored"), [((), False), (("all",), False), (("all", "watcher"), True)])
+async def test_new_cluster_gets_watches_only_by_name(asked, restored):
+    es = cluster(V8, features={"watcher": [".watches"], **FEATURES})
+    es.target.features += ("watcher",)
+    result = await restore(es, closed_since="2026-01-01T00:00:00Z", feature_states=asked)
+    assert (".watches" in es.restored, ".security-7" in es.restored) == (restored, True)
+    assert (".watches: add watcher to featureStates to restore it" in result.skipped) != restored
+
+
+@pytest.mark.parametrize("prefix", [".migrated-ds-", ".migrated-migrated-ds-", "partial-.migrated-ds-"])
+async def test_reindexed_backing_index_belongs_to_its_data_stream(prefix):
+    es = cluster(V8, f"{prefix}logs-2025.01.01-000001", streams=["logs"])
+    await restore(es, "-logs")
+    assert set(es.restored) == {"orders"}
+    assert is_user_index(f"{prefix}logs-2025.01.01-000001")
+    assert not is_user_index(f"{prefix}ilm-history-5-2025.01.01-000001")
+
+
+async def test_new_cluster_loses_the_snapshot_policies_of_the_old_one():
+    es = cluster(V8, snapshot_policies={"nightly": {}})
+    result = await restore(es, closed_since="2026-01-01T00:00:00Z")
+    assert not es.target.snapshot_policies
+    assert result.skipped == ("The snapshot policy nightly: acts on other systems or belongs to the old cluster",)

@@ -108,6 +108,7 @@ def rehearsal_application(observe_server: ObserveServer) -> RehearsalApplication
         current_spec=rehearsal.current_spec,
         version=lambda spec: str(spec.get("version", "")),
         source=rehearsal.find_source,
+        destinations=rehearsal.destinations,
         isolate=isolate,
         restored=rehearsal.restored,
         unsettled=rehearsal.unsettled,
@@ -117,6 +118,7 @@ def rehearsal_application(observe_server: ObserveServer) -> RehearsalApplication
         server_error=server_error,
         blocker=snapshot.live_blocker,
         failure_reasons=frozenset({"SourceMissing"}),
+        operator_pods="prom-operator",
     )
 
 

@@ -24,6 +24,8 @@ class Apply(msgspec.Struct, frozen=True):
     object: Manifest
     replicas_seen: int | None = None
     """For scaling a StatefulSet: apply only if it still has this many replicas (0 if none was observed)."""
+    recheck: bool = False
+    """For a kind without a watch: read the object again even if it was applied recently, because it has changed."""
 
 
 class Delete(msgspec.Struct, frozen=True):

@@ -106,6 +106,7 @@ class Applier:
         resource, namespace, name = object_key = _object_key(manifest)
         if self._client is not None and resource not in self._stores:
             live = await self._client.get_as(resource, namespace or None, name, RawObject)
+            self._unwatched.pop(object_key, None)
             self._is_in_sync(object_key, with_applied_hash(manifest), live)
 
     def creates(self, manifest: Manifest) -> bool:

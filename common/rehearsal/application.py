@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Sequence
 from dataclasses import dataclass
 from typing import Any, Generic
 
@@ -15,7 +15,9 @@ from common.kube.json_types import JsonDict, JsonMapping
 from common.rehearsal.isolation import CopySpec, Isolation
 from common.rehearsal.values import CheckAccess, Comparison, RestoredBackup
 from common.resources.kind import CustomResource, Kind
+from common.snapshot.api import StorageLocation
 from common.workload.manifests import to_unstructured
+from common.workload.network.egress import Endpoint
 
 SourceT = TypeVar("SourceT", default=Any)
 
@@ -37,6 +39,8 @@ class RehearsalApplication(Generic[SourceT]):
     """Returns the version that a spec asks for."""
     source: Callable[[CustomResource, World], Awaitable[SourceT | Reason]]
     """Returns where the original's backups are, or why the rehearsal fails, such as NO_BACKUP."""
+    destinations: Callable[[CustomResource, SourceT, World], Iterable[StorageLocation]]
+    """Returns the destinations that the copy of this original reads. Its pods can reach no other."""
     isolate: Callable[[JsonDict, SourceT, Isolation], CopySpec]
     """Turns the current or the edited spec, which it may modify, into that of a harmless copy that restores `source`.
 
@@ -69,5 +73,9 @@ class RehearsalApplication(Generic[SourceT]):
     """
     diagnose: Callable[[CustomResource, World], Awaitable[str]] | None = None
     """Asks an edited copy that is not healthy why it never will be. Returns an empty string if it still may."""
+    downloads: Callable[[JsonMapping, Sequence[StorageLocation]], Iterable[Endpoint]] = lambda spec, destinations: ()
+    """Returns what else the pods of a spec connect to in order to start, such as the sites of plugins. Pure."""
+    operator_pods: str = ""
+    """The label `app.kubernetes.io/name` of the operator's pods, if it is not `operator`."""
     plain_spec: Callable[[Any], JsonDict] = to_unstructured
     """Converts the rehearsal's `template` to plain values."""

@@ -11,6 +11,7 @@ from common.snapshot.workloads.jobs import JobTemplate, build_job
 from common.workload import names
 from common.workload.assigned_uids import without_fixed_ids
 from common.workload.manifests import owner_reference
+from common.workload.network.policies import ISOLATED
 
 
 def check_job_name(copy: str) -> str:
@@ -24,10 +25,11 @@ def check_job(operator: str, observed: RehearsalObservation) -> JsonDict:
     check: RehearsalCheck = rehearsal.spec.check
     access = observed.check_access
     assert access is not None  # noqa: S101 - it is observed in this phase
+    labels = names.labels(operator, FAMILY, observed.key.kind, observed.key.name)
     template = JobTemplate(
         program=CHECK_CONTAINER,
         namespace=observed.key.namespace,
-        labels=names.labels(operator, FAMILY, observed.key.kind, observed.key.name),
+        labels=labels | {ISOLATED: observed.status.copy_name},
         owner=owner_reference(rehearsal.kind.resource, rehearsal.metadata),
         image=check.image,
         arguments=check.args,
@@ -51,7 +53,7 @@ def _pod_patch(check: RehearsalCheck, access: CheckAccess) -> JsonDict:
         "volumeMounts": [{"name": "tmp", "mountPath": "/tmp"}, *access.mounts],  # noqa: S108 - an emptyDir
     }
     return {
-        "metadata": {"labels": access.labels, "annotations": {"iam.amazonaws.com/role": None}},
+        "metadata": {"annotations": {"iam.amazonaws.com/role": None}},
         "spec": {
             "serviceAccountName": None,
             "containers": [container],

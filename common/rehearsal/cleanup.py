@@ -9,9 +9,10 @@ from common.control.outcome import format_names
 from common.control.plan import Delete, Step
 from common.kube.objects import ObjectMeta
 from common.kube.ownership import may_delete
-from common.kube.resource import CONFIG_MAP, JOB, POD, PVC, SECRET, STATEFUL_SET, Resource
+from common.kube.resource import CONFIG_MAP, JOB, NETWORK_POLICY, POD, PVC, SECRET, STATEFUL_SET, Resource
 from common.rehearsal.observation import RehearsalObservation
 from common.rehearsal.progress import RehearsalPlan, ended, finish, noting, recording, reporting, stay
+from common.workload.network.policies import Policy
 
 LEFTOVER_KINDS = (STATEFUL_SET, JOB, POD, PVC, SECRET, CONFIG_MAP)
 
@@ -39,6 +40,9 @@ def remove_copy(observed: RehearsalObservation) -> RehearsalPlan:
     if remaining:
         steps = (_delete(kind, meta) for kind, meta in targets if meta.deletion_timestamp is None)
         return stay(observed, f"Waiting for the deletion of {format_names(remaining)}", *steps)
+    if policies := observed.own_policies:  # last, because a pod that is terminating still runs
+        deletions = (_delete_policy(observed.key.namespace, policy) for policy in policies)
+        return stay(observed, "Deleting the NetworkPolicies of the copy", *deletions)
     message = "Removed the copy"
     if volumes := observed.status.retained_volumes:
         message += f". The reclaim policy Retain keeps its data in {format_names(volumes)}; delete those volumes"
@@ -60,4 +64,9 @@ def _is_of_copy(observed: RehearsalObservation, kind: Resource, meta: ObjectMeta
 
 def _delete(kind: Resource, meta: ObjectMeta) -> Step:
     delete = Delete(kind.api_version, kind.kind, meta.namespace, meta.name, meta.uid, propagation="Foreground")
+    return Step(delete, "The rehearsal has ended")
+
+
+def _delete_policy(namespace: str, policy: Policy) -> Step:
+    delete = Delete(NETWORK_POLICY.api_version, NETWORK_POLICY.kind, namespace, policy.name, policy.uid)
     return Step(delete, "The rehearsal has ended")

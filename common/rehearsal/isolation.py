@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from copy import deepcopy
 from dataclasses import dataclass, field
 
 from msgspec import Struct
 
 from common.kube.json_types import JsonDict, JsonMapping
-from common.rehearsal.pod_isolation import isolate_pod_spec
+from common.rehearsal.pod_isolation import isolate_pod_spec, users_init_containers
 from common.resources.kind import CustomResource
 from common.snapshot.job_settings import JOB_CONTAINER
+from common.workload.network.policies import ISOLATED
+from common.workload.pod_credentials import REMEDY, Trust, drop_service_account, limit_credentials
 from common.workload.pod_template import as_mapping, as_mappings
 
 _ANNOUNCING_DOMAINS = (
@@ -61,6 +63,9 @@ class Isolation:
     has_check: bool = False
     selected_labels: Collection[str] = ()
     """The keys of the labels by which something would select the copy's pods."""
+    trust: Trust = field(default_factory=Trust)
+    pull_secrets: Sequence[JsonMapping] = ()
+    """Those that the original's pods have, which may come from their ServiceAccount."""
     unchecked: list[str] = field(default_factory=list)
     kept_labels: list[Mapping[str, str]] = field(default_factory=list)
     """The user's labels that each part still has."""
@@ -86,16 +91,34 @@ class Isolation:
             dropped = sorted(key for key in entries if key in selected or announces(key))
             if dropped:
                 self.note(f"{path}.{part} lacks {', '.join(dropped)}, so that nothing takes the copy for the original")
+            if withheld := sorted(filter(self.trust.withholds, entries)):
+                self.note(f"{path}.{part} lacks {', '.join(withheld)}, {REMEDY}")
             if entries:
-                kept[part] = {key: value for key, value in entries.items() if key not in dropped}
+                kept[part] = {key: value for key, value in entries.items() if key not in (*dropped, *withheld)}
         self.kept_labels.append(kept.get("labels", {}))
         return kept
+
+    def pod_metadata(self, metadata: JsonMapping | None, path: str) -> JsonDict:
+        """Like `metadata`, with the label by which the rehearsal's NetworkPolicies select a pod."""
+        kept = self.metadata(metadata, path)
+        return {**kept, "labels": {**kept.get("labels", {}), ISOLATED: self.copy_name}}
+
+    def service_account(self, spec: JsonDict, path: str = "spec") -> None:
+        """Remove a ServiceAccount that is set outside a pod spec, in place, unless the copy needs it."""
+        for difference in drop_service_account(spec, self.trust):
+            self.note(f"{path}.{difference}")
 
     def pod_spec(self, spec: JsonMapping, path: str, containers: Collection[str]) -> JsonDict:
         """Return a harmless pod spec, with unknown fields unchanged. `containers` names the operator's containers."""
         isolated = deepcopy(dict(spec))
-        for difference in isolate_pod_spec(isolated, containers):
+        differences = [
+            *limit_credentials(isolated, users_init_containers(isolated, containers), self.trust),
+            *isolate_pod_spec(isolated, containers),
+        ]
+        for difference in differences:
             self.note(f"{path}.{difference}")
+        if self.pull_secrets and not isolated.get("imagePullSecrets"):
+            isolated["imagePullSecrets"] = list(self.pull_secrets)
         for volume in as_mappings(isolated.get("volumes")):
             if isinstance(claim := as_mapping(volume.get("ephemeral")).get("volumeClaimTemplate"), dict):
                 claim["spec"] = self.claim_spec(as_mapping(claim.get("spec")), f"{path}.volumes[{volume.get('name')}]")
@@ -105,7 +128,7 @@ class Isolation:
         """Return a harmless `podTemplate`. `containers` names the operator's containers."""
         template = template or {}
         parts = {
-            "metadata": self.metadata(template.get("metadata"), f"{path}.metadata"),
+            "metadata": self.pod_metadata(template.get("metadata"), f"{path}.metadata"),
             "spec": self.pod_spec(as_mapping(template.get("spec")), f"{path}.spec", containers),
         }
         return {name: part for name, part in parts.items() if part}

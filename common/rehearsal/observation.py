@@ -17,6 +17,9 @@ from common.rehearsal.record import Record
 from common.rehearsal.selectors import Selector
 from common.rehearsal.values import CheckAccess, RestoredBackup
 from common.resources.kind import CustomResource
+from common.workload.network.egress import Endpoint, Opening, Reach
+from common.workload.network.policies import Policy
+from common.workload.pod_credentials import Trust
 
 
 class CreateCopy(Call, frozen=True):
@@ -49,6 +52,15 @@ class Original(Struct, frozen=True, kw_only=True):
     pod_labels: tuple[Mapping[str, str], ...] = ()
     annotations: Mapping[str, str] = {}
     """The settings that the copy inherits."""
+    pull_secrets: tuple[JsonDict, ...] = ()
+    trust: Trust = Trust()
+    reach: Reach = Reach()
+    """What the pods of the copy need in order to read the backup and to start."""
+    services: Mapping[Endpoint, Opening] = {}
+    """The endpoints of `reach` that are inside the Kubernetes cluster."""
+    policies: tuple[Policy, ...] = ()
+    operator_peers: tuple[JsonDict, ...] = ()
+    """The operator's pods, as peers of a NetworkPolicy."""
 
 
 class Exit(Struct, frozen=True, kw_only=True):
@@ -93,6 +105,13 @@ class RehearsalObservation(Struct, frozen=True, kw_only=True):
     check_exits: tuple[Exit, ...] = ()
     assigned_uids: bool = False
     leftovers: tuple[tuple[Resource, ObjectMeta], ...] = ()
+    policies: tuple[Policy, ...] = ()
+    """The NetworkPolicies of the namespace."""
+
+    @property
+    def own_policies(self) -> list[Policy]:
+        """The NetworkPolicies that the rehearsal has created."""
+        return [policy for policy in self.policies if policy.owner_uid == self.resource.metadata.uid]
 
     @property
     def age_seconds(self) -> float:

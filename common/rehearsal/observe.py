@@ -12,6 +12,7 @@ import msgspec
 from msgspec.structs import replace
 
 from common.control.condition import epoch
+from common.control.isolation.observe import live_policies
 from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Reason, Refused
@@ -79,6 +80,7 @@ async def _observe_phase(
         claim_prefixes=frozenset(_claim_prefixes(copy_key, world)),
         reclaim_policies=await _reclaim_policies(copy_key, world, lookup),
         check_job=await _check_job(observed, lookup),
+        policies=tuple(await live_policies(lookup, observed.key.namespace) or ()),
         leftovers=tuple((kind, found.metadata) for kind in LEFTOVER_KINDS for found in world.owned(copy_key, kind)),
     )
     if copy is None or status.phase == api.CLEANING_UP:

@@ -21,6 +21,7 @@ from common.kube.resource import NETWORK_POLICY, POD, STATEFUL_SET
 from common.operations.gate import waiting_message
 from common.rehearsal.application import RehearsalApplication
 from common.rehearsal.observation import Original, RehearsalObservation
+from common.rehearsal.observe_access import with_access
 from common.rehearsal.selectors import HARMFUL_KINDS, SELECTING_KINDS, Selector, selector_of
 from common.resources.kind import CustomResource
 from common.workload import assigned_uids
@@ -64,7 +65,8 @@ async def observe_original(
         pod_labels=tuple(pod.metadata.labels for pod in world.owned(cluster_key, POD)),
         annotations=_inherited_annotations(cluster_key, cluster, world),
     )
-    return replace(observed, original=original)
+    runs = _runs(app, cluster_key, world)
+    return replace(observed, original=await with_access(app, observed.resource, original, runs, world, lookup))
 
 
 def with_original_state(

@@ -58,7 +58,7 @@ def _drop_sidecars(spec: JsonDict, own: Collection[str]) -> Iterator[str]:
                 spec[field].remove(container)
                 yield f"{field} lacks the sidecar {name}, which could write to other systems"
             else:
-                yield f"{field}[{name}] also runs in the copy, and is not kept from writing to other systems"
+                yield f"{field}[{name}] also runs in the copy"
 
 
 def _drop_host_ports(spec: JsonDict) -> Iterator[str]:
@@ -67,6 +67,12 @@ def _drop_host_ports(spec: JsonDict) -> Iterator[str]:
             for port in _items(container, "ports"):
                 if port.pop("hostPort", None):
                     yield f"{field}[{container.get('name')}] has no hostPort, so the copy takes no port of a node"
+
+
+def users_init_containers(spec: JsonDict, own: Collection[str]) -> list[str]:
+    """Return the names of those that the user adds, without sidecars. An entry without an image is only a patch."""
+    added = (c for c in _items(spec, "initContainers") if c.get("image") and c.get("restartPolicy") != "Always")
+    return [str(container.get("name")) for container in added if container.get("name") not in own]
 
 
 def replace_shared_volumes(spec: JsonDict) -> Iterator[str]:

@@ -30,6 +30,8 @@ class Record(Struct, rename="camel", frozen=True, kw_only=True, omit_defaults=Tr
     """The copy to create. It is fixed at the start, so it does not follow the original."""
     edit: JsonDict = {}
     """The edit, as a merge patch of the copy."""
+    policies: tuple[JsonDict, ...] = ()
+    """The NetworkPolicies that must exist for as long as the copy and the check do."""
     omitted_fields: tuple[str, ...] = ()
     """The edited fields that do not reach the copy."""
     original_generation: int = 0

@@ -5,7 +5,7 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.control.errors import failures
-from common.control.plan import Action, Apply, Condition, Plan, Reason, Refused, Step
+from common.control.plan import Action, Apply, Condition, Plan, Reason, Refused, Step, apply_all
 from common.control.reporting.one_shot import FINAL_PHASES
 from common.control.verdict import reports_problem
 from common.rehearsal import api
@@ -13,6 +13,7 @@ from common.rehearsal.application import RehearsalApplication
 from common.rehearsal.check import check_job
 from common.rehearsal.cleanup import remove_copy, with_volumes
 from common.rehearsal.faults import find_faults
+from common.rehearsal.network import further_openings, missing_policies, shared_with_copy
 from common.rehearsal.observation import CreateCopy, EditCopy, PrepareCopy, RehearsalObservation
 from common.rehearsal.progress import (
     RECORD_LOST,
@@ -85,6 +86,9 @@ def _interruption(observed: RehearsalObservation) -> Reason | None:
     meta = observed.copy.metadata
     if meta.deletion_timestamp is not None or record.copy_uid not in ("", meta.uid):
         return deleted
+    if missing := missing_policies(observed):
+        message = f"NetworkPolicy {missing[0]['metadata']['name']} of the copy was deleted. Create another rehearsal."
+        return Reason("RehearsalInterrupted", message)
     if meta.generation > (2 if copy_progress(meta).edited and "spec" in record.edit else 1):
         return Reason("RehearsalInterrupted", f"Something else has edited the copy {name}. Create another rehearsal.")
     return None
@@ -101,10 +105,16 @@ def _supervise(app: RehearsalApplication, observed: RehearsalObservation) -> Reh
     for fault in faults:
         if observed.now - since[fault.code] >= fault.seconds:
             return fail(observed, fault.code, fault.message)
+    if missing := missing_policies(observed):
+        return _do(observed, Apply(missing[0], recheck=True), "Isolating the copy")
     if observed.copy is None:
         return _do(observed, CreateCopy(observed.status.copy_name), "Creating the copy")
     copy = observed.copy
-    observed = recording(observed, copy_uid=copy.metadata.uid)
+    if observed.status.phase == api.RESTORING and not observed.record.copy_uid:
+        steps = apply_all(shared_with_copy(observed, copy), "Isolating the copy")
+        plan = stay(recording(observed, copy_uid=copy.metadata.uid), "Creating the copy", *steps)
+        return replace(plan, requeue_after=SOON_SECONDS)
+    observed = noting(observed, *further_openings(observed))
     if faults:
         observed = replace(observed, waiting=Reason(faults[0].code, faults[0].message))
     match observed.status.phase:

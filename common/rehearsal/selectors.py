@@ -9,8 +9,9 @@ from msgspec import Struct
 from common.kube.json_types import JsonMapping
 from common.kube.resource import DISRUPTION_BUDGET, NETWORK_POLICY, POD_MONITOR, SERVICE, SERVICE_MONITOR, Resource
 from common.resources.validate import format_path
+from common.workload.label_selector import selector_terms, selects
 from common.workload.mounts import walk
-from common.workload.pod_template import as_mapping, as_mappings
+from common.workload.pod_template import as_mapping
 
 HARMFUL_KINDS = (SERVICE, DISRUPTION_BUDGET)
 """These would send clients to the copy, or allow more evictions of the original."""
@@ -28,16 +29,12 @@ class Selector(Struct, frozen=True):
     @property
     def required_keys(self) -> set[str]:
         """The labels without which a pod is not selected."""
-        return {str(term.get("key")) for term in self._terms() if term.get("operator") in ("In", "Exists")}
+        terms = selector_terms(self.selector)
+        return {str(term.get("key")) for term in terms if term.get("operator") in ("In", "Exists")}
 
     def selects(self, labels: Mapping[str, str]) -> bool:
         """Whether it matches these labels."""
-        return all(_holds(term, labels) for term in self._terms())
-
-    def _terms(self) -> Iterator[JsonMapping]:
-        for key, value in as_mapping(self.selector.get("matchLabels")).items():
-            yield {"key": key, "operator": "In", "values": [value]}
-        yield from as_mappings(self.selector.get("matchExpressions"))
+        return selects(self.selector, labels)
 
 
 def selector_of(kind: Resource, name: str, spec: JsonMapping) -> Selector | None:
@@ -53,15 +50,3 @@ def placement_selectors(spec: JsonMapping) -> Iterator[Selector]:
     for path, value in walk(spec, ("spec",)):
         if path[-1] == "labelSelector" and not _REPELLING_FIELDS.isdisjoint(path):
             yield Selector(None, f"The original's {format_path(path)}", as_mapping(value))
-
-
-def _holds(term: JsonMapping, labels: Mapping[str, str]) -> bool:
-    value = labels.get(str(term.get("key")))
-    match term.get("operator"):
-        case "In":
-            return value in (term.get("values") or ())
-        case "NotIn":
-            return value not in (term.get("values") or ())
-        case "Exists":
-            return value is not None
-    return value is None

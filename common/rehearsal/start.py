@@ -16,6 +16,7 @@ from common.kube.resource import NETWORK_POLICY
 from common.rehearsal.application import RehearsalApplication
 from common.rehearsal.edits import null_fields, omitted_fields
 from common.rehearsal.isolation import CopySpec, Isolation
+from common.rehearsal.network import copy_network
 from common.rehearsal.observation import Original, RehearsalObservation
 from common.rehearsal.progress import noting
 from common.rehearsal.record import Record
@@ -32,6 +33,12 @@ from common.workload.rehearsal_copy import REHEARSAL_DEADLINE, REHEARSAL_UID, co
 class _Isolated(NamedTuple):
     copy: CopySpec
     isolation: Isolation
+
+    @property
+    def pods(self) -> list[Mapping[str, str]]:
+        """The labels of each type of pod, with all those of the user that any pod has."""
+        kept = {key: value for labels in self.isolation.kept_labels for key, value in labels.items()}
+        return [{**kept, **generated} for generated in self.copy.pod_labels]
 
     def selected_pods(self, selector: Selector) -> Iterator[Mapping[str, str]]:
         """Yield the generated labels of the selected pods. A pod has those of a template and the common ones, too."""
@@ -61,9 +68,11 @@ def pinned(app: RehearsalApplication, observed: RehearsalObservation, original: 
     if omitted and not edit:
         message = f"The edit changes only {format_names(omitted)}, which the copy cannot take over. Use `triad plan`."
         raise Refused("NothingToRehearse", message)
+    network = copy_network(app.operator, observed.resource, original, [*before.pods, *after.pods])
     record = Record(
         manifest=manifest,
         edit=edit,
+        policies=tuple(_with_common_metadata(policy, manifest) for policy in network.policies),
         omitted_fields=tuple(omitted),
         original_generation=original.resource.metadata.generation,
     )
@@ -80,7 +89,8 @@ def pinned(app: RehearsalApplication, observed: RehearsalObservation, original: 
         *before.isolation.unchecked,
         *after.isolation.unchecked,
         *(f"{field} is not null in the copy" for field in (*null_fields(original.spec), *null_fields(template))),
-        *_lost_policies(original, after),
+        *network.report,
+        *_check_differences(observed),
     )
 
 
@@ -100,6 +110,8 @@ def _isolate(
             edited=specs[-1],
             has_check=options.check is not None,
             selected_labels=frozenset(dropped),
+            trust=original.trust,
+            pull_secrets=original.pull_secrets,
         )
         return _Isolated(app.isolate(to_unstructured(spec), original.source, isolation), isolation)
 
@@ -130,10 +142,16 @@ def _refuse_if_harmful(selector: Selector) -> None:
         )
 
 
-def _lost_policies(original: Original, result: _Isolated) -> Iterator[str]:
-    for policy in (selector for selector in original.selectors if selector.kind == NETWORK_POLICY):
-        if any(map(policy.selects, original.pod_labels)) and not result.is_selected(policy):
-            yield f"{policy.subject} applies to the original, but not to the copy"
+def _check_differences(observed: RehearsalObservation) -> Iterator[str]:
+    check = observed.resource.spec.check
+    if check is not None and as_mapping(check.pod_template.get("spec")).get("hostNetwork"):
+        yield "The check has hostNetwork, so no NetworkPolicy applies to it"
+
+
+def _with_common_metadata(policy: JsonDict, copy: JsonDict) -> JsonDict:
+    """A policy is created before the copy whose labels it would inherit, and admission policies may require those."""
+    metadata = policy["metadata"]
+    return {**policy, "metadata": {**metadata, "labels": {**copy["metadata"]["labels"], **metadata["labels"]}}}
 
 
 def _manifest(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 
 from msgspec import Struct
 
@@ -36,7 +36,5 @@ class CheckAccess(Struct, frozen=True, kw_only=True):
     """As in a container. Credentials are references to Secrets."""
     volumes: Sequence[JsonMapping] = ()
     mounts: Sequence[JsonMapping] = ()
-    labels: Mapping[str, str] = {}
-    """Labels by which the copy's NetworkPolicy admits the pod."""
     pod_template: JsonMapping = {}
     """The user's pod template of the copy, whose placement the check inherits as other Jobs do."""

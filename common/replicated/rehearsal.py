@@ -40,6 +40,7 @@ def rehearsal_application(
         current_spec=lambda original, world: original.spec,
         version=partial(_version, app),
         source=partial(_source, app),
+        destinations=lambda original, source, world: filter(None, [source.destination]),
         isolate=partial(rehearsal_spec.isolate, app, rehearsals),
         restored=partial(_restored, app),
         fingerprint=partial(_fingerprint, app, rehearsals),

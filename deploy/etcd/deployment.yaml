@@ -120,10 +120,10 @@ rules:
   - apiGroups: [data.triad.dev]
     resources: [etcdclusters]
     verbs: [delete]
-  # Keep the labels that a NetworkPolicy needs on a copy's pods.
+  # Isolate the pods of rehearsals, drills and restored copies.
   - apiGroups: [networking.k8s.io]
     resources: [networkpolicies]
-    verbs: [list]
+    verbs: [get, list, create, patch, delete]
   # Keep the labels that a monitor selects off a copy.
   - apiGroups: [monitoring.coreos.com]
     resources: [podmonitors, servicemonitors]

@@ -145,10 +145,10 @@ rules:
   - apiGroups: [monitoring.coreos.com]
     resources: [prometheuses]
     verbs: [delete]
-  # Keep the labels that a NetworkPolicy needs on a copy's pods.
+  # Isolate the pods of rehearsals, drills and restored copies.
   - apiGroups: [networking.k8s.io]
     resources: [networkpolicies]
-    verbs: [list]
+    verbs: [get, list, create, patch, delete]
   # Only events say why a StatefulSet or Job cannot create a pod.
   - apiGroups: [events.k8s.io]
     resources: [events]

@@ -13,7 +13,6 @@ from common.rehearsal.application import RehearsalApplication
 from common.rehearsal.reconciler import rehearsal_reconciler
 from common.rehearsal.values import CheckAccess
 from common.sdk import CustomResource, JsonDict, JsonMapping, Reason, Refused, World
-from common.workload.names import INSTANCE, MANAGED_BY
 from es_operator.act.rehearsal import carry_over
 from es_operator.api import enterprises_v1, v1, v1_rehearsal
 from es_operator.api.plain_spec import plain_spec
@@ -23,6 +22,7 @@ from es_operator.client.credentials import PASSWORD_KEY
 from es_operator.client.rehearsal import read_data, shard_failure
 from es_operator.controllers.access import cached_blocker
 from es_operator.objects.backup import job_pod_template
+from es_operator.objects.downloads import downloads
 from es_operator.objects.names import OPERATOR
 from es_operator.objects.tls import service_name
 from es_operator.observation.auth import ELASTIC_USER
@@ -30,7 +30,7 @@ from es_operator.observation.cluster import Observation
 from es_operator.observe.cache import observe_cached
 from es_operator.observe.cluster import current_credentials, current_tls_config, ready_addresses
 from es_operator.observe.config import CLUSTER_NOT_READY, CLUSTER_UNREACHABLE
-from es_operator.observe.rehearsal import observe_original, restored_backup, running_spec
+from es_operator.observe.rehearsal import destinations, observe_original, restored_backup, running_spec
 from es_operator.observe.workloads import parse_exit_error
 from es_operator.rules.rehearsal.comparison import compare, summarize
 from es_operator.rules.rehearsal.spec import isolate
@@ -118,7 +118,6 @@ def check_access(copy: CustomResource, world: World) -> CheckAccess:
         env=env,
         volumes=[{"name": "elasticsearch-ca", "secret": ca}] if tls.https else [],
         mounts=[{"name": "elasticsearch-ca", "mountPath": CA_DIRECTORY, "readOnly": True}] if tls.https else [],
-        labels={INSTANCE: observed.key.name, MANAGED_BY: OPERATOR},
         pod_template=job_pod_template(observed.hub),
     )
 
@@ -131,6 +130,8 @@ APPLICATION = RehearsalApplication(
     plain_spec=plain_spec,
     version=lambda spec: spec["version"],
     source=observe_original,
+    destinations=destinations,
+    downloads=downloads,
     isolate=isolate,
     restored=restored_backup,
     prepare=prepare,

@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from common.control.reconcile.bookkeeping import resource_key
 from common.kube.lookup import LookupForbidden
 from common.rehearsal.values import NO_BACKUP, RestoredBackup
-from common.sdk import CONFIG_MAP, CustomResource, JsonDict, Key, Reason, World
+from common.sdk import CONFIG_MAP, CustomResource, Destination, JsonDict, Key, Reason, World
 from common.snapshot.one_time.restore import initial_restore_name
 from common.snapshot.workloads.arguments import default_destination
 from common.workload.pod_template import as_mappings, find_container
@@ -60,6 +60,14 @@ async def observe_original(cluster: CustomResource, world: World) -> Original | 
         variables=await _variables(observed, world),
         unbounded_memory=not all(map(is_memory_bounded, observed.hub.node_sets)),
     )
+
+
+def destinations(cluster: CustomResource, original: Original, world: World) -> list[Destination]:
+    """Return the destination that the copy restores from."""
+    snapshot = world.custom[v1_snapshot.KIND.key].get(cluster.metadata.namespace, original.snapshot_name)
+    requested = None if snapshot is None else snapshot.spec.destination
+    destination = requested or default_destination(cluster.hub.snapshots)
+    return [] if destination is None else [destination]
 
 
 def _has_default_snapshots(observed: Observation) -> bool:

@@ -63,6 +63,7 @@ REHEARSAL_APPLICATION = RehearsalApplication(
     current_spec=current_spec,
     version=lambda spec: str(spec["version"]).removeprefix("v"),
     source=find_source,
+    destinations=lambda original, source, world: filter(None, [source.restore.destination]),
     isolate=isolate,
     restored=restored_backup,
     fingerprint=fingerprint,

@@ -41,7 +41,7 @@ def needed_steps(steps: Iterable[Step], applier: Applier) -> tuple[Step, ...]:
 def _is_needed(action: Action, applier: Applier) -> bool:
     if isinstance(action, Delete) and action.kind in _DELETED_WHEN_UNUSED:
         return applier.may_delete(_DELETED_WHEN_UNUSED[action.kind], action.namespace, action.name)
-    return not isinstance(action, Apply) or applier.needed(action.object)
+    return not isinstance(action, Apply) or action.recheck or applier.needed(action.object)
 
 
 def step_batches(steps: Sequence[Step]) -> Iterator[tuple[Step, ...]]:
@@ -152,7 +152,9 @@ class Executor:
 
     async def _execute_step(self, key: Key, step: Step) -> bool:
         match step.action:
-            case Apply(object=manifest, replicas_seen=replicas):
+            case Apply(object=manifest, replicas_seen=replicas, recheck=recheck):
+                if recheck:
+                    await self._applier.refresh(manifest)
                 if replicas is not None:
                     await self._confirm_replicas(manifest, replicas)
                 return await self._applier.apply(manifest)

@@ -11,6 +11,7 @@ import msgspec
 from common.control.annotations.report import refuse_missed_restore, with_annotation_findings
 from common.control.checks import implausible
 from common.control.checks.missing_mounts import refuse_new_missing_mounts
+from common.control.isolation.planning import with_network_policies
 from common.control.key import Key
 from common.control.metadata.manifests import Labeler
 from common.control.objects import inventory
@@ -29,6 +30,7 @@ from common.control.plan import (
     with_rejection,
 )
 from common.control.reporting import one_shot
+from common.control.reporting.copy_status import with_copy_condition
 from common.control.reporting.operation_status import with_operation_status
 from common.control.retention.observe import observe_retained, with_protection
 from common.control.spec import accepted_spec, legacy
@@ -58,6 +60,7 @@ async def compute_plan(
     plan = await _plan_with_fallback(operator, key, resource.submitted or resource, world, acquire_slot)
     plan = _with_expiry(plan, resource, world.now)
     plan = with_annotation_findings(plan, resource)
+    plan = with_copy_condition(plan, resource)
     plan = with_operation_status(world.hold.with_operations(key, plan), resource.kind)
     retained = observe_retained(operator, key, resource, world)
     return plan if retained is None else with_protection(plan, retained, world)
@@ -130,6 +133,7 @@ async def _observe_and_analyze(
         plan = _with_registry(with_plain_status(operator.analyze(observed)), world.registry)
         await refuse_new_missing_mounts(key, resource, plan, world)
         plan = _with_manifests(plan, Labeler(resource, world).manifest)
+        plan = await with_network_policies(operator.name, key, resource, plan, world)
         plan = implausible.with_mistakes(plan, resource)
         plan = _with_claim_templates(plan, world)
         if operator.check_edit and resource.kind.is_cluster and accepted_spec.spec_before_edit(resource) is not None:

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from common.control.key import Key
 from common.control.plan import Plan
 from common.kube.json_types import JsonDict
-from common.kube.resource import CONTROLLER_REVISION, CRON_JOB, POD, SERVICE
+from common.kube.resource import CONTROLLER_REVISION, CRON_JOB, NETWORK_POLICY, POD, SERVICE
 from common.rehearsal.api import FAILED, SUCCEEDED
 from common.testing.conformance.actions import members_of
 from common.testing.conformance.adapter import ConformanceAdapter
@@ -21,6 +21,7 @@ from common.testing.kubernetes.manager import FakeManager
 from common.testing.kubernetes.pods import FakePod
 from common.testing.kubernetes.workloads import POD_NAME
 from common.workload.names import INSTANCE
+from common.workload.network.policies import EGRESS, INGRESS, parse_policy
 from common.workload.rehearsal_copy import copy_name
 
 _RECONCILED = ContextVar("reconciled", default="")
@@ -134,12 +135,27 @@ class RehearsalOracle:
         rehearsal.objects[uid] = _described(change.new)
         if change.resource == CRON_JOB:
             self._fail(Check.ORIGINAL_HARMED, _described(change.new), "is a schedule of the copy")
+        if change.resource == NETWORK_POLICY:
+            self._check_policy(rehearsal, change.new)
         if change.resource == POD and change.old is None:
             self._check_pod(rehearsal, FakePod(change.new, "", {}))
+
+    def _check_policy(self, rehearsal: _Rehearsal, found: JsonDict) -> None:
+        policy = parse_policy(name_of(found), found["spec"])
+        for pod in self._adapter.api.all(POD):
+            if pod["metadata"]["uid"] not in rehearsal.objects and policy.selects_any([pod["metadata"]["labels"]]):
+                self._fail(Check.ORIGINAL_HARMED, _described(found), f"selects {name_of(pod)}")
 
     def _check_pod(self, rehearsal: _Rehearsal, pod: FakePod) -> None:
         if self._adapter.writes_to_bucket(pod):
             self._fail(Check.ORIGINAL_HARMED, pod.name, "writes to the bucket")
+        own = (
+            found for found in self._adapter.api.all(NETWORK_POLICY) if found["metadata"]["uid"] in rehearsal.objects
+        )
+        policies = [parse_policy(name_of(found), found["spec"]) for found in own]
+        closed = {direction for policy in policies if policy.selects_any([pod.labels]) for direction in policy.rules}
+        if is_open := {INGRESS, EGRESS} - closed:
+            self._fail(Check.COPY_EXPOSED, pod.name, f"has unrestricted {' and '.join(sorted(is_open))}")
         for service in self._adapter.api.all(SERVICE):
             selector = service["spec"].get("selector")
             is_own = service["metadata"]["uid"] in rehearsal.objects

@@ -13,6 +13,7 @@ INVARIANTS = {
     6: "Nothing more destructive happens than `triad plan` predicted",
     7: "The reported operations are those that happen",
     8: "A rehearsal harms nothing, leaves nothing, and passes only if it has happened",
+    9: "A copy gets no traffic, identity or storage of its original, and sends nothing to the original's neighbors",
 }
 
 
@@ -39,9 +40,11 @@ class Check(Enum):
     UNKNOWN_OPERATION = 7, "an operation is reported that the suite does not cover"
     STILL_REPORTED = 7, "an operation is reported at rest"
     ORIGINAL_HARMED = 8, "a rehearsal reaches beyond its copy"
+    COPY_EXPOSED = 8, "a pod of a rehearsal is not isolated by a NetworkPolicy"
     COPY_LEFT = 8, "the copy outlives its rehearsal"
     FALSE_PASS = 8, "a rehearsal passes"
     NOT_REHEARSED = 8, "an upgrade starts before its rehearsal has passed"
+    COPY_NOT_ISOLATED = 9, "a restored copy is not isolated"
 
 
 class Violation(AssertionError):

@@ -30,7 +30,8 @@ rules:
   - {apiGroups: [""], resources: [persistentvolumes], verbs: [get]}
   # What could select the pods of a rehearsal's copy.
   - {apiGroups: [monitoring.coreos.com], resources: [podmonitors, servicemonitors], verbs: [list]}
-  - {apiGroups: [networking.k8s.io], resources: [networkpolicies], verbs: [list]}
+  # Isolate the pods of rehearsals and restored copies.
+  - {apiGroups: [networking.k8s.io], resources: [networkpolicies], verbs: [get, list, create, patch, delete]}
   - {apiGroups: [""], resources: [pods], verbs: [get, list, watch, patch, delete]}
   # In-place resize, which also patches pods. Without these, new resources take a rolling restart.
   - {apiGroups: [""], resources: [pods/resize], verbs: [patch]}

@@ -93,7 +93,8 @@ def _isolate_access(spec: JsonDict, original: Original, isolation: Isolation) ->
     spec["tls"] |= {"mode": "Own" if original.tls.secured else "Off", "plainHTTP": original.tls.plain_http}
     for name in ("elasticPasswordSecret", "allowedNamespaces", "clientAddress"):
         spec.get("auth", {}).pop(name, None)
-    spec.get("networkPolicy", {}).pop("transport", None)
+    isolation.drop(spec, ["networkPolicy"], "the copy admits no client but the check")
+    isolation.service_account(spec)
 
 
 def _note_differences(original: Original, isolation: Isolation) -> None:

@@ -72,8 +72,10 @@ def isolate(spec: JsonDict, source: Source, isolation: Isolation) -> CopySpec:
     isolation.drop(spec, ["updateStrategy"], "the copy replaces all its pods")
     spec.pop("paused", None)
     spec["serviceName"] = COPY.stateful_set(name)
-    spec["podMetadata"] = isolation.metadata(spec.get("podMetadata"), "spec.podMetadata")
+    spec["podMetadata"] = isolation.pod_metadata(spec.get("podMetadata"), "spec.podMetadata")
     spec = isolation.pod_spec(spec, "spec", _CONTAINER_FIELDS)
+    if not isolation.trust.containers:
+        spec["automountServiceAccountToken"] = False  # the copy discovers no targets
     if is_config_unmanaged(typed) and not source.always_generate_config:
         _mount_unmanaged_config(spec, isolation)
     common = isolation.metadata(source.common_metadata, user_keys.COMMON_METADATA)

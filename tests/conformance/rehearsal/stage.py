@@ -45,7 +45,8 @@ class Stage(Etcd):
         async def request(method, *args, **options):
             if self.manager is manager:
                 response = await send(method, *args, **options)
-                if method == "GET" or not self.kills_operator(self.changes[-1]):
+                is_write = method != "GET" and "dryRun" not in str((args, options))
+                if not is_write or not self.kills_operator(self.changes[-1]):
                     return response
                 self.stop_operator()
                 self.kills += 1

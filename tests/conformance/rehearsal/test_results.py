@@ -125,13 +125,6 @@ def test_the_copy_loses_only_the_label_that_no_policy_needs(stage):
     assert {tuple(sorted(pod["metadata"]["labels"].keys() & labels)) for pod in pods} == {("access", "team")}
 
 
-def test_a_network_policy_that_misses_the_copy_is_reported(stage):
-    stage.create(NETWORK_POLICY, "deny", {"podSelector": {"matchLabels": {"app.kubernetes.io/instance": NAME}}})
-    stage.rehearse()
-    stage.wait(lambda: "unchecked" in stage.status)
-    assert "NetworkPolicy deny applies to the original, but not to the copy" in stage.status["unchecked"]
-
-
 @pytest.mark.parametrize(("kind", "selector"), [(SERVICE, {"app.kubernetes.io/name": "etcd"}), (DISRUPTION_BUDGET, {})])
 def test_no_copy_is_created_that_a_service_or_budget_would_select(stage, kind, selector):
     stage.create(kind, "all", {"selector": selector})

@@ -1,6 +1,6 @@
-"""The objects that differ for the copy of a rehearsal. Pure.
+"""The objects that differ for a copy. Pure.
 
-The server loads only the offline configuration. The full one is generated as usual, but only promtool reads it.
+The server loads only the offline configuration. A rehearsal generates the full one as usual, for promtool to check.
 """
 
 from __future__ import annotations
@@ -10,6 +10,8 @@ from collections.abc import Iterator, Sequence
 from common.sdk import JsonDict, JsonMapping, Manifest, Version
 from common.snapshot.one_time.restore import initial_restore_manifest, without_nulls
 from common.workload.manifests import object_metadata, to_unstructured
+from common.workload.names import APPLICATION
+from common.workload.network.policies import ISOLATED
 from common.workload.pod_template import find_container, merge_pod_template
 from prom_operator.api import v1, v1_restore
 from prom_operator.config.prometheus.split import job_file
@@ -47,7 +49,8 @@ def offline_pod(pod: JsonMapping, observed: Observation, job_files: int) -> Json
         "volumeMounts": [{"name": _VOLUME, "mountPath": _DIRECTORY, "readOnly": True}],
     }
     volume = {"name": _VOLUME, "secret": {"secretName": _secret_name(observed)}}
-    checks = [_config_check(server, observed, job_files)] if observed.valid_version >= SYNTAX_CHECK_SINCE else []
+    is_checked = observed.is_disposable and observed.valid_version >= SYNTAX_CHECK_SINCE
+    checks = [_config_check(server, observed, job_files)] if is_checked else []
     return merge_pod_template(pod, {"spec": {"containers": [patch], "initContainers": checks, "volumes": [volume]}})
 
 
@@ -72,22 +75,33 @@ def _config_check(server: JsonMapping, observed: Observation, job_files: int) ->
 
 
 def copy_service(observed: Observation) -> Manifest:
-    """Build the Service that gives the pods their DNS names. It has no port that a ServiceMonitor could select."""
+    """Build the Service that gives the pods their DNS names.
+
+    That of a rehearsal has no port that a ServiceMonitor could select. That of a restore keeps working for a
+    replacement, whose pods have another application label.
+    """
+    selector = observed.names.selector(observed.name)
+    spec: JsonDict = {"clusterIP": "None", "selector": selector}
+    if not observed.is_disposable:
+        del selector[APPLICATION]
+        port = observed.spec.port_name or "web"
+        spec["ports"] = [{"name": port, "port": 9090, "targetPort": port}]
     return {
         "apiVersion": "v1",
         "kind": "Service",
         "metadata": object_metadata(name=observed.governing_service, **owned_metadata(observed)),
-        "spec": {"clusterIP": "None", "selector": observed.names.selector(observed.name)},
+        "spec": spec,
     }
 
 
 def copy_restore(observed: Observation, source: CopySource) -> str:
     """Return the PrometheusRestore that fills the volumes, as JSON."""
+    job_pod = merge_pod_template(source.jobs.pod_template, {"metadata": {"labels": {ISOLATED: observed.name}}})
     spec = {
         "prometheusName": observed.name,
         "source": {"snapshotName": source.snapshot_name},
         "recovery": {"volumeBytes": source.volume_bytes},
         "template": {},
-        "jobs": to_unstructured(source.jobs),
+        "jobs": to_unstructured(source.jobs) | {"podTemplate": job_pod},
     }
     return initial_restore_manifest(v1_restore.KIND.resource, v1.PROMETHEUS, observed.meta, without_nulls(spec))

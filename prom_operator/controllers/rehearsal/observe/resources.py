@@ -8,7 +8,7 @@ from common.control.metadata.sources import own_entries
 from common.control.reconcile.bookkeeping import resource_key
 from common.control.spec import accepted_spec
 from common.rehearsal.values import NO_BACKUP, RestoredBackup
-from common.sdk import CustomResource, JsonDict, Reason, World, format_names
+from common.sdk import CustomResource, Destination, JsonDict, Reason, World, format_names
 from common.snapshot.one_time.restore import initial_restore_name
 from common.workload.manifests import to_unstructured
 from prom_operator.api import v1_restore, v1_snapshot
@@ -48,6 +48,12 @@ async def find_source(original: CustomResource, world: World) -> Source | Reason
         common_metadata=to_unstructured(own_entries(original) or {}),
         always_generate_config=settings.always_generate_config,
     )
+
+
+def destinations(original: CustomResource, source: Source, world: World) -> list[Destination]:
+    """Return the destination of the PrometheusSnapshot that the copy restores."""
+    snapshot = world.custom[v1_snapshot.KIND.key].get(original.metadata.namespace, source.snapshot_name)
+    return [] if snapshot is None else [snapshot.spec.destination]
 
 
 def restore_status(copy: CustomResource, world: World) -> PrometheusRestoreStatus:

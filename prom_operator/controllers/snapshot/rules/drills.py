@@ -6,8 +6,9 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.sdk import Apply, Delete, Plan, Step
+from common.sdk import Delete, Plan, Step
 from common.snapshot.api import ScheduleWithDrill
+from common.snapshot.schedules.drill_isolation import drill_step
 from common.snapshot.schedules.observation import ObservedDrills
 from common.snapshot.schedules.rules import drill_condition, drill_status
 from common.snapshot.schedules.schedule_metrics import drill_metrics
@@ -27,7 +28,8 @@ def drill_steps(observed: SnapshotObservation) -> Iterator[Step]:
         shard = source.replica.shard
         if shard in observed.containers and not schedule_error(spec.drill or "", spec.time_zone):
             suspend = observed.hibernated or _awaits_first_snapshot(observed, shard)
-            yield Step(Apply(drill_cron_job(observed, source, suspend=suspend)), "Applying the restore drill")
+            manifest = drill_cron_job(observed, source, suspend=suspend)
+            yield drill_step(manifest, "Applying the restore drill", spec.destination, observed.snapshots.secret_keys)
     for shard, drills in observed.drills.items():
         for cron_job in drills.cron_jobs if shard >= len(drilled) else ():
             delete = Delete("batch/v1", "CronJob", observed.key.namespace, cron_job.name, cron_job.uid)

@@ -3,6 +3,7 @@ from copy import deepcopy
 import pytest
 
 from common.rehearsal.isolation import Isolation
+from common.workload.pod_credentials import Trust
 
 
 def mounting(source, **mount):
@@ -24,6 +25,8 @@ def isolation():
     [
         ({"hostNetwork": True}, {}),
         ({"priorityClassName": "high"}, {}),
+        ({"serviceAccountName": "db"}, {}),
+        ({"automountServiceAccountToken": True}, {"automountServiceAccountToken": False}),
         ({"affinity": {"podAntiAffinity": {"a": 1}, "nodeAffinity": {}}}, {"affinity": {"nodeAffinity": {}}}),
         ({"containers": [{"name": "ship", "image": "a"}]}, {"containers": []}),
         ({"initContainers": [{"name": "ship", "image": "a", "restartPolicy": "Always"}]}, {"initContainers": []}),
@@ -45,7 +48,7 @@ def test_each_change_of_a_pod_is_reported(isolation, spec, harmless):
     "spec",
     [
         {"containers": [{"name": "db", "image": "own"}]},
-        {"serviceAccountName": "db", "nodeSelector": {"disk": "ssd"}},
+        {"nodeSelector": {"disk": "ssd"}},
         mounting({"nfs": {"path": "/synonyms"}}, readOnly=True),
         mounting({"secret": {"secretName": "a"}}),
         {"containers": 3, "volumes": ["malformed"], "affinity": []},
@@ -62,12 +65,14 @@ def test_an_init_container_stays_and_is_reported(isolation):
     assert "initContainers[plugins] also runs" in isolation.unchecked[0]
 
 
-def test_metadata_keeps_the_cloud_identity(isolation):
+@pytest.mark.parametrize("is_needed", [True, False])
+def test_metadata_keeps_the_cloud_identity_only_for_the_backup(isolation, is_needed):
+    isolation.trust = Trust(backup_needs_identity=is_needed)
     identity = {"azure.workload.identity/use": "true"}
     labels = {**identity, "role": "main", "kustomize.toolkit.fluxcd.io/name": "db"}
     annotations = {"prometheus.io/scrape": "true", "external-dns.alpha.kubernetes.io/hostname": "db.example.com"}
     kept = isolation.metadata({"labels": labels, "annotations": annotations}, "spec.commonMetadata")
-    assert kept == {"labels": identity, "annotations": {}}
+    assert kept == {"labels": identity if is_needed else {}, "annotations": {}}
 
 
 def test_the_service_is_internal(isolation):

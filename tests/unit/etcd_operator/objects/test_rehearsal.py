@@ -82,7 +82,7 @@ def test_what_leads_to_the_original_is_removed_and_reported(spec):
 
 def test_other_settings_are_rehearsed():
     spec = container(command=["/opt/etcd", "--enable-v2"], env=[{"name": "ETCD_MAX_TXN_OPS", "value": "9"}])
-    assert copy_of(spec)[0].pod_template == spec["podTemplate"]
+    assert copy_of(spec)[0].pod_template["spec"] == spec["podTemplate"]["spec"]
 
 
 def test_env_from_brings_no_signing_key_and_no_compaction():

@@ -88,7 +88,7 @@ namespaced:
     verbs: [delete]
   - apiGroups: [networking.k8s.io]
     resources: [networkpolicies]
-    verbs: [list]
+    verbs: [get, list, create, patch, delete]
   - apiGroups: [monitoring.coreos.com]
     resources: [podmonitors, servicemonitors]
     verbs: [list]

@@ -18,11 +18,11 @@ from tests.support.es.rehearsal import COPY, copy_of
 FIELDS = {
     v1.ElasticsearchClusterSpec: {
         "kept": "distribution version image imagePullPolicy imagePullSecrets secureSettings plugins maxUnavailable "
-        "allowMmap serviceAccountName restartedAt failureDetection",
-        "isolated": "nodeSets config service commonMetadata tls auth networkPolicy restoreFrom jobs "
+        "allowMmap restartedAt failureDetection",
+        "isolated": "nodeSets config service commonMetadata tls auth serviceAccountName restoreFrom jobs "
         "podDisruptionBudget",
         "dropped": "snapshots paused kibana exporter clusterName extraServices takeover maintenanceWindows hibernated "
-        "rebalancing rehearsal",
+        "rebalancing rehearsal networkPolicy",
     },
     v1.NodeSet: {
         "kept": "zonePlacement nodeAttributes heap javaOptions resources",
@@ -36,7 +36,6 @@ FIELDS = {
         "dropped": "httpSecret issuerSecret transportSecret",
     },
     security.Auth: {"kept": "users roles", "dropped": "elasticPasswordSecret allowedNamespaces clientAddress"},
-    security.NetworkPolicy: {"kept": "http", "dropped": "transport"},
 }
 
 
@@ -68,7 +67,6 @@ def test_copy_of_a_taken_over_cluster_has_its_own_names_and_credentials():
         takeover.StatefulSetOptions: nodes["statefulSet"],
         security.TLS: copy["tls"],
         security.Auth: copy["auth"],
-        security.NetworkPolicy: copy["networkPolicy"],
     }
     for struct, part in parts.items():
         assert part.keys().isdisjoint(FIELDS[struct]["dropped"].split())

@@ -1,0 +1,1 @@
+"""The NetworkPolicies of copies and drills. Pure."""

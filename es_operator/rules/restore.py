@@ -7,7 +7,7 @@ from collections.abc import Iterator
 import msgspec
 from msgspec.structs import replace
 
-from common.sdk import Apply, Delete, Plan, Refused, Step, timestamp
+from common.sdk import Delete, Plan, Refused, Step, timestamp
 from common.snapshot.lineage.model import encode_ancestry
 from common.snapshot.one_time.restore import initial_restore_manifest, initial_restore_name, without_nulls
 from common.snapshot.recovery.search import Application, Origin
@@ -19,6 +19,7 @@ from es_operator.api.snapshots import ALL_FEATURE_STATES, NO_FEATURE_STATES, Res
 from es_operator.api.v1_restore import KIND
 from es_operator.api.versions import parse_version
 from es_operator.objects.backup import cron_job_prefix
+from es_operator.objects.drill_isolation import isolated_drill
 from es_operator.objects.restore import drill_cron_job
 from es_operator.observation.calls import AskForRestore
 from es_operator.observation.cluster import Observation
@@ -165,5 +166,5 @@ def drill_steps(observed: Observation, release: Release) -> Iterator[Step]:
         if schedule in schedules_with_drills(schedules):
             awaits_first_snapshot = not (schedule.suspend or observed.snapshots.catalogue)
             manifest = drill_cron_job(observed, schedule, client, release, suspend=awaits_first_snapshot)
-            yield Step(Apply(manifest), f"Scheduling restore drills for {schedule.name}")
+            yield isolated_drill(observed, schedule, release, manifest)
     yield from delete_obsolete_drills(observed.drills, key.namespace, cron_job_prefix(key), schedules)

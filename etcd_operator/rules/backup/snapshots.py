@@ -10,6 +10,7 @@ from common.snapshot.formats.result import MAX_LISTED_SNAPSHOTS
 from common.snapshot.lineage.messages import SUPERSEDED
 from common.snapshot.recovery.search import Application, Origin
 from common.snapshot.recovery.search_rules import with_search
+from common.snapshot.schedules.drill_isolation import drill_step
 from common.snapshot.schedules.observation import SNAPSHOTS_CONDITION
 from common.snapshot.schedules.rules import delete_obsolete_cron_jobs, delete_obsolete_drills, schedules_with_drills
 from common.snapshot.workloads.arguments import default_destination, key_prefix
@@ -82,9 +83,11 @@ def drill_steps(observed: Observation, gate: Gate) -> tuple[Step, ...]:
     blocked = not gate.admits(_SCHEDULED)
     return (
         *(
-            Step(
-                Apply(drill_cron_job(observed, s, suspend=blocked or _awaits_first_snapshot(observed, s))),
+            drill_step(
+                drill_cron_job(observed, s, suspend=blocked or _awaits_first_snapshot(observed, s)),
                 f"Applying the drill of schedule {s.name}",
+                s.destination,
+                observed.snapshots.secret_keys,
             )
             for s in schedules_with_drills(observed.spec.snapshots)
         ),

@@ -67,6 +67,7 @@ INDEPENDENT_RULES = (
     auth.sync_mounted_secrets,
     cluster_settings.clear_read_only_blocks,
     cluster_settings.retry_failed_allocations,
+    cluster_settings.resume_lifecycle,
     storage.record_cluster_on_pvcs,
     storage.delete_drained_pvcs,
     auth.load_users,

@@ -54,8 +54,9 @@ def initial_restore_steps(observed: Observation) -> tuple[Step, ...]:
         annotations[SOURCES_ANNOTATION] = msgspec.json.encode(_recovery_sources(observed)).decode()
     source = without_nulls(to_unstructured(_resolve_source(observed, requested)))
     del source["optional"]
-    fields = ("indices", "includeGlobalState", "featureStates")
-    contents = without_empty({field: source.pop(field, None) for field in fields})
+    contents = without_empty({field: source.pop(field) for field in ("indices", "featureStates")})
+    if "includeGlobalState" in source:
+        contents["includeGlobalState"] = source.pop("includeGlobalState")
     if _restores_everything(observed, requested):
         # A new node creates system indices, from 8.18 also the security index. None of them holds anything to save.
         contents |= {"featureStates": [ALL_FEATURE_STATES], "skipSafetySnapshot": True}
@@ -136,9 +137,6 @@ def _require_support(observed: Observation, requested: RestoreFrom) -> None:
     if {name.lower() for name in requested.feature_states} - {NO_FEATURE_STATES} and not version.has_feature_states:
         message = "spec.restoreFrom.featureStates needs Elasticsearch 7.12 or later; use spec.restoreFrom.indices"
         raise Refused("InvalidSpec", message, field="spec.restoreFrom.featureStates")
-    if requested.include_global_state and version.is_opensearch and observed.tls.config.secured:
-        message = "OpenSearch's security plugin does not allow spec.restoreFrom.includeGlobalState; remove the field"
-        raise Refused("InvalidSpec", message, field="spec.restoreFrom.includeGlobalState")
 
 
 def _resolve_source(observed: Observation, requested: RestoreFrom) -> RestoreFrom:

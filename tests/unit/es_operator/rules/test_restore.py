@@ -76,11 +76,11 @@ def test_feature_states_are_rejected_where_the_version_has_none() -> None:
         analyze(new(spec({"destination": BUCKET, "featureStates": ["kibana"]}, version="7.10.2")))
 
 
-def test_global_state_is_rejected_under_the_security_plugin_of_opensearch() -> None:
-    asked = spec({"destination": BUCKET, "includeGlobalState": True}, version="2.19.6", distribution="opensearch")
-    assert initial_restore_steps(new(asked))
-    with pytest.raises(Refused, match=r"restoreFrom\.includeGlobalState"):
-        initial_restore_steps(new(asked, tls=TlsObservation(config=TlsConfig(secured=True))))
+@pytest.mark.parametrize("choice", [{}, {"includeGlobalState": True}, {"includeGlobalState": False}])
+def test_choice_of_the_global_state_reaches_the_restore_under_the_security_plugin_of_opensearch(choice) -> None:
+    asked = spec({"destination": BUCKET, **choice}, version="2.19.6", distribution="opensearch")
+    (step,) = initial_restore_steps(new(asked, tls=TlsObservation(config=TlsConfig(secured=True))))
+    assert json.loads(step.action.manifest)["spec"].get("includeGlobalState") == choice.get("includeGlobalState")
 
 
 @pytest.mark.parametrize(

@@ -25,6 +25,7 @@ from es_operator.observation.restore import INTERNAL_PREFIXES, Inventory, Snapsh
 from es_operator.rules.restore_selection import select
 
 FIRST_WITH_HIDDEN_INDICES = Version(7, 7, 0)
+_NO_INDEX = "no index"
 
 
 class ElasticsearchBackups(Backup):
@@ -115,6 +116,12 @@ class ElasticsearchBackups(Backup):
             ("Safety snapshot", safety),
         ]
 
+    def overwrites(self, api: Api, request: RestoreRequest) -> bool:
+        """A restore under new names, or of indices that the cluster lacks, only adds data."""
+        options = request.options
+        features = {name.lower() for name in options.get("featureStates", ())} - {NO_FEATURE_STATES}
+        return bool(options.get("includeGlobalState") or features) or _replaced_indices(api, request) != _NO_INDEX
+
 
 BACKUP = ElasticsearchBackups()
 
@@ -126,7 +133,7 @@ def _replaced_indices(api: Api, request: RestoreRequest) -> str:
         return "closed indices that have the name of a restored one; an open one fails the restore"
     closed = sorted(name for name, state in states.items() if state == "close")
     if "rename" in request.options:  # the new names follow from a Java regular expression
-        return f"any of these closed indices that has a new name: {format_names(closed)}" if closed else "no index"
+        return f"any of these closed indices that has a new name: {format_names(closed)}" if closed else _NO_INDEX
     indices = request.snapshots[0].indices
     contents = SnapshotContents(indices=indices, data_streams=frozenset(filter(None, map(data_stream_of, indices))))
     # The version matters only for feature states, which the repository's index does not list.
@@ -137,7 +144,7 @@ def _replaced_indices(api: Api, request: RestoreRequest) -> str:
             "Close or delete them, or use --rename, --indices or --into."
         )
     closed = [name for name in restored if states.get(name) == "close"]
-    return f"the closed indices {format_names(closed, 20)}" if closed else "no index"
+    return f"the closed indices {format_names(closed, 20)}" if closed else _NO_INDEX
 
 
 def _index_states(api: Api, request: RestoreRequest) -> dict[str, str] | None:

@@ -42,7 +42,7 @@ from es_operator.api.versions import Version
 from es_operator.client.restore_target import read_inventory
 from es_operator.client.snapshots import PLUGIN_MISSING, SnapshotClient, SnapshotInfo
 from es_operator.jobs.coverage import label_of, proven_scope, requested_indices, scope_of, with_scope
-from es_operator.jobs.fingerprint import read_fingerprints, with_sample
+from es_operator.jobs.fingerprint import Fingerprint, read_fingerprints, with_sample
 from es_operator.jobs.ownership import (
     HeldByNamesake,
     claim_path,
@@ -63,7 +63,7 @@ from es_operator.jobs.retention import last_copies, locked_snapshots, lost_indic
 from es_operator.jobs.schedule_record import ScheduleRecord, write_record
 from es_operator.jobs.storage_errors import SNAPSHOT_FAILED, SNAPSHOT_PARTIAL, with_remedy
 from es_operator.observation.backup import SnapshotEntry, SnapshotResult
-from es_operator.observation.restore import is_user_index
+from es_operator.observation.restore import Inventory, is_user_index
 from es_operator.rules.restore_selection import part_of
 
 log = logging.getLogger(__name__)
@@ -259,11 +259,21 @@ async def _start_snapshot(
         live = await read_inventory(snapshots, features=False)
         metadata = {"owner": owner.uid, "cluster": owner.cluster_id, "schedule": request.schedule, "run": request.run}
         metadata = with_scope(metadata, request.indices, live, lost_indices(earlier, owner, live))
-        requested = set(filter(is_user_index, requested_indices(request.indices, live)))
-        fingerprints = {index: one for index, one in (await read_fingerprints(snapshots)).items() if index in requested}
-        body["metadata"] = with_sample(metadata, fingerprints, live, name)
+        body["metadata"] = with_sample(metadata, await _fingerprints(snapshots, request, live), live, name)
     await retry_while_busy(lambda: snapshots.start(request.repository, name, body))
     return name
+
+
+async def _fingerprints(snapshots: SnapshotClient, request: SnapshotRequest, live: Inventory) -> dict[str, Fingerprint]:
+    """A cluster that is too busy for its statistics needs its snapshot all the more."""
+    try:
+        found = await read_fingerprints(snapshots)
+    except Failure as failed:
+        log.warning("Cannot record the indices for a drill", extra={"error": str(failed)})
+        return {}
+    return {
+        name: found[name] for name in requested_indices(request.indices, live) if name in found and is_user_index(name)
+    }
 
 
 def snapshot_name(request: SnapshotRequest, now: float) -> str:

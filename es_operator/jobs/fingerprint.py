@@ -15,7 +15,6 @@ from typing import NamedTuple
 import msgspec
 from msgspec import Struct
 
-from es_operator.client.restore_target import if_supported
 from es_operator.client.snapshots import SnapshotClient, SnapshotInfo
 from es_operator.jobs.coverage import MAX_METADATA_BYTES
 from es_operator.observation.restore import Inventory
@@ -60,7 +59,7 @@ async def read_fingerprints(snapshots: SnapshotClient) -> dict[str, Fingerprint]
     """Return the fingerprint of each open index."""
     fields = ",".join(f"indices.*.shards.*.{name}" for name in _FIELDS)
     hidden = "&expand_wildcards=open,hidden" if snapshots.version.has_hidden_indices else ""
-    response = await if_supported(snapshots, "GET", f"/_stats/docs?level=shards&filter_path={fields}{hidden}") or {}
+    response = await snapshots.request("GET", f"/_stats/docs?level=shards&filter_path={fields}{hidden}")
     fingerprints = {}
     for name, index in msgspec.convert(response.get("indices", {}), dict[str, _Index]).items():
         primaries = [shard for copies in index.shards.values() for shard in copies if shard.routing.get("primary")]

@@ -134,3 +134,26 @@ def test_cluster_without_tls_mode_serves_plain_http(search: Search, kubeconfig: 
     search.create(NODES | {"count": 1}, distribution="opensearch", version=BEFORE)
     assert search.login() is None
     assert "opensearch-security" in [row["component"] for row in search.rest().ask("GET", "/_cat/plugins?format=json")]
+
+
+@pytest.mark.long
+def test_new_cluster_gets_the_global_state_despite_the_security_plugin(
+    search: Search, bucket: Bucket, kubeconfig: str
+) -> None:
+    make_images(kubeconfig, f"opensearch-{BEFORE}")
+    secured = {"distribution": "opensearch", "version": BEFORE, "tls": {"mode": "Own"}}
+    nightly = {"name": "nightly", "schedule": "0 3 1 1 *", "destination": bucket.destination()}
+    search.create(NODES | {"count": 1}, snapshots=[nightly], **secured)
+    settings = {"number_of_replicas": 0, "default_pipeline": "shop"}
+    template = {"index_patterns": ["shop"], "data_stream": {}, "template": {"settings": settings}}
+    search.rest().ask("PUT", "/_ingest/pipeline/shop", {"processors": []})
+    search.rest().ask("PUT", "/_index_template/shop", template)
+    search.rest().ask("POST", "/shop/_doc", {"@timestamp": 1}, timeout=60)
+    search.apply("ElasticsearchSnapshot", "one", {"clusterName": search.name})
+    await_phase(search, "ElasticsearchSnapshot", "one", "Succeeded")
+
+    second = Search(search.cluster, search.namespace, "again")
+    second.create(NODES | {"count": 1}, restoreFrom={"snapshotName": "one"}, **secured)
+    second.rest().ask("POST", "/shop/_rollover", timeout=60)
+    second.rest().ask("POST", "/shop/_doc?refresh=true", {"@timestamp": 2}, timeout=60)
+    assert second.rest().ask("GET", "/shop/_count")["count"] == 2

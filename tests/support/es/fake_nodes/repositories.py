@@ -46,6 +46,10 @@ class Repositories:
             case "GET", ["_cluster", "state", "customs"]:
                 going = {r for i, r in self.restored.items() if (i, r) not in self._recovered()}
                 return 200, {"restore": {"snapshots": [{"repository": name} for name in sorted(going)]}}
+            case "GET", ["_stats", "docs"] | ["_slm", "policy"]:
+                return 200, {}
+            case "POST", ["_ilm", _]:
+                return DONE
             case "GET", ["_cluster", "state", "routing_table" | "metadata"]:
                 return 200, {}
             case "GET", ["_cluster", "health"] if "level=indices" in query:
@@ -92,7 +96,7 @@ class Repositories:
 
     def _restore(self, repository: str, snapshot: Mapping[str, Any], body: Mapping[str, Any]) -> Response:
         to = re.sub(r"\$(\d)", r"\\\1", body.get("rename_replacement", ""))
-        for index in snapshot["indices"]:
+        for index in snapshot["indices"] if body["indices"] != "-*" else ():
             name = re.sub(body["rename_pattern"], to, index, count=1) if to else index
             if any(s.index == name for s in self.es.shards):
                 reason = f"cannot restore index [{name}] because an open index with same name already exists"

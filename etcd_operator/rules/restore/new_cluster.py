@@ -61,7 +61,8 @@ def provide_first_data(observed: Observation) -> Plan | None:
     id_ = restore_from_id(observed.meta.uid, requested)
     if not lineage_decides(observed):
         prefix = f"{observed.key.namespace}/{observed.key.name}"
-        named = resolve_source(requested, prefix, observed.spec.snapshots, observed.restores.taken)
+        restores = observed.restores
+        named = resolve_source(requested, prefix, observed.spec.snapshots, restores.taken, restores.on_demand)
         return _select(observed, id_, named)
     action = observed.backup_search.decision.action
     if action is Action.FOLLOW:

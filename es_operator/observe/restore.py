@@ -7,6 +7,7 @@ from collections.abc import Sequence
 import msgspec
 from msgspec.structs import replace
 
+from common.control.condition import epoch
 from common.sdk import CustomResource, Destination, Key, World
 from common.snapshot.workloads.arguments import default_destination
 from es_operator.api import v1_snapshot
@@ -37,12 +38,32 @@ def locate_snapshot(spec: ElasticsearchRestoreSpec, namespace: str, world: World
     if destination is None and found is not None and found[1].spec is not None:
         destination = default_destination(found[1].hub.snapshots)
         if destination is not None:
+            if name == spec.cluster_name and not (source.key or source.before):
+                destination = _most_recent_destination(*found, destination)
             return _cluster_location(*found, destination, source.key or "")
     if destination is None:
         return f"The snapshot location is unknown. Set spec.source.destination or add a schedule to {name}."
     schedules = found[1].hub.snapshots if found is not None and found[1].spec is not None else ()
     own = tuple(schedules) if _is_scheduled(destination, schedules) else ()
     return replace(_destination_location(destination, f"{namespace}/{name}", source.key or ""), schedules=own)
+
+
+def _most_recent_destination(key: Key, cluster: CustomResource, first: Destination) -> Destination:
+    """Return the schedule's destination in which the cluster has stored its newest snapshot.
+
+    A restore takes one snapshot, so a destination counts only if its schedules save what the first one does.
+    """
+    schedules: Sequence[IndexSchedule] = cluster.hub.snapshots
+
+    def repository(destination: Destination) -> str:
+        return repository_for(key, cluster.metadata.uid, destination).name
+
+    narrower = {repository(one.destination) for one in schedules if one.indices not in ([], schedules[0].indices)}
+    eligible = {repository(one.destination): one.destination for one in schedules}
+    eligible = {name: place for name, place in eligible.items() if name not in narrower} | {repository(first): first}
+    stored = (one for one in cluster.status.get("snapshots", ()) if one.get("repository") in eligible)
+    newest = max(stored, key=lambda one: (bool(one.get("indices")), epoch(one.get("time", ""))), default=None)
+    return first if newest is None else eligible[newest["repository"]]
 
 
 def _is_scheduled(destination: Destination, schedules: Sequence[IndexSchedule]) -> bool:

@@ -15,6 +15,7 @@ from common.snapshot.workloads.arguments import default_destination, key_prefix
 from etcd_operator.api import v1_snapshot
 from etcd_operator.api.coreos_v1beta2_backup import PERIODIC
 from etcd_operator.api.v1 import InitialRestore
+from etcd_operator.api.v1_stream import streaming_schedules
 from etcd_operator.objects.rehearsal import CopySource
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.recovery import describe_data
@@ -44,7 +45,7 @@ async def find_source(original: CustomResource, world: World) -> CopySource | Re
         *_scheduled_snapshots(observed, {backup.restore.key for backup in on_demand}),
     ]
     if reported:
-        restore = max(reported, key=lambda backup: epoch(backup.time)).restore
+        restore = _with_later_writes(observed, max(reported, key=lambda backup: epoch(backup.time)).restore)
     elif observed.spec.snapshots and original.condition(search.CONDITION).get("status") != "True":
         restore = InitialRestore(destination=_with_prefix(observed, observed.spec.snapshots[0].destination))
     else:
@@ -61,6 +62,15 @@ async def find_source(original: CustomResource, world: World) -> CopySource | Re
 def _with_prefix(observed: Observation, destination: Destination) -> Destination:
     """The default prefix would be that of the copy's name."""
     return replace(destination, prefix=key_prefix(destination, observed.key.namespace, observed.key.name))
+
+
+def _with_later_writes(observed: Observation, restore: InitialRestore) -> InitialRestore:
+    """Let the restore compare a snapshot with the continuous backup next to it, whose status lags behind."""
+    if restore.key is None or restore.destination is None:
+        return restore
+    address = restore.destination.address(restore.key.rpartition("/")[0])
+    streams = (_with_prefix(observed, one.destination) for one in streaming_schedules(observed.spec.snapshots))
+    return next((InitialRestore(destination=to) for to in streams if to.address(to.prefix or "") == address), restore)
 
 
 def _continuous_backups(original: CustomResource, observed: Observation) -> Iterator[_Backup]:

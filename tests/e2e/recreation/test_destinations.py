@@ -103,7 +103,7 @@ def test_etcd_returns_to_a_revision_of_an_encrypted_stream(
     assert results(triad.json("backups", "verify", "db")) == {"OK"}
     triad("backups", "download", "db", str(file := tmp_path / "snapshot.db"))
     status = [program("etcd-3.6.16", "etcdutl"), "snapshot", "status", file, "--write-out=json"]
-    assert json.loads(subprocess.check_output(status))["revision"] in (2, 3, 4)
+    assert json.loads(subprocess.check_output(status))["revision"] == 4
     assert (file.stat().st_mode & 0o777, [left.name for left in tmp_path.glob(".snap*")]) == (0o600, [])
 
     pods = etcd.pod_uids()

@@ -42,6 +42,15 @@ async def test_newest_backup_of_any_destination_is_restored(newest, expected):
     assert (restore.destination.bucket, restore.destination.prefix, restore.key, restore.timeline) == expected
 
 
+async def test_snapshot_that_is_later_than_the_last_report_of_a_stream_does_not_exclude_it():
+    cluster = Cluster()
+    taken = {"phase": "Succeeded", "key": "p/manual.db", "completionTime": "2026-11-25T09:46:30Z"}
+    cluster.add(v1_snapshot.KIND, "manual", {"clusterName": "db"}, taken)
+    stream = {"schedule": "daily", "timeline": "1-a", "lastTime": "2026-11-25T09:46:20Z", "lagSeconds": 0}
+    restore = (await source_of(cluster, CLUSTER | {"snapshots": [DAILY]}, {"continuousBackup": [stream]})).restore
+    assert (restore.destination.prefix, restore.key) == ("p", None)
+
+
 async def test_schedule_is_searched_unless_its_backups_are_known_to_be_of_other_data():
     assert not (await source_of(Cluster(), CLUSTER)).is_reported
     ignored = {"conditions": [{"type": "EarlierBackupsIgnored", "status": "True"}]}

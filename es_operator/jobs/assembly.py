@@ -257,14 +257,14 @@ class _Assembly:
             self._notes.append(f"{format_names(replaced)}: now the alias of a newer index")
         self._parts[describe(info)] |= kept.keys() - unknown
         remaining = sorted(part_names(piece) - kept.keys() - aliases - self._parts[describe(info)] - {GLOBAL_STATE})
-        await self._close_plugin_indices(live.without(earlier), remaining)
+        await self._delete_plugin_indices(live.without(earlier), remaining)
         await self._restore(piece, remaining, earlier)
 
-    async def _close_plugin_indices(self, live: Inventory, parts: Sequence[str]) -> None:
-        """Let the restore replace them. If they were deleted instead, the plugins could create them again first."""
+    async def _delete_plugin_indices(self, live: Inventory, parts: Sequence[str]) -> None:
+        """Make room for the saved ones. One that is protected, or created again in time, is reported as skipped."""
         for name in PLUGIN_CONFIG_INDICES:
             if name in parts and name in live.indices and is_selected(self._request.indices, name):
-                await if_supported(self._snapshots, "POST", f"/{name}/_close")
+                await if_supported(self._snapshots, "DELETE", f"/{name}")
 
     async def _keep_complete(self, piece: SnapshotPiece, earlier: Mapping[str, str]) -> dict[str, str]:
         """Return the parts that an earlier attempt has finished, with their snapshot if known, and delete its others.

@@ -14,12 +14,15 @@ import msgspec
 from common.snapshot.coverage import Coverage, Part, in_scope
 from es_operator.client.snapshots import SnapshotInfo
 from es_operator.observation.restore import Inventory, data_stream_of
+from es_operator.rules.cluster_bound import ACTING_FEATURES, ACTING_INDICES
 from es_operator.rules.restore_selection import GLOBAL_STATE, feature_part, part_of
 
 MAX_METADATA_BYTES = 1024
 """Source: Elasticsearch, CreateSnapshotRequest."""
 NO_STATES = "-* *"
 """Takes the states out of a scope. Their names have a space, which that of an index cannot have."""
+_NEVER_PROVEN = tuple(f"-{name}" for name in (*ACTING_INDICES, *map(feature_part, ACTING_FEATURES)))
+"""A recovery skips these, so the snapshots after it lack them although nobody has deleted them."""
 _NAME = re.compile(r"\d{8}t\d{6}z-(.+)|(snapshot)_\d{4}(?:-\d\d){5}")
 
 
@@ -161,7 +164,7 @@ def covered_snapshots(
             whole = (*sorted(names - missing), *state_parts(snapshot, failed))
             coverage = Coverage(
                 parts=tuple(parts.setdefault(name, Part(name)) for name in whole),
-                scope=proven_scope(snapshot, [*derived, *closed]),
+                scope=(*proven_scope(snapshot, [*derived, *closed]), *_NEVER_PROVEN),
                 # The server may leave a data stream out of the list if one of its indices has failed.
                 missing=tuple(sorted({*missing, *filter(None, map(data_stream_of, failed))})),
             )

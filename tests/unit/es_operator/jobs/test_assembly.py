@@ -318,3 +318,17 @@ async def test_copy_of_a_rehearsal_gets_no_policies_watches_or_searchable_snapsh
     assert not body["include_global_state"]
     assert "index.lifecycle.*" in body["ignore_index_settings"]
     assert ("index.routing.allocation.*" in body["ignore_index_settings"]) == ("index_settings" in body) == fewer_nodes
+
+
+async def test_snapshot_after_a_recovery_does_not_hide_the_monitors_that_it_skipped():
+    monitors = ".opendistro-alerting-config"
+    first = RecoveryApi("orders", monitors)
+    await run(first, "nightly")
+    second = first.successor()
+    await recover(second)
+    assert second.restored.keys() == {"orders"}
+    await run(second, "nightly", owner=Owner(uid="u-2", cluster_id="c-2"), place=BucketConfig(bucket="other"))
+    third = second.successor()
+    newer = SourceRepository(PATH, "", Destination(bucket="other"), "s3-a")
+    await recover(third, sources=(newer, SourceRepository(PATH)), indices=("*", monitors))
+    assert third.restored.keys() == {"orders", monitors}

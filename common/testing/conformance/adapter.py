@@ -19,7 +19,7 @@ from common.testing.conformance.resize import RESIZE, cpu_request
 from common.testing.conformance.user import ANNOTATIONS, ManifestPath, User, UserAction
 from common.testing.conformance.violations import Check
 from common.testing.kubernetes.cluster import FakeKubernetes
-from common.testing.kubernetes.documents import at, condition_of, is_terminating, name_of
+from common.testing.kubernetes.documents import at, condition_of, is_terminating, merged, name_of
 from common.testing.kubernetes.jobs import outcome_of
 from common.testing.kubernetes.kubelet import is_job_pod
 from common.testing.kubernetes.pods import FakePod, Processes
@@ -107,17 +107,30 @@ class ConformanceAdapter(Processes):
         """Return the values that a client can read, or None if the cluster does not serve."""
 
     def read_copy(self, cluster: str) -> Collection[int] | None:
-        """For rehearsals: like `read`, for the copy with this name."""
+        """For rehearsals and copies: like `read`, for the copy with this name."""
         raise NotImplementedError
 
     def stored_snapshots(self) -> Iterable[Collection[int]]:
-        """For rehearsals: the values in each snapshot of the cluster."""
+        """For rehearsals and copies: the values in each snapshot of the cluster."""
         raise NotImplementedError
 
     def writes_to_bucket(self, pod: FakePod) -> bool:
         """For rehearsals: whether the real program of a pod would write to the bucket, as a restore does for a hold."""
         program = pod.container["name"]
         return program == "snapshot" or (program == "restore" and "--no-hold" not in pod.container["args"])
+
+    def copy_source(self, snapshot: str) -> JsonDict:
+        """For copies: the `source` of a restore of the snapshot resource with this name."""
+        return {"snapshotName": snapshot}
+
+    def copy_template(self, labels: Mapping[str, str]) -> JsonDict:
+        """For copies: the cluster's spec, with these pod labels and with whatever a copy must not carry out."""
+        patch = {"commonMetadata": {"labels": dict(labels)}, "service": {"type": "NodePort"}}
+        return dict(merged(self.user.manifest["spec"], patch))
+
+    def outside_effect(self, pod: FakePod) -> str:
+        """For copies: what the real program of a new member would do to other systems, such as `scrapes`."""
+        return ""
 
     def start_seconds(self, pod: FakePod) -> float:
         """Members take minutes to start while none is ready, which is longer than a snapshot Job waits."""

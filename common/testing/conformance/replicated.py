@@ -24,8 +24,10 @@ from common.snapshot.lineage.graph import Lineage
 from common.snapshot.lineage.model import encode_ancestry
 from common.testing.conformance.adapter import ConformanceAdapter
 from common.testing.conformance.bucket import FakeCatalog, job_option
+from common.testing.conformance.copy_actions import copy_actions
 from common.testing.conformance.rehearsal_actions import rehearsal_actions
 from common.testing.conformance.user import User, UserAction
+from common.testing.kubernetes.api import NAMESPACE
 from common.testing.kubernetes.cluster import FakeKubernetes
 from common.testing.kubernetes.documents import merged, name_of
 from common.testing.kubernetes.pods import FakePod, ProcessExit, Program
@@ -105,7 +107,12 @@ class ReplicatedAdapter(ConformanceAdapter):
         if self.app.backups is None:
             return super().actions() | dict.fromkeys(("snapshot", "restore"), "The application has no backups")
         actions = super().actions() | {"restore": UserAction(self._request_restore, unmet=self._unrestored)}
+        actions |= copy_actions(self)
         return actions if self.app.rehearsals is None else {**actions, **rehearsal_actions(self)}
+
+    def copy_source(self, snapshot: str) -> JsonDict:
+        """Return the cluster's prefix, because a restore of the SDK names no snapshot resource."""
+        return {"destination": {"bucket": _BUCKET, "prefix": f"{NAMESPACE}/{self.user.name}"}}
 
     def _request_restore(self, user: User) -> None:
         name = user.unique("copy")

@@ -13,6 +13,7 @@ from common.control.admission import OperationType
 from common.kube.json_types import JsonDict
 from common.kube.resource import CRON_JOB, POD, PVC, Resource, resource_of
 from common.testing.conformance.adapter import ConformanceAdapter
+from common.testing.conformance.copy_oracle import CopyOracle
 from common.testing.conformance.forecasts import Forecasts
 from common.testing.conformance.oracle import Oracle
 from common.testing.conformance.rehearsal_oracle import RehearsalOracle
@@ -52,6 +53,7 @@ class Scenario:
         self.oracle = Oracle(adapter, self.forecasts)
         self.manager.on_call.append(self.oracle.on_call)
         self.reports = Reports(self.user, self.manager, self.oracle, self.actions.values())
+        CopyOracle(adapter, self.manager, self.oracle)
         self._rehearsals: RehearsalOracle | None = None
         self._writes = 0
         self._is_writable = False

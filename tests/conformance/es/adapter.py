@@ -6,6 +6,7 @@ from dataclasses import replace
 from common.kube.resource import JOB, PVC
 from common.operations.table import Caveat
 from common.testing.conformance.adapter import ConformanceAdapter
+from common.testing.conformance.copy_actions import copy_actions
 from common.testing.conformance.rehearsal_actions import rehearsal_actions
 from common.testing.conformance.violations import Check
 from common.testing.kubernetes.documents import at, condition_of, name_of
@@ -61,7 +62,7 @@ class ElasticsearchAdapter(ConformanceAdapter):
         }
 
     def actions(self):
-        actions = super().actions() | own_actions() | rehearsal_actions(self)
+        actions = super().actions() | own_actions() | rehearsal_actions(self) | copy_actions(self)
         delete_pvc = actions["delete-pvc"].request
 
         def delete_spare_pvc(user):

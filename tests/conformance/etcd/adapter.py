@@ -11,6 +11,7 @@ from common.control.admission import OperationType
 from common.kube.resource import CONFIG_MAP, NODE
 from common.operations.table import Caveat
 from common.testing.conformance.adapter import ConformanceAdapter
+from common.testing.conformance.copy_actions import copy_actions
 from common.testing.conformance.rehearsal_actions import rehearsal_actions
 from common.testing.conformance.violations import Check
 from common.testing.kubernetes.documents import condition_of, name_of
@@ -60,7 +61,7 @@ class Etcd(ConformanceAdapter):
         return {"apiVersion": "data.triad.dev/v1", "kind": "EtcdCluster", "metadata": {"name": NAME}, "spec": spec}
 
     def actions(self):
-        actions = super().actions() | self._own_actions.by_name() | rehearsal_actions(self)
+        actions = super().actions() | self._own_actions.by_name() | rehearsal_actions(self) | copy_actions(self)
         rotation = actions["rotate-ca"]
 
         def finish_rotation(user):

@@ -2,15 +2,19 @@
 
 from collections import defaultdict
 
+import yaml
+
 from common.control.admission import OperationType as Type
 from common.keys.user_keys import REHEARSAL
-from common.kube.resource import JOB
+from common.kube.resource import JOB, SECRET
 from common.operations.table import Caveat
 from common.snapshot.schedules.observation import SCHEDULE_LABEL
+from common.testing.conformance.copy_actions import copy_actions
 from common.testing.conformance.rehearsal_actions import rehearsal_actions
 from common.testing.conformance.user import ANNOTATIONS, UserAction
 from common.testing.conformance.violations import Check
 from common.testing.kubernetes.documents import at, condition_of, is_terminating, name_of
+from common.testing.kubernetes.pods import data_of
 from common.workload.names import APPLICATION as APPLICATION_LABEL
 from prom_operator.cli import APPLICATION
 from prom_operator.server.names import SHARD, SNAPSHOT_APPLICATION
@@ -55,6 +59,7 @@ class Prometheus(Server):
     def actions(self):
         return super().actions() | {
             **rehearsal_actions(self),
+            **copy_actions(self),
             "restore": UserAction(self.restore, prepare=self.prepare_restore, unmet=self.missing_copy),
             "add-shard": UserAction(self.add_shard, (Type.SCALE_UP,)),
             "remove-shard": UserAction(self.remove_shard, (Type.SCALE_DOWN,), prepare=self.prepare_shards),
@@ -84,6 +89,30 @@ class Prometheus(Server):
             if pod is None or not pod.ready or pod.volume.data not in self.jobs.bucket.values():
                 return f"{name} does not serve the snapshot"
         return ""
+
+    def copy_template(self, labels):
+        return self.user.manifest["spec"] | {
+            "podMetadata": {"labels": dict(labels)},
+            "retention": "1h",
+            "remoteWrite": [{"url": "https://metrics.example.org/push"}],
+            "alerting": {"alertmanagers": [{"name": "alertmanager-operated", "port": "web"}]},
+            "thanos": {"objectStorageConfigFile": "/etc/bucket.yaml"},
+            "persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Delete"},
+        }
+
+    def outside_effect(self, pod):
+        spec = pod.manifest["spec"]
+        arguments = pod.container["args"]
+        if any("thanos" in container["name"] for container in spec["containers"]):
+            return "uploads its blocks"
+        if "--storage.tsdb.retention.time=100y" not in arguments:
+            return "deletes old samples"
+        if not pod.option("config.file").startswith("/etc/prometheus/offline_config/"):
+            return "loads the full configuration"
+        (volume,) = (volume for volume in spec["volumes"] if volume["name"] == "offline-config")
+        (text,) = data_of(self.api, SECRET, volume["secret"]["secretName"]).values()
+        config = yaml.safe_load(text)
+        return next((f"has {name}" for name in ("scrape_configs", "alerting", "remote_write") if config.get(name)), "")
 
     def add_shard(self, user):
         user.set("shards", user.get("shards") + 1)

@@ -171,3 +171,7 @@ class Backup(ABC):
     def restore_effects(self, api: Api, request: RestoreRequest) -> list[Row]:
         """Describe what the restore does."""
         return []
+
+    def overwrites(self, api: Api, request: RestoreRequest) -> bool:
+        """Whether a restore in place may replace any data."""
+        return True

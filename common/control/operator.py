@@ -28,7 +28,7 @@ from common.kube.unstructured import Unstructured, decode_unstructured
 from common.resources.kind import CustomResource, Kind
 from common.workload.names import MANAGED_BY
 from common.workload.registry import Registry
-from common.workload.rehearsal_copy import is_copy
+from common.workload.rehearsal_copy import is_rehearsal_copy
 
 SpecT = TypeVar("SpecT", default=Any)
 ObservationT = TypeVar("ObservationT", default=Any)
@@ -201,7 +201,7 @@ class World:
             return False
         names = (owner.name for owner in found.metadata.owner_references)
         owners = (store.get(key.namespace, name) for name in names for store in self.custom.values())
-        return any(is_copy(cluster.metadata) for cluster in (found, *owners) if cluster is not None)
+        return any(is_rehearsal_copy(cluster.metadata) for cluster in (found, *owners) if cluster is not None)
 
     def rival(self, key: Key) -> Key | None:
         """Return the key of an older resource of another kind that owns the object names that this one needs.

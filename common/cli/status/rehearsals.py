@@ -12,14 +12,14 @@ from common.cli.features.values import value
 from common.kube.json_types import JsonDict
 from common.kube.objects import ObjectMeta
 from common.workload.copies import COPY_OF
-from common.workload.rehearsal_copy import REHEARSAL_UID, is_copy
+from common.workload.rehearsal_copy import REHEARSAL_UID, is_rehearsal_copy
 
 
 def copy_data(cluster: Cluster) -> JsonDict:
     """Return the field that marks a copy and names its rehearsal or original, or nothing for any other cluster."""
     metadata = cluster.object["metadata"]
     uid = value(metadata, str, "annotations", REHEARSAL_UID)
-    if not uid or not is_copy(msgspec.convert(metadata, ObjectMeta)):
+    if not uid or not is_rehearsal_copy(msgspec.convert(metadata, ObjectMeta)):
         return known({"copyOf": value(metadata, str, "annotations", COPY_OF)})
     owners = (owner["name"] for owner in metadata.get("ownerReferences", ()) if owner["uid"] == uid)
     return {"copy": {"rehearsal": next(owners, "")}}

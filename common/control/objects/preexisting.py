@@ -26,7 +26,7 @@ from common.kube.resource import CONFIG_MAP, DISRUPTION_BUDGET, NETWORK_POLICY, 
 from common.manifests.document import value_at
 from common.resources.kind import CustomResource
 from common.workload.names import MANAGED_BY
-from common.workload.rehearsal_copy import is_copy
+from common.workload.rehearsal_copy import is_rehearsal_copy
 
 log = logging.getLogger(__name__)
 
@@ -102,7 +102,7 @@ class Releaser:
 
     async def release(self, key: Key, resource: CustomResource, steps: Iterable[Step]) -> None:
         """Release the resource's objects that were not checked yet. A failure blocks nothing, and is retried."""
-        if is_copy(resource.metadata):
+        if is_rehearsal_copy(resource.metadata):
             return  # it has overwritten nothing, and a released object would outlive its rehearsal
         if key not in self._checked:
             self._checked[key] = set() if any(self._world.owned(key, kind) for kind in self._kinds) else None

@@ -46,7 +46,7 @@ from common.rehearsal.upgrade.releases import Releases
 from common.resources.decode import decode
 from common.resources.kind import CustomResource, Kind, Readiness
 from common.workload.pvc_annotations import annotate_pvc
-from common.workload.rehearsal_copy import is_copy
+from common.workload.rehearsal_copy import is_rehearsal_copy
 
 RETRY_SECONDS = 60.0  # no watch reports a change of RBAC or of an admission policy
 _Analyze = Callable[[CustomResource], Awaitable[Plan]]
@@ -198,7 +198,7 @@ class UpgradeHold(SpecHold):
 
     def _applies_to(self, resource: CustomResource) -> bool:
         is_cluster = resource.kind.key == self._policy.cluster_kind.key
-        return is_cluster and resource.spec is not None and not is_copy(resource.metadata)
+        return is_cluster and resource.spec is not None and not is_rehearsal_copy(resource.metadata)
 
     def _has_work(self, key: Key, resource: CustomResource) -> bool:
         """Whether the cluster has settings, or anything that earlier ones have left behind."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 
 from common.sdk import CustomResource, World
-from common.workload.rehearsal_copy import copy_name, is_copy
+from common.workload.rehearsal_copy import copy_name, is_rehearsal_copy
 from prom_operator.api import alertmanager, thanos_ruler, v1
 from prom_operator.server.observation.selectors import matches
 from prom_operator.settings import CONTROLLER_ID, copy_controller_id, settings_of
@@ -25,7 +25,7 @@ def why_unmanaged(resource: CustomResource, world: World) -> str:
     by_kind = {alertmanager.KIND.key: settings.alertmanager, thanos_ruler.KIND.key: settings.thanos_ruler}
     own = by_kind.get(resource.kind.key, settings.prometheus)
     subject = f"{resource.kind.resource.kind} {meta.namespace}/{meta.name}"
-    expected = copy_controller_id(settings.controller_id) if is_copy(meta) else settings.controller_id
+    expected = copy_controller_id(settings.controller_id) if is_rehearsal_copy(meta) else settings.controller_id
     if (assigned := meta.annotations.get(CONTROLLER_ID, "")) != expected:
         return f"{subject} has {CONTROLLER_ID} {assigned!r}, but --controller-id is {settings.controller_id!r}"
     if not settings.includes(meta.namespace, own.namespaces):

@@ -25,9 +25,10 @@ from common.resources.kind import CustomResource
 from common.snapshot.formats.result import BaseResult
 from common.snapshot.recovery.search import BackupSearch
 from common.snapshot.schedules.observation import ObservedJob, ObservedSnapshots
-from common.workload import names, rehearsal_copy
+from common.workload import names
 from common.workload.copies import is_copy
 from common.workload.pvc import ObservedPVC
+from common.workload.rehearsal_copy import is_rehearsal_copy
 
 SpecT = TypeVar("SpecT", bound=ClusterSpec, covariant=True, default=ClusterSpec)
 AppSpecT = TypeVar("AppSpecT", bound=ClusterSpec, default=Any)
@@ -138,7 +139,7 @@ class ClusterObservation(Struct, Generic[SpecT, FactsT], frozen=True, kw_only=Tr
     @property
     def is_disposable(self) -> bool:
         """Whether it is the copy of a rehearsal, whose volumes and Secrets are deleted with it."""
-        return rehearsal_copy.is_copy(self.resource.metadata)
+        return is_rehearsal_copy(self.resource.metadata)
 
     @property
     def is_copy(self) -> bool:

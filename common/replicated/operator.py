@@ -43,7 +43,7 @@ from common.snapshot.schedules.limits import schedule_limits
 from common.snapshot.schedules.observation import ON_DEMAND_LABEL
 from common.workload.pvc_annotations import annotate_pvc
 from common.workload.pvc_expansion import expand_pvc
-from common.workload.rehearsal_copy import is_copy
+from common.workload.rehearsal_copy import is_rehearsal_copy
 
 _VIEWS: Mapping[kinds.Resource, type[Object]] = {
     kinds.STATEFUL_SET: StatefulSet,
@@ -121,7 +121,7 @@ def _blocker(app: ReplicatedApplication, admission: Admission, world: World) -> 
 
 
 def _retained(key: Key, resource: CustomResource, world: World) -> Retained:
-    if not resource.kind.is_cluster or is_copy(resource.metadata):
+    if not resource.kind.is_cluster or is_rehearsal_copy(resource.metadata):
         return Retained()
     certificates = objects.desired_certificates(key)
     return Retained(
@@ -200,7 +200,7 @@ def _secret(
 ) -> JsonDict:
     secret = objects.owned(app, owner, kinds.SECRET, "", type="kubernetes.io/tls", data=data)
     secret["metadata"] |= {"name": name, "annotations": annotations}
-    if not is_copy(owner.metadata):
+    if not is_rehearsal_copy(owner.metadata):
         del secret["metadata"]["ownerReferences"]  # the clients of a recreated resource still trust this CA
     return secret
 

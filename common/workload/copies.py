@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from common.keys import core_keys, user_keys
 from common.kube.objects import ObjectMeta
-from common.workload import rehearsal_copy
+from common.workload.rehearsal_copy import is_rehearsal_copy
 
 COPY_OF = user_keys.COPY_OF
 """On a cluster, it makes that a copy. On a generated object, it says that the object was made for a copy."""
@@ -21,7 +21,7 @@ def is_copy(cluster: ObjectMeta) -> bool:
 
     Only the annotation makes a restored cluster a copy, so one that is in production without it stays there.
     """
-    return bool(original_of(cluster)) or rehearsal_copy.is_copy(cluster)
+    return bool(original_of(cluster)) or is_rehearsal_copy(cluster)
 
 
 def hidden_labels(copy: ObjectMeta) -> list[str]:

@@ -17,7 +17,7 @@ def copy_name(rehearsal_uid: str) -> str:
     return f"rehearsal-{hashlib.sha256(rehearsal_uid.encode()).hexdigest()[:6]}"
 
 
-def is_copy(cluster: ObjectMeta) -> bool:
+def is_rehearsal_copy(cluster: ObjectMeta) -> bool:
     """Whether a cluster is the copy of a rehearsal. One that has lost its owner must stay isolated, too."""
     uid = cluster.annotations.get(REHEARSAL_UID)
     return uid is not None and cluster.name == copy_name(uid)
@@ -25,6 +25,9 @@ def is_copy(cluster: ObjectMeta) -> bool:
 
 def orphan_deadline(cluster: ObjectMeta) -> int | None:
     """Return when to delete a copy that was orphaned or imported, or None for any other cluster."""
-    if cluster.owner_references or not is_copy(cluster):
+    if cluster.owner_references or not is_rehearsal_copy(cluster):
         return None
     return decode_or_none(cluster.annotations.get(REHEARSAL_DEADLINE, ""), int)
+
+
+is_copy = is_rehearsal_copy

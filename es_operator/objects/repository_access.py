@@ -14,7 +14,7 @@ from common.snapshot.workloads.job_pods import AZURE_IDENTITY_LABEL, backup_volu
 from common.snapshot.workloads.jobs import Manifest, build_job, job_name
 from common.workload import names
 from common.workload.pod_template import as_mapping, as_mappings, merge_pod_template
-from common.workload.rehearsal_copy import is_copy
+from common.workload.rehearsal_copy import is_rehearsal_copy
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.versions import Version
 from es_operator.objects.backup import SNAPSHOT_APPLICATION, job_target, with_node_user
@@ -98,7 +98,7 @@ def with_repository_access(
     sidecar = next((index for index, found in enumerate(before) if found["name"] == CONTAINER), None)
     field = "containers" if sidecar is None else "initContainers"
     if access.volumes or access.azure_identity:
-        patch = _repository_patch(access, distribution.home, field, read_only=is_copy(observed.meta))
+        patch = _repository_patch(access, distribution.home, field, read_only=is_rehearsal_copy(observed.meta))
         annotated = merge_pod_template(annotated, patch)
     if not access.cas and access.identity is None:
         return annotated

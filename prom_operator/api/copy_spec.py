@@ -9,6 +9,7 @@ from common.sdk import JsonDict, ObjectMeta
 UNLIMITED_RETENTION = "100y"
 """Prometheus has no value for an unlimited time: without one, it keeps 15 days."""
 _RETENTION_FLAG = "storage.tsdb.retention"
+_SHARED_SERVICE = "prometheus-operated"
 _SERVER = "prometheus"
 _CONTAINERS = (_SERVER, "config-reloader", "init-config-reloader")
 _CONNECTING_FIELDS = (
@@ -32,7 +33,8 @@ _CONNECTING_FIELDS = (
 def isolate_copy(spec: JsonDict, copy: ObjectMeta) -> None:
     """Remove in place what would connect a copy to anything, or delete its samples."""
     drop(spec, *_CONNECTING_FIELDS)
-    spec["serviceName"] = f"prometheus-{copy.name}"
+    service = f"prometheus-{copy.name}"
+    spec["serviceName"] = f"{service}-copy" if service == _SHARED_SERVICE else service
     isolate_metadata(part(spec, "podMetadata"), copy)
     separate_pod_spec(spec, _CONTAINERS)
     # A replacement gets another StatefulSet, which must find these PVCs.

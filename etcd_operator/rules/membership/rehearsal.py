@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from common.sdk import Plan, wait
-from common.workload.rehearsal_copy import is_copy
+from common.workload.rehearsal_copy import is_rehearsal_copy
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.rules.membership.remediation import corrupt_members, is_lost
 
 
 def report_damaged_copy(observed: Observation) -> Plan | None:
     """Report the member that any other cluster would replace. With an emptyDir, losing the data is routine."""
-    if not is_copy(observed.meta):
+    if not is_rehearsal_copy(observed.meta):
         return None
     corrupt = corrupt_members(observed)
     for member in observed.members:

@@ -15,7 +15,7 @@ from common.snapshot.workloads.arguments import key_prefix
 from common.workload import names as common_names
 from common.workload.copies import original_of
 from common.workload.pvc import observe_pvc
-from common.workload.rehearsal_copy import is_copy
+from common.workload.rehearsal_copy import is_rehearsal_copy
 from prom_operator.api import v1, v1_restore, v1_snapshot
 from prom_operator.api.agent import PrometheusAgentSpec, as_server
 from prom_operator.api.v1 import CommonSpec, PrometheusSpec
@@ -69,7 +69,7 @@ async def observe(key: Key, resource: CustomResource, world: World, cache: Refer
 
 
 def _names(key: Key, meta: ObjectMeta) -> PrometheusNames:
-    if key.kind == v1.KIND.key and is_copy(meta):
+    if key.kind == v1.KIND.key and is_rehearsal_copy(meta):
         return COPY
     return RESTORED_COPY if key.kind == v1.KIND.key and original_of(meta) else BY_KIND[key.kind]
 

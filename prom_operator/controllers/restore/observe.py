@@ -11,7 +11,7 @@ from common.sdk import PVC, CustomResource, Key, ObjectMeta, World
 from common.snapshot.one_time.restore import CREATED_BY_RESTORE
 from common.snapshot.schedules.observe import job_image, jobs_with_pods, observe_job
 from common.snapshot.workloads.arguments import key_prefix
-from common.workload.rehearsal_copy import is_copy
+from common.workload.rehearsal_copy import is_rehearsal_copy
 from prom_operator.api import v1_snapshot
 from prom_operator.api.v1 import KIND as PROMETHEUS
 from prom_operator.api.v1 import PrometheusSpec
@@ -39,7 +39,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> RestoreOb
     if found is not None and owner is not None and owner.uid == found.metadata.uid:
         decoded = found
         initial = True
-    copy = decoded.metadata if initial and is_copy(decoded.metadata) else None
+    copy = decoded.metadata if initial and is_rehearsal_copy(decoded.metadata) else None
     location = resolve_location(spec, namespace, world)
     if copy is not None and isinstance(location, SnapshotLocation):
         location = replace(location, keys={}, schedule="", owner_uid=_original_uid(spec, namespace, world))

@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from common.control.spec import accepted_spec
 from common.sdk import POD, CustomResource, Key, Kind, World
 from common.workload.full_volumes import exited_on_full_volume
-from common.workload.rehearsal_copy import is_copy
+from common.workload.rehearsal_copy import is_rehearsal_copy
 from prom_operator.api.ignored import ignored_fields
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.observation.writes import ROOM_APPLICATION
@@ -30,7 +30,7 @@ def with_reports(observe: Observe) -> Observe:
     writes = WriteChecks()
 
     async def observe_all(key: Key, resource: CustomResource, world: World) -> Workload:
-        if not is_copy(resource.metadata):
+        if not is_rehearsal_copy(resource.metadata):
             MANAGED_PODS.record(key, world)
         observed = await observe(key, resource, world)
         always = _ignored_fields(accepted_spec.json_in_effect(resource), resource.kind)

@@ -38,3 +38,8 @@ def test_a_server_that_an_earlier_release_has_restored_keeps_its_spec():
 def test_a_spec_that_cannot_be_isolated_is_not_in_effect():
     resource = in_effect(containers=[{"name": "prometheus", "args": 7}])
     assert (resource.spec, resource.problem.code) == (None, "InvalidSpec")
+
+
+def test_no_name_gives_a_copy_the_shared_service():
+    resource = decode(KIND, {"metadata": {"name": "operated", "annotations": {COPY_OF: "db"}}, "spec": {}})
+    assert resource.spec.service_name == "prometheus-operated-copy"

@@ -35,7 +35,7 @@ class ElasticsearchBackups(Backup):
     SNAPSHOT_KIND = v1_snapshot.KIND
     APPLICATION = es_names.APPLICATION
     IN_PLACE = True
-    COPY_ISOLATION = "it takes no scheduled backups, and has no Kibana, remote clusters or outside address"
+    COPY_ISOLATION = "it runs no backups or lifecycle policies, and has no Kibana, remote clusters or outside address"
 
     def detach(self, spec: Object) -> list[str]:
         """Give the new cluster its own name, nodes, volumes and certificates."""

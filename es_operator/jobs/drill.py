@@ -37,6 +37,8 @@ async def verify(
     compared = await _compare(snapshots, {name: origins[name] for name in indices}, live)
     written, unproved = await _verify_writes(snapshots, indices)
     unchecked = [f"{format_names(unsaved)}: not saved in full"] if unsaved else []
+    if not indices:
+        unchecked.append("the snapshots have none of your indices")
     if unproved:
         unchecked.append(f"{format_names(unproved)}: rejected the test document, so no write was proved")
     verified = (

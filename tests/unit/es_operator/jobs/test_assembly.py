@@ -332,3 +332,13 @@ async def test_snapshot_after_a_recovery_does_not_hide_the_monitors_that_it_skip
     newer = SourceRepository(PATH, "", Destination(bucket="other"), "s3-a")
     await recover(third, sources=(newer, SourceRepository(PATH)), indices=("*", monitors))
     assert third.restored.keys() == {"orders", monitors}
+
+
+async def test_drill_names_the_data_that_it_could_not_check():
+    es = RecoveryApi()
+    await run(es, "nightly")
+    assert (await restore(es.successor(), drill=True)).unchecked == "the snapshots have none of your indices"
+    es.target.indices = {"orders"}
+    es.closed = {"archive"}
+    await run(es, "nightly")
+    assert (await restore(es.successor(), drill=True)).unchecked == "archive: not saved in full"

@@ -64,9 +64,10 @@ def drop_settings(config: JsonDict, prefixes: tuple[str, ...], parent: str = "")
     """Remove in place the settings with these prefixes, however they are nested. Return their names."""
     dropped = []
     for key, value in list(config.items()):
-        if isinstance(value, dict) and value:
-            dropped += drop_settings(value, prefixes, f"{parent}{key}.")
-            if not value:
+        if isinstance(value, dict):
+            nested = drop_settings(value, prefixes, f"{parent}{key}.")
+            dropped += nested
+            if nested and not value:
                 del config[key]
         elif f"{parent}{key}".startswith(prefixes):
             dropped.append(f"{parent}{key}")

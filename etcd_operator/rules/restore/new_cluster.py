@@ -14,7 +14,7 @@ from common.snapshot.one_time.target import RecoveryTarget
 from common.snapshot.recovery.search import BackupSearch
 from common.snapshot.recovery.search_rules import await_search
 from common.snapshot.workloads.arguments import key_prefix
-from common.workload.rehearsal_copy import is_copy
+from common.workload.rehearsal_copy import is_rehearsal_copy
 from etcd_operator.api import v1
 from etcd_operator.observation.calls import ConfirmEmpty
 from etcd_operator.observation.cluster import Observation
@@ -112,14 +112,14 @@ def _newest_source(observed: Observation) -> RestoreSource:
 
 
 def _select(observed: Observation, id_: str, source: RestoreSource | str) -> Plan:
-    if not isinstance(source, str) and is_copy(observed.meta):
+    if not isinstance(source, str) and is_rehearsal_copy(observed.meta):
         source = replace(source, read_only=True)
     elif not isinstance(source, str) and _writes_to(observed, source):
         owner = Owner(uid=observed.meta.uid, namespace=observed.key.namespace, name=observed.key.name)
         source = replace(source, successor=owner)
     plan = select_snapshot(observed, build_request(id_, RESTORE_FROM_FIELD, source))
     (reason,) = plan.reasons
-    if reason.code != "RestoreFailed" or is_copy(observed.meta):
+    if reason.code != "RestoreFailed" or is_rehearsal_copy(observed.meta):
         return plan
     remedy = f"set the annotation {SKIP_INITIAL_RESTORE}={observed.meta.uid}"
     message = f"{reason.message.removesuffix('.')}. To start empty instead, {remedy}"

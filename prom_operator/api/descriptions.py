@@ -57,7 +57,7 @@ _SERVERS = {
     "additionalArgs": "Additional command-line flags of the server. One that the operator sets is rejected.",
     "allowOverlappingBlocks": "Allow blocks whose time ranges overlap. From Prometheus 2.39 on, they always are.",
     "disableCompaction": "Do not merge blocks, as is needed when a Thanos sidecar uploads them.",
-    "enableAdminAPI": "Serve the API that deletes series and takes snapshots. A PrometheusSnapshot needs it.",
+    "enableAdminAPI": "Serve the API that deletes series and takes snapshots. A PrometheusSnapshot does not need it.",
     "enableFeatures": "Feature flags to enable.",
     "enableOTLPReceiver": "Accept metrics over the OpenTelemetry protocol.",
     "enableRemoteWriteReceiver": "Accept samples over the remote write protocol.",

@@ -17,7 +17,7 @@ UPGRADE_POLICY = UpgradePolicy(
     immediate_fields=(
         *_SELECTORS,
         "arbitraryFSAccessThroughSMs",
-        "enableAdminAPI",  # snapshots need it
+        "enableAdminAPI",
         "enforcedNamespaceLabel",
         "excludedFromEnforcement",
         "ignoreNamespaceSelectors",

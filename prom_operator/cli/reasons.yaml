@@ -154,16 +154,16 @@
     Taken: The snapshots of all shards were stored.
     PodsNotReady: The snapshot waits for a ready replica of every shard.
     PrometheusMissing: The Prometheus does not exist, or its spec cannot be read. | Check `spec.prometheusName`.
-    AdminAPIOff: The admin API is disabled. | Set `spec.enableAdminAPI` on the Prometheus, which restarts its pods.
     ListensLocally: The Prometheus listens only on localhost. | Unset its `spec.listenLocal`.
     NoVolume: The Prometheus has no PVC that a Job could mount. | Set its `spec.storage.volumeClaimTemplate`.
     VolumeNotShared: The volumes are `ReadWriteOncePod`, so a Job cannot mount them. | Use `ReadWriteOnce`.
     PrometheusUnreachable: The Job cannot reach the replica. | Check the pod and network policies.
-    SnapshotRefused: Prometheus rejected the snapshot request. | Read its response in the message.
     NoSamplesYet: The Prometheus has no samples yet. | Try again after it has scraped a target.
-    NotItsVolume: The snapshot is not on the volume that the Job mounted. | Check for overrides of the data directory or
+    NotItsVolume: The samples are not on the volume that the Job mounted. | Check for overrides of the data directory or
       its mount.
     SnapshotChanged: A file changed during the upload. | Take another snapshot.
+    LogDamaged: The snapshot was stored without the damaged part of a write-ahead log. | Check the disk, and avoid a restart
+      of Prometheus for three hours.
     GaveWay: The Job stopped because Prometheus is down and may need its volume on another node. | Try again when
       Prometheus is running.
     FullerReplica: The Job's replica is not ready or has less history than another, so another Job takes the snapshot. | If
@@ -172,7 +172,8 @@
     PrometheusExists: A restore creates a new Prometheus, but the name is in use. | Use another `spec.prometheusName`.
     VolumeNotEmpty: The target volume already contains data. | Restore under another name, or delete the PVC.
     OtherShards: The snapshots have another number of shards. | Set `spec.template.shards` to that number.
-    NotBlocks: The object is not an archive of Prometheus blocks. | Check the key.
+    NotBlocks: The object is not a Prometheus snapshot, or a drill did not get its samples. | Check the key, or take another
+      snapshot.
     RestoreFailed: The PrometheusRestore for the annotation `triad.dev/restore-from` failed, so no pod starts. | Read its
       status, fix the cause and delete it. The operator creates it again. To start without the data, set the annotation
       `triad.dev/skip-initial-restore` to the UID of the Prometheus.

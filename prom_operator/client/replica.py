@@ -18,8 +18,6 @@ from common.kube.tls import unverified_context
 from common.sdk import Failure
 
 UNREACHABLE = "PrometheusUnreachable"
-ADMIN_API_OFF = "AdminAPIOff"
-REFUSED = "SnapshotRefused"
 TIMEOUT_SECONDS = 10.0
 _UNLABELED_SAMPLE = re.compile(rb"^(\w+) (-?\d+(?:\.\d+)?(?:e[+-]\d+)?)$", re.MULTILINE)
 _NO_CLIENT_CERTIFICATE = "Snapshot Jobs have none; set spec.web.tlsConfig.clientAuthType to VerifyClientCertIfGiven"
@@ -42,14 +40,14 @@ class PrometheusClient:
 
     def get(self, path: str, parameters: Mapping[str, object] | None = None, timeout: float = TIMEOUT_SECONDS) -> Any:
         """Return the `data` of an API response. Raise Failure if the server is not ready or reports an error."""
-        status, answer = self._request("GET", f"{path}?{urlencode(parameters)}" if parameters else path, timeout)
+        status, answer = self._request(f"{path}?{urlencode(parameters)}" if parameters else path, timeout)
         if status != 200 or "data" not in answer:
             raise Failure(UNREACHABLE, f"{self.url} returned HTTP {status}: {_error_text(answer)}")
         return answer["data"]
 
     def metrics(self) -> dict[str, float]:
         """Return the server's own metrics that have no labels. It serves them before it is ready. Raises Failure."""
-        status, body = self._exchange("GET", "/metrics", TIMEOUT_SECONDS)
+        status, body = self._exchange("/metrics", TIMEOUT_SECONDS)
         if status != 200:
             raise Failure(UNREACHABLE, f"{self.url} returned HTTP {status} for /metrics")
         return {name.decode(): float(value) for name, value in _UNLABELED_SAMPLE.findall(body)}
@@ -57,33 +55,24 @@ class PrometheusClient:
     def is_healthy(self) -> bool:
         """Whether the server is running, even if it is not ready."""
         try:
-            return self._request("GET", "/-/healthy", TIMEOUT_SECONDS)[0] < 500
+            return self._request("/-/healthy", TIMEOUT_SECONDS)[0] < 500
         except Failure:
             return False
 
-    def snapshot(self, timeout: float) -> str:
-        """Take a TSDB snapshot that includes the head block, and return its directory name under snapshots/."""
-        status, answer = self._request("POST", "/api/v1/admin/tsdb/snapshot?skip_head=false", timeout)
-        if "admin APIs disabled" in _error_text(answer):
-            raise Failure(ADMIN_API_OFF, f"The admin API of {self.url} is disabled; set spec.enableAdminAPI to true")
-        if status != 200:
-            raise Failure(REFUSED, f"{self.url} returned HTTP {status}: {_error_text(answer)}")
-        return str(answer["data"]["name"])
-
-    def _request(self, method: str, path: str, timeout: float) -> tuple[int, Any]:
-        status, body = self._exchange(method, path, timeout)
+    def _request(self, path: str, timeout: float) -> tuple[int, Any]:
+        status, body = self._exchange(path, timeout)
         try:
             return status, msgspec.json.decode(body)
         except msgspec.DecodeError:
             return status, {"error": body[:300].decode(errors="replace")}
 
-    def _exchange(self, method: str, path: str, timeout: float) -> tuple[int, bytes]:
+    def _exchange(self, path: str, timeout: float) -> tuple[int, bytes]:
         if self._tls is None:
             connection = HTTPConnection(self._host, self._port, timeout=timeout)
         else:
             connection = HTTPSConnection(self._host, self._port, timeout=timeout, context=self._tls)
         try:
-            connection.request(method, self._route + path)
+            connection.request("GET", self._route + path)
             response = connection.getresponse()
             body = response.read()
         except (OSError, HTTPException) as error:

@@ -1,21 +1,21 @@
-"""`python -m prom_operator snapshot`: take a TSDB snapshot, upload it, and delete it locally."""
+"""`python -m prom_operator snapshot`: upload the blocks and logs of a running server."""
 
 from __future__ import annotations
 
 import argparse
 import logging
 import re
-import socket
 import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import Literal, get_args
 
 import msgspec
 
-from common.sdk import Failure
+from common.sdk import Failure, format_names
 from common.snapshot.backends import open_storage
-from common.snapshot.failure import PERMANENT_REASONS, STORAGE_FULL
+from common.snapshot.failure import LOG_DAMAGED, PERMANENT_REASONS, STORAGE_FULL
 from common.snapshot.formats.manifest import Manifest
 from common.snapshot.formats.result import encode_with_newest, shorten
 from common.snapshot.programs.catalog import add_snapshot, upload_object
@@ -29,17 +29,21 @@ from common.snapshot.programs.entrypoint import (
     run_snapshot_job,
     snapshot_parser,
 )
+from common.snapshot.runtime.volume_errors import translate_volume_errors
 from common.snapshot.transfer.retry import while_waiting
 from common.snapshot.transfer.storage import Storage
-from prom_operator.client.replica import ADMIN_API_OFF, PrometheusClient
-from prom_operator.jobs.archive import block_files, pack, read_blocks
+from prom_operator.client.replica import PrometheusClient
+from prom_operator.jobs.archive import pack_files
 from prom_operator.jobs.blocks.collect import collect_blocks, expire_abandoned
 from prom_operator.jobs.blocks.upload import BlockUpload
-from prom_operator.jobs.coverage import read_retention, record_coverage
+from prom_operator.jobs.capture import capture
+from prom_operator.jobs.coverage import coverage_of, next_history, read_retention
 from prom_operator.jobs.replica_choice import add_replica_options, leave_to_other_replica
 from prom_operator.jobs.restore_volume import read_record
-from prom_operator.jobs.shard_identity import shard_owner
-from prom_operator.jobs.volume import WRONG_VOLUME, remove_leftovers, temporary_snapshot, volume_id
+from prom_operator.jobs.shard_identity import owns_prefix, shard_owner
+from prom_operator.jobs.tsdb import DataFile, Tsdb
+from prom_operator.jobs.volume import VolumeRecord, recognize_volume, store_volume
+from prom_operator.jobs.wal.head import Head
 from prom_operator.server.observation.job_results import SnapshotResult, summarize
 
 log = logging.getLogger(__name__)
@@ -47,10 +51,12 @@ log = logging.getLogger(__name__)
 STARTUP_TIMEOUT_SECONDS = 60.0
 NO_SAMPLES = "NoSamplesYet"
 VOLUME_RELEASED = "GaveWay"
+WRONG_VOLUME = "NotItsVolume"
+SEGMENT_METRIC = "prometheus_tsdb_wal_segment_current"
 HEALTH_INTERVAL_SECONDS = 10.0
 MAX_DOWN_SECONDS = 60.0
 """How long the server may be unreachable before the Job releases its volume."""
-PERMANENT_FAILURES = PERMANENT_REASONS | {ADMIN_API_OFF, WRONG_VOLUME}
+PERMANENT_FAILURES = PERMANENT_REASONS | {WRONG_VOLUME}
 Format = Literal["Archive", "Incremental"]
 
 
@@ -66,15 +72,13 @@ class SnapshotRequest(UploadRequest, frozen=True, kw_only=True):
     format: Format = "Archive"
     label: str = ""
     """The suffix of the object key."""
-    run: str = ""
-    """The name of the Job."""
+    volume: VolumeRecord = VolumeRecord()
 
 
 def take_snapshot(
     request: SnapshotRequest, clock: Callable[[], float] = time.time, timeout: float = STARTUP_TIMEOUT_SECONDS
 ) -> tuple[SnapshotResult, list[Manifest]]:
     """Take a snapshot and apply retention. On Failure, no complete snapshot was written."""
-    remove_leftovers(request.data, request.run, clock() - request.longest)
     bucket = open_storage(request.place)
     if (restored := read_record(request.data)) is not None:
         request = msgspec.structs.replace(request, ancestry=restored.ancestry or request.ancestry)
@@ -89,7 +93,7 @@ def take_snapshot(
     if request.schedule and (request.count is not None or request.max_age is not None):
         expire_abandoned(bucket, request.prefix, clock(), request.longest)
     # Also for an archive, because the schedule may have been incremental before.
-    warnings = (warning, collect_blocks(bucket, request.prefix, clock), run.warning)
+    warnings = (warning, collect_blocks(bucket, request.prefix, clock), *run.warnings)
     done = SnapshotResult(
         bucket=bucket.name,
         shard=request.shard,
@@ -102,7 +106,7 @@ def take_snapshot(
 
 
 class _Run:
-    """Has the server write a snapshot, and stores it in the requested format."""
+    """Reads the volume, and stores its contents in the requested format."""
 
     def __init__(self, request: SnapshotRequest, bucket: Storage, clock: Callable[[], float], timeout: float) -> None:
         self._request = request
@@ -111,40 +115,55 @@ class _Run:
         self._timeout = timeout
         self._server = PrometheusClient(request.url)
         self.uploaded_bytes = 0
-        self.warning = ""
+        self.warnings: list[str] = []
 
     def upload(self) -> Manifest:
         request = self._request
         server = self._server
         version = retry_failures(server.version, self._timeout)
+        retention = read_retention(server)
+        segment = server.metrics().get(SEGMENT_METRIC)
         moment = self._clock()
-        with temporary_snapshot(request.data, request.run, lambda: server.snapshot(request.longest), moment) as taken:
-            blocks = read_blocks(taken)
-            if not blocks:
-                raise Failure(NO_SAMPLES, f"{server.url} has no samples yet; try again after it has scraped a target")
-            coverage = record_coverage(request.data, blocks, read_retention(server), request.shard, request.shards)
-            guard = HealthGuard(server.is_healthy)
-            with while_waiting(guard.check):
-                manifest = self._store(taken, moment, guard)
+        guard = HealthGuard(server.is_healthy)
+        with capture(request.data, guard.watch) as tsdb, while_waiting(guard.check):
+            head = self._read_head(tsdb, segment)
+            history = next_history(request.volume.history, tsdb.blocks, retention, head.ranges)
+            store_volume(self._bucket, request.prefix, msgspec.structs.replace(request.volume, history=history))
+            manifest = self._store(tsdb, head.files, moment)
         return msgspec.structs.replace(
             manifest,
             version=version,
-            min_time=min(block.min_time for block in blocks),
-            max_time=max(block.max_time for block in blocks),
-            coverage=coverage,
+            min_time=history.ranges[0][0],
+            max_time=history.ranges[-1][1],
+            coverage=coverage_of(history, request.shard, request.shards),
         )
 
-    def _store(self, directory: Path, moment: float, guard: HealthGuard) -> Manifest:
+    def _read_head(self, tsdb: Tsdb, server_segment: float | None) -> Head:
+        url = self._server.url
+        if server_segment is not None and (not tsdb.wal or int(Path(tsdb.wal[-1].name).name) < server_segment):
+            raise Failure(WRONG_VOLUME, f"{url} writes its samples to a volume that this Job has not mounted")
+        head = Head(tsdb)
+        if not tsdb.blocks and not head.ranges:
+            raise Failure(NO_SAMPLES, f"{url} has no samples yet; try again after it has scraped a target")
+        if head.damaged:
+            segments = format_names(sorted(head.damaged))
+            problem = f"The snapshot lacks the recent samples in the damaged parts of {segments}"
+            remedy = "Check the disk, and do not restart Prometheus until it has written them to a block"
+            self.warnings.append(f"{LOG_DAMAGED}: {problem}. {remedy}")
+        return head
+
+    def _store(self, tsdb: Tsdb, logs: Sequence[DataFile], moment: float) -> Manifest:
         request = self._request
         if request.format == "Archive":
-            size = sum(path.stat().st_size for path in block_files(directory))
-            log.info("Packing the blocks", extra={"bytes": size})
-            chunks = guard.watch(pack(directory))
+            files = [*tsdb.block_files, *logs]
+            size = sum(file.size for file in files)
+            log.info("Packing the blocks and logs", extra={"bytes": size})
+            chunks = pack_files((file.name, file.size, file.read()) for file in files)
             return upload_object(self._bucket, request, f"{request.label}.tar", chunks, moment, size)
-        upload = BlockUpload(self._bucket, request, directory, guard.watch)
+        upload = BlockUpload(self._bucket, request, tsdb, logs)
         manifest = upload.run(request.label, moment)
         self.uploaded_bytes = upload.uploaded_bytes
-        self.warning = upload.warning
+        self.warnings.append(upload.warning)
         return manifest
 
 
@@ -180,18 +199,36 @@ class HealthGuard:
 def main(arguments: Sequence[str]) -> int:
     """Run the snapshot command and return its exit code."""
     options = parser().parse_args(arguments)
-    if (code := leave_to_other_replica(options)) is not None:
-        return code
+    code = leave_to_other_replica(options)
 
     def work() -> bytes:
-        owner = owner_from(options, volume_id(options.data, options.volume_uid))
-        owner = shard_owner(open_storage(bucket_config_from(options)), options.prefix, owner, options.peer_volume_uid)
-        result, newest = take_snapshot(request_from(SnapshotRequest, options, owner=owner), timeout=options.patience)
+        bucket = open_storage(bucket_config_from(options))
+        with translate_volume_errors(options.data):
+            volume = _recognize_volume(bucket, options)
+            owner = shard_owner(bucket, options.prefix, owner_from(options, volume.id), options.peer_volume_uid)
+            request = request_from(SnapshotRequest, options, owner=owner, volume=volume)
+            result, newest = take_snapshot(request, timeout=options.patience)
         return encode_with_newest(result, [summarize(manifest) for manifest in newest])
 
     # The claim of the prefix and the retention wait for the storage too.
     with while_waiting(HealthGuard(PrometheusClient(options.url).is_healthy).check):
-        return run_snapshot_job(work, SnapshotResult, PERMANENT_FAILURES, options.termination_log)
+        if code is None:
+            return run_snapshot_job(work, SnapshotResult, PERMANENT_FAILURES, options.termination_log)
+        _record_unread_volume(options)
+        return code
+
+
+def _recognize_volume(bucket: Storage, options: argparse.Namespace) -> VolumeRecord:
+    peers = options.peer_volume_uid
+    return recognize_volume(bucket, options.prefix, options.data, options.owner, options.volume_uid, peers)
+
+
+def _record_unread_volume(options: argparse.Namespace) -> None:
+    """It may be the only one that remains to prove that a recreated Prometheus owns the prefix."""
+    with suppress(Failure, OSError):
+        bucket = open_storage(bucket_config_from(options))
+        if owns_prefix(bucket, options.prefix, options.owner_uid):
+            store_volume(bucket, options.prefix, _recognize_volume(bucket, options))
 
 
 def parser() -> argparse.ArgumentParser:
@@ -205,8 +242,6 @@ def parser() -> argparse.ArgumentParser:
     command.add_argument("--format", default="Archive", choices=get_args(Format), help="how the blocks are stored")
     command.add_argument("--volume-uid", default="", help="UID of the PVC, which identifies the prefix's owner")
     command.add_argument("--label", required=True, help="suffix of the object key")
-    # A pod's name is its Job's name plus a suffix.
-    command.add_argument("--run", default=socket.gethostname().rpartition("-")[0], help="name of the Job")
     command.add_argument("--longest", type=float, default=3600.0, metavar="SECONDS", help="deadline of the Job")
     add_replica_options(command)
     return command

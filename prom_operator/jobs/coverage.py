@@ -3,11 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from contextlib import suppress
 from itertools import pairwise
-from pathlib import Path
 
-import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
@@ -15,14 +12,12 @@ from common.snapshot.coverage import Coverage, Part, TimeRange, merge_ranges
 from common.snapshot.formats.listing import StoredSnapshot
 from prom_operator.client.replica import PrometheusClient
 from prom_operator.config.syntax import duration_ms
-from prom_operator.jobs.archive import BlockMeta
+from prom_operator.jobs.tsdb import BlockMeta
 
 RESOLUTION_MS = 120_000
 """Consecutive blocks, and the blocks of two replicas, can be a scrape interval apart."""
 MAX_RANGES = 200
 """A manifest is limited to 64 KiB."""
-HISTORY_FILE = "triad-coverage.json"
-"""In the data directory. Prometheus ignores it, and it is not part of a snapshot."""
 
 
 class Retention(Struct, frozen=True, kw_only=True):
@@ -41,7 +36,7 @@ class History(Struct, frozen=True, kw_only=True):
     empty: tuple[TimeRange, ...] = ()
     """The times that no block spans any more, although no sample was lost."""
     head: TimeRange | None = None
-    """The range that was still in memory. It ends with a sample."""
+    """The block into which releases up to 0.3.0 had the server write its head. It ends with a sample."""
     horizon: int = 0
     """Retention applies to the samples before this time."""
 
@@ -58,19 +53,8 @@ def read_retention(server: PrometheusClient) -> Retention:
     )
 
 
-def record_coverage(data: Path, blocks: Sequence[BlockMeta], retention: Retention, shard: int, shards: int) -> Coverage:
-    """Return the coverage of a snapshot, and store on the volume what the next snapshot needs to know."""
-    file = data / HISTORY_FILE
-    previous = History()
-    with suppress(OSError, msgspec.MsgspecError):
-        previous = msgspec.json.decode(file.read_bytes(), type=History)
-    last = max(blocks, key=lambda block: block.max_time)
-    head = None if (data / last.ulid).exists() else (last.min_time, last.max_time)
-    history = replace(next_history(previous, blocks, retention), head=head)
-    with suppress(OSError):  # a full volume must not prevent the snapshot
-        partial = file.with_suffix(".new")
-        partial.write_bytes(msgspec.json.encode(history))
-        partial.replace(file)
+def coverage_of(history: History, shard: int, shards: int) -> Coverage:
+    """Return the coverage of a snapshot of a volume."""
     part = Part(f"shard-{shard}", _join((*history.ranges, *history.empty)), history.horizon, RESOLUTION_MS)
     # The scope shows that no further shard existed, and says nothing about those that did.
     scope = ("shard-*", *(f"-shard-{number}" for number in range(shards))) if shards else ()
@@ -82,10 +66,12 @@ def shard_count(coverage: Coverage) -> int:
     return sum(pattern.startswith("-shard-") for pattern in coverage.scope)
 
 
-def next_history(previous: History, blocks: Sequence[BlockMeta], retention: Retention) -> History:
+def next_history(
+    previous: History, blocks: Sequence[BlockMeta], retention: Retention, head: Iterable[TimeRange] = ()
+) -> History:
     """Return what a volume has now. Data counts as deleted on purpose only if there is evidence of that."""
     known_gaps = [(end, start) for (_, end), (start, _) in pairwise(previous.ranges)]
-    ranges = _join(span for block in blocks for span in _block_ranges(block, known_gaps))
+    ranges = _join([*head, *(span for block in blocks for span in _block_ranges(block, known_gaps))])
     start = ranges[0][0]
     horizon = min(previous.horizon, start)  # a raised limit keeps what the volume still has
     if retention.time_ms:
@@ -97,7 +83,7 @@ def next_history(previous: History, blocks: Sequence[BlockMeta], retention: Rete
     empty = list(previous.empty)
     if retention.cleaned_tombstones:
         empty += _subtract(previous.ranges, ranges)
-    # The head spans an outage, which becomes a gap between its blocks. A damaged WAL loses the last sample instead.
+    # That block spans an outage, which is now a gap. A damaged WAL loses the last sample instead.
     if previous.head is not None and any(first < previous.head[1] <= end for first, end in ranges):
         empty += _subtract([previous.head], ranges)
     return History(ranges=ranges, empty=_join(span for span in empty if span[1] > horizon), horizon=horizon)

@@ -1,4 +1,4 @@
-"""`python -m prom_operator drill`: check that a server can read the blocks that `restore` has downloaded."""
+"""`python -m prom_operator drill`: check that a server returns the samples that `restore` has downloaded."""
 
 from __future__ import annotations
 
@@ -12,9 +12,11 @@ from common.sdk import Failure, timestamp
 from common.snapshot.failure import CHECKSUM_MISMATCH
 from common.snapshot.programs.entrypoint import add_termination_log_option, retry_failures, run_restore_job
 from prom_operator.client.replica import PrometheusClient
-from prom_operator.jobs.archive import NOT_BLOCKS, BlockMeta, read_blocks
+from prom_operator.jobs.capture import capture
 from prom_operator.jobs.listing import SNAPSHOT_MISSING
 from prom_operator.jobs.restore_volume import read_record
+from prom_operator.jobs.tsdb import NOT_BLOCKS, BlockMeta
+from prom_operator.jobs.wal.probes import Probe, choose_probes
 from prom_operator.server.observation.job_results import DrillResult
 
 STARTUP_TIMEOUT_SECONDS = 600.0
@@ -25,22 +27,47 @@ PERMANENT_FAILURES = frozenset({SNAPSHOT_MISSING, CHECKSUM_MISMATCH, NOT_BLOCKS}
 
 
 def run_drill(data: Path, server: PrometheusClient, timeout: float = STARTUP_TIMEOUT_SECONDS) -> DrillResult:
-    """Query the time range of each block. A server does not start unless it can open all of them. Raises Failure."""
+    """Query the time range of each block, and compare samples of each log segment. Raises Failure."""
     record = read_record(data)
     if record is None or not record.key:
         raise Failure(SNAPSHOT_MISSING, "The shard has no snapshot; check that its schedule succeeds")
     if record.damage:
         raise Failure(CHECKSUM_MISMATCH, record.damage)
-    blocks = read_blocks(data)
     version = retry_failures(server.version, timeout)
+    with capture(data) as tsdb:
+        probes = choose_probes(tsdb)
+    returned = {segment: sum(_returns(server, probe) for probe in chosen) for segment, chosen in probes.items()}
+    restored = f"after a restore of {record.key}"
+    for segment, count in returned.items():
+        # A log also has the few samples that the server rejected as duplicates.
+        if 2 * count <= len(probes[segment]):
+            problem = f"returns {count} of {len(probes[segment])} compared samples of {segment}"
+            raise Failure(NOT_BLOCKS, f"Prometheus {version} {problem} {restored}")
+    blocks = tsdb.blocks
     empty = [block for block in blocks if not _has_samples(server, block)]
     unexplained = [block for block in empty if not block.stats.num_tombstones]
-    if unexplained or len(empty) == len(blocks):
+    has_head = bool(probes) or (not blocks and _has_series(server))
+    if unexplained or (len(empty) == len(blocks) and not has_head):
         span = f" {_span(unexplained[:1])}" if unexplained else ""
-        raise Failure(NOT_BLOCKS, f"Prometheus {version} returns no samples{span} after a restore of {record.key}")
-    answered = len(blocks) - len(empty)
-    note = f"Prometheus {version} returned samples for {answered} of {len(blocks)} blocks {_span(blocks)}"
+        raise Failure(NOT_BLOCKS, f"Prometheus {version} returns no samples{span} {restored}")
+    checked = []
+    if probes:
+        checked.append(f"{sum(returned.values())} of {sum(map(len, probes.values()))} compared samples of the logs")
+    if blocks:
+        checked.append(f"samples for {len(blocks) - len(empty)} of {len(blocks)} blocks {_span(blocks)}")
+    note = f"Prometheus {version} returned {' and '.join(checked) or 'series, whose samples were not compared'}"
     return DrillResult(key=record.key, note=f"{note}; the others have deleted series" if empty else note)
+
+
+def _returns(server: PrometheusClient, probe: Probe) -> bool:
+    parameters = {"query": f"{_selector(probe.labels)}[1s]", "time": probe.time / 1000}
+    found = server.get("/api/v1/query", parameters, QUERY_TIMEOUT_SECONDS)["result"]
+    samples = ((round(at * 1000), float(value)) for series in found for at, value in series.get("values", ()))
+    return (probe.time, probe.value) in samples
+
+
+def _has_series(server: PrometheusClient) -> bool:
+    return bool(server.get("/api/v1/label/__name__/values", timeout=QUERY_TIMEOUT_SECONDS))
 
 
 def _has_samples(server: PrometheusClient, block: BlockMeta) -> bool:

@@ -20,7 +20,6 @@ from common.control.process.logs import configure_logging
 from common.sdk import Failure
 from common.snapshot.programs.entrypoint import EXIT_PERMANENT, retry_failures
 from prom_operator.client.replica import PrometheusClient
-from prom_operator.jobs.volume import remove_leftovers, volume_id
 from prom_operator.server.observation.referral import FULLER_REPLICA, Referral
 
 log = logging.getLogger(__name__)
@@ -61,9 +60,6 @@ def leave_to_other_replica(options: argparse.Namespace) -> int | None:
 
     The Job of the preferred replica fails then, so that its success always means that a snapshot was stored.
     """
-    with suppress(OSError):  # needed on every volume, even if nothing is uploaded
-        volume_id(options.data, options.volume_uid)
-        remove_leftovers(options.data, options.run, time.time() - options.longest)
     urls = dict(options.peer)
     own = next((ordinal for ordinal, url in urls.items() if url == options.url), None)
     if own is None:

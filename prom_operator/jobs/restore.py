@@ -12,7 +12,7 @@ from pathlib import Path
 import msgspec
 from msgspec.structs import replace
 
-from common.sdk import Failure, timestamp
+from common.sdk import Failure, format_names, timestamp
 from common.snapshot.backends import open_storage
 from common.snapshot.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS, VOLUME_TOO_SMALL, Ignoring
 from common.snapshot.formats.listing import StoredSnapshot, describe_manifest
@@ -32,13 +32,13 @@ from common.snapshot.programs.entrypoint import (
 from common.snapshot.runtime.volume_errors import translate_volume_errors
 from common.snapshot.transfer.storage import Storage
 from prom_operator.config.version import parse
-from prom_operator.jobs.archive import NOT_BLOCKS
 from prom_operator.jobs.coverage import shard_count
 from prom_operator.jobs.listing import SNAPSHOT_MISSING, all_snapshots, restored_together
 from prom_operator.jobs.restore_download import Damaged, Download, Downloader
 from prom_operator.jobs.restore_request import RestoreRequest
 from prom_operator.jobs.restore_sources import Recovery
 from prom_operator.jobs.restore_volume import NOT_EMPTY, RestoreRecord, TargetVolume
+from prom_operator.jobs.tsdb import NOT_BLOCKS
 from prom_operator.server.observation.job_results import RestoreResult, RestoreSource
 
 log = logging.getLogger(__name__)
@@ -114,13 +114,22 @@ def _restore_combined(request: RestoreRequest, volume: TargetVolume) -> RestoreR
             ancestry=request.ancestry or recovery.ancestry(timestamp(time.time())),
         )
         try:
-            with downloader.staged(downloads):
+            with downloader.staged(downloads) as merged:
+                record = replace(record, left_out=(*record.left_out, *_unloadable(merged, record.version)))
                 volume.commit(record)
         except Damaged as damaged:
             log.warning("Skipping a damaged snapshot", extra={"error": damaged.message})
             recovery.exclude(damaged)
         else:
             return record
+
+
+def _unloadable(merged: Sequence[str], version: str) -> list[str]:
+    """Say if the server may not have a WBL, which gets the heads of these snapshots."""
+    number = parse(version)
+    if not merged or number is None or number >= (2, 39):
+        return []
+    return [shorten(f"Prometheus before 2.39 does not load the last hours of {format_names(merged)}", MAX_NOTE_BYTES)]
 
 
 def _describe(request: RestoreRequest, downloads: Sequence[Download]) -> RestoreRecord:

@@ -1,4 +1,4 @@
-"""Downloads the blocks that a restore has chosen, from snapshots of either format."""
+"""Downloads the blocks and logs that a restore has chosen, from snapshots of either format."""
 
 from __future__ import annotations
 
@@ -9,17 +9,21 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
 from common.sdk import Failure
 from common.snapshot.coverage import TimeRange
 from common.snapshot.failure import CHECKSUM_MISMATCH, VOLUME_TOO_SMALL
 from common.snapshot.formats.manifest import Manifest
 from common.snapshot.programs.catalog import hold_snapshot
 from common.snapshot.transfer.storage import HashingStream, Storage
-from prom_operator.jobs.archive import NOT_BLOCKS, BlockMeta, unpack, write_file
-from prom_operator.jobs.blocks.index import Block, BlockFile, decode_index, is_incremental, read_index_body
+from prom_operator.jobs.archive import unpack, write_file
+from prom_operator.jobs.blocks.index import Block, BlockFile, BlockIndex, decode_index, is_incremental, read_index_body
 from prom_operator.jobs.blocks.store import BlockStore, folder_of
 from prom_operator.jobs.coverage import overlap
 from prom_operator.jobs.restore_volume import TargetVolume
+from prom_operator.jobs.tsdb import NOT_BLOCKS, BlockMeta
+from prom_operator.jobs.wal.merge import merge_heads
 from prom_operator.server.observation.job_results import RestoredPart
 
 log = logging.getLogger(__name__)
@@ -31,7 +35,7 @@ class Download(NamedTuple):
     bucket: Storage
     manifest: Manifest
     ranges: tuple[TimeRange, ...] = ()
-    """Without any, all of it."""
+    """Without any, all of its blocks. Its head is always restored."""
     avoided: tuple[TimeRange, ...] = ()
     """The times that its blocks must not overlap."""
 
@@ -65,21 +69,30 @@ class Downloader:
         """Snapshots that share one of these are not downloaded."""
 
     @contextmanager
-    def staged(self, downloads: Sequence[Download]) -> Iterator[None]:
-        """Download and verify the blocks, for the caller to commit. If several snapshots have one, the first wins."""
+    def staged(self, downloads: Sequence[Download]) -> Iterator[list[str]]:
+        """Download and verify the files, for the caller to commit. If several snapshots have a block, the first wins.
+
+        Yields the keys of the snapshots whose logs were merged into those of the first.
+        """
         prepared = [self._prepare(download) for download in downloads]
         with self._volume.staging() as directory:
-            for download, blocks in zip(downloads, prepared, strict=True):
+            older: dict[Path, str] = {}
+            for number, (download, index) in enumerate(zip(downloads, prepared, strict=True)):
                 log.info("Restoring snapshot", extra={"key": download.manifest.key, "ranges": download.ranges})
+                logs = directory / f"head-{number}" if number else directory
                 with _blaming(download):
-                    if blocks is None:
-                        _fetch_archive(download, directory)
+                    if index is None:
+                        _fetch_archive(download, directory, logs)
                     else:
-                        self._fetch_blocks(download, blocks, directory)
-            yield
+                        self._fetch_files(download, index, directory, logs)
+                if number and logs.exists():
+                    older[logs] = download.manifest.key
+            if len(downloads) > 1:
+                merge_heads(directory, list(older))
+            yield list(older.values())
 
-    def _prepare(self, download: Download) -> list[Block] | None:
-        """Hold a snapshot. If it is incremental, return the blocks that are needed."""
+    def _prepare(self, download: Download) -> BlockIndex | None:
+        """Hold a snapshot. If it is incremental, return the part of its index that is needed."""
         bucket = download.bucket
         key = download.manifest.key
         if not is_incremental(key):
@@ -90,35 +103,38 @@ class Downloader:
             store = BlockStore(bucket, folder_of(key))
             # The index still exists after the listing, so retention has deleted none of its files.
             body = read_index_body(bucket, download.manifest)
-            blocks = list(filter(download.includes, decode_index(key, body).blocks))
-            for file in (file for block in blocks for file in block.files):
+            index = decode_index(key, body)
+            index = replace(index, blocks=tuple(filter(download.includes, index.blocks)))
+            for file in index.files:
                 if not store.objects(file):
                     raise Failure(CHECKSUM_MISMATCH, f"{store.absent(file).message}; use another snapshot")
                 if (failed := self._failed_files.get((bucket, file))) is not None:
                     raise failed
         if self._hold:
             hold_snapshot(bucket, key, body)
-        return blocks
+        return index
 
-    def _fetch_blocks(self, download: Download, blocks: Sequence[Block], directory: Path) -> None:
+    def _fetch_files(self, download: Download, index: BlockIndex, directory: Path, logs: Path) -> None:
         present = {path.name for path in directory.iterdir()}
-        files = [file for block in blocks if block.ulid not in present for file in block.files]
-        _require_room(download, sum(file.size for file in files), directory)
+        new_blocks = (block for block in index.blocks if block.ulid not in present)
+        files = {directory / file.path: file for block in new_blocks for file in block.files}
+        files |= {logs / file.path: file for file in index.logs}
+        _require_room(download, sum(file.size for file in files.values()), directory)
         store = BlockStore(download.bucket, folder_of(download.manifest.key))
-        for file in files:
+        for path, file in files.items():
             try:
-                write_file(directory / file.path, store.contents(file))
+                write_file(path, store.contents(file))
             except Failure as failed:
                 self._failed_files[download.bucket, file] = failed
                 raise
 
 
-def _fetch_archive(download: Download, directory: Path) -> None:
+def _fetch_archive(download: Download, directory: Path, logs: Path) -> None:
     manifest = download.manifest
     if not download.ranges:
         _require_room(download, manifest.size, directory)
     stream = HashingStream(download.bucket.contents(manifest.key))
-    unpack(stream, directory, download.includes if download.ranges else None)
+    unpack(stream, directory, logs, download.includes if download.ranges else None)
     if stream.sha256 != manifest.sha256:
         raise Failure(CHECKSUM_MISMATCH, f"{manifest.key} does not match its checksum; use another snapshot")
 

@@ -1,4 +1,4 @@
-"""The volume that a restore fills. Its blocks appear only after all of them are verified and on disk."""
+"""The volume that a restore fills. Its files appear only after all of them are verified and on disk."""
 
 from __future__ import annotations
 
@@ -10,7 +10,8 @@ import msgspec
 
 from common.sdk import Failure
 from common.snapshot.runtime.volume_errors import fsync_path, remove
-from prom_operator.jobs.archive import BLOCK_NAME, write_file
+from prom_operator.jobs.archive import write_file
+from prom_operator.jobs.tsdb import BLOCK_NAME, WAL, WBL, wal_segments
 from prom_operator.server.observation.job_results import RestoreResult
 
 NOT_EMPTY = "VolumeNotEmpty"
@@ -29,16 +30,26 @@ class RestoreRecord(RestoreResult, frozen=True, kw_only=True):
     id: str = ""
     damage: str = ""
     """Why a snapshot that was needed could not be used."""
+    last_segment: int = -1
+    """The end of the restored WAL, if there is one. A server starts a new segment."""
 
 
 def read_record(data: Path) -> RestoreRecord | None:
     """Return the record of the restore that has filled a volume, if it finished."""
     if (data / IN_PROGRESS_FILE).exists():
         return None
+    return _read_done_file(data)
+
+
+def _read_done_file(data: Path) -> RestoreRecord | None:
     try:
         return msgspec.json.decode((data / DONE_FILE).read_bytes(), type=RestoreRecord)
     except (FileNotFoundError, msgspec.MsgspecError):
         return None
+
+
+def _last_segment(data: Path) -> int:
+    return max((int(path.name) for path in wal_segments(data) if path.parent.name == WAL), default=-1)
 
 
 class TargetVolume:
@@ -49,16 +60,20 @@ class TargetVolume:
 
     def unused_restore(self) -> RestoreRecord | None:
         """Return the record of a finished restore, unless a server has run on the volume."""
-        return None if (self._data / "wal").exists() else read_record(self._data)
+        return read_record(self._data) if self._has_only_restored_files() else None
+
+    def _has_only_restored_files(self) -> bool:
+        ours = {IN_PROGRESS_FILE, DONE_FILE, STAGING_DIR, *FILESYSTEM_ENTRIES}
+        record = _read_done_file(self._data)
+        if record is not None and record.last_segment >= 0 and _last_segment(self._data) <= record.last_segment:
+            ours |= {WAL, WBL}
+        return all(path.name in ours or BLOCK_NAME.fullmatch(path.name) for path in self._data.iterdir())
 
     def require_empty(self, *, replace: bool) -> None:
         """Refuse to overwrite existing data, which may be the only copy. `replace` allows a finished restore."""
         found = sorted(path.name for path in self._data.iterdir() if path.name not in FILESYSTEM_ENTRIES)
         is_marked = IN_PROGRESS_FILE in found or (replace and DONE_FILE in found)
-        is_ours = all(
-            name in (IN_PROGRESS_FILE, DONE_FILE, STAGING_DIR) or BLOCK_NAME.fullmatch(name) for name in found
-        )
-        if found and not (is_marked and is_ours):
+        if found and not (is_marked and self._has_only_restored_files()):
             remedy = "restore under another name, or delete its PVC"
             raise Failure(NOT_EMPTY, f"The volume already has data ({', '.join(found[:3])}); {remedy}")
 
@@ -75,14 +90,17 @@ class TargetVolume:
             raise
 
     def commit(self, record: RestoreRecord) -> None:
-        """Move the downloaded blocks into place, and return once the restore would survive a power failure."""
+        """Move the downloaded files into place, and return once the restore would survive a power failure."""
         staging = self._data / STAGING_DIR
-        for block in sorted(staging.iterdir()):
-            for directory in (*block.glob("chunks"), block):
-                fsync_path(directory)
-            block.rename(self._data / block.name)
-        staging.rmdir()
+        # The record comes first, because it shows after an interruption that the logs are not those of a server.
+        record = msgspec.structs.replace(record, last_segment=_last_segment(staging))
         write_file(self._data / DONE_FILE, [msgspec.json.encode(record)])
+        fsync_path(self._data)
+        for entry in sorted(staging.iterdir()):
+            for directory in (*filter(Path.is_dir, entry.iterdir()), entry):
+                fsync_path(directory)
+            entry.rename(self._data / entry.name)
+        staging.rmdir()
         fsync_path(self._data)
         (self._data / IN_PROGRESS_FILE).unlink()
         fsync_path(self._data)
@@ -91,5 +109,7 @@ class TargetVolume:
         (self._data / IN_PROGRESS_FILE).touch()
         fsync_path(self._data)
         for path in self._data.iterdir():
-            if path.name not in FILESYSTEM_ENTRIES and path.name != IN_PROGRESS_FILE:
+            if path.name not in (*FILESYSTEM_ENTRIES, IN_PROGRESS_FILE, DONE_FILE):
                 remove(path)
+        fsync_path(self._data)
+        remove(self._data / DONE_FILE)

@@ -51,6 +51,13 @@ def shard_owner(bucket: Storage, prefix: str, owner: Owner, peer_volumes: Iterab
     return replace(owner, cluster_id=cluster_id)
 
 
+def owns_prefix(bucket: Storage, prefix: str, uid: str) -> bool:
+    """Whether a resource has claimed a prefix. Raises Failure."""
+    with Ignoring(OBJECT_MISSING):
+        return read_owner(bucket, f"{prefix}/{OWNER_MARKER}").uid == uid
+    return False
+
+
 def _recorded_volumes(bucket: Storage, key: str, cluster_id: str) -> tuple[str, ...]:
     with suppress(msgspec.MsgspecError), Ignoring(OBJECT_MISSING):
         record = msgspec.json.decode(bucket.read(key), type=VolumesRecord)

@@ -1,116 +1,119 @@
-"""Files that the snapshot Job keeps on the data volume: the snapshot directory, run markers and the volume ID.
+"""Recognizes a server's volume, and remembers what it had. Jobs only read the volume, so the record is in the bucket.
 
-A snapshot consists of hard links, so a leftover one keeps its blocks on disk regardless of retention. Each run
-therefore writes a marker that lets the next run clean up after it. Snapshots taken by other clients are never deleted.
+Restoring a namespace changes the UIDs of both the resource and the PVC, so a volume is recognized by its contents.
 """
 
 from __future__ import annotations
 
+import ctypes
+import hashlib
 import logging
-import shutil
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager, suppress
-from datetime import UTC, datetime
+import struct
+from collections.abc import Collection, Iterator
+from contextlib import suppress
 from pathlib import Path
 
 import msgspec
 from msgspec import Struct
 
 from common.sdk import Failure
+from common.snapshot.failure import OBJECT_ARCHIVED, OBJECT_MISSING, Ignoring
+from common.snapshot.transfer.storage import Storage
+from prom_operator.jobs.capture import capture
+from prom_operator.jobs.coverage import History
+from prom_operator.jobs.restore_volume import DONE_FILE
+from prom_operator.jobs.tsdb import WAL, DataFile
+from prom_operator.jobs.wal.records import SAMPLES
+from prom_operator.jobs.wal.segments import read_records
 
 log = logging.getLogger(__name__)
 
-SNAPSHOTS_DIR = "snapshots"
-MARKER_GLOB = ".triad-*.json"
-MAX_RESPONSE_SECONDS = 10.0
-"""The maximum delay from a request to the time in the snapshot's name. The Job shares the server's node and clock."""
-WRONG_VOLUME = "NotItsVolume"
-VOLUME_ID_FILE = "triad-volume-id"
-"""In the data directory. Prometheus ignores it, and it is not part of a snapshot."""
+RECORD_PREFIX = ".volume-"
+MAX_STORED_MARKS = 16
+ID_FILE = "triad-volume-id"
+HISTORY_FILE = "triad-coverage.json"
+"""Releases up to 0.3.0 kept the ID and the history in these files of the data directory."""
+_AT_FDCWD = -100
+_STATX_BTIME = 0x800
+_STATX = struct.Struct("=I76xqI164x")
+"""The mask of the valid fields and the creation time in a `struct statx`. Source: statx(2)."""
 
 
-class RunMarker(Struct, frozen=True):
-    """The record of a snapshot that a run requested."""
+class VolumeRecord(Struct, frozen=True, kw_only=True):
+    """One volume of a shard."""
 
-    run: str
-    began: float
-    """Seconds since the epoch, right before the request."""
-    name: str = ""
-    """The snapshot's name; empty if the run was interrupted before Prometheus responded."""
-
-    def matches(self, snapshot: str) -> bool:
-        """Whether this run requested the snapshot."""
-        if self.name:
-            return snapshot == self.name
-        taken = _snapshot_time(snapshot)
-        return taken is not None and int(self.began) <= taken <= self.began + MAX_RESPONSE_SECONDS
+    id: str = ""
+    """The UID that its PVC had at the first snapshot."""
+    marks: tuple[str, ...] = ()
+    """Digests of what only this volume has, the longest-lived first."""
+    history: History = History()
 
 
-def _snapshot_time(snapshot: str) -> float | None:
-    """Parse the time in a name such as 20260102T030405Z-1f2e3d4c5b6a7988."""
+def recognize_volume(
+    bucket: Storage, prefix: str, data: Path, owner: str, pvc_uid: str = "", peer_uids: Collection[str] = ()
+) -> VolumeRecord:
+    """Return the record of the volume of a Prometheus, with its current marks. Raises Failure and OSError."""
+    marks = _marks(data, owner)
+
+    def shared(record: VolumeRecord) -> int:
+        return len(set(marks).intersection(record.marks))
+
+    # Replicas that were restored together have the same blocks.
+    matching = [record for record in _records(bucket, prefix) if shared(record) and record.id not in peer_uids]
+    known = max(matching, key=shared, default=None) or _record_on_volume(data)
+    return VolumeRecord(id=known.id or pvc_uid, marks=tuple(marks[:MAX_STORED_MARKS]), history=known.history)
+
+
+def store_volume(bucket: Storage, prefix: str, record: VolumeRecord) -> None:
+    """Store a record if possible. A full or immutable bucket must not prevent the snapshot and its retention."""
+    key = f"{prefix}/{RECORD_PREFIX}{record.id}.json"
     try:
-        return datetime.strptime(snapshot.partition("-")[0], "%Y%m%dT%H%M%SZ").replace(tzinfo=UTC).timestamp()
-    except ValueError:
-        return None
+        bucket.write(key, msgspec.json.encode(record))
+    except Failure as refused:
+        log.warning("Cannot record the volume", extra={"key": key, "error": refused.message})
 
 
-@contextmanager
-def temporary_snapshot(data: Path, run: str, take: Callable[[], str], now: float) -> Iterator[Path]:
-    """Take a snapshot, yield its directory, and delete it afterwards."""
-    directory = data / SNAPSHOTS_DIR
-    directory.mkdir(exist_ok=True)
-    marker_file = directory / MARKER_GLOB.replace("*", run or "run")
-    marker_file.write_bytes(msgspec.json.encode(RunMarker(run, now)))
-    try:
-        name = take()
-        marker_file.write_bytes(msgspec.json.encode(RunMarker(run, now, name)))
-        taken = directory / Path(name).name
-        if not taken.is_dir():
-            raise Failure(WRONG_VOLUME, f"Prometheus wrote snapshot {name} to a volume that this Job has not mounted")
-        yield taken
-    finally:
-        _remove_snapshot(directory, marker_file)
+def _records(bucket: Storage, prefix: str) -> Iterator[VolumeRecord]:
+    for stored in bucket.scan(f"{prefix}/{RECORD_PREFIX}", recursive=False):
+        with suppress(msgspec.MsgspecError), Ignoring(OBJECT_MISSING, OBJECT_ARCHIVED):
+            yield msgspec.json.decode(bucket.read(stored.key), type=VolumeRecord)
 
 
-def remove_leftovers(data: Path, run: str, before: float) -> None:
-    """Delete the snapshots left by earlier pods of this Job, and by runs that started before a time."""
-    directory = data / SNAPSHOTS_DIR
-    for marker_file in directory.glob(MARKER_GLOB):
-        marker = _read_marker(marker_file)
-        if marker is None or marker.run == run or marker.began < before:
-            _remove_snapshot(directory, marker_file)
+def _record_on_volume(data: Path) -> VolumeRecord:
+    history = History()
+    with suppress(msgspec.MsgspecError):
+        history = msgspec.json.decode(_read_optional(data / HISTORY_FILE), type=History)
+    return VolumeRecord(id=_read_optional(data / ID_FILE).decode().strip(), history=history)
 
 
-def _remove_snapshot(directory: Path, marker_file: Path) -> None:
-    """Delete the marker last, so that an interrupted cleanup is retried."""
-    marker = _read_marker(marker_file)
-    for snapshot in directory.iterdir():
-        if marker is not None and snapshot.is_dir() and marker.matches(snapshot.name):
-            shutil.rmtree(snapshot)
-            log.info("Removed the local snapshot directory", extra={"folder": snapshot.name, "run": marker.run})
-    marker_file.unlink(missing_ok=True)
+def _marks(data: Path, owner: str) -> list[str]:
+    """The creation time lasts as long as the disk, and the blocks and samples survive a copy of the files.
 
-
-def _read_marker(marker_file: Path) -> RunMarker | None:
-    try:
-        return msgspec.json.decode(marker_file.read_bytes(), type=RunMarker)
-    except (OSError, msgspec.MsgspecError):
-        return None
-
-
-def volume_id(data: Path, pvc_uid: str) -> str:
-    """Return the UID that the PVC had at the first snapshot of this volume.
-
-    It is stored on the volume, because restoring a namespace changes the UIDs of both the resource and the PVC.
+    A restored volume has the blocks of its original, but a record of its restore and usually another owner.
     """
-    file = data / VOLUME_ID_FILE
+    with capture(data) as tsdb:
+        blocks = {ulid.encode() for block in tsdb.blocks for ulid in block.compaction.sources or (block.ulid,)}
+        samples = [_first_samples(segment) for segment in reversed(tsdb.wal)]
+    origin = owner.encode() + _read_optional(data / DONE_FILE)
+    traits = filter(None, [_creation_time(data / WAL).encode(), *sorted(blocks, reverse=True), *samples])
+    return [hashlib.sha256(origin + trait).hexdigest()[:16] for trait in traits]
+
+
+def _first_samples(segment: DataFile) -> bytes:
+    return next((record.data for record in read_records(segment.read()) if record.data[0] in SAMPLES), b"")
+
+
+def _creation_time(path: Path) -> str:
+    """Return "" unless the file system records it. Python's `stat` does not have it on Linux."""
+    result = ctypes.create_string_buffer(_STATX.size)
+    statx = getattr(ctypes.CDLL(None), "statx", None)
+    if statx is None or statx(_AT_FDCWD, bytes(path), 0, _STATX_BTIME, result):
+        return ""
+    mask, seconds, nanoseconds = _STATX.unpack(result.raw)
+    return f"{seconds}.{nanoseconds:09d}" if mask & _STATX_BTIME and seconds else ""
+
+
+def _read_optional(path: Path) -> bytes:
     with suppress(FileNotFoundError):
-        if stored := file.read_text().strip():
-            return stored
-    if pvc_uid:
-        # A full volume must not prevent the snapshot; the next run tries again.
-        with suppress(OSError):
-            partial = file.with_suffix(".new")
-            partial.write_text(pvc_uid)
-            partial.replace(file)
-    return pvc_uid
+        return path.read_bytes()
+    return b""

@@ -46,8 +46,6 @@ spec:
   serviceAccountName: prometheus
   podMonitorSelector: {}
   scrapeInterval: 5s
-  # Snapshots need the admin API. It also lets anyone who reaches port 9090 delete series.
-  enableAdminAPI: true
   storage:
     volumeClaimTemplate:
       spec:

@@ -56,8 +56,6 @@ spec:
   scrapeInterval: 5s
   evaluationInterval: 5s
   retention: 6h
-  # Snapshots need the admin API. It also lets anyone who reaches port 9090 delete series.
-  enableAdminAPI: true
   storage:
     volumeClaimTemplate:
       spec:

@@ -17,8 +17,6 @@ metadata:
     triad.dev/restore-from: optional
 spec:
   retention: 30d
-  # Snapshots need the admin API. It also lets anyone who reaches port 9090 delete series.
-  enableAdminAPI: true
   storage:
     volumeClaimTemplate:
       spec:

@@ -110,9 +110,6 @@ def blocker(observed: SnapshotObservation) -> Reason | None:
         return Reason(PROMETHEUS_MISSING, message, "spec.prometheusName")
     if (reason := volume_blocker(name, prometheus)) is not None:
         return reason
-    if not prometheus.enable_admin_api:
-        message = f"Set spec.enableAdminAPI of Prometheus {name} to true; its pods restart one at a time"
-        return Reason("AdminAPIOff", message)
     if prometheus.listen_local:
         return Reason("ListensLocally", f"Jobs cannot reach Prometheus {name}; disable its spec.listenLocal")
     if observed.missing_secret:
@@ -137,7 +134,7 @@ def _on_demand(observed: SnapshotObservation) -> Plan:
     if observed.hibernated:
         return _pending(Reason(CLUSTER_HIBERNATED, _hibernated_message(observed)), cleanup)
     if observed.not_ready:
-        message = f"Waiting for {', '.join(observed.not_ready[:5])} to be ready with the admin API enabled"
+        message = f"Waiting for {', '.join(observed.not_ready[:5])} to be ready"
         return _pending(Reason("PodsNotReady", message), cleanup)
     server = Key(PROMETHEUS.key, observed.key.namespace, observed.spec.prometheus_name)
     operation = run_operation(OperationType.SNAPSHOT, observed.meta)

@@ -12,15 +12,15 @@ from common.sdk import Failure
 from common.snapshot.failure import CHECKSUM_MISMATCH
 from common.snapshot.formats.manifest import IndexDigest, Manifest
 from common.snapshot.transfer.storage import Storage
-from prom_operator.jobs.archive import BLOCK_FILE
+from prom_operator.jobs.tsdb import BLOCK_FILE, LOG_FILE
 
 INDEX_SUFFIX = ".blocks"
 
 
 class BlockFile(Struct, frozen=True, rename="camel", kw_only=True):
-    """One file of a block."""
+    """One file of a block or a log."""
 
-    path: Annotated[str, Meta(pattern=rf"\A{BLOCK_FILE.pattern}\Z")]
+    path: Annotated[str, Meta(pattern=rf"\A(?:{BLOCK_FILE.pattern}|{LOG_FILE.pattern})\Z")]
     """Relative to the TSDB directory."""
     size: Annotated[int, Meta(ge=0)]
     sha256: str
@@ -45,13 +45,15 @@ class Block(Struct, frozen=True, rename="camel", kw_only=True):
 class BlockIndex(Struct, frozen=True, kw_only=True):
     """The contents of a snapshot."""
 
-    version: Literal[1]
+    version: Literal[1, 2]
+    """Version 2 adds the logs."""
     blocks: tuple[Block, ...]
+    logs: tuple[BlockFile, ...] = ()
 
     @property
     def files(self) -> list[BlockFile]:
-        """The files of all blocks."""
-        return [file for block in self.blocks for file in block.files]
+        """The files of all blocks and logs."""
+        return [*(file for block in self.blocks for file in block.files), *self.logs]
 
 
 # Built at import, because two threads must not analyze a type at once.

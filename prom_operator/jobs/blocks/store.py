@@ -17,8 +17,8 @@ from common.snapshot.formats.manifest import MANIFEST_SUFFIX
 from common.snapshot.programs.cleanup import snapshot_keys
 from common.snapshot.streams.encryption import SUFFIX
 from common.snapshot.transfer.storage import HashingStream, Storage, StoredObject
-from prom_operator.jobs.archive import BLOCK_NAME
 from prom_operator.jobs.blocks.index import INDEX_SUFFIX, BlockFile, BlockIndex, decode_index, flat_path
+from prom_operator.jobs.tsdb import BLOCK_NAME, WAL, WBL
 
 BLOCKS_FOLDER = ".blocks"
 DELETION_PREFIX = "deleting."
@@ -28,7 +28,8 @@ DELETION_RECORD_SECONDS = 86400.0
 MAX_DELETION_SECONDS = 3600.0
 """For how long a run deletes files after it has found them unused."""
 _OBJECT_NAME = re.compile(
-    rf"(?P<path>{BLOCK_NAME.pattern}-[^/]+)\.(?P<sha256>[0-9a-f]{{64}})\.(?P<key_id>[0-9a-f]{{16}})\.\d+(\.age)?"
+    rf"(?P<path>(?:{BLOCK_NAME.pattern}|{WAL}|{WBL})-[^/]+)"
+    r"\.(?P<sha256>[0-9a-f]{64})\.(?P<key_id>[0-9a-f]{16})\.\d+(\.age)?"
 )
 _AGE_CHUNK_BYTES = 1 << 16
 _AGE_TAG_BYTES = 16

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 import hashlib
 import logging
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from datetime import UTC, datetime
-from pathlib import Path
 
 import msgspec
 
@@ -17,26 +16,26 @@ from common.snapshot.programs.cleanup import abort_uploads
 from common.snapshot.programs.entrypoint import UploadRequest
 from common.snapshot.streams.encryption import encrypt, key_suffix
 from common.snapshot.transfer.storage import HashingStream, Storage, part_bytes_for
-from prom_operator.jobs.archive import CHANGED, CHUNK_BYTES, block_files, read_blocks, read_file
+from prom_operator.jobs.archive import CHUNK_BYTES
 from prom_operator.jobs.blocks.index import INDEX_SUFFIX, Block, BlockFile, BlockIndex, digest_of
 from prom_operator.jobs.blocks.store import BlockStore, blocks_prefix
+from prom_operator.jobs.tsdb import CHANGED, LOG_FILE, DataFile, Tsdb
 
 log = logging.getLogger(__name__)
 
-MUTABLE_FILES = ("meta.json", "tombstones")
+MUTABLE_FILES = ("/meta.json", "/tombstones")
 """Deleting series rewrites these under the same ULID."""
-Watch = Callable[[Iterable[bytes]], Iterable[bytes]]
-"""Passes through all that is read from the volume, and can stop the run."""
 
 
 class BlockUpload:
     """One run. Its methods raise Failure, and leave what was uploaded for the next run."""
 
-    def __init__(self, bucket: Storage, request: UploadRequest, directory: Path, watch: Watch = iter) -> None:
+    def __init__(self, bucket: Storage, request: UploadRequest, tsdb: Tsdb, logs: Sequence[DataFile]) -> None:
         self._bucket = bucket
         self._request = request
-        self._directory = directory
-        self._watch = watch
+        self._tsdb = tsdb
+        self._logs = logs
+        self._sources = {file.name: file for file in (*tsdb.block_files, *logs)}
         self._recipients = bucket.keyring.recipients()
         # Files are stored again after a rotation. Otherwise new snapshots would still need the previous key.
         keys = (sorted(self._recipients), request.place.encryption, request.place.kms_key_id)
@@ -78,25 +77,25 @@ class BlockUpload:
 
     def _describe(self, store: BlockStore) -> BlockIndex:
         files: dict[str, list[BlockFile]] = {}
-        for path in block_files(self._directory):
-            file = self._describe_file(store, path)
+        for source in self._tsdb.block_files:
+            file = self._describe_file(store, source)
             files.setdefault(file.path.partition("/")[0], []).append(file)
         blocks = (
             Block(ulid=meta.ulid, min_time=meta.min_time, max_time=meta.max_time, files=tuple(files[meta.ulid]))
-            for meta in read_blocks(self._directory)
+            for meta in self._tsdb.blocks
         )
-        return BlockIndex(version=1, blocks=tuple(blocks))
+        logs = (self._describe_file(store, source) for source in self._logs)
+        return BlockIndex(version=2, blocks=tuple(blocks), logs=tuple(logs))
 
-    def _describe_file(self, store: BlockStore, path: Path) -> BlockFile:
-        relative = path.relative_to(self._directory).as_posix()
-        size = path.stat().st_size
-        sha256 = None if path.name in MUTABLE_FILES else store.known_sha256(relative, size, self._key_id)
+    def _describe_file(self, store: BlockStore, source: DataFile) -> BlockFile:
+        is_mutable = source.name.endswith(MUTABLE_FILES) or LOG_FILE.fullmatch(source.name)
+        sha256 = None if is_mutable else store.known_sha256(source.name, source.size, self._key_id)
         if sha256 is None:
             digest = hashlib.sha256()
-            for chunk in self._watch(read_file(path)):
+            for chunk in source.read():
                 digest.update(chunk)
             sha256 = digest.hexdigest()
-        return BlockFile(path=relative, size=size, sha256=sha256, key_id=self._key_id)
+        return BlockFile(path=source.name, size=source.size, sha256=sha256, key_id=self._key_id)
 
     def _upload(self, file: BlockFile, key: str) -> None:
         chunks = encrypt(self._read_unchanged(file), self._recipients)
@@ -113,7 +112,7 @@ class BlockUpload:
                 raise
 
     def _read_unchanged(self, file: BlockFile) -> Iterator[bytes]:
-        hashed = HashingStream(self._watch(read_file(self._directory / file.path)))
+        hashed = HashingStream(self._sources[file.path].read())
         yield from hashed
         if hashed.sha256 != file.sha256:
             raise Failure(CHANGED, f"{file.path} changed while it was being read")

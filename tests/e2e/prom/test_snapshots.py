@@ -43,7 +43,7 @@ def scraped_twice(server: Server) -> State:
 
 
 def test_another_prometheus_starts_with_the_data_of_a_snapshot(server: Server, bucket: Bucket) -> None:
-    server.create(storage=STORAGE, enableAdminAPI=True)
+    server.create(storage=STORAGE)
     server.apply("PodMonitor", "itself", ITSELF)
     server.wait()
     eventually(lambda: scraped_twice(server), 60)

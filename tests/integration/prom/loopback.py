@@ -19,22 +19,28 @@ scrape_configs:
   - job_name: itself
     static_configs: [{targets: ["127.0.0.1:PORT"]}]
 """
+LATE_SAMPLES = "storage: {tsdb: {out_of_order_time_window: 1d}}\n"
 
 
 class Prometheus(Process):
-    """One server. Without `scrapes`, it only serves its existing data."""
+    """One server. Without `scrapes`, it only serves its existing data.
 
-    def __init__(self, folder: Path, *, scrapes: bool = True, admin: bool = True) -> None:
+    With `receives`, it accepts remote writes, including those that are up to a day late.
+    """
+
+    def __init__(self, folder: Path, *, scrapes: bool = True, admin: bool = False, receives: bool = False) -> None:
         port = free_port()
         self.url = f"http://127.0.0.1:{port}"
         self.data = folder / "data"
         self.data.mkdir(parents=True, exist_ok=True)
         file = folder / "prometheus.yaml"
-        file.write_text(CONFIGURATION.replace("PORT", str(port)) if scrapes else "global: {}\n")
+        scraping = CONFIGURATION.replace("PORT", str(port)) if scrapes else "global: {}\n"
+        file.write_text(scraping + (LATE_SAMPLES if receives else ""))
         server = binaries("prometheus", PROMETHEUS_VERSION) / "prometheus"
         words = [
             str(server), f"--config.file={file}", f"--storage.tsdb.path={self.data}",
             f"--web.listen-address=127.0.0.1:{port}", *(["--web.enable-admin-api"] if admin else []),
+            *(["--web.enable-remote-write-receiver"] if receives else []),
         ]  # fmt: skip
         super().__init__(words, port, folder / "prometheus.log")
 

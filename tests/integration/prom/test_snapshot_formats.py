@@ -33,9 +33,12 @@ from tests.support.prom.snapshots import (
     FakeServer,
     block_keys,
     files_of,
+    floats,
+    records_of,
     recover,
     source,
     write_block,
+    write_segment,
 )
 from tests.support.s3_fixtures import MinIOBucket, minio, s3, versitygw_only
 from tests.support.storages import azurite, fake_gcs
@@ -52,7 +55,7 @@ def start(tmp_path):
     """Starts a server on <name>/data, after adding the series `a` and `b` for a range of hours."""
 
     def started(name, *flags, hours=None):
-        server = Prometheus(tmp_path / name, scrapes=False)
+        server = Prometheus(tmp_path / name, scrapes=False, admin=True)
         if hours:
             create_blocks(server.data, (f"{series} {at} {at}" for series in "ab" for at in minutes(*hours)))
         stack.callback(server.stop)
@@ -96,16 +99,15 @@ def test_encrypted_snapshot_with_deleted_series_is_copied_downloaded_and_drilled
     before = set(block_keys(jobs.config))
     admin(server, "delete_series?match[]=a")
     key = snapshot(jobs, server)["taken"][0]
-    assert {re.search(r"/\w{26}-(\w+)", key)[1] for key in before ^ set(block_keys(jobs.config))} == {
-        "meta",
-        "tombstones",
-    }
+    changed = {key for key in before ^ set(block_keys(jobs.config)) if "/wal-" not in key}
+    assert {re.search(r"/\w{26}-(\w+)", key)[1] for key in changed} == {"meta", "tombstones"}
     assert [result for result, _ in jobs.verify().values()] == ["OK"]
 
     copies = jobs.at(storages.encrypted(storages.volume(tmp_path / "copy"), keys))
     assert failed_checks(jobs.copy(copies.config, PREFIX)) == []
     with tarfile.open(fileobj=io.BytesIO(copies.download()[1][0])) as archive:
-        assert {member.name: archive.extractfile(member).read() for member in archive} == files_of(server.data)
+        blocks = [member for member in archive if not member.name.startswith("wal/")]
+        assert {member.name: archive.extractfile(member).read() for member in blocks} == files_of(server.data)
 
     sources = msgspec.json.encode(source(copies.config)).decode()
     assert copies.run("restore", data=tmp_path / "restored/data", source=sources, no_hold=True)["key"] == key
@@ -180,7 +182,9 @@ def test_shared_block_is_locked_as_long_as_its_newest_snapshot(minio, tmp_path):
 def test_manual_restores_a_snapshot_without_triad(jobs, tmp_path, monkeypatch):
     monkeypatch.setenv("PATH", str(Path(sys.executable).parent), prepend=":")
     server = FakeServer(tmp_path / "server", (0, 2), (2, 4))
+    write_segment(server.data / "wal/00000000", floats(4.5))
     server.back_up(jobs.config, 4, label="nightly")
     script = re.search(r"```bash\n(.*?)```", (ROOT / "docs/prometheus/snapshot-format.md").read_text(), re.DOTALL)[1]
     subprocess.run(["bash", "-ec", script], cwd=tmp_path / "bucket" / FOLDER, check=True)
     assert files_of(tmp_path / "bucket" / FOLDER / "data") == files_of(server.data)
+    assert records_of(tmp_path / "bucket" / FOLDER / "data") == [floats(4.5)]

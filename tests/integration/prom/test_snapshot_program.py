@@ -73,11 +73,6 @@ class Programs:
         """Run one restore into a volume."""
         return self.end(self.begin("restore", **{"data": data, "prefix": "m/p", **options}))
 
-    def left(self) -> list[str]:
-        """Return what remains in the server's snapshots directory."""
-        folder = self.server.data / "snapshots"
-        return sorted(p.name for p in folder.iterdir()) if folder.exists() else []
-
 
 @pytest.fixture(scope="module")
 def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Prometheus]:
@@ -98,7 +93,6 @@ def test_restored_server_returns_the_same_samples(programs: Programs, tmp_path: 
     time.sleep(2)  # collect a few more samples
     result = programs.snapshot(owner_uid="u")
     assert result["exit"] == 0
-    assert programs.left() == [], "hard links would keep old blocks on the disk"
     key, _, size, *_ = result["taken"]
     manifest = json.loads(s3.read(f"{key}.json"))
     assert (manifest["size"], manifest["version"]) == (size, REPORTED_PROMETHEUS_VERSION)
@@ -131,7 +125,7 @@ def test_failure_is_reported_and_leaves_nothing_behind(programs: Programs, tmp_p
     ):
         result = programs.snapshot(owner_uid="u", **options)
         assert (result["reason"], result["exit"]) == (reason, code)
-    assert (programs.s3.files(), programs.left()) == ([], [])
+    assert programs.s3.files() == []
     assert programs.snapshot(owner_uid="u")["exit"] == 0
     result = programs.snapshot(owner_uid="another")
     assert (result["reason"], result["exit"]) == ("PrefixTaken", 2)
@@ -160,14 +154,9 @@ def test_volume_keeps_its_prefix_when_the_resource_and_the_pvc_are_recreated(tmp
 
 
 @versitygw_only
-def test_server_without_the_admin_api_is_not_changed(tmp_path: Path, s3: Store) -> None:
-    server = Prometheus(tmp_path / "server", admin=False)
-    server.start()
-    try:
-        result = Programs(tmp_path, server, s3).snapshot(owner_uid="u")
-    finally:
-        server.stop()
-    assert (result["reason"], result["exit"]) == ("AdminAPIOff", 2)
+def test_volume_of_another_server_is_refused(programs: Programs, tmp_path: Path) -> None:
+    result = programs.snapshot(owner_uid="u", data=tmp_path)
+    assert (result["reason"], result["exit"]) == ("NotItsVolume", 2)
 
 
 def test_retention_is_by_schedule_and_a_damaged_snapshot_is_not_restored(programs: Programs, tmp_path: Path) -> None:
@@ -245,4 +234,3 @@ def test_retention_runs_when_the_quota_is_exceeded(programs: Programs, s3: MinIO
     s3.set_quota(1)
     assert programs.snapshot(owner_uid="u", schedule="s", max_age=0.001)["reason"] == "StorageFull"
     assert [key for key in s3.files() if key.endswith(".tar")] == [newest]
-    assert programs.left() == []

@@ -14,7 +14,7 @@ from tests.support.waiting import eventually
 GROUP = "data.triad.dev"
 PLACE = {"bucket": "backups", "endpoint": "http://s3:7070", "pathStyle": True, "secretName": "s3"}
 STORAGE = {"volumeClaimTemplate": {"spec": {"resources": {"requests": {"storage": "1Gi"}}}}}
-SERVER = {"replicas": 1, "storage": STORAGE, "enableAdminAPI": True}
+SERVER = {"replicas": 1, "storage": STORAGE}
 
 
 class DataResources:
@@ -48,20 +48,20 @@ def resources(api: Any, space: Space, start: Callable[..., Process]) -> DataReso
 
 def test_snapshot_waits_with_a_reason_and_continues_once_it_is_fixed(resources: DataResources) -> None:
     space = resources.space
-    space.create("Prometheus", "p", {**SERVER, "enableAdminAPI": False})
+    space.create("Prometheus", "p", {**SERVER, "listenLocal": True})
     resources.create("PrometheusSnapshot", "one", prometheusName="p", destination=PLACE)
     # The operator may see the Prometheus after its snapshot, which is requeued every 30 seconds.
     eventually(
-        lambda: "enableAdminAPI" in resources.status("PrometheusSnapshot", "one").get("message", ""),
+        lambda: "listenLocal" in resources.status("PrometheusSnapshot", "one").get("message", ""),
         lambda: resources.status("PrometheusSnapshot", "one"), 60,
     )  # fmt: skip
     eventually(
-        lambda: any(e.startswith("Warning AdminAPIOff") for e in space.events("one")), lambda: space.events("one")
+        lambda: any(e.startswith("Warning ListensLocally") for e in space.events("one")), lambda: space.events("one")
     )
     assert resources.jobs() == []
     space.core.create_namespaced_secret(space.name, {"metadata": {"name": "s3"}, "stringData": {"access-key": "a"}})
-    space.edit("Prometheus", "p", {"spec": {"enableAdminAPI": True}})
-    waits = "Waiting for prometheus-p-0 to be ready with the admin API enabled"  # there is no node
+    space.edit("Prometheus", "p", {"spec": {"listenLocal": False}})
+    waits = "Waiting for prometheus-p-0 to be ready"  # there is no node
     eventually(lambda: resources.status("PrometheusSnapshot", "one")["message"] == waits, seconds=60)
 
 

@@ -2,15 +2,18 @@
 
 import json
 import random
-import shutil
 from itertools import count
 from unittest.mock import patch
 
 from common.snapshot.backends import open_storage
 from common.snapshot.formats.manifest import Owner
 from prom_operator.jobs import backup
-from prom_operator.jobs.archive import block_files
+from prom_operator.jobs.archive import write_file
 from prom_operator.jobs.restore import RestoreRequest, restore_snapshot
+from prom_operator.jobs.tsdb import block_files, wal_segments, wbl_segments
+from prom_operator.jobs.volume import recognize_volume
+from prom_operator.jobs.wal.records import Sample, encode_floats
+from prom_operator.jobs.wal.segments import new_record, read_records, write_records
 from prom_operator.server.observation.job_results import RestoreSource
 from tests.support.storages import job_options
 
@@ -35,6 +38,20 @@ def write_block(directory, start, end, size=2000):
     (block / "tombstones").write_text("none")
     (block / "meta.json").write_text(json.dumps({"ulid": ulid, "minTime": ms(start), "maxTime": ms(end)}))
     return block
+
+
+def floats(*hours, ref=1):
+    """Return a record with samples of one series."""
+    return encode_floats([Sample(ref, ms(hour), bytes(8)) for hour in hours])
+
+
+def write_segment(path, *records):
+    write_file(path, write_records(map(new_record, records)))
+
+
+def records_of(data, log="wal"):
+    segments = wal_segments(data) if log == "wal" else wbl_segments(data)
+    return [record.data for segment in segments for record in read_records([segment.read_bytes()])]
 
 
 def files_of(*directories):
@@ -66,14 +83,10 @@ class FakeServer:
     def metrics(self):
         return {}
 
-    def snapshot(self, timeout):
-        for meta in self.data.glob("*/meta.json"):
-            shutil.copytree(meta.parent, self.data / "snapshots/taken" / meta.parent.name)
-        return "taken"
-
     def back_up(self, config, hour, format="Incremental", shard=0, **fields):
         """Run the snapshot Job at an hour, and return its result."""
         fields = {"schedule": "s", "label": "s", "shards": 1, "prefix": f"{PREFIX}/shard-{shard}"} | fields
+        fields["volume"] = recognize_volume(open_storage(config), fields["prefix"], self.data, "m/p", self.data.name)
         request = backup.SnapshotRequest(
             place=config, owner=self.owner, url=self.url, data=self.data, format=format, shard=shard, **fields
         )

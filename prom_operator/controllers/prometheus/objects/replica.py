@@ -58,9 +58,11 @@ class Replica(Struct, frozen=True):
         """The pod settings that a Job inherits. It runs as the owner of the files."""
         return job_pod_template(self.spec, CONTAINER, assigned_uids=self.assigned_uids)
 
-    def pod_patch(self, program: str, placement: JsonMapping) -> dict[str, object]:
+    def pod_patch(self, program: str, placement: JsonMapping, *, read_only: bool = False) -> dict[str, object]:
         """Return the patch that mounts the data volume in a Job's pod."""
         mount = data_mount(self.spec.storage, DATA_VOLUME, DATA_DIR, "prometheus-db") | {"name": DATA_VOLUME}
+        if read_only:  # not the PVC, which some CSI drivers cannot mount in two modes at once
+            mount["readOnly"] = True
         return {
             "spec": {
                 "volumes": [{"name": DATA_VOLUME, "persistentVolumeClaim": {"claimName": self.pvc_name}}],

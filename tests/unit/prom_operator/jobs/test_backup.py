@@ -1,4 +1,4 @@
-"""The snapshot Job while its storage is unavailable."""
+"""The snapshot Job releases the volume if the server is down."""
 
 from functools import partial
 
@@ -43,7 +43,6 @@ def test_a_stalled_upload_releases_the_volume_only_if_the_server_is_down(server,
     with pytest.raises(Failure, match=backup.VOLUME_RELEASED):
         server.back_up(config, 5, format)
     assert backup.MAX_DOWN_SECONDS < len(outage) * ATTEMPT_SECONDS < OUTAGE_SECONDS
-    assert list((server.data / "snapshots").iterdir()) == []
 
     outage.clear()
     server.is_healthy = lambda: True
@@ -58,3 +57,20 @@ def test_a_stall_before_the_upload_releases_the_volume_too(server, outage, monke
     arguments = ["--bucket=b", "--provider=volume", f"--directory={tmp_path}", f"--data={server.data}"]
     with pytest.raises(Failure, match=backup.VOLUME_RELEASED):
         backup.main([*arguments, "--url=fake", "--owner=a/p", "--owner-uid=u", "--prefix=p", "--label=s"])
+
+
+def test_volume_is_released_when_the_server_stays_down() -> None:
+    now = 0.0
+    down_since = 100.0
+
+    def clock() -> float:
+        nonlocal now
+        now += 1
+        return now
+
+    given = 0
+    with pytest.raises(Failure) as gave_way:
+        for _ in backup.HealthGuard(lambda: now < down_since, clock).watch(iter(lambda: b"x", b"")):
+            given += 1
+    assert gave_way.value.reason == backup.VOLUME_RELEASED
+    assert down_since + backup.MAX_DOWN_SECONDS <= now < down_since + 2 * backup.MAX_DOWN_SECONDS

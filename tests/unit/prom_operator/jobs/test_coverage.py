@@ -1,10 +1,11 @@
+import json
 import shutil
 
 import pytest
 
-from prom_operator.jobs.archive import BlockMeta, Compaction, TimeSpan
-from prom_operator.jobs.coverage import History, Retention, next_history, record_coverage
+from prom_operator.jobs.coverage import History, Retention, next_history
 from prom_operator.jobs.listing import all_snapshots
+from prom_operator.jobs.tsdb import BlockMeta, Compaction, TimeSpan
 from tests.support.prom.snapshots import FORMATS, PREFIX, FakeServer, ms, write_block
 
 
@@ -30,11 +31,15 @@ def test_gap_survives_two_compactions_and_ends_with_a_backfill():
 
 
 @pytest.mark.parametrize(("resumed", "expected"), [(2.5, [(0, 4)]), (3.5, [(0, 2), (3.5, 4)])])
-def test_outage_that_the_head_spanned_is_no_loss_but_a_lost_wal_is(tmp_path, resumed, expected):
-    record_coverage(tmp_path, [BlockMeta(ms(0), ms(3), "head")], Retention(), 0, 1)
-    for _ in range(2):
-        coverage = record_coverage(tmp_path, blocks((0, 2), (resumed, 4)), Retention(), 0, 1)
-        assert coverage.parts[0].ranges == spans(*expected)
+def test_outage_that_a_stored_head_block_spanned_is_no_loss_but_a_lost_wal_is(
+    config, bucket, tmp_path, resumed, expected
+):
+    server = FakeServer(tmp_path / "server", (0, 2), (resumed, 4))
+    history = {"ranges": spans((0, 3)), "empty": [], "head": spans((0, 3))[0], "horizon": 0}
+    (server.data / "triad-coverage.json").write_text(json.dumps(history))
+    for hour in (4, 5):
+        server.back_up(config, hour)
+        assert all_snapshots(bucket, PREFIX)[0].covers.parts[0].ranges == spans(*expected)
 
 
 def test_counter_shows_retention_by_size_at_the_first_snapshot_and_a_restart_does_not_undo_it():

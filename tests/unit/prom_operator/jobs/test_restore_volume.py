@@ -5,7 +5,16 @@ import pytest
 from common.snapshot.backends.volume import Volume
 from common.snapshot.failure import Failure
 from prom_operator.jobs.restore_volume import DONE_FILE, IN_PROGRESS_FILE
-from tests.support.prom.snapshots import FORMATS, FakeServer, files_of, recover, restore, write_block
+from tests.support.prom.snapshots import (
+    FORMATS,
+    FakeServer,
+    files_of,
+    floats,
+    recover,
+    restore,
+    write_block,
+    write_segment,
+)
 
 
 @pytest.mark.parametrize("format", FORMATS)
@@ -63,3 +72,16 @@ def test_another_restore_replaces_the_data_only_on_request_and_before_a_server_h
     (into / "wal").mkdir()
     with pytest.raises(Failure, match="VolumeNotEmpty"):
         recover(config, into, restore_id="3", replace=True)
+
+
+def test_restored_logs_are_replaced_until_a_server_has_added_a_segment(config, server, into):
+    write_segment(server.data / "wal/00000000", floats(5))
+    server.back_up(config, 5)
+    recover(config, into, restore_id="1")
+    (into / IN_PROGRESS_FILE).touch()
+    assert recover(config, into, restore_id="1").key
+    assert recover(config, into, restore_id="2", replace=True).key
+    (into / "wal/00000001").touch()
+    for restore_id in "23":
+        with pytest.raises(Failure, match="VolumeNotEmpty"):
+            recover(config, into, restore_id=restore_id, replace=True)

@@ -15,7 +15,7 @@ from tests.support.prom.observations import Cluster, Manifest, applied, promethe
 
 PLACE = {"bucket": "backups", "endpoint": "http://s3:7070", "pathStyle": True, "secretName": "s3"}
 STORAGE = {"volumeClaimTemplate": {"spec": {"resources": {"requests": {"storage": "50Gi"}}}}}
-READY: dict[str, Any] = {"enableAdminAPI": True, "storage": STORAGE}
+READY: dict[str, Any] = {"storage": STORAGE}
 
 
 def snapshot(name: str = "s", **spec: Any) -> Manifest:
@@ -77,16 +77,14 @@ def job(manifest: Manifest, result: bytes, *, succeeded: bool = True, ended: boo
     ("server", "reason"),
     [
         (None, "PrometheusMissing"),
-        (prometheus(enableAdminAPI=True), "NoVolume"),
-        (prometheus(enableAdminAPI=True, storage={"emptyDir": {}}), "NoVolume"),
+        (prometheus(), "NoVolume"),
+        (prometheus(storage={"emptyDir": {}}), "NoVolume"),
         (
             prometheus(
-                enableAdminAPI=True,
                 storage={"volumeClaimTemplate": {"spec": {"accessModes": ["ReadWriteOncePod"]}}},
             ),
             "VolumeNotShared",
         ),
-        (prometheus(storage=STORAGE), "AdminAPIOff"),
         (prometheus(**READY, listenLocal=True), "ListensLocally"),
     ],
 )
@@ -98,15 +96,17 @@ def test_blocker_is_reported_and_nothing_is_created(server: Manifest | None, rea
     assert plan.requeue_after is not None, "it must resume once the problem is fixed"
 
 
-def test_snapshot_waits_until_the_pods_have_the_admin_api() -> None:
-    """A pod that has not restarted yet would refuse, and an on-demand snapshot is not retried."""
+def test_snapshot_needs_a_ready_pod_but_no_admin_api() -> None:
     cluster = world(prometheus(storage=STORAGE), snapshot())
-    cluster.put(prometheus(**READY))
-    assert (reconcile(cluster).reasons[0].code, reconcile(cluster).steps) == ("PodsNotReady", ())
-    cluster.settle()
     assert applied(reconcile(cluster))
     cluster.put(pod("prometheus-p-0", ready="False"))
-    assert reconcile(cluster).steps == ()
+    assert (reconcile(cluster).reasons[0].code, reconcile(cluster).steps) == ("PodsNotReady", ())
+
+
+def test_job_cannot_write_to_the_volume_of_the_server() -> None:
+    (job,) = applied(reconcile(world(prometheus(**READY), snapshot())))
+    mounts = job["spec"]["template"]["spec"]["containers"][0]["volumeMounts"]
+    assert [mount.get("readOnly") for mount in mounts if mount["name"] == "data"] == [True]
 
 
 def test_missing_secret_and_invalid_schedule_are_reported() -> None:

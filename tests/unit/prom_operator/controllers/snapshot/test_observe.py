@@ -1,7 +1,5 @@
 """No snapshot starts on a pod that is about to stop, or that has not started yet."""
 
-import pytest
-
 from common.kube.objects import HIBERNATED_REPLICAS
 from tests.support.prom.deployed import Deployed, condition
 from tests.support.prom.observations import applied
@@ -54,23 +52,17 @@ def test_a_write_that_the_stateful_set_controller_has_not_seen_stops_the_job():
     assert request_snapshot(world).steps == ()
 
 
-@pytest.mark.parametrize("had_api", [True, False])
-def test_a_stuck_rollout_stops_no_backup(had_api):
-    class FakeLookup:
-        async def live(self, resource, namespace, name, type_):
-            return world.pods[name]
-
-    world = Deployed(enableAdminAPI=had_api)
-    start_rollout(world, **RESTART, enableAdminAPI=True)
+def test_a_stuck_rollout_stops_no_backup():
+    world = Deployed()
+    start_rollout(world, **RESTART)
     replace_pod(world, "prometheus-x-1")
     world.crash("prometheus-x-1")
-    world.world.lookup = FakeLookup()
     assert schedule(world) == ([False], "True")
-    assert bool(request_snapshot(world).steps) == had_api
+    assert request_snapshot(world).steps
 
 
 def test_a_schedule_resumes_when_its_replica_is_ready():
-    world = hibernated(enableAdminAPI=True)
+    world = hibernated()
     assert schedule(world) == ([True], "Unknown")
     world.annotate(dict.fromkeys(HIBERNATE))
     del world.stateful_sets[world.name]["metadata"]["annotations"][HIBERNATED_REPLICAS]
@@ -90,7 +82,7 @@ def scheduled_job(world):
 
 
 def test_hibernation_does_not_hide_a_failed_backup():
-    world = hibernated(enableAdminAPI=True)
+    world = hibernated()
     finish_jobs(world, [scheduled_job(world)], "Failed")
     assert schedule(world) == ([True], "False")
 
@@ -108,7 +100,7 @@ def test_runs_without_a_gap_let_an_edit_through():
 
 
 def test_jobs_use_the_address_of_the_running_pods_while_an_edit_waits():
-    world = closed(enableAdminAPI=True)
+    world = closed()
     before = scheduled_job(world)
     world.edit(routePrefix="/new")
     assert scheduled_job(world) == before

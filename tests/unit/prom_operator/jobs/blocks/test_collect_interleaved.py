@@ -18,6 +18,7 @@ from prom_operator.jobs.blocks import collect
 from prom_operator.jobs.blocks.index import decode_index
 from prom_operator.jobs.blocks.store import BlockStore
 from prom_operator.jobs.blocks.upload import BlockUpload
+from prom_operator.jobs.capture import capture
 from tests.support.prom.snapshots import FOLDER, START, write_block
 
 SEEDS = range(200)
@@ -84,8 +85,8 @@ class History:
         self.turns = []
 
     def snapshot(self, bucket):
-        upload = BlockUpload(bucket, REQUEST, self.random.choice(self.directories))
-        manifest = upload.run(str(self.random.getrandbits(32)), START)
+        with capture(self.random.choice(self.directories)) as tsdb:
+            manifest = BlockUpload(bucket, REQUEST, tsdb, ()).run(str(self.random.getrandbits(32)), START)
         write_manifest(bucket, manifest)
         self.manifests.append(manifest)
 

@@ -4,9 +4,8 @@ from common.snapshot.backends import open_storage
 from common.snapshot.failure import Failure
 from common.snapshot.programs.list_program import ListRequest
 from prom_operator.jobs import backups
-from prom_operator.jobs.archive import pack
 from prom_operator.jobs.listing import all_snapshots
-from tests.support.prom.snapshots import PREFIX, block_keys, flip_byte, write_block
+from tests.support.prom.snapshots import PREFIX, block_keys, flip_byte, floats, write_block, write_segment
 
 
 def results(config, bucket):
@@ -32,6 +31,8 @@ def test_damaged_index_and_unreadable_manifest_fail(config, bucket, server):
     assert results(config, bucket) == ["Failed", "Failed"]
 
 
-def test_download_is_the_archive_of_the_same_blocks(config, bucket, server):
+def test_download_is_the_archive_of_the_same_files(config, bucket, server):
+    write_segment(server.data / "wal/00000000", floats(4.5))
+    archive = b"".join(bucket.contents(server.back_up(config, 3, "Archive").taken.key))
     server.back_up(config, 4)
-    assert b"".join(backups.contents(bucket, all_snapshots(bucket, PREFIX)[0])) == b"".join(pack(server.data))
+    assert b"".join(backups.contents(bucket, all_snapshots(bucket, PREFIX)[0])) == archive

@@ -1,5 +1,6 @@
 # The traffic of the applications and their Jobs. Apply this in each of their namespaces that denies traffic by default.
-# It admits none of your own clients. See docs/network-policies.md.
+# It admits none of your own clients. The pods of rehearsals and drills are left to the policies that the operators
+# create for them. See docs/network-policies.md.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -8,6 +9,7 @@ spec:
   podSelector:
     matchExpressions:
       - {key: app.kubernetes.io/managed-by, operator: In, values: [etcd-operator, es-operator, prometheus-operator]}
+      - {key: triad.dev/isolated, operator: DoesNotExist}
   policyTypes: [Egress]
   egress:
     - to:
@@ -31,6 +33,8 @@ metadata:
 spec:
   podSelector:
     matchLabels: {app.kubernetes.io/managed-by: etcd-operator}
+    matchExpressions:
+      - {key: triad.dev/isolated, operator: DoesNotExist}
   policyTypes: [Ingress, Egress]
   ingress:
     # Members, Jobs, the streamer and the operator
@@ -70,6 +74,8 @@ metadata:
 spec:
   podSelector:
     matchLabels: {app.kubernetes.io/managed-by: es-operator}
+    matchExpressions:
+      - {key: triad.dev/isolated, operator: DoesNotExist}
   policyTypes: [Ingress, Egress]
   ingress:
     # Nodes, Jobs and the operator
@@ -98,6 +104,8 @@ metadata:
 spec:
   podSelector:
     matchLabels: {app.kubernetes.io/managed-by: prometheus-operator}
+    matchExpressions:
+      - {key: triad.dev/isolated, operator: DoesNotExist}
   policyTypes: [Ingress, Egress]
   ingress:
     # Prometheus, Alertmanager, Thanos Ruler and snapshot Jobs

@@ -11,7 +11,7 @@ from msgspec.structs import replace
 
 from common.control.isolation.copies import copy_protections, is_copy_policy
 from common.control.isolation.drills import DrillStep, drill_protection, is_drill_policy
-from common.control.isolation.observe import RBAC_REMEDY, recent_policies, service_openings, why_denied
+from common.control.isolation.observe import RBAC_REMEDY, live_policies, recent_policies, service_openings, why_denied
 from common.control.isolation.protection import CONDITION, Protection, denied, unverified
 from common.control.key import Key
 from common.control.metadata.manifests import Labeler
@@ -35,7 +35,8 @@ async def with_network_policies(operator: str, key: Key, resource: CustomResourc
     if world.lookup is None or not (is_copy or has_drills or _deleted_cron_jobs(plan)):
         return plan
     subject = "the drills" if has_drills else "the copy"
-    policies = await recent_policies(world.lookup, key.namespace)
+    is_last_chance = _deleted_cron_jobs(plan) or (is_copy and not _has_members(key, world))
+    policies = await (live_policies if is_last_chance else recent_policies)(world.lookup, key.namespace)
     if policies is None:
         condition = denied(subject, "networkpolicies cannot be listed", RBAC_REMEDY)
         return _reporting(plan, condition) if is_copy or has_drills else plan

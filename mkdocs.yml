@@ -54,6 +54,7 @@ nav:
           - GitOps: gitops.md
       - Migrate to triad: migrating.md
       - Upgrade the operators: upgrading.md
+      - Changelog: repository/CHANGELOG.md
       - Evaluate:
           - Limits: limits.md
           - What is tested: compatibility.md

@@ -28,8 +28,8 @@
       have it.
     NetworkIsolated: What the [NetworkPolicy of a drill or a restored copy](../network-policies.md#copies-and-drills) leaves
       open. It is `Unknown` while the policy exists, and `False` if the operator cannot create it.
-    EarlierBackupsIgnored: Set to `True` when a new cluster started empty although the data of an earlier one exists. It
-      is `Unknown` until the destinations of its schedules have been read.
+    EarlierBackupsIgnored: Set to `True` when a running cluster lacks the data of an earlier one. It is `Unknown` until the
+      destinations of its schedules have been read, and while a new cluster waits for your choice.
     MaintenancePending: Set to `True` while work waits for a [maintenance window](../maintenance-windows.md). The message
       lists it, and says when the window opens. Only resources with windows have it. It is also the reason of `Ready`
       meanwhile. | To start the work now, run `triad maintain {cluster}`.
@@ -157,20 +157,20 @@
 - title: Earlier backups
   text: These reasons appear on `EarlierBackupsIgnored`. See [Recover a lost cluster](../disaster-recovery.md).
   entries:
-    SearchingBackups: A Job is listing the destinations of the schedules. A cluster with an optional restore waits for it.
-    BackupSearchFailed: A destination cannot be read, so earlier backups may exist. A cluster with an optional restore does
-      not start. | Fix the cause that the message names. The operator retries.
+    SearchingBackups: A Job is listing the destinations of the schedules. A new cluster waits for it.
+    BackupSearchFailed: A destination cannot be read, so earlier backups may exist, and a new cluster does not start. | Fix
+      the cause that the message names. The operator retries.
     NoCompleteSnapshot: The destination has snapshots, but none is complete. | Restore one by name, or delete them.
     NoEarlierBackups: Every destination was read, and none had a backup. The cluster started empty.
     BackupSelected: The optional restore starts the cluster from the backup that the message names.
-    BackupsDiverged: Several clusters wrote backups at the same time, so the optional restore waits. | Set the annotation
-      `triad.dev/recover-branch` to one of the IDs in the message.
+    BackupsDiverged: Several clusters wrote backups at the same time, or the newest may be of a test in another Kubernetes
+      cluster, so the optional restore waits. | Set the annotation `triad.dev/recover-branch` to one of the IDs in the message.
     BackupsLeftOut: The destinations also have backups of data that this cluster did not get. | Restore them into another cluster, or
       set the annotation `triad.dev/ignore-earlier-backups=true`.
     NotStartedEmpty: The cluster was restored or imported, or it started on existing volumes.
-    EarlierBackupsExist: The cluster started empty, but its schedules point to the backups of an earlier one. | Run the
-      restore command in the message, or set the annotation `triad.dev/ignore-earlier-backups=true`.
-    EarlierBackupsDismissed: The annotation `triad.dev/ignore-earlier-backups` confirms that the cluster should be empty.
+    EarlierBackupsExist: The schedules point to the backups of an earlier cluster. A new cluster waits, and one that has
+      started keeps running without that data. | Restore the backups or go on without them, as the message describes.
+    EarlierBackupsDismissed: An annotation confirms that the cluster should be empty.
 - title: Snapshots and restores
   text: >-
     These reasons appear on `Succeeded`, `SnapshotsSucceed` and `DrillFailed`, and in events. A one-time snapshot or a

@@ -35,7 +35,7 @@ def reports_problem(type_: str, status: str, reason: str) -> bool:
     """Whether a condition reports a problem apart from the state of the cluster."""
     if type_ in _STATE_TYPES or type_ in INFORMATIONAL:
         return False
-    if type_ == "RulesSkipped" or reason in ("BackupSearchFailed", "BackupsDiverged"):
+    if type_ == "RulesSkipped" or reason in ("BackupSearchFailed", "BackupsDiverged", "EarlierBackupsExist"):
         return True
     return status == ("True" if type_ in _BAD_WHEN_TRUE else "False")
 

@@ -41,6 +41,7 @@ _STALLED = frozenset(
         "UnmanagedPVC",
         "VolumesLost",
         "BackupsDiverged",
+        "EarlierBackupsExist",
     }
 )
 

@@ -15,7 +15,7 @@ from common.replicated.observation import BOOTSTRAP, RESTORED, ClusterObservatio
 from common.snapshot.lineage.model import decode_ancestry, encode_ancestry
 from common.snapshot.one_time.restore import SKIP_INITIAL_RESTORE, skips_initial_restore
 from common.snapshot.recovery import search
-from common.snapshot.recovery.search_rules import await_search, with_search
+from common.snapshot.recovery.search_rules import await_choice, await_search, with_search
 from common.snapshot.schedules.observation import ObservedJob
 from common.snapshot.workloads.jobs import build_job, job_name
 
@@ -23,6 +23,11 @@ from common.snapshot.workloads.jobs import build_job, job_name
 def is_optional(observed: ClusterObservation) -> bool:
     """Whether the spec asks for the newest backup of its schedules."""
     return observed.spec.restore_from is not None and observed.spec.restore_from.optional
+
+
+def may_not_start_empty(observed: ClusterObservation) -> bool:
+    """Whether the spec asks for no restore, although its destinations have earlier backups or may have some."""
+    return observed.spec.restore_from is None and not backup_search(observed).allows_empty_start
 
 
 def was_interrupted(observed: ClusterObservation) -> bool:
@@ -55,7 +60,9 @@ def _has_failed(job: ObservedJob[JobResult] | None) -> bool:
 
 def _start(app: ReplicatedApplication, observed: ClusterObservation) -> Plan | None:
     source = observed.spec.restore_from
-    if source is None or (source.optional and backup_search(observed).found_nothing):
+    if source is None:
+        return await_choice(backup_search(observed), _application(app)) if may_not_start_empty(observed) else None
+    if source.optional and backup_search(observed).found_nothing:
         return None
     options = _growth_options(observed)
     if source.destination is not None:
@@ -161,9 +168,12 @@ def with_backup_search(app: ReplicatedApplication, observed: ClusterObservation,
     """Add the search for earlier backups. It advances once the cluster has `decided` whether it has data."""
     if app.backups is None:
         return plan
-    application = search.Application(package=app.package, reference=app.name, restores_in_place=False)
     start = _start_of(observed) if decided and not observed.spec.paused else "undecided"
-    return with_search(plan, _search(observed, start), application, start)
+    return with_search(plan, _search(observed, start), _application(app), start)
+
+
+def _application(app: ReplicatedApplication) -> search.Application:
+    return search.Application(package=app.package, reference=app.name, restores_in_place=False)
 
 
 def _start_of(observed: ClusterObservation) -> search.Origin:
@@ -171,6 +181,8 @@ def _start_of(observed: ClusterObservation) -> search.Origin:
         return "data"
     if not observed.state[BOOTSTRAP] or observed.workload is not None:
         return "empty"
+    if observed.restore is None and may_not_start_empty(observed):
+        return "unspecified"
     if not is_optional(observed) or skips_initial_restore(observed.resource.metadata):
         return "undecided"
     return "undecided" if _has_failed(observed.restore) or backup_search(observed).found_nothing else "optional"

@@ -14,6 +14,7 @@ from deploy.demo.client import Client
 from deploy.demo.s3 import S3Server
 from deploy.demo.waiting import Wait
 from deploy.install.cluster import Cluster, manifests_of, pod_is_ready
+from deploy.install.empty_start import start_empty
 from deploy.install.kubeconfig import ROOT
 from deploy.install.waiting import State
 
@@ -46,8 +47,10 @@ class EtcdSteps:
         s3.start()
         self._say(f"  Applying {EXAMPLE.relative_to(ROOT)}")
         for manifest in manifests_of(EXAMPLE):
-            manifest.get("spec", {}).pop("restoreFrom", None)  # a repeated demo must not start from the last one's data
-            self._cluster.apply(manifest, self.etcd.namespace)
+            restores = manifest.get("spec", {}).pop("restoreFrom", None)
+            applied = self._cluster.apply(manifest, self.etcd.namespace)
+            if restores:  # a repeated demo must not start from the last one's data
+                start_empty(self._cluster, applied)
         took = self._settle(
             {self.title: self.etcd.state, "S3 server": s3.state, "continuous backup": self.etcd.streamed}
         )

@@ -120,7 +120,7 @@ spec:
           annotations:
             summary: "Reconciliation of {{ $labels.namespace }}/{{ $labels.name }} has been paused for a day"
             description: The operator does not repair a paused cluster. Set spec.paused to false to resume.
-        # Critical, because clients write to the empty cluster, and a restore discards those writes.
+        # Critical, because the cluster is down, or takes writes that a restore discards.
         - alert: EarlierBackupsIgnored
           expr: min without (instance, pod) (last_over_time(triad_earlier_backups_ignored[3m])) == 1
           labels:

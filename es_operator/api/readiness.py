@@ -7,9 +7,11 @@ from common.sdk import Readiness
 CLUSTER_READINESS = Readiness(
     stalled=frozenset(
         {
+            "BackupsDiverged",
             "DataDoesNotFit",
             "DeprecationsCritical",
             "DowngradeRefused",
+            "EarlierBackupsExist",
             "FeatureMigrationFailed",
             "IndicesTooOld",
             "MoveImpossible",

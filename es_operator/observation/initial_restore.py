@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from common.sdk import OperationType
 from common.snapshot.lineage.model import Ancestry, decode_ancestry
 from es_operator.observation.cluster import Observation
 from es_operator.observation.state import INITIAL_RESTORE_ANNOTATION, InitialRestore, decode_initial_restore
@@ -44,8 +45,24 @@ def restored_ancestry(observed: Observation) -> Ancestry | None:
     return decode_ancestry(record.ancestry) if record is not None else None
 
 
+def origin_is_unspecified(observed: Observation) -> bool:
+    """Whether a new cluster waits only because its destinations have earlier backups, or may have some."""
+    return _may_not_start_empty(observed) and not _has_restore(observed)
+
+
+def _may_not_start_empty(observed: Observation) -> bool:
+    has_origin = observed.hub.restore_from is not None or observed.initial_restore_phase or observed.taking_over
+    return not (has_origin or exists(observed) or observed.pods or observed.backup_search.allows_empty_start)
+
+
+def _has_restore(observed: Observation) -> bool:
+    return any(operation.type is OperationType.RESTORE for operation in observed.backup_operations)
+
+
 def _is_requested(observed: Observation) -> bool:
     requested = observed.hub.restore_from
+    if _may_not_start_empty(observed):
+        return _has_restore(observed)  # an ElasticsearchRestore needs running nodes
     if requested is None:
         return observed.initial_restore_phase not in ("", "Succeeded")  # it comes from the template of a restore
     return not (requested.optional and observed.backup_search.found_nothing)

@@ -11,7 +11,7 @@ from common.sdk import Delete, Plan, Refused, Step, timestamp
 from common.snapshot.lineage.model import encode_ancestry
 from common.snapshot.one_time.restore import initial_restore_manifest, initial_restore_name, without_nulls
 from common.snapshot.recovery.search import Application, Origin
-from common.snapshot.recovery.search_rules import await_search
+from common.snapshot.recovery.search_rules import await_choice, await_search
 from common.snapshot.schedules.rules import delete_obsolete_drills, schedules_with_drills
 from common.snapshot.workloads.arguments import default_destination, without_empty
 from common.workload.manifests import to_unstructured
@@ -23,7 +23,7 @@ from es_operator.objects.drill_isolation import isolated_drill
 from es_operator.objects.restore import drill_cron_job
 from es_operator.observation.calls import AskForRestore
 from es_operator.observation.cluster import Observation
-from es_operator.observation.initial_restore import exists, initial_restore, is_closed
+from es_operator.observation.initial_restore import exists, initial_restore, is_closed, origin_is_unspecified
 from es_operator.observation.recovery_sources import SOURCES_ANNOTATION, RecordedSource, RecoverySources, destination_id
 from es_operator.observation.upgrade import Release
 from es_operator.rules.backup import usable_schedules
@@ -89,7 +89,9 @@ def _restores_everything(observed: Observation, requested: RestoreFrom) -> bool:
 
 
 def await_backup_search(observed: Observation) -> Plan | None:
-    """Create nothing for an optional restore until it is known whether there is a backup."""
+    """Create nothing until it is known whether there is a backup, and whether to restore it."""
+    if origin_is_unspecified(observed):
+        return await_choice(observed.backup_search, ELASTICSEARCH)
     requested = observed.hub.restore_from
     if requested is None or not requested.optional or exists(observed):
         return None
@@ -116,6 +118,8 @@ def data_origin(observed: Observation) -> Origin:
     requested = observed.hub.restore_from
     if observed.hub.paused:
         return "undecided"
+    if origin_is_unspecified(observed):
+        return "unspecified"
     if (record := initial_restore(observed)) is not None:
         if record.pending:
             searches = requested is not None and requested.optional and observed.initial_restore_phase != "Failed"

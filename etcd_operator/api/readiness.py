@@ -12,6 +12,7 @@ CLUSTER_READINESS = Readiness(
             "CorruptionUnclear",
             "DataDoesNotFit",
             "DataLost",
+            "EarlierBackupsExist",
             "FirstStartFailed",
             "ForeignData",
             "ImportAborted",

@@ -13,6 +13,7 @@ from common.control.spec import accepted_spec
 from common.control.verdict import HIBERNATION_REFUSED
 from common.operations.hibernation import hibernation_blocker
 from common.sdk import POD, CustomResource, Reason, Retention, World
+from common.snapshot.recovery.search import BackupSearch
 from common.workload.common_metadata import entries_of
 from etcd_operator.api import coreos_v1beta2_backup
 from etcd_operator.api.hub import spec_of
@@ -206,7 +207,8 @@ def _without_waits(observed: Observation) -> Observation:
         observed = replace(observed, tls=replace(observed.tls, pending=()))
     if not awaits_restore(observed):
         return observed
-    return replace(observed, spec=replace(observed.spec, restore_from=None, standby=None))
+    spec = replace(observed.spec, restore_from=None, standby=None)
+    return replace(observed, spec=spec, backup_search=BackupSearch())
 
 
 def _missing_snapshot(observed: Observation, world: World) -> Reason | None:
@@ -222,6 +224,8 @@ def _missing_snapshot(observed: Observation, world: World) -> Reason | None:
 def _creation_messages(observed: Observation) -> Iterator[str]:
     if awaits_restore(observed):
         yield from first_data_messages(observed)
+    elif observed.is_new and not observed.importing:
+        yield from observed.backup_search.notes
     if observed.stateful_set is None and observed.claims and not observed.pods:
         names = ", ".join(pvc.name for pvc in observed.claims)
         yield f"The members start on the data in the retained PVCs {names}, which spec.version must be able to read."

@@ -94,6 +94,13 @@ def ancestry_of(
     return Lineage(inventory).ancestry_from(point, timestamp(time.time()))
 
 
+def may_be_test(store: StreamStore, manifest: Manifest, original: Owner) -> bool:
+    """Whether a snapshot is of a cluster that was restored from the original in another Kubernetes cluster."""
+    inventory = read_inventory(store.bucket, store.prefix, [describe_manifest(manifest, store.prefix)])
+    lineage = Lineage(inventory, owners=[original])
+    return lineage.cluster_of(original) in lineage.possible_originals(lineage.cluster_of(manifest.owner))
+
+
 class PromotionWatch:
     """Finds the promotion that has superseded a running cluster. It reads the lineage only if a record has changed."""
 

@@ -13,7 +13,7 @@ from common.operations.growth import growth_condition
 from common.operations.moves import DATA_DOES_NOT_FIT
 from common.operations.resize.decision import BLOCKED_REASONS as RESIZE_BLOCKED
 from common.sdk import Condition, Plan, SpecFinding, timestamp
-from common.snapshot.recovery.search import DIVERGED, PROMOTED, SEARCH_FAILED
+from common.snapshot.recovery.search import BACKUPS_EXIST, DIVERGED, PROMOTED, SEARCH_FAILED
 from common.snapshot.schedules.rules import drill_condition, drill_status, snapshot_condition, snapshot_status
 from etcd_operator.api import coreos_v1beta1
 from etcd_operator.api.images import schema_1_warning
@@ -57,6 +57,7 @@ _BLOCKED_REASONS = frozenset(
         "RestoreFailed",
         "SafetySnapshotBlocked",
         SEARCH_FAILED,
+        BACKUPS_EXIST,
         DIVERGED,
         PROMOTED,
         "RebuildFailed",

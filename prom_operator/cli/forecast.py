@@ -140,6 +140,8 @@ async def forecast(edit: Edit) -> Forecast:
     messages += (*growth_messages(before, after), *budget_messages(observed), *_window_messages(outside_window))
     if isinstance(observed, Observation) and data_origin(observed) == "optional":
         messages.append(OPTIONAL_RESTORE_NOTE)
+    elif isinstance(observed, Observation):
+        messages += observed.backup_search.notes
     if before is not None and (running.pods or running.pvcs):
         losses += shortened_retention(before.observed, observed)
     return replace(

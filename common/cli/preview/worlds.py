@@ -86,6 +86,7 @@ async def load_worlds(operator: Operator, client: Client, overlay: Overlay, name
         world.namespaces = None if operator.dependents else frozenset(namespaces)
         for key, watch in custom.items():
             world.custom[key].forbidden |= {name for name, kinds in worlds.forbidden.items() if watch.resource in kinds}
+        world.is_preview = True
         world.offline = any(SECRET in kinds for kinds in worlds.forbidden.values())
         world.secrets = None if world.offline else SecretCache(reader)
     return worlds

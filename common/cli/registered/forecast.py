@@ -21,7 +21,7 @@ from common.operations.report import OPERATION_WAITS
 from common.replicated import creation, extra_objects, moves, recovery, rollout, scaling, volume_record, volumes
 from common.replicated.analyze import is_passive
 from common.replicated.application import ReplicatedApplication
-from common.replicated.observation import BOOTSTRAP, ClusterObservation, Member, resizes_of
+from common.replicated.observation import BOOTSTRAP, ClusterObservation, Member, backup_search, resizes_of
 from common.replicated.observe import observe
 from common.replicated.operations import derive_gate, is_stopping
 from common.replicated.resize import resize_application
@@ -165,6 +165,8 @@ def _notes(app: ReplicatedApplication, observed: ClusterObservation) -> Iterator
         for delete in extra_objects.obsolete(observed, extra_objects.desired(app, observed)):
             yield f"{delete.kind} {delete.name} is deleted."
     bound = [member.pvc.name for member in observed.members if member.pvc and not member.pvc.waits]
+    if observed.spec.restore_from is None:
+        yield from backup_search(observed).notes
     if observed.workload is not None or observed.spec.restore_from is None:
         return
     continues = observed.state[BOOTSTRAP] if BOOTSTRAP in observed.state else recovery.was_interrupted(observed)

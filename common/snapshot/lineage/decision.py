@@ -8,7 +8,7 @@ from enum import Enum
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.control.condition import epoch
+from common.control.condition import epoch, timestamp
 from common.snapshot.coverage import Piece, assemble
 from common.snapshot.formats.listing import COMPLETE, LATEST, PARTIAL, StoredSnapshot, newest_first, select
 from common.snapshot.lineage.graph import Cluster, Descent, Lineage
@@ -33,9 +33,9 @@ class Intent(Struct, frozen=True, kw_only=True):
     """The destination that a standby follows."""
     promote: bool = False
     chosen: str = ""
-    """An ID of the cluster whose backups the user has chosen."""
+    """An ID of the cluster whose backups the user has chosen, as `Source.choice` gives it."""
     is_running: bool = False
-    """Whether the chosen cluster itself asks, so that its descendants are only copies."""
+    """Whether the descendants of the chosen cluster are only copies, as when that cluster itself asks."""
     ignored_promotion: str = ""
     """The time of a promotion that the user overrules."""
 
@@ -49,6 +49,17 @@ class Source(Struct, frozen=True, kw_only=True):
     ids: Cluster
     until: str = ""
     """Later backups of an ancestor are not part of the data."""
+    tested: str = ""
+    """When a cluster that may be only a test of this one was last restored."""
+
+    @property
+    def choice(self) -> str:
+        """The ID with which a user chooses it.
+
+        An ID that stays in Git leads to its newest descendant. With a time, it passes over those that exist now.
+        """
+        id_ = self.newest.owner_uid or self.newest.cluster_id or "unknown"
+        return f"{id_}@{self.tested}" if self.tested else id_
 
     def includes(self, backup: StoredSnapshot) -> bool:
         """Whether a backup in the same destination is one of these."""
@@ -83,6 +94,7 @@ def decide(intent: Intent, destinations: Mapping[str, Inventory | None], now: st
     read = {name: inventory for name, inventory in destinations.items() if inventory is not None}
     lineage = Lineage(*read.values())
     tips = _tips(lineage, lineage.backups)
+    intent = _with_plain_choice(lineage, intent, tips)
     wanted = _select(lineage, intent, tips, read)
     if wanted is None:
         unusable = tuple(_newest_source(lineage, tip, read) for tip in tips)
@@ -93,21 +105,31 @@ def decide(intent: Intent, destinations: Mapping[str, Inventory | None], now: st
         return _without_backups(lineage, intent)
 
     head = _loaded_by_standby(lineage, wanted, read[intent.follows]) if intent.follows else wanted
-    others = [tip for tip in tips if tip != head and not all(backup.empty for backup in lineage.backups_of(tip))]
+    others = [tip for tip in tips if tip != head and _has_data(lineage, tip)]
+    originals = [
+        one for one in lineage.possible_originals(head, lineage.cluster(intent.chosen)) if _has_data(lineage, one)
+    ]
+    left_out = [_newest_source(lineage, other, read) for other in others]
+    left_out += (
+        replace(_newest_source(lineage, original, read), tested=_last_restore_from(lineage, original, tips))
+        for original in originals
+        if original not in others
+    )
     sources = tuple(_line(lineage, head, read))
     promotion = lineage.superseding(head)
     if promotion is not None and promotion.ancestry.time == intent.ignored_promotion:
         promotion = None
     newest = next(backup for backup in lineage.backups_of(head) if not backup.safety)
+    ancestry = lineage.ancestry_from(replace(sources[0].newest, time=newest.time), now)
     decision = Decision(
         action=Action.RESTORE,
         sources=sources,
-        ancestry=lineage.ancestry_from(replace(sources[0].newest, time=newest.time), now),
-        left_out=tuple(_newest_source(lineage, other, read) for other in others),
+        ancestry=replace(ancestry, confirmed=bool(lineage.possible_originals(head)) and not originals),
+        left_out=tuple(left_out),
         promotion=promotion,
     )
     has_rival = head != wanted or any(_overlaps(lineage, head, other) for other in others)
-    diverged = has_rival and intent.chosen not in head
+    diverged = (has_rival and intent.chosen not in head) or bool(originals)
     if any(source.destination == intent.follows and source.ids == head for source in sources):
         # Following changes nothing, but a promotion cannot be undone.
         in_doubt = intent.promote and diverged
@@ -131,6 +153,22 @@ def pieces(sources: Sequence[Source], backups: Sequence[StoredSnapshot]) -> list
     """Return what a recovery takes from each backup. A partial one counts for the parts that it has in full."""
     usable = (b for b in backups if b.state == COMPLETE or (b.state == PARTIAL and b.coverage is not None))
     return assemble(newest_first(b for b in usable if any(source.includes(b) for source in sources)))
+
+
+def _has_data(lineage: Lineage, cluster: Cluster) -> bool:
+    return not all(backup.empty for backup in lineage.backups_of(cluster))
+
+
+def _with_plain_choice(lineage: Lineage, intent: Intent, tips: Sequence[Cluster]) -> Intent:
+    """The time in a choice counts only until the next recovery has stored a backup."""
+    chosen, _, tested = intent.chosen.partition("@")
+    is_current = bool(tested) and tested == _last_restore_from(lineage, lineage.cluster(chosen), tips)
+    return replace(intent, chosen=chosen, is_running=intent.is_running or is_current)
+
+
+def _last_restore_from(lineage: Lineage, cluster: Cluster, tips: Sequence[Cluster]) -> str:
+    heirs = (tip for tip in tips if cluster in lineage.ancestors(tip))
+    return timestamp(max(map(lineage.restored_at, heirs), default=0.0))
 
 
 def _without_backups(lineage: Lineage, intent: Intent) -> Decision:

@@ -41,6 +41,7 @@ class Lineage:
         records = dict.fromkeys(branch for inventory in inventories for branch in inventory.branches)
         named = [self._identify(branch, inventories) for branch in records]
         self.branches = sorted(named, key=lambda branch: epoch(branch.ancestry.time), reverse=True)
+        self._remote = {uid for inventory in inventories for uid in inventory.remote}
         self._clusters: dict[str, Cluster] = {}
         known = (*owners, *(backup.writer for backup in self.backups), *(branch.owner for branch in self.branches))
         self._owners = list(dict.fromkeys(known))
@@ -92,6 +93,21 @@ class Lineage:
                 pending.extend((one, time) for one in earlier)
         return found
 
+    def possible_originals(self, cluster: Cluster, genuine: Cluster = frozenset()) -> list[Cluster]:
+        """Return the ancestors of which a cluster may be only a test. The user has vouched for the `genuine` one."""
+        originals = []
+        line = [cluster]
+        for child in line:
+            for ancestry in () if child == genuine else self._ancestries[child]:
+                parent = self.cluster(*ancestry.forks[0].ids) if ancestry.forks else child
+                if parent in line or ancestry.promoted:
+                    continue
+                if ancestry.remote_parent:
+                    originals.append(parent)
+                if not ancestry.confirmed:
+                    line.append(parent)
+        return list(dict.fromkeys(originals))
+
     def are_related(self, one: Cluster, other: Cluster) -> bool:
         """Whether two clusters have data of the same origin."""
         return not {one, *self.ancestors(one)}.isdisjoint({other, *self.ancestors(other)} - {frozenset()})
@@ -119,7 +135,7 @@ class Lineage:
         nearest = Fork(tuple(uids or sorted(parent))[:MAX_UIDS], backup.time, backup.revision or 0)
         earlier = tuple(descent.fork for descent in self.ancestors(parent).values())
         inherited = Ancestry(forks=earlier, earlier_promotion=self.last_promotion(parent))
-        return Ancestry(forks=(nearest,), time=now).after(inherited)
+        return Ancestry(forks=(nearest,), time=now, remote_parent=not parent.isdisjoint(self._remote)).after(inherited)
 
     def last_promotion(self, cluster: Cluster) -> str:
         """Return the time of the last promotion that led to a cluster's data, or an empty string."""

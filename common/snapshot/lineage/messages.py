@@ -18,7 +18,9 @@ def describe(source: Source, url: str = "") -> str:
     """Name the backups of one cluster."""
     newest = source.newest
     details = [newest.owner[:100], url, f"up to {newest.time}"]
-    return f"branch {newest.owner_uid or newest.cluster_id or 'unknown'} ({', '.join(filter(None, details))})"
+    if source.tested:
+        details.append("the original, if the later branch was a test in another Kubernetes cluster")
+    return f"branch {source.choice} ({', '.join(filter(None, details))})"
 
 
 def diverged(options: Sequence[str]) -> str:

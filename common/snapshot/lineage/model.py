@@ -14,6 +14,8 @@ from common.snapshot.formats.manifest import Owner
 
 MAX_ANCESTORS = 8
 """An ancestry must fit in a termination message. Earlier ancestors follow from the records of these."""
+ROOT_CA_DIRECTORY = "/var/run/kube-root-ca"
+"""Where a Job has the CA of its Kubernetes cluster, from which it derives the site in its records."""
 Time = Annotated[str, Meta(pattern=r"^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z)?$")]
 
 
@@ -38,6 +40,10 @@ class Ancestry(Struct, frozen=True, rename="camel", kw_only=True, omit_defaults=
     """Whether the cluster has taken the place of its parent, which must no longer take writes."""
     earlier_promotion: Time = ""
     """The last promotion that led to this data before, whose own record a destination may lack."""
+    remote_parent: bool = False
+    """Whether the parent may have run in another Kubernetes cluster, so that this one may be a test of it."""
+    confirmed: bool = False
+    """Whether the parent is known to be no test, although it descends from a remote cluster."""
 
     def __post_init__(self) -> None:
         for time in (self.time, self.earlier_promotion, *(fork.until for fork in self.forks)):
@@ -54,11 +60,13 @@ class Ancestry(Struct, frozen=True, rename="camel", kw_only=True, omit_defaults=
         earlier = [fork for fork in (previous.forks if previous else ()) if known.isdisjoint(fork.ids)]
         recent = sorted((*self.forks[1:], *earlier), key=lambda fork: fork.until, reverse=True)
         promotion = max(self.earlier_promotion, previous.last_promotion if previous else "")
-        return replace(self, forks=(*self.forks[:1], *recent)[:MAX_ANCESTORS], earlier_promotion=promotion)
+        confirmed = self.confirmed or (previous is not None and previous.confirmed)
+        forks = (*self.forks[:1], *recent)[:MAX_ANCESTORS]
+        return replace(self, forks=forks, earlier_promotion=promotion, confirmed=confirmed)
 
 
 class Branch(Struct, frozen=True, rename="camel", kw_only=True, omit_defaults=True):
-    """An immutable record about one cluster. A cluster that started empty and kept its resource has none."""
+    """An immutable record about one cluster."""
 
     owner: Owner
     """A promotion record of release 0.2.0 gives only the namespace and name."""
@@ -69,6 +77,8 @@ class Branch(Struct, frozen=True, rename="camel", kw_only=True, omit_defaults=Tr
     """The time of a promotion despite which the user keeps this cluster in use."""
     previous_owner: str = ""
     """The UID from which it took the prefix over. That alone does not make it a descendant."""
+    site: str = ""
+    """A Kubernetes cluster in which it has stored backups."""
 
 
 class OwnerRecord(Owner, frozen=True, rename="camel", kw_only=True):
@@ -80,6 +90,8 @@ class OwnerRecord(Owner, frozen=True, rename="camel", kw_only=True):
     """Whether restores are recorded as branches. Otherwise, each owner counts as restored from its predecessors."""
     reclaimed: Time | msgspec.UnsetType = msgspec.UNSET
     """When the owner last took the prefix back."""
+    predecessor_data: tuple[str, ...] | msgspec.UnsetType = msgspec.UNSET
+    """The IDs of the predecessors' data, by which one is recognized after its resource was recreated."""
 
 
 class Inventory(Struct, frozen=True, kw_only=True, omit_defaults=True):
@@ -88,6 +100,8 @@ class Inventory(Struct, frozen=True, kw_only=True, omit_defaults=True):
     backups: tuple[StoredSnapshot, ...] = ()
     """The end of a continuous backup is one without a name, and with a timeline."""
     branches: tuple[Branch, ...] = ()
+    remote: tuple[str, ...] = ()
+    """The UIDs of the backups' owners that are not known to have run in the reader's Kubernetes cluster."""
 
 
 def encode_ancestry(ancestry: Ancestry | None) -> str | None:

@@ -10,7 +10,7 @@ from msgspec.structs import asdict, replace
 
 from common.control.condition import epoch
 from common.snapshot.formats.manifest import Owner
-from common.snapshot.lineage.graph import Lineage, derived_branches
+from common.snapshot.lineage.graph import Cluster, Lineage, derived_branches
 from common.snapshot.lineage.model import Branch, Inventory, OwnerRecord
 
 MAX_PREDECESSORS = 20
@@ -40,16 +40,16 @@ def judge_claim(
         return Claim.OWNER
     if _was_owner(marker, owner, former_owners):
         return Claim.RECREATED
-    if owner.uid in (marker.predecessors or ()):
-        return Claim.RETURNED
-    if str(owner) != str(marker):
-        return None
     derived = derived_branches(marker, branches)
     lineage = Lineage(Inventory(branches=(*branches, *derived, writer)), owners=[marker])
     ours = lineage.cluster_of(owner)
     theirs = lineage.cluster_of(marker)
+    if _was_displaced(marker, owner, former_owners):
+        return None if _has_priority(lineage, theirs, ours) else Claim.RETURNED
+    if str(owner) != str(marker):
+        return None
     restored = lineage.restored_at(ours)
-    if marker.reclaimed and restored <= epoch(marker.reclaimed):
+    if marker.reclaimed and restored <= epoch(marker.reclaimed) and not _has_priority(lineage, ours, theirs):
         return None
     if ours == theirs:
         return Claim.RECREATED
@@ -57,6 +57,18 @@ def judge_claim(
     holders = (theirs, *map(lineage.cluster, marker.predecessors or ()))
     is_related = any(lineage.are_related(ours, holder) for holder in holders)
     return Claim.SUCCESSOR if is_related and restored >= lineage.restored_at(theirs) else None
+
+
+def _was_displaced(marker: OwnerRecord, owner: Owner, former_owners: Collection[str]) -> bool:
+    uids = {owner.uid, *(former.partition("/")[0] for former in former_owners)}
+    return not uids.isdisjoint(marker.predecessors or ()) or owner.cluster_id in (marker.predecessor_data or ())
+
+
+def _has_priority(lineage: Lineage, recovery: Cluster, other: Cluster) -> bool:
+    """Whether a later recovery has passed over a cluster that may be a test, which must then not block its backups."""
+    is_later = lineage.restored_at(recovery) > lineage.restored_at(other)
+    is_sibling = lineage.are_related(recovery, other) and other not in lineage.ancestors(recovery)
+    return is_later and is_sibling and bool(lineage.possible_originals(other))
 
 
 def _was_owner(marker: OwnerRecord, owner: Owner, former_owners: Collection[str]) -> bool:
@@ -76,4 +88,7 @@ def next_marker(marker: OwnerRecord, owner: Owner, claim: Claim, now: str) -> Ow
     if claim is Claim.RETURNED:
         return OwnerRecord(**asdict(owner), reclaimed=now)
     predecessors = (*(marker.predecessors or ()), marker.uid)[-MAX_PREDECESSORS:]
-    return OwnerRecord(**asdict(owner), predecessors=predecessors, has_branches=True)
+    data = tuple(filter(None, (*(marker.predecessor_data or ()), marker.cluster_id)))[-MAX_PREDECESSORS:]
+    return OwnerRecord(
+        **asdict(owner), predecessors=predecessors, has_branches=True, predecessor_data=data or msgspec.UNSET
+    )

@@ -17,9 +17,10 @@ from common.snapshot import failure
 from common.snapshot.failure import Failure
 from common.snapshot.formats.listing import StoredSnapshot
 from common.snapshot.formats.manifest import MANIFEST_SUFFIX, Manifest, Owner
-from common.snapshot.lineage.graph import derived_branches
+from common.snapshot.lineage.graph import Lineage, derived_branches
 from common.snapshot.lineage.model import Ancestry, Branch, Inventory, OwnerRecord
 from common.snapshot.lineage.ownership import Claim, judge_claim, next_marker
+from common.snapshot.lineage.site import local_site
 from common.snapshot.transfer.storage import Storage, StoredObject
 
 log = logging.getLogger(__name__)
@@ -48,11 +49,13 @@ def claim_prefix(
     """
     key = _marker_key(prefix)
     branch = Branch(owner=owner, ancestry=ancestry or Ancestry())
+    own_records = (branch, Branch(owner=owner, site=local_site()))
     found = None
     with failure.Ignoring(failure.OBJECT_MISSING):
         found = read_owner(bucket, key)
     if found is None and bucket.write(key, msgspec.json.encode(owner), only_new=True):
-        record_branch(bucket, prefix, branch)
+        for record in own_records:
+            record_branch(bucket, prefix, record)
         return
     found = found or read_owner(bucket, key)
     branches = [] if ancestry is None or owner.is_same(found) else read_branches(bucket, prefix)
@@ -60,7 +63,7 @@ def claim_prefix(
     if claim is None:
         problem = f"{bucket.name}/{prefix} contains snapshots of cluster {found} ({found.uid})"
         raise Failure(failure.PREFIX_TAKEN, f"{problem}; use another prefix, or delete {key} to take this one over")
-    records = [*_unrecorded_branches(bucket, prefix, found), branch]
+    records = [*_unrecorded_branches(bucket, prefix, found), *own_records]
     if claim is Claim.SUCCESSOR:
         records.append(Branch(owner=owner, previous_owner=found.uid))
     former_uids = {former.partition("/")[0] for former in former_owners}
@@ -155,12 +158,22 @@ def read_inventory(
     """Return listed backups with the records of their folders, and those that the application has derived."""
     backups = tuple(backups)
     branches = list(derived)
+    sites: list[Branch] = []
     for folder in backup_folders(prefix, backups):
         recorded = read_branches(bucket, folder)
-        branches += (branch for branch in recorded if not branch.previous_owner)
+        sites += (branch for branch in recorded if branch.site)
+        branches += (branch for branch in recorded if not (branch.previous_owner or branch.site))
         with failure.Ignoring(failure.OBJECT_MISSING, failure.PREFIX_TAKEN, failure.OBJECT_ARCHIVED):
             branches += derived_branches(read_owner(bucket, _marker_key(folder)), recorded)
-    return Inventory(backups=backups, branches=tuple(dict.fromkeys(branches)))
+    inventory = Inventory(backups=backups, branches=tuple(dict.fromkeys(branches)))
+    return replace(inventory, remote=_remote_owners(inventory, sites))
+
+
+def _remote_owners(inventory: Inventory, sites: Iterable[Branch]) -> tuple[str, ...]:
+    if not (site := local_site()):
+        return ()
+    local = Lineage(inventory).cluster(*(branch.owner.uid for branch in sites if branch.site == site))
+    return tuple(sorted({backup.owner_uid for backup in inventory.backups} - local - {""}))
 
 
 def backup_folders(prefix: str, backups: Iterable[StoredSnapshot]) -> list[str]:

@@ -57,7 +57,8 @@ def pack(inventory: Inventory) -> tuple[str, str]:
             summary = replace(summary, branches=tuple(branches[:-1]))
         else:
             dropped = backups[-1].time
-            summary = replace(summary, backups=tuple(backups[:-1]))
+            remote = {backup.owner_uid for backup in backups[:-1]}.intersection(summary.remote)
+            summary = replace(summary, backups=tuple(backups[:-1]), remote=tuple(sorted(remote)))
     return text.decode(), dropped
 
 
@@ -88,4 +89,4 @@ def _without_shard_ids(inventory: Inventory) -> Inventory:
         if (others := (lineage.cluster(uid) & owners.keys()) - {uid})
     ]
     backups = tuple(replace(backup, cluster_id="") for backup in inventory.backups)
-    return Inventory(backups=backups, branches=(*inventory.branches, *links))
+    return replace(inventory, backups=backups, branches=(*inventory.branches, *links))

@@ -71,7 +71,7 @@ class CopyWriter:
         theirs = _owner(self.target, self.moved(key))
         records = read_branches(self.source, folder)
         copied = read_branches(self.target, self.moved(folder))
-        if theirs is not None and not (ours is not None and _continues(ours, theirs, [*records, *copied])):
+        if theirs is not None and not (ours is not None and self._continues(ours, theirs, [*records, *copied])):
             problem = f"{self.target.name}/{self.moved(folder)} belongs to cluster {theirs} ({theirs.uid})"
             raise Failure(PREFIX_TAKEN, f"{problem}, which does not own the original; copy to an empty prefix")
         changed = ours is not None and ours != theirs
@@ -84,6 +84,15 @@ class CopyWriter:
         if changed:
             with Ignoring(OBJECT_LOCKED, OBJECT_ARCHIVED):
                 self.target.write(self.moved(key), msgspec.json.encode(ours))
+
+    def _continues(self, ours: OwnerRecord, theirs: OwnerRecord, branches: list[Branch]) -> bool:
+        if theirs.uid in (ours.predecessors or ()):
+            return True
+        claim = judge_claim(theirs, branches, Branch(owner=ours))
+        if claim is Claim.RETURNED:
+            # Unless the original still runs, the successor has taken over the copy, and may write to it.
+            return bool(ours.reclaimed) or self.marker.scheduled
+        return claim is not None
 
     def object(self, key: str, size: int, target_key: str = "") -> bool:
         """Copy an object as it is stored, unless the target has it. Return False if it was deleted meanwhile."""
@@ -168,12 +177,3 @@ class CopyWriter:
 
 def _owner(storage: Storage, key: str) -> OwnerRecord | None:
     return None if storage.size(key) is None else read_owner(storage, key)
-
-
-def _continues(ours: OwnerRecord, theirs: OwnerRecord, branches: list[Branch]) -> bool:
-    if theirs.uid in (ours.predecessors or ()):
-        return True
-    claim = judge_claim(theirs, branches, Branch(owner=ours))
-    if claim is Claim.RETURNED:  # otherwise the successor has taken over only the copy, and may write to it
-        return bool(ours.reclaimed)
-    return claim is not None

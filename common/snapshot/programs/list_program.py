@@ -138,7 +138,7 @@ def search_result(inventory: Inventory, prefix: str, owner_uid: str = "", runnin
     if not running_since or not online:
         _require_newest_online(inventory.backups)
     inventory = replace(inventory, backups=online)
-    if inventory == Inventory():
+    if not inventory.backups and not inventory.branches:
         return NewestBackup()
     summary, omitted_until = pack(inventory)
     sources = latest(inventory).sources

@@ -1,7 +1,8 @@
 """Searches the destinations of a new cluster's schedules for the backups of an earlier cluster. Pure.
 
-A GitOps tool applies the same manifest after a namespace is lost, and the empty replacement would look healthy. A
-cluster with an optional restore waits for the search. Any other starts at once, and reports what the search finds.
+A GitOps tool applies the same manifest after a namespace is lost, and the empty replacement would look healthy. So a
+cluster without data waits for the search. If that finds backups, an optional restore takes them, and any other cluster
+waits for the user's choice. A cluster that has already started only reports what the search finds.
 
 The condition is the only state: while it is missing or Unknown, the search has not finished.
 """
@@ -30,6 +31,7 @@ from common.snapshot.lineage import messages
 from common.snapshot.lineage.decision import Action, Decision, Intent, Source, decide
 from common.snapshot.lineage.model import Ancestry, Inventory
 from common.snapshot.lineage.summary import unpack
+from common.snapshot.one_time.restore import skips_initial_restore
 from common.snapshot.workloads.arguments import bucket_options, format_args, s3_mounts, without_empty
 from common.snapshot.workloads.jobs import JobTemplate, job_name
 
@@ -44,6 +46,7 @@ SELECTED = "BackupSelected"
 DIVERGED = "BackupsDiverged"
 PROMOTED = "StandbyPromoted"
 LEFT_OUT = "BackupsLeftOut"
+BACKUPS_EXIST = "EarlierBackupsExist"
 OPTIONAL_RESTORE_NOTE = "It starts from the newest backup of its schedules, or empty if they have none."
 DEADLINE_SECONDS = 600.0
 RETRY_SECONDS = 300.0
@@ -51,9 +54,10 @@ AWAITED_RETRY_SECONDS = 30.0
 _LATER_FIELDS = ("azure", "gcs", "volume", "clientEncryption")
 """Unless they are set, the names of the Jobs stay those of the release before them."""
 
-Origin = Literal["empty", "optional", "data", "undecided"]
+Origin = Literal["empty", "optional", "unspecified", "data", "undecided"]
 """Where a cluster's data comes from: nowhere, an optional restore that has not finished, or a restore or import.
-While it is undecided, or the cluster is paused, the search does not advance.
+It is unspecified while a new cluster that asks for no restore may not start empty. While it is undecided, or the
+cluster is paused, the search does not advance.
 """
 
 
@@ -123,6 +127,7 @@ class SearchJob(Struct, frozen=True, kw_only=True):
     """Why it failed, or why its pod does not start."""
     result: NewestBackup | None = None
     """Set only if it succeeded."""
+    dismissed_before: bool = False
 
 
 class Found(Struct, frozen=True):
@@ -148,6 +153,8 @@ class BackupSearch(Struct, frozen=True, kw_only=True, dict=True):
     reported: Condition | None = None
     recent: bool = False
     """Whether the resource is new enough for a search to start. Older ones predate the search or their schedules."""
+    previewed: bool = False
+    """Whether the resource is only a manifest. Its plan shows what happens if the search finds nothing."""
     inherits_data: bool = False
     """Whether a restore created the resource, or it has objects that were retained or imported."""
     promote: bool = False
@@ -208,10 +215,33 @@ class BackupSearch(Struct, frozen=True, kw_only=True, dict=True):
         return self.meta.annotations.get(DISMISS_ANNOTATION) == "true"
 
     @property
+    def allows_empty_start(self) -> bool:
+        """Whether a cluster that has no data and asks for no restore may start.
+
+        A dismissal that came with the manifest may have stayed in Git since an earlier loss, so it does not count.
+        """
+        jobs = (job for name, job in self.jobs.items() if name in self.locations)
+        is_answered = self.dismissed and any(not job.dismissed_before for job in jobs)
+        has_no_backups = not self.locations or self.found_nothing or self.previewed
+        return has_no_backups or skips_initial_restore(self.meta) or is_answered
+
+    @property
+    def notes(self) -> tuple[str, ...]:
+        """What `triad plan` says about a manifest that asks for no restore."""
+        if not self.previewed or not self.locations or self.inherits_data:
+            return ()
+        return ("It starts once a Job has found no earlier backups. If there are some, it waits for you to choose.",)
+
+    @property
+    def awaits_choice(self) -> bool:
+        """Whether the status asks the user to choose between a restore and an empty start."""
+        return self.reported is not None and (self.reported.status, self.reported.reason) == ("Unknown", BACKUPS_EXIST)
+
+    @property
     def concluded(self) -> bool:
         """Whether the status already says how the cluster started."""
         unfinished = (SEARCHING, SEARCH_FAILED, SELECTED, DIVERGED, PROMOTED)
-        return self.reported is not None and self.reported.reason not in unfinished
+        return self.reported is not None and self.reported.reason not in unfinished and not self.awaits_choice
 
 
 class Application(Struct, frozen=True, kw_only=True):
@@ -222,7 +252,9 @@ class Application(Struct, frozen=True, kw_only=True):
     """The kind as the `triad` command takes it, such as `etcd`."""
     restores_in_place: bool = True
     takes_over_prefix: bool = True
-    """Whether a cluster with an optional restore continues to write where its predecessor did."""
+    """Whether a cluster that waits for the search continues to write where its predecessor did."""
+    restore_request: str = "spec.restoreFrom.optional to true"
+    """What the user sets to get an optional restore."""
 
 
 def listing_template(

@@ -11,6 +11,7 @@ from common.control.key import Key
 from common.control.objects import inventory
 from common.control.operator import World
 from common.control.plan import Condition
+from common.keys import core_keys
 from common.kube.json_types import JsonMapping
 from common.kube.objects import Job, Pod
 from common.kube.resource import JOB, POD, PVC, STATEFUL_SET
@@ -50,6 +51,7 @@ def observe_search(key: Key, resource: CustomResource, world: World, locations: 
         jobs={job.metadata.name: _observe_job(job, by_job.get(job.metadata.name), world) for job in own},
         reported=_reported(resource),
         recent=young and not world.offline,
+        previewed=(world.offline or world.is_preview) and not resource.status,
         inherits_data=CREATED_BY_RESTORE in meta.annotations or _has_earlier_objects(key, resource, world),
     )
 
@@ -101,6 +103,11 @@ def _reported(resource: CustomResource) -> Condition | None:
 
 
 def _observe_job(job: Job, location: Location | None, world: World) -> SearchJob:
+    dismissed_before = core_keys.DISMISSED_BEFORE in job.metadata.annotations
+    return replace(_observe_outcome(job, location, world), dismissed_before=dismissed_before)
+
+
+def _observe_outcome(job: Job, location: Location | None, world: World) -> SearchJob:
     meta = job.metadata
     end = job.end
     pods = _pods(job, location, world) if location is not None else []

@@ -9,11 +9,14 @@ import msgspec
 from common.control.key import Key
 from common.control.outcome import REQUEUE_WAIT_SECONDS, format_names
 from common.control.plan import Apply, Condition, Delete, Plan, Reason, SpecFinding, Step
+from common.keys import core_keys
 from common.snapshot.lineage import messages
 from common.snapshot.lineage.decision import Action, Source
+from common.snapshot.one_time.restore import SKIP_INITIAL_RESTORE, skips_initial_restore
 from common.snapshot.recovery.search import (
     APPLICATION,
     AWAITED_RETRY_SECONDS,
+    BACKUPS_EXIST,
     CONDITION,
     DEADLINE_SECONDS,
     DISMISS_ANNOTATION,
@@ -42,16 +45,24 @@ _HAS_DATA = Condition(CONDITION, "False", "NotStartedEmpty", "The cluster has re
 
 def await_search(search: BackupSearch) -> Plan:
     """Return the plan of a cluster with an optional restore, while the decision is to wait."""
-    progress = _progress(search)
-    return Plan(reasons=(Reason(progress.reason, progress.message),), requeue_after=REQUEUE_WAIT_SECONDS)
+    return _wait(_progress(search))
+
+
+def await_choice(search: BackupSearch, application: Application) -> Plan:
+    """Return the plan of a new cluster that asks for no restore, while it may not start empty."""
+    return _wait(_choice(search, application))
+
+
+def _wait(condition: Condition) -> Plan:
+    return Plan(reasons=(Reason(condition.reason, condition.message),), requeue_after=REQUEUE_WAIT_SECONDS)
 
 
 def with_search(plan: Plan, search: BackupSearch, application: Application, origin: Origin) -> Plan:
     """Add the steps, condition and metric of the search. The steps come last, so that a rejected Job blocks nothing."""
     if origin == "undecided" or plan.rejects_spec or plan.provisional:
         return _with_condition(plan, search.reported) if plan.conditions else plan
-    awaited = origin == "optional" and not search.found_nothing
-    condition = _condition(search, application, awaited=awaited, has_data=origin == "data" or search.inherits_data)
+    awaited = origin == "unspecified" or (origin == "optional" and not search.found_nothing)
+    condition = _condition(search, application, origin, awaited=awaited)
     searching = condition is not None and condition.status == "Unknown"
     if awaited and search.decision.unreadable and _reports_left_out(search):
         condition = search.reported  # the Jobs were deleted, and the restore may end before their replacements
@@ -75,18 +86,21 @@ def _with_condition(plan: Plan, condition: Condition | None) -> Plan:
     if condition.reason == PROMOTED:
         superseded = Condition(messages.SUPERSEDED, "True", PROMOTED, condition.message)
         others = (*(c for c in others if c.type != superseded.type), superseded)
-    needs_attention = condition.status == "True" or condition.reason in (DIVERGED, PROMOTED)
+    needs_attention = condition.status == "True" or condition.reason in (DIVERGED, PROMOTED, BACKUPS_EXIST)
     metric = {IGNORED_METRIC: 1.0} if needs_attention else {}
     return msgspec.structs.replace(plan, conditions=(*others, condition), metrics={**plan.metrics, **metric})
 
 
-def _condition(search: BackupSearch, application: Application, *, awaited: bool, has_data: bool) -> Condition | None:
+def _condition(search: BackupSearch, application: Application, origin: Origin, *, awaited: bool) -> Condition | None:
+    if origin == "unspecified":
+        return _choice(search, application)
     if awaited:
         return _progress(search) if search.decision.action is Action.WAIT else _selection(search)
     reported = search.reported
     if reported is None and not (search.locations and (search.recent or search.jobs)):
         return None
     dismissed = search.dismissed
+    has_data = origin == "data" or search.inherits_data
     if reported is not None and reported.status == "True" and not dismissed:
         was_used = reported.reason == SELECTED and (has_data or search.followed)
         if was_used or reported.reason == LEFT_OUT:
@@ -95,9 +109,30 @@ def _condition(search: BackupSearch, application: Application, *, awaited: bool,
         return _HAS_DATA if dismissed else _other_backups(search)
     if dismissed:
         return Condition(CONDITION, "False", "EarlierBackupsDismissed", f"{DISMISS_ANNOTATION} is set")
+    if search.awaits_choice and skips_initial_restore(search.meta):
+        return Condition(CONDITION, "False", "EarlierBackupsDismissed", f"{SKIP_INITIAL_RESTORE} is set")
     if search.concluded or not search.locations:
         return reported if search.concluded else None
     return _progress(search) if search.decision.unreadable else _unused_backups(search, application)
+
+
+def _choice(search: BackupSearch, application: Application) -> Condition:
+    """Return why a cluster that asks for no restore does not start, and how the user lets it."""
+    decision = search.decision
+    start_empty = f"To start empty, set the annotation {SKIP_INITIAL_RESTORE}={search.meta.uid}."
+    if decision.unreadable:
+        progress = _progress(search)
+        if progress.reason != SEARCH_FAILED or progress.message.endswith(start_empty):
+            return progress
+        return msgspec.structs.replace(progress, message=f"{progress.message.removesuffix('.')}. {start_empty}")
+    if backups := (*decision.sources, *decision.left_out):
+        found = f"{_url(search, backups[0])} has the backups of an earlier one, up to {backups[0].newest.time}"
+    else:
+        found = f"{_urls(search)} records that a standby has replaced an earlier one"
+    restore = f"To restore the data, set {application.restore_request}."
+    return Condition(
+        CONDITION, "Unknown", BACKUPS_EXIST, f"The cluster does not start, because {found}. {restore} {start_empty}"
+    )
 
 
 def _other_backups(search: BackupSearch) -> Condition:
@@ -143,7 +178,7 @@ def _unused_backups(search: BackupSearch, application: Application) -> Condition
         return Condition(CONDITION, "False", "NotStartedEmpty", "The cluster follows the backup of its primary")
     if decision.sources:
         warning = _warning(search.key, search.found(decision.sources[0]), application)
-        return Condition(CONDITION, "True", "EarlierBackupsExist", warning)
+        return Condition(CONDITION, "True", BACKUPS_EXIST, warning)
     return Condition(CONDITION, "False", "NoEarlierBackups", f"There were no backups in {_urls(search)}")
 
 
@@ -188,7 +223,7 @@ def _progress(search: BackupSearch) -> Condition:
             return search.reported
     if not search.decision.unreadable:
         return _conflict(search)
-    if search.reported is not None and search.reported.reason in (DIVERGED, PROMOTED):
+    if search.reported is not None and (search.reported.reason in (DIVERGED, PROMOTED) or search.awaits_choice):
         return search.reported  # the search is only being repeated
     return Condition(CONDITION, "Unknown", SEARCHING, f"Searching {_urls(search)} for earlier backups")
 
@@ -245,4 +280,6 @@ def _search_job(name: str, at: Location, search: BackupSearch, application: Appl
     template = listing_template(at, application.package, key.namespace, search.image, query, DEADLINE_SECONDS)
     job = build_job(name, msgspec.structs.replace(template, owner=search.owner))
     job["metadata"]["labels"] = names.labels(at.pod_labels[names.MANAGED_BY], APPLICATION, key.kind, key.name)
+    if search.dismissed:
+        job["metadata"]["annotations"] = {core_keys.DISMISSED_BEFORE: "true"}
     return job

@@ -8,6 +8,7 @@ from collections.abc import Iterable, Mapping
 from common.kube.json_types import JsonDict, JsonMapping
 from common.snapshot.api import BackupVolume, StorageLocation
 from common.snapshot.job_settings import JOB_CONTAINER, JobSettings
+from common.snapshot.lineage.model import ROOT_CA_DIRECTORY
 from common.workload.pod_template import as_mapping, as_mappings, find_container, merge_pod_template
 
 Manifest = JsonDict
@@ -22,6 +23,19 @@ AZURE_IDENTITY_LABEL = {"azure.workload.identity/use": "true"}
 _GROUP_READABLE = 0o440
 _WORLD_READABLE = 0o444
 
+_ROOT_CA_VOLUME = "kube-root-ca"
+_ROOT_CA = {
+    "spec": {
+        "volumes": [{"name": _ROOT_CA_VOLUME, "configMap": {"name": "kube-root-ca.crt", "optional": True}}],
+        "containers": [
+            {
+                "name": JOB_CONTAINER,
+                "volumeMounts": [{"name": _ROOT_CA_VOLUME, "mountPath": ROOT_CA_DIRECTORY, "readOnly": True}],
+            }
+        ],
+    }
+}
+"""Kubernetes publishes this ConfigMap in every namespace."""
 _NATIVE_SIDECARS = {
     "sidecar.istio.io/nativeSidecar": "true",
     "config.alpha.linkerd.io/proxy-enable-native-sidecar": "true",
@@ -67,6 +81,8 @@ def fit_job_pod(
     """
     own = {field: [c["name"] for c in generated["spec"].get(field, ()) if c["image"] == image] for field in _CONTAINERS}
     pod = merge_pod_template(generated, {"metadata": {"annotations": _NATIVE_SIDECARS}})
+    if location is not None:
+        pod = merge_pod_template(pod, _for_containers(_ROOT_CA, own))
     for patch in (inherited_patch(application), more, _for_containers(settings.pod_template, own)):
         pod = merge_pod_template(pod, patch)
     return _with_readable_secrets(merge_pod_template(pod, _for_containers(access_patch(location), own)))

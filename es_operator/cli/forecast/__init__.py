@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from common.cli.features.forecast import Edit, Forecast, Restart
 from common.cli.preview.retention import retention_losses
 from common.sdk import CustomResource, Reason, Refused, Window
-from common.snapshot.recovery.search import OPTIONAL_RESTORE_NOTE
+from common.snapshot.recovery.search import OPTIONAL_RESTORE_NOTE, BackupSearch
 from es_operator.api import v1_config, v1_restore, v1_user
 from es_operator.api.versions import parse_version
 from es_operator.cli.forecast.calls import KnownCall as KnownCall
@@ -81,8 +81,11 @@ async def _restarts_for_destination(edit: Edit) -> tuple[Restart, ...]:
 def predict(start: Start) -> Forecast:
     """Return the effects of reconciling an observed cluster until nothing is left to do."""
     observed = start.observed
-    if await_backup_search(observed) is not None and observed.hub.snapshots:
-        effects = predict(replace(start, observed=replace(observed, hub=replace(observed.hub, restore_from=None))))
+    if (waiting := await_backup_search(observed)) is not None and observed.hub.snapshots:
+        if observed.hub.restore_from is None or not observed.backup_search.decision.unreadable:
+            return Forecast(blocked=waiting.reasons[0])
+        empty = replace(observed, hub=replace(observed.hub, restore_from=None), backup_search=BackupSearch())
+        effects = predict(replace(start, observed=empty))
         return replace(effects, messages=(*effects.messages, OPTIONAL_RESTORE_NOTE))
     try:
         effects = project(replace(start, observed=replace(observed, hub=replace(observed.hub, paused=False))))
@@ -91,7 +94,8 @@ def predict(start: Start) -> Forecast:
     except msgspec.ValidationError as error:
         effects = Forecast(blocked=Reason("InvalidSpec", f"A podTemplate is not valid: {error}. Correct it."))
     expired = retention_losses(observed.resource.kind, observed.key.name, start.schedules, observed.hub.snapshots)
-    effects = replace(effects, data_loss=(*effects.data_loss, *expired))
+    notes = () if observed.hub.restore_from or observed.taking_over else observed.backup_search.notes
+    effects = replace(effects, data_loss=(*effects.data_loss, *expired), messages=(*effects.messages, *notes))
     return _deferred(effects) if observed.hub.paused else effects
 
 

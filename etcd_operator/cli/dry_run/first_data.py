@@ -7,16 +7,18 @@ from collections.abc import Iterator
 from common.cli.features.forecast import Forecast
 from common.snapshot.lineage.decision import Action
 from common.snapshot.recovery.search import OPTIONAL_RESTORE_NOTE
-from common.snapshot.recovery.search_rules import await_search
+from common.snapshot.recovery.search_rules import await_choice, await_search
 from etcd_operator.observation.cluster import Observation
-from etcd_operator.rules.state.first_data import awaits_restore, lineage_decides
+from etcd_operator.rules.state.first_data import ETCD, awaits_restore, lineage_decides, origin_is_unspecified
 
 
 def forecast_decision(observed: Observation) -> Forecast | None:
     """Return the forecast of a cluster that waits for its lineage, unless it starts like any new cluster."""
+    decision = observed.backup_search.decision
+    if origin_is_unspecified(observed):
+        return Forecast(blocked=await_choice(observed.backup_search, ETCD).reasons[0])
     if not awaits_restore(observed) or not lineage_decides(observed):
         return None
-    decision = observed.backup_search.decision
     if decision.action is Action.WAIT and (decision.sources or decision.left_out):
         return Forecast(blocked=await_search(observed.backup_search).reasons[0])
     if observed.spec.standby is None and not observed.claims:

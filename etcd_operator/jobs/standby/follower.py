@@ -17,11 +17,12 @@ from common.snapshot.backends import open_storage
 from common.snapshot.failure import KEY_MISSING
 from common.snapshot.formats.result import shorten
 from common.snapshot.lineage.model import Ancestry, Fork
+from common.snapshot.recovery.search import DIVERGED
 from common.snapshot.runtime.mounted_secret import MountedSecret
 from common.snapshot.runtime.volume_errors import translate_volume_errors
 from common.snapshot.transfer.retry import PROMPT_SECONDS
 from common.snapshot.transfer.storage import BucketConfig
-from etcd_operator.jobs.lineage import ancestry_of
+from etcd_operator.jobs.lineage import ancestry_of, may_be_test
 from etcd_operator.jobs.replay.target import format_time
 from etcd_operator.jobs.restore_select import version_conflict
 from etcd_operator.jobs.restore_volume import DATA_FOLDER
@@ -179,7 +180,11 @@ class Follower:
         if listed == self._listed and not isinstance(self._newest, Failure):
             return
         record, bases = (store.timeline(timeline), store.bases(timeline)) if timeline else (None, [])
-        if record is not None and bases:
+        if bases and self._may_be_test(store, bases[-1]):
+            problem = f"Timeline {timeline} is of a recovery in another Kubernetes cluster, which may be a test"
+            remedy = "If it has replaced the primary, delete the standby and its PVCs, and create it again"
+            self._newest = Failure(DIVERGED, f"{problem}. {remedy}")
+        elif record is not None and bases:
             self._read_ancestry(store, bases[-1])
             self._newest = bases[-1], record.cluster_id
         elif timeline:
@@ -190,6 +195,11 @@ class Follower:
                 STREAM_MISSING, f"{store.bucket.name}/{store.prefix} has no continuous backup. {remedy}"
             )
         self._listed = listed
+
+    def _may_be_test(self, store: StreamStore, newest: Base) -> bool:
+        """A primary that still runs starts another timeline soon."""
+        state = self._copy.state
+        return state is not None and may_be_test(store, newest.manifest, state[0].base.manifest.owner)
 
     def _load_earlier_timeline(self, store: StreamStore) -> None:
         """The primary may have been lost before its newest timeline got a snapshot."""

@@ -8,7 +8,7 @@ from common.sdk import Apply, Gate, Operation, OperationType, Plan, SnapshotSche
 from common.snapshot.copies.rules import copy_steps
 from common.snapshot.formats.result import MAX_LISTED_SNAPSHOTS
 from common.snapshot.lineage.messages import SUPERSEDED
-from common.snapshot.recovery.search import Application, Origin
+from common.snapshot.recovery.search import Origin
 from common.snapshot.recovery.search_rules import with_search
 from common.snapshot.schedules.drill_isolation import drill_step
 from common.snapshot.schedules.observation import SNAPSHOTS_CONDITION
@@ -22,7 +22,7 @@ from etcd_operator.objects.backup import snapshot_cron_job
 from etcd_operator.objects.restore import drill_cron_job
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.restore import RESTORING_MEMBERS
-from etcd_operator.rules.state.first_data import awaits_restore, lineage_decides
+from etcd_operator.rules.state.first_data import ETCD, awaits_restore, lineage_decides, origin_is_unspecified
 
 _SCHEDULED = Operation(OperationType.SNAPSHOT, "a scheduled snapshot")
 
@@ -125,9 +125,6 @@ def volume_sharers(observed: Observation, schedule: SnapshotSchedule) -> str:
     return "the streamer and the snapshot Jobs" if getattr(schedule, "continuous", False) else ""
 
 
-ETCD = Application(package="etcd_operator", reference="etcd")
-
-
 def with_backup_search(observed: Observation, plan: Plan) -> Plan:
     """Add the search for earlier backups, which depends on where the cluster's data comes from."""
     restoring = observed.recovery_state.restoring
@@ -142,6 +139,8 @@ def _origin(observed: Observation) -> Origin:
     state = observed.recovery_state
     if observed.spec.paused or observed.former:
         return "undecided"
+    if origin_is_unspecified(observed):
+        return "unspecified"
     if awaits_restore(observed):
         return "optional" if lineage_decides(observed) else "undecided"
     has_unknown_members = not observed.has_quorum and (observed.record is None or observed.record.is_placeholder)

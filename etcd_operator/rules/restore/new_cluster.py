@@ -12,7 +12,7 @@ from common.snapshot.lineage.model import Branch
 from common.snapshot.one_time.restore import SKIP_INITIAL_RESTORE
 from common.snapshot.one_time.target import RecoveryTarget
 from common.snapshot.recovery.search import BackupSearch
-from common.snapshot.recovery.search_rules import await_search
+from common.snapshot.recovery.search_rules import await_choice, await_search
 from common.snapshot.workloads.arguments import key_prefix
 from common.workload.rehearsal_copy import is_rehearsal_copy
 from etcd_operator.api import v1
@@ -31,10 +31,18 @@ from etcd_operator.observation.restore import (
 )
 from etcd_operator.observation.state import ClusterRecord
 from etcd_operator.rules.restore.stages import select_snapshot
-from etcd_operator.rules.state.first_data import awaits_restore, lineage_decides, may_start_over, volumes_are_empty
+from etcd_operator.rules.state.first_data import (
+    ETCD,
+    awaits_restore,
+    lineage_decides,
+    may_start_over,
+    origin_is_unspecified,
+    volumes_are_empty,
+)
 from etcd_operator.rules.state.lost_record import empty_retained_volumes
 from etcd_operator.rules.state.record import placeholder_record, save_record, save_recovery_state
 from etcd_operator.rules.state.recovery_progress import standby_state
+from etcd_operator.rules.state.restore_checks import unfinished_requests
 
 
 def start_over(observed: Observation) -> Plan | None:
@@ -57,6 +65,8 @@ def provide_first_data(observed: Observation) -> Plan | None:
     """Select the snapshot of a new cluster, or make it a standby. No member starts before that."""
     if not awaits_restore(observed):
         return None
+    if origin_is_unspecified(observed):
+        return _start_from_request(observed) or await_choice(observed.backup_search, ETCD)
     requested = observed.spec.restore_from or v1.InitialRestore()
     id_ = restore_from_id(observed.meta.uid, requested)
     if not lineage_decides(observed):
@@ -81,6 +91,17 @@ def provide_first_data(observed: Observation) -> Plan | None:
     source = replace(_newest_source(observed), bump=requested.bump_revision)
     # Another decision needs another Job.
     return _select(observed, make_restore_id(id_, destination_digest(source.destination), source.backups_of), source)
+
+
+def _start_from_request(observed: Observation) -> Plan | None:
+    """An EtcdRestore gives a waiting cluster its first data, once its controller has verified the snapshot."""
+    request = next(iter(unfinished_requests(observed)), None)
+    if request is None or request.source is None:
+        return None
+    run = observed.restores.run(request.id, "choose")
+    if run is None or not run.succeeded or run.outcome.chosen is None or not run.reads(request.source.destination):
+        return None
+    return select_snapshot(observed, request)
 
 
 def _unrecorded_promotion(search: BackupSearch) -> Branch | None:

@@ -3,8 +3,11 @@
 from __future__ import annotations
 
 from common.snapshot.one_time.restore import skips_initial_restore
+from common.snapshot.recovery.search import Application
 from etcd_operator.api import v1
 from etcd_operator.observation.cluster import Observation
+
+ETCD = Application(package="etcd_operator", reference="etcd")
 
 
 def lineage_decides(observed: Observation) -> bool:
@@ -27,15 +30,26 @@ def volumes_are_empty(observed: Observation) -> bool:
 
 
 def awaits_restore(observed: Observation) -> bool:
-    """Whether a new cluster must wait for its initial snapshot, or for the decision to follow its primary."""
+    """Whether a new cluster must wait for its initial snapshot, or for the decision to follow or to start empty."""
     is_unstarted = observed.is_new or observed.is_new_standby or observed.recovery_state.awaits
     if observed.is_standby or not is_unstarted or skips_initial_restore(observed.meta):
         return False
     if not lineage_decides(observed):
-        return observed.spec.restore_from is not None and volumes_are_empty(observed)
+        needs_data = observed.spec.restore_from is not None or _may_not_start_empty(observed)
+        return needs_data and volumes_are_empty(observed)
     if observed.spec.standby is not None:
         return True
     return volumes_are_empty(observed) and not observed.backup_search.found_nothing
+
+
+def _may_not_start_empty(observed: Observation) -> bool:
+    spec = observed.spec
+    return spec.standby is None and spec.import_from is None and not observed.backup_search.allows_empty_start
+
+
+def origin_is_unspecified(observed: Observation) -> bool:
+    """Whether a cluster waits only because its destinations have earlier backups, or may have some."""
+    return awaits_restore(observed) and observed.spec.restore_from is None and not lineage_decides(observed)
 
 
 def starts_over_empty(observed: Observation) -> bool:

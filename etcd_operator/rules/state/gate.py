@@ -15,7 +15,7 @@ from common.snapshot.schedules.operations import snapshot_operations
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.restore import RESTORE_FROM_FIELD
 from etcd_operator.observation.standby import STANDBY_FIELD
-from etcd_operator.rules.state.first_data import awaits_restore
+from etcd_operator.rules.state.first_data import awaits_restore, lineage_decides
 from etcd_operator.rules.state.member_changes import started_changes
 from etcd_operator.rules.state.restore_checks import restore_obstacle, safety_attempt, unfinished_requests
 
@@ -150,7 +150,8 @@ def _recovery(observed: Observation) -> Operation | None:
     elif state.rebuild is not None:
         description = f"the rebuild from {state.rebuild.survivor}"
     elif state.awaits or awaits_restore(observed):
-        description = f"the restore from {RESTORE_FROM_FIELD}"
+        is_requested = observed.spec.restore_from is not None or lineage_decides(observed)
+        description = f"the restore from {RESTORE_FROM_FIELD}" if is_requested else "the search for earlier backups"
     elif state.doubted_since and not observed.has_quorum:
         return restore_operation(observed, "the recovery from the quorum loss")
     else:

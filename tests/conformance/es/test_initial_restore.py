@@ -11,7 +11,7 @@ from common.snapshot.programs.list_program import search_result
 from common.testing.conformance.scenario import open_scenario
 from common.testing.kubernetes.documents import at, condition_of, name_of
 from common.testing.kubernetes.pods import ProcessExit
-from es_operator.api import v1_config
+from es_operator.api import v1_config, v1_restore
 from es_operator.cli import APPLICATION
 from es_operator.jobs.restore import parser
 from tests.conformance.es.adapter import ElasticsearchAdapter
@@ -76,6 +76,24 @@ def fail_restore(scenario):
     assert scenario.wait(600, lambda: condition_of(scenario.user.cluster, "Stalled").get("reason") == "RestoreFailed")
     scenario.adapter.fails = False
     return condition_of(scenario.user.cluster, "Stalled")["message"]
+
+
+@pytest.mark.parametrize("request_", ["spec", "ElasticsearchRestore"])
+def test_cluster_that_asks_for_no_restore_serves_no_client_until_it_has_its_data(scenario, request_):
+    scenario.user.edit({"spec": {"restoreFrom": None}})
+    scenario.user.submit()
+    scenario.wait(300)
+    assert condition_of(scenario.user.cluster, "Stalled")["reason"] == "EarlierBackupsExist"
+    assert not scenario.kubernetes.api.all(STATEFUL_SET)
+    if request_ == "spec":
+        scenario.user.edit({"spec": {"restoreFrom": {"optional": True}}})
+        scenario.user.submit()
+    else:
+        scenario.user.run(v1_restore.KIND.resource, {"clusterName": "db"})
+    scenario.settle()
+    (restore,) = scenario.adapter.restores
+    assert restore.closed_since
+    assert condition_of(scenario.user.cluster, "EarlierBackupsIgnored")["reason"] == "NotStartedEmpty"
 
 
 def test_recovery_survives_a_recreation_and_a_cluster_that_has_served_stays_open(scenario):

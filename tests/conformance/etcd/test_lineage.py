@@ -96,6 +96,20 @@ def lost(sites):
     return sites
 
 
+@pytest.mark.parametrize("request_", ["spec", "EtcdRestore"])
+def test_cluster_that_asks_for_no_restore_serves_no_client_until_it_has_its_data(lost, request_):
+    lost.apply("east", restore=None)
+    lost.expect(lambda: lost.condition("Stalled").get("reason") == "EarlierBackupsExist")
+    lost.scenario.wait(300)
+    assert not ALL & set(map(name_of, lost.api.all(POD)))
+    if request_ == "spec":
+        lost.apply("east")
+    else:
+        lost.run(v1_restore.KIND)
+    lost.serve_and_back_up()
+    assert lost.condition("EarlierBackupsIgnored")["reason"] == "NotStartedEmpty"
+
+
 @pytest.mark.parametrize("restore", [OPTIONAL, None], ids=["applied promoted", "promoted later"])
 def test_two_failovers_and_failbacks_keep_the_data_and_the_backups(lost, restore):
     for site, primary in [("west", "east"), ("east", "west")] * 2:

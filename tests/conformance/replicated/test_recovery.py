@@ -7,6 +7,7 @@ from common.kube.quantity import to_bytes
 from common.kube.resource import CONFIG_MAP, CRON_JOB, JOB, POD, PVC, STATEFUL_SET
 from common.operations.table import Caveat
 from common.replicated.origin import DATA_ID, REPLICATED_DATA_ID
+from common.snapshot.one_time.restore import SKIP_INITIAL_RESTORE
 from common.testing.conformance.violations import Check
 from common.testing.kubernetes.pods import ProcessExit
 from tests.conformance.replicated.adapter import running_cluster
@@ -122,11 +123,25 @@ def test_an_interrupted_recovery_is_completed(moment, lost):
         assert scenario.user.cluster["status"]["restoredFrom"]
 
 
-def test_a_cluster_that_starts_empty_names_its_earlier_backups():
+def start_empty(scenario):
+    message = scenario.adapter.condition("Stalled")["message"]
+    scenario.user.annotate(*re.search(r"annotation (\S+)=([\w-]+)", message).groups())
+
+
+@pytest.mark.parametrize("choice", ["restore", "start-empty"])
+def test_a_cluster_that_asks_for_no_restore_waits_beside_its_backups(choice):
     with backed_up({"restoreFrom": None}) as scenario:
         lose(scenario)
         submit(scenario)
-        assert earlier_backups(scenario) == ("True", "EarlierBackupsExist")
+        assert earlier_backups(scenario) == ("Unknown", "EarlierBackupsExist")
+        assert not scenario.adapter.api.all(STATEFUL_SET) + scenario.adapter.api.all(CRON_JOB)
+        if choice == "restore":
+            scenario.user.edit({"spec": {"restoreFrom": OPTIONAL}})
+            recover(scenario)
+        else:
+            start_empty(scenario)
+            scenario.finish()
+            assert earlier_backups(scenario) == ("False", "EarlierBackupsDismissed")
 
 
 def test_nothing_starts_while_the_bucket_cannot_be_read():
@@ -155,14 +170,16 @@ def test_the_remedies_of_a_failed_restore_work(choice):
             scenario.adapter.api.delete(JOB, "db-restore")
             recover(scenario)
             return
-        if choice == "give-up":
-            scenario.user.annotate(*re.search(r"annotation (\S+)=([\w-]+)", message).groups())
-        else:
+        if choice == "recreate-empty":
             scenario.user.edit({"spec": {"restoreFrom": None}})
             delete_resource(scenario)
-            scenario.user.submit()
+            submit(scenario)
+        start_empty(scenario)
         scenario.finish()
-        assert earlier_backups(scenario) == ("True", "EarlierBackupsExist")
+        given_up = choice == "give-up"
+        assert earlier_backups(scenario) == (
+            ("True", "EarlierBackupsExist") if given_up else ("False", "EarlierBackupsDismissed")
+        )
 
 
 @pytest.mark.parametrize("loses_state", [False, True])
@@ -241,6 +258,7 @@ def test_a_snapshot_job_of_the_lost_cluster_does_not_save_its_empty_successor():
         delete_pvcs(scenario)
         scenario.kubernetes.sync()
         submit(scenario)
+        scenario.user.annotate(SKIP_INITIAL_RESTORE, scenario.user.cluster["metadata"]["uid"])
         scenario.settle()
         assert scenario.adapter.bucket == before
 

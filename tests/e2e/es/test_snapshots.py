@@ -59,7 +59,8 @@ def test_wrong_keys_are_fixed_without_a_restart_and_a_snapshot_seeds_a_second_cl
     schedule = {
         "name": "often", "schedule": "@every 1m", "destination": bucket.destination(), "retention": {"count": 1},
     }  # fmt: skip
-    search.create(ALL, snapshots=[schedule])
+    search.create(ALL)
+    search.edit(snapshots=[schedule])
     pods = {name: p["metadata"]["uid"] for name, p in search.pods().items()}
     assert SECRET in await_reason(search, "AccessDenied") or bucket.name in await_reason(search, "AccessDenied")
     index_documents(search)

@@ -112,7 +112,8 @@ def await_phase(etcd: Etcd, name: str, phase: str) -> dict[str, Any]:
 @pytest.mark.long
 def test_snapshot_failures_are_reported_and_clear_once_fixed(etcd: Etcd, bucket: Bucket) -> None:
     bucket.remove()
-    etcd.create(size=1, version=VERSION, snapshots=scheduled(bucket))
+    etcd.create(size=1, version=VERSION)
+    etcd.edit(snapshots=scheduled(bucket))
     assert bucket.name in await_reason(etcd, "BucketMissing")
     bucket.create()
     await_reason(etcd, "Verified")
@@ -137,7 +138,8 @@ def test_two_clusters_on_one_prefix_do_not_touch_each_others_snapshots(etcd: Etc
     await_reason(etcd, "Verified")
     other = Etcd(etcd.cluster, etcd.namespace)
     other.name = "other"
-    other.create(size=1, version=VERSION, snapshots=scheduled(bucket, prefix="shared", count=1))
+    other.create(size=1, version=VERSION)
+    other.edit(snapshots=scheduled(bucket, prefix="shared", count=1))
     message = await_reason(other, "PrefixTaken")
     assert f"{etcd.namespace}/{etcd.name}" in message
     assert {m["owner"]["name"] for m in bucket.manifests()} == {etcd.name}

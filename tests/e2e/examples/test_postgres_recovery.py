@@ -15,6 +15,7 @@ import pytest
 from deploy.install.kubeconfig import ROOT
 from deploy.install.waiting import State, eventually
 from deploy.local.images.postgres import OPERATOR
+from deploy.install.empty_start import start_empty
 from tests.e2e.examples.conftest import API_VERSION, EXAMPLE, KIND
 from tests.e2e.examples.test_postgres import await_replicas
 
@@ -129,7 +130,9 @@ def test_a_cluster_that_is_lost_twice_comes_back_with_all_that_was_backed_up(db,
 
     lose(db, RETAINED)
     stored = set(bucket.objects())
-    db.create(snapshots=spec["snapshots"])
-    db.await_condition("EarlierBackupsIgnored", "EarlierBackupsExist")
-    db.await_condition("SnapshotsSucceed", "PrefixTaken")
-    assert set(bucket.objects()) == stored
+    applied = db.cluster.apply(db.manifest(snapshots=spec["snapshots"]), db.namespace)
+    db.await_condition("Ready", "EarlierBackupsExist")
+    start_empty(db.cluster, applied)
+    db.wait()
+    db.await_condition("SnapshotsSucceed", "Verified")
+    assert set(bucket.objects()) > stored

@@ -74,3 +74,8 @@ def test_same_manifest_starts_empty_then_restores(cluster, namespace, bucket, ki
     bucket.give_access(cluster, namespace)
     apply(application, optional=False)
     await_reason(application, "EarlierBackupsExist")
+    assert not application.pod_uids()
+    apply(application, optional=True)
+    await_reason(application, "NotStartedEmpty")
+    application.log_in()
+    assert application.stored("first") == {7}

@@ -1,5 +1,6 @@
 """One resource of each operator in a namespace, with snapshot schedules."""
 
+from deploy.install.empty_start import start_empty
 from tests.integration.chart.commands import OPERATORS
 from tests.support.denials import conditions
 from tests.support.waiting import eventually
@@ -34,7 +35,9 @@ class Applications:
         """Apply the resources. `edits` has additional fields by the name of a resource."""
         for (api_version, kind, name), spec in SPECS.items():
             manifest = {"apiVersion": api_version, "kind": kind, "metadata": {"name": name}}
-            self.cluster.apply(manifest | {"spec": spec | edits.get(name, {})}, self.namespace)
+            applied = self.cluster.apply(manifest | {"spec": spec | edits.get(name, {})}, self.namespace)
+            if "snapshots" in spec:  # no node runs the search for earlier backups
+                start_empty(self.cluster, applied)
 
     def restrict(self, kind, **spec):
         self.cluster.apply(

@@ -2,6 +2,7 @@
 
 import json
 
+from deploy.install.empty_start import start_empty
 from tests.support.cli import Triad
 from tests.support.cli.reports import results
 
@@ -34,7 +35,8 @@ def test_continuous_backup_needs_only_a_permission_that_the_chart_grants(release
     release.start("etcd-operator")
     resource = (V1, "EtcdCluster", team, "db")
     spec = {"size": 1, "version": "3.6.16", "snapshots": [SCHEDULE]}
-    cluster.apply({"apiVersion": V1, "kind": "EtcdCluster", "metadata": {"name": "db"}, "spec": spec}, team)
+    manifest = {"apiVersion": V1, "kind": "EtcdCluster", "metadata": {"name": "db"}, "spec": spec}
+    start_empty(cluster, cluster.apply(manifest, team))
 
     def reason():
         conditions = cluster.get(*resource).get("status", {}).get("conditions", ())

@@ -9,6 +9,7 @@ from contextlib import ExitStack, closing
 import pytest
 
 from deploy.install.cluster import Cluster
+from deploy.install.empty_start import start_empty
 from tests.integration.chart.applications import DESTINATION, NODE_SET, SCHEDULES, STORAGE, V1
 from tests.integration.chart.conftest import crds_removed_afterwards  # noqa: F401 - a fixture
 from tests.support.denials import conditions
@@ -45,7 +46,9 @@ class Resource:
         self.kind = kind
         self.name = name or f"r{uuid.uuid4().hex[:8]}"
         self.identity = (API_VERSIONS.get(kind, V1), kind, namespace, self.name)
-        cluster.apply(self.manifest(spec), namespace)
+        applied = cluster.apply(self.manifest(spec), namespace)
+        if "snapshots" in spec:  # no node runs the search for earlier backups
+            start_empty(cluster, applied)
         self.await_status()
 
     def manifest(self, spec):

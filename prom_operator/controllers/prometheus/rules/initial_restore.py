@@ -9,6 +9,7 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
+from common.control.condition import epoch
 from common.control.objects.storage import AnnotateClaim
 from common.keys import user_keys
 from common.sdk import Condition, ObjectMeta, Plan, Refused, Step, format_names, wait
@@ -22,12 +23,13 @@ from common.snapshot.recovery.search import (
     CONDITION,
     DISMISS_ANNOTATION,
     LEFT_OUT,
+    SEARCHING,
     SELECTED,
     Application,
     BackupSearch,
     Origin,
 )
-from common.snapshot.recovery.search_rules import await_search
+from common.snapshot.recovery.search_rules import await_choice, await_search
 from prom_operator.controllers.prometheus.objects.recovery import recovery_manifest
 from prom_operator.controllers.prometheus.objects.rehearsal import copy_restore
 from prom_operator.controllers.prometheus.objects.replica import volume_blocker
@@ -45,7 +47,14 @@ from prom_operator.server.observation.restored_volumes import (
 
 ANNOTATION = user_keys.RESTORE_FROM
 OPTIONAL = "optional"
-PROMETHEUS = Application(package="prom_operator", reference="prometheus", restores_in_place=False)
+PROMETHEUS = Application(
+    package="prom_operator",
+    reference="prometheus",
+    restores_in_place=False,
+    restore_request=f"the annotation {ANNOTATION}={OPTIONAL}",
+)
+SCHEDULE_DELAY_SECONDS = 3.0
+"""Schedules are resources of their own, which kubectl, Helm and GitOps tools create just after the server."""
 
 
 def data_origin(observed: Observation) -> Origin:
@@ -54,8 +63,16 @@ def data_origin(observed: Observation) -> Origin:
         return "undecided"
     if observed.initial_restore.phase == "Succeeded":
         return "data"
-    requested = ANNOTATION in observed.meta.annotations and not skips_initial_restore(observed.meta)
-    return "optional" if requested and _is_new(observed) else "empty"
+    if skips_initial_restore(observed.meta) or not _is_new(observed):
+        return "empty"
+    if ANNOTATION in observed.meta.annotations:
+        return "optional"
+    return "unspecified" if _has_no_restore(observed) and not observed.backup_search.allows_empty_start else "empty"
+
+
+def _has_no_restore(observed: Observation) -> bool:
+    restore = observed.initial_restore
+    return not (restore.phase or restore.pvcs or observed.is_disposable)
 
 
 def _has_started(observed: Observation) -> bool:
@@ -112,12 +129,28 @@ def await_initial_restore(observed: Observation, desired: Plan) -> Plan:
     elif data_origin(observed) == "optional":
         _refuse_invalid(observed)
         plan = _next_step(observed)
+    elif data_origin(observed) == "unspecified":
+        plan = await_choice(observed.backup_search, PROMETHEUS)
+    else:
+        plan = _await_schedules(observed)
     plan = plan or _await_unfinished_volumes(observed)
     if plan is None:
         return replace(desired, steps=(*_record_restore(observed), *desired.steps))
     reason = plan.reasons[0]
     checks = (condition for condition in desired.conditions if condition.type != "Reconciled")
     return replace(plan, conditions=(Condition("Reconciled", "Unknown", reason.code, reason.message), *checks))
+
+
+def _await_schedules(observed: Observation) -> Plan | None:
+    """A server that has started is never stopped for the backups of a schedule that appears later."""
+    search = observed.backup_search
+    can_have_backups = not observed.is_agent and volume_blocker(observed.name, observed.spec) is None
+    if search.locations or search.previewed or not (search.recent and can_have_backups and _has_no_restore(observed)):
+        return None
+    age = observed.now - epoch(observed.meta.creation_timestamp)
+    if not 0 <= age < SCHEDULE_DELAY_SECONDS:
+        return None
+    return wait(SEARCHING, "Waiting a moment for the server's snapshot schedules", SCHEDULE_DELAY_SECONDS - age)
 
 
 def _refuse_invalid(observed: Observation) -> None:

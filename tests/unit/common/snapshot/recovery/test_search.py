@@ -48,12 +48,26 @@ class Scenario:
                 self.objects[name] = resource("PrometheusSnapshot", name, {"prometheusName": "db", **schedule})
         self.cluster["metadata"] |= {"uid": "uid-of-db", "creationTimestamp": timestamp(time.time() - 600)}
 
-    async def reconcile(self):
+    async def reconcile(self, now=None):
         self.file.write_text(yaml.safe_dump_all(json.loads(json.dumps([self.cluster, *self.objects.values()]))))
         world, (key, *_) = load_world(self.operator, [str(self.file)])
         world.offline = False
+        if now is not None:
+            world._clock = lambda: now
         self.plan = await compute_plan(self.operator, key, world.resource(key), world)
         self.condition = next((c for c in self.plan.conditions if c.type == CONDITION), None)
+
+    async def has_started(self):
+        """Start the cluster before it has its schedules, as an earlier release would have."""
+        self.annotate("skip-initial-restore", "uid-of-db")
+        await self.reconcile()
+        for one in (*self.applied("StatefulSet"), *self.applied("ConfigMap")):
+            metadata = {**one["metadata"], "creationTimestamp": timestamp(time.time() - 300)}
+            self.objects[f"{one['kind']}/{metadata['name']}"] = {**one, "metadata": metadata}
+        del self.cluster["metadata"]["annotations"]["triad.dev/skip-initial-restore"]
+
+    def annotate(self, name, value):
+        self.cluster["metadata"].setdefault("annotations", {})[f"triad.dev/{name}"] = value
 
     def report(self):
         """Write the condition to the status."""
@@ -116,55 +130,122 @@ def optional(application, tmp_path):
     return Scenario(application, tmp_path, optional=True, buckets=("first", "second"))
 
 
-async def test_cluster_starts_at_once_and_searches_without_writing_to_the_bucket(plain):
+@pytest.fixture
+async def running(plain):
+    await plain.has_started()
+    return plain
+
+
+async def test_new_cluster_starts_only_once_it_knows_that_it_has_no_backups(plain):
+    await plain.reconcile()
+    assert not plain.starts_pods()
+    await plain.search_ends({})
+    assert plain.starts_pods()
+    assert (plain.condition.status, plain.condition.reason) == ("False", "NoEarlierBackups")
+
+
+@pytest.mark.parametrize(("result", "reason"), [(NEWEST, "EarlierBackupsExist"), (DENIED, "BackupSearchFailed")])
+async def test_new_cluster_does_not_start_empty_if_it_may_have_backups(plain, result, reason):
+    await plain.search_ends(result)
+    for _ in range(2):
+        assert not plain.starts_pods()
+        assert not plain.restore()
+        assert plain.plan.reasons[0].code == plain.condition.reason == reason
+        assert plain.condition.message.count("triad.dev/skip-initial-restore=uid-of-db") == 1
+        plain.report()
+        await plain.reconcile()
+
+
+async def test_waiting_cluster_raises_the_alert_and_restores_on_request(plain, application):
+    await plain.search_ends(NEWEST)
+    plain.report()
+    assert plain.plan.metrics["earlier_backups_ignored"] == 1
+    if application == "prometheus":
+        assert "set the annotation triad.dev/restore-from=optional" in plain.condition.message
+        plain.annotate("restore-from", "optional")
+    else:
+        assert "set spec.restoreFrom.optional to true" in plain.condition.message
+        plain.cluster["spec"]["restoreFrom"] = {"optional": True}
+    await plain.reconcile()
+    assert plain.restore()
+    assert plain.condition.reason == "BackupSelected"
+
+
+@pytest.mark.parametrize("annotation", [("skip-initial-restore", "uid-of-db"), ("ignore-earlier-backups", "true")])
+async def test_waiting_cluster_starts_empty_on_request(plain, annotation):
+    await plain.search_ends(NEWEST)
+    plain.report()
+    plain.annotate(*annotation)
     await plain.reconcile()
     assert plain.starts_pods()
-    (job,) = plain.searches()
+    assert (plain.condition.status, plain.condition.reason) == ("False", "EarlierBackupsDismissed")
+
+
+@pytest.mark.parametrize("annotation", [("skip-initial-restore", "uid-of-lost"), ("ignore-earlier-backups", "true")])
+async def test_answer_that_stayed_in_git_does_not_apply_to_the_next_loss(plain, annotation):
+    plain.annotate(*annotation)
+    await plain.search_ends(NEWEST)
+    assert not plain.starts_pods()
+    assert plain.plan.reasons[0].code == "EarlierBackupsExist"
+
+
+@pytest.mark.parametrize(("age", "starts"), [(0, False), (5, True)])
+async def test_prometheus_waits_a_moment_for_schedules_that_are_applied_after_it(tmp_path, age, starts):
+    server = Scenario("prometheus", tmp_path, optional=False, buckets=())
+    server.cluster["metadata"]["creationTimestamp"] = timestamp(1000)
+    await server.reconcile(now=1000 + age)
+    assert server.starts_pods() == starts
+
+
+async def test_running_cluster_keeps_its_pods_and_searches_without_writing_to_the_bucket(running):
+    await running.reconcile()
+    assert all(one["spec"]["replicas"] for one in running.applied("StatefulSet"))
+    (job,) = running.searches()
     assert not any(word.startswith("--take-over") for word in arguments(job))
-    assert (plain.condition.status, plain.condition.reason) == ("Unknown", "SearchingBackups")
+    assert (running.condition.status, running.condition.reason) == ("Unknown", "SearchingBackups")
 
 
-async def test_earlier_backups_are_reported_with_the_restore_command(plain, application):
-    await plain.search_ends(NEWEST)
-    assert (plain.condition.status, plain.condition.reason) == ("True", "EarlierBackupsExist")
-    assert f"`triad restore {application}/db -n default --schedule backups --from last" in plain.condition.message
-    assert plain.plan.metrics["earlier_backups_ignored"] == 1
+async def test_earlier_backups_are_reported_with_the_restore_command(running, application):
+    await running.search_ends(NEWEST)
+    assert (running.condition.status, running.condition.reason) == ("True", "EarlierBackupsExist")
+    assert f"`triad restore {application}/db -n default --schedule backups --from last" in running.condition.message
+    assert running.plan.metrics["earlier_backups_ignored"] == 1
 
 
-async def test_job_is_deleted_only_after_the_status_has_its_result_which_then_stays(plain):
-    await plain.search_ends(NEWEST)
-    assert plain.deleted_jobs() == []
-    warning = plain.condition
-    plain.report()
-    await plain.reconcile()
-    (name,) = plain.deleted_jobs()
-    del plain.objects[name], plain.objects[f"{name}-pod"]
+async def test_job_is_deleted_only_after_the_status_has_its_result_which_then_stays(running):
+    await running.search_ends(NEWEST)
+    assert running.deleted_jobs() == []
+    warning = running.condition
+    running.report()
+    await running.reconcile()
+    (name,) = running.deleted_jobs()
+    del running.objects[name], running.objects[f"{name}-pod"]
     for paused in (False, True):
-        plain.cluster["spec"]["paused"] = paused
-        await plain.reconcile()
-        assert (plain.condition, plain.searches()) == (warning, [])
+        running.cluster["spec"]["paused"] = paused
+        await running.reconcile()
+        assert (running.condition, running.searches()) == (warning, [])
 
 
-async def test_annotation_dismisses_the_warning(plain):
-    await plain.search_ends(NEWEST)
-    plain.report()
-    plain.cluster["metadata"]["annotations"] = {"triad.dev/ignore-earlier-backups": "true"}
-    await plain.reconcile()
-    assert plain.condition.status == "False"
-    assert "earlier_backups_ignored" not in plain.plan.metrics
+async def test_annotation_dismisses_the_warning(running):
+    await running.search_ends(NEWEST)
+    running.report()
+    running.cluster["metadata"]["annotations"] = {"triad.dev/ignore-earlier-backups": "true"}
+    await running.reconcile()
+    assert running.condition.status == "False"
+    assert "earlier_backups_ignored" not in running.plan.metrics
 
 
-async def test_unreadable_bucket_is_not_reported_as_empty(plain):
-    await plain.search_ends(DENIED)
-    assert (plain.condition.status, plain.condition.reason) == ("Unknown", "BackupSearchFailed")
-    assert "AccessDenied: Check Secret s3" in plain.condition.message
+async def test_unreadable_bucket_is_not_reported_as_empty(running):
+    await running.search_ends(DENIED)
+    assert (running.condition.status, running.condition.reason) == ("Unknown", "BackupSearchFailed")
+    assert "AccessDenied: Check Secret s3" in running.condition.message
 
 
-async def test_cluster_from_before_the_operator_upgrade_is_not_searched(plain):
-    plain.cluster["metadata"]["creationTimestamp"] = "2024-01-01T00:00:00Z"
-    plain.cluster["status"] = {"observedGeneration": 1}
-    await plain.reconcile()
-    assert (plain.condition, plain.searches()) == (None, [])
+async def test_cluster_from_before_the_operator_upgrade_is_not_searched(running):
+    running.cluster["metadata"]["creationTimestamp"] = "2024-01-01T00:00:00Z"
+    running.cluster["status"] = {"observedGeneration": 1}
+    await running.reconcile()
+    assert (running.condition, running.searches()) == (None, [])
 
 
 @pytest.mark.parametrize("results", [(), ({},), (NEWEST,), ({}, DENIED), (NEWEST, DENIED)])

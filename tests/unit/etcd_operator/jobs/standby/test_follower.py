@@ -10,6 +10,8 @@ from aetcd import rpc
 from common.snapshot.backends import open_storage
 from common.snapshot.failure import Failure
 from common.snapshot.formats.manifest import Manifest, Owner
+from common.snapshot.lineage.model import Ancestry, Branch, Fork
+from common.snapshot.lineage.store import record_branch
 from common.snapshot.programs.catalog import write_manifest
 from common.snapshot.transfer.storage import Storage
 from etcd_operator.jobs.restore_fetch import empty_snapshot
@@ -30,7 +32,7 @@ class Backup:
         self.store = StreamStore(open_storage(place), PREFIX)
         self.start_timeline("1-a")
 
-    def start_timeline(self, timeline):
+    def start_timeline(self, timeline, uid="primary"):
         self.timeline = timeline
         self.revision = 1
         self.digest = 0
@@ -40,7 +42,7 @@ class Backup:
             time="2027-01-01T00:00:00Z",
             size=len(body),
             sha256=hashlib.sha256(body).hexdigest(),
-            owner=Owner(uid="primary"),
+            owner=Owner(uid=uid),
             revision=1,
         )
         self.store.bucket.write(manifest.key, body)
@@ -139,6 +141,19 @@ def test_only_the_first_write_after_idling_takes_more_than_a_second(idle, interv
 
 def test_idle_member_finds_a_new_timeline(idle):
     idle.backup.start_timeline("2-b")
+    idle.run(16)
+    assert idle.is_current
+
+
+@pytest.mark.parametrize("elsewhere", [False, True])
+def test_member_follows_a_recovered_primary_but_not_a_test_in_another_kubernetes_cluster(idle, elsewhere):
+    ancestry = Ancestry(forks=(Fork(("primary",)),), time="2027-01-01T00:00:00Z", remote_parent=elsewhere)
+    record_branch(idle.backup.store.bucket, PREFIX, Branch(owner=Owner(uid="restored"), ancestry=ancestry))
+    idle.backup.start_timeline("2-b", "restored")
+    idle.run(16)
+    assert idle.is_current != elsewhere
+    assert idle.follower.report().reason == ("BackupsDiverged" if elsewhere else "")
+    idle.backup.start_timeline("3-c")
     idle.run(16)
     assert idle.is_current
 

@@ -28,6 +28,3 @@ def orphan_deadline(cluster: ObjectMeta) -> int | None:
     if cluster.owner_references or not is_rehearsal_copy(cluster):
         return None
     return decode_or_none(cluster.annotations.get(REHEARSAL_DEADLINE, ""), int)
-
-
-is_copy = is_rehearsal_copy

@@ -275,7 +275,7 @@ KIND = Kind(
     ),
     to_hub=hub_of,
     doc="An Elasticsearch cluster.",
-    revision=20,
+    revision=21,
     operations="spec",
     isolate_copy=isolate_copy,
     container_resources={

@@ -42,7 +42,7 @@ from common.snapshot.workloads.arguments import default_destination, without_emp
 from common.snapshot.workloads.jobs import build_job, on_demand_job_name
 from common.workload import names
 from common.workload.copies import original_of
-from common.workload.rehearsal_copy import is_copy
+from common.workload.rehearsal_copy import is_rehearsal_copy
 from es_operator.api import v1, v1_restore
 from es_operator.api.plain_spec import plain_spec
 from es_operator.api.v1_restore import ElasticsearchRestoreSpec
@@ -154,8 +154,8 @@ async def _observe_alone(key: Key, resource: CustomResource, world: World) -> Re
         percent=await restore_progress(cluster_key, cluster, resource.metadata.uid, world) if under_way else "",
         absent_nodes=_absent_nodes(cluster) if new_cluster else 0,
         new_cluster=new_cluster,
-        rehearsal=is_copy(cluster.metadata),
-        fewer_nodes=is_copy(cluster.metadata) and has_fewer_nodes(cluster, world),
+        rehearsal=is_rehearsal_copy(cluster.metadata),
+        fewer_nodes=is_rehearsal_copy(cluster.metadata) and has_fewer_nodes(cluster, world),
         copy=bool(original_of(cluster.metadata)),
     )
 

@@ -121,7 +121,7 @@ KIND = run_kind(
     PrometheusSnapshotStatus,
     columns=(Column("Schedule", ".spec.schedule"), PHASE, Column("Last", ".status.lastSnapshotTime"), MESSAGE),
     doc="On-demand or scheduled snapshots of a Prometheus.",
-    revision=6,
+    revision=7,
     short_names=("promsnap",),
     target="prometheus",
     readiness=Readiness(

@@ -76,10 +76,18 @@ def restore_snapshot(api: Api, subject: Subject, flags: RestoreFlags, options: R
         rows.append(("Warning", found.warning))
     terminal.show(terminal.table((), ([terminal.Styled(f"{a}:", "bold"), b] for a, b in rows), prose=True), stderr=True)
     if not (options.dry_run or flags.yes):
-        action = f"This overwrites data of {subject}." if target.template is None else f"This creates {target.name}."
-        terminal.confirm(action, target.name)
+        terminal.confirm(_action(api, request), target.name)
     check_target(api, subject, target)
     run(api, kind, manifest, options, lambda status: terminal.show([line] for line in _result(subject, target, status)))
+
+
+def _action(api: Api, request: RestoreRequest) -> str:
+    subject = request.subject
+    if request.template is not None:
+        return f"This creates {request.target}."
+    if subject.feature.overwrites(api, request):
+        return f"This overwrites data of {subject}."
+    return f"This adds data to {subject}."
 
 
 def _fields_and_annotations(subject: Subject, flags: RestoreFlags) -> tuple[Object, dict[str, str]]:

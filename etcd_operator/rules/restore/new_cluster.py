@@ -29,6 +29,7 @@ from etcd_operator.observation.restore import (
     resolve_source,
     restore_from_id,
 )
+from etcd_operator.observation.restore_selection import select
 from etcd_operator.observation.state import ClusterRecord
 from etcd_operator.rules.restore.stages import select_snapshot
 from etcd_operator.rules.state.first_data import (
@@ -98,8 +99,8 @@ def _start_from_request(observed: Observation) -> Plan | None:
     request = next(iter(unfinished_requests(observed)), None)
     if request is None or request.source is None:
         return None
-    run = observed.restores.run(request.id, "choose")
-    if run is None or not run.succeeded or run.outcome.chosen is None or not run.reads(request.source.destination):
+    source, run, _ = select(request, observed.restores.runs)
+    if run is None or not run.succeeded or run.outcome.chosen is None or not run.reads(source.destination):
         return None
     return select_snapshot(observed, request)
 

@@ -13,7 +13,7 @@ from msgspec.structs import replace
 from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, join_names
 from common.sdk import Action, Apply, Plan, Reason, Step, timestamp, wait
 from common.snapshot.api import StoredLocation
-from common.workload.rehearsal_copy import is_copy
+from common.workload.rehearsal_copy import is_rehearsal_copy
 from etcd_operator.objects.cluster import members_config_map
 from etcd_operator.objects.names import peer_url
 from etcd_operator.objects.restore import (
@@ -251,7 +251,7 @@ def _await_start(observed: Observation, active: ActiveRestore) -> Plan:
         who = join_names(active.pending) or "all members"
         message = f"Starting {who} from {data}{observed.pod_problems}"
         is_first_start = active.asked_by == RESTORE_FROM_FIELD and not active.served_since
-        if observed.pod_problems and is_first_start and not is_copy(observed.meta):
+        if observed.pod_problems and is_first_start and not is_rehearsal_copy(observed.meta):
             message += f". {_STUCK_START_ADVICE}"
         return wait("Restoring", message)
     unresponsive = [m.pod for m in observed.members if not m.alive]

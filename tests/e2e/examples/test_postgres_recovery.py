@@ -12,10 +12,10 @@ from threading import Event
 import psycopg
 import pytest
 
+from deploy.install.empty_start import start_empty
 from deploy.install.kubeconfig import ROOT
 from deploy.install.waiting import State, eventually
 from deploy.local.images.postgres import OPERATOR
-from deploy.install.empty_start import start_empty
 from tests.e2e.examples.conftest import API_VERSION, EXAMPLE, KIND
 from tests.e2e.examples.test_postgres import await_replicas
 

@@ -18,6 +18,7 @@ from common.control.outcome import format_names
 from common.keys import user_keys
 
 COVERAGE_SHRANK = "CoverageShrank"
+LOG_DAMAGED = "LogDamaged"
 RELEASE_ANNOTATION = user_keys.RELEASE_BACKUPS_UNTIL
 """Its value is a time. Backups up to that time expire normally, even if no newer one has their data."""
 TimeRange = tuple[int, int]

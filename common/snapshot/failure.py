@@ -27,7 +27,6 @@ KEY_MISSING = "EncryptionKeyMissing"
 KEY_INVALID = "EncryptionKeyInvalid"
 VOLUME_TOO_SMALL = "VolumeTooSmall"
 VOLUME_ERROR = "VolumeError"
-LOG_DAMAGED = "LogDamaged"
 
 PERMANENT_REASONS = frozenset(
     {

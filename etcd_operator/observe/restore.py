@@ -10,8 +10,7 @@ from common.control.condition import epoch
 from common.control.errors.failures import FAILED
 from common.control.metadata.manifests import built_hash
 from common.control.reporting.one_shot import RUN, is_tool_managed, may_run
-from common.kube.json_types import JsonDict
-from common.sdk import CONFIG_MAP, CustomResource, Destination, Job, Key, Pod, RawObject, StatefulSet, World
+from common.sdk import CONFIG_MAP, CustomResource, Destination, Job, JsonDict, Key, Pod, RawObject, StatefulSet, World
 from common.snapshot.one_time.on_demand import FINAL_PHASES
 from common.snapshot.one_time.restore import CREATED_BY_RESTORE
 from common.snapshot.schedules.observation import SCHEDULE_LABEL, ObservedDrill, ObservedDrills

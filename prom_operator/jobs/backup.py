@@ -15,7 +15,8 @@ import msgspec
 
 from common.sdk import Failure, format_names
 from common.snapshot.backends import open_storage
-from common.snapshot.failure import LOG_DAMAGED, PERMANENT_REASONS, STORAGE_FULL
+from common.snapshot.coverage import LOG_DAMAGED
+from common.snapshot.failure import PERMANENT_REASONS, STORAGE_FULL
 from common.snapshot.formats.manifest import Manifest
 from common.snapshot.formats.result import encode_with_newest, shorten
 from common.snapshot.programs.catalog import add_snapshot, upload_object

@@ -60,6 +60,7 @@ COMPILED_APPLICATION_TESTS = (
     *_files("integration/snapshot", "mixed_versions object_lock odd_objects rclone replay_choose replay_file"),
     *_files("integration/snapshot", "replay_histories restore restore_shown search small_volume standby"),
     *_files("integration/snapshot", "standby_encrypted stream stream_backlog stream_timelines successor"),
+    *_files("integration/snapshot", "drill most_recent"),
 )
 COMPILED_CHART_TEST = "tests/integration/chart/test_kube_prometheus_stack.py"
 COMPILED_TESTS = (*COMPILED_APPLICATION_TESTS, COMPILED_CHART_TEST)
@@ -135,6 +136,7 @@ RELEASE = (
     _e2e("etcd-operations", "operations", "etcd"),
     _e2e("etcd-rehearsal", "rehearsal", "etcd"),
     _e2e("etcd-rehearsal-cases", "rehearsal", "etcd_obstacles etcd_sources"),
+    _e2e("rehearsal-isolation", "rehearsal", "isolation"),
     _e2e("etcd-standby", "operations", "standby failover"),
     _e2e("es-operations", "operations", "elasticsearch"),
     _e2e("prom-operations", "operations", "prometheus"),
@@ -190,7 +192,7 @@ RELEASE = (
     _e2e("sdk-installed", "examples", "installed postgres_rehearsal"),
     _e2e("cli-installed", "cli", "installed"),
     _e2e("cli-plan", "cli", "plan_etcd plan_elasticsearch plan_prometheus plan_secrets"),
-    _e2e("cli-commands", "cli", "backups connect doctor ready status"),
+    _e2e("cli-commands", "cli", "backups connect copies doctor ready status"),
     _e2e("recreation", "recreation", "etcd elasticsearch prometheus"),
     _e2e("lost-namespace", "recreation", "lost_namespace"),
     _e2e("two-losses", "recreation", "two_losses"),

@@ -6,6 +6,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 
+from common.cli.backup.copy_removal import GENERATED_KINDS
 from common.cli.doctor.findings import Check, Finding, some
 from common.cli.doctor.operators import deployment_name, installations, installed
 from common.cli.doctor.permissions import Account, Permission, denied, describe, permissions, where
@@ -20,6 +21,7 @@ from common.kube.resource import (
     JOB,
     LEASE,
     NAMESPACE,
+    NETWORK_POLICY,
     POD,
     PVC,
     ROLE_BINDING,
@@ -38,6 +40,7 @@ def command_permissions(applications: Sequence[Application]) -> dict[str, list[P
     """Return what each command needs for its complete result."""
     clusters = [application.clusters[0].resource for application in applications]
     rehearsals = [application.rehearsal.resource for application in applications if application.rehearsal]
+    restores = [application.restore for application in applications if application.has_backups]
     read = permissions("get list", *clusters)
     inspect = [*read, *permissions("list", POD, PVC, STATEFUL_SET, CORE_EVENT)]
     connect = [*read, *permissions("list", POD), *permissions("get", SECRET)]
@@ -52,7 +55,12 @@ def command_permissions(applications: Sequence[Application]) -> dict[str, list[P
         "rehearse": [*read, *permissions("create", *clusters), *permissions("create get", *rehearsals)],
         "backup": [*read, *permissions("create get", *(a.snapshot for a in applications if a.has_backups))],
         "backups": [*read, *job],
-        "restore": [*read, *job, *permissions("create get", *(a.restore for a in applications if a.has_backups))],
+        "restore": [*read, *job, *permissions("create get", *restores)],
+        "delete-copy": [
+            *read,
+            *permissions("delete", *clusters),
+            *permissions("list delete", *restores, *GENERATED_KINDS),
+        ],
         "restart": edit,
         "pause": edit,
         "hibernate": edit,
@@ -97,18 +105,22 @@ def operator_permissions(application: Application) -> list[Permission]:
         *permissions("delete", STATEFUL_SET),
         *permissions("create", EVENT),
         *profile_of(application).permissions,
-        *_copy_removal(application),
+        *_for_copies(application),
     ]
 
 
-def _copy_removal(application: Application) -> list[Permission]:
-    return permissions("delete", application.clusters[0].resource) if application.rehearsal else []
+def _for_copies(application: Application) -> list[Permission]:
+    removal = permissions("delete", application.clusters[0].resource) if application.rehearsal else []
+    isolation = permissions("get list create patch delete", NETWORK_POLICY) if application.has_backups else []
+    return [*removal, *isolation]
 
 
 def _is_optional(application: Application, permission: Permission) -> bool:
     """Whether the operator manages its clusters without a permission."""
-    kinds = [kind.resource for kind in application.operator().kinds if kind.optional]
-    return permission.resource in kinds or permission in _copy_removal(application)
+    operator = application.operator()
+    kinds = [kind.resource for kind in operator.kinds if kind.optional]
+    is_watched = permission.resource == NETWORK_POLICY and any(w.resource == NETWORK_POLICY for w in operator.watches)
+    return permission.resource in kinds or (permission in _for_copies(application) and not is_watched)
 
 
 def check_operator_accounts(survey: Survey) -> Iterator[Finding]:

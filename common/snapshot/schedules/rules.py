@@ -14,7 +14,7 @@ from common.control.plan import Condition, Delete, Event, Manifest, SpecFinding,
 from common.control.verdict import MAX_MESSAGE_LENGTH, failing
 from common.snapshot.addressing import virtual_host_error
 from common.snapshot.api import Destination, ScheduleWithDrill, SnapshotSchedule
-from common.snapshot.coverage import COVERAGE_SHRANK
+from common.snapshot.coverage import COVERAGE_SHRANK, LOG_DAMAGED
 from common.snapshot.failure import OBJECT_ARCHIVED, OBJECT_LOCKED, VIRTUAL_HOST_UNUSABLE, stored_failure
 from common.snapshot.schedules.backup_volumes import volume_problem
 from common.snapshot.schedules.drill_failures import drill_failure, is_retrying
@@ -83,7 +83,7 @@ def retention_warning(run: ObservedRun[T] | None) -> Event | None:
     if run is None or run.outcome is None or not run.outcome.warning:
         return None
     warning = stored_failure(run.outcome.warning)
-    if warning.reason in (OBJECT_LOCKED, OBJECT_ARCHIVED, COVERAGE_SHRANK):
+    if warning.reason in (OBJECT_LOCKED, OBJECT_ARCHIVED, COVERAGE_SHRANK, LOG_DAMAGED):
         return Event("Warning", warning.reason, warning.message)
     return Event("Warning", "RetentionFailed", run.outcome.warning)
 

@@ -103,7 +103,7 @@ class SnapshotObservation(OnDemandObservation, frozen=True, kw_only=True):
     edit_waits: bool = False
     """The Prometheus reports that an edit waits for another operation."""
     not_ready: tuple[str, ...] = ()
-    """Source pods that are not ready, or are about to restart."""
+    """Source pods that are not ready, are about to restart, or still listen only on localhost."""
 
     @property
     def hibernated(self) -> bool:

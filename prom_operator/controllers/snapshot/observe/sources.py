@@ -3,17 +3,21 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from contextlib import suppress
 
 from msgspec.structs import replace
 
 from common.control.condition import epoch
 from common.control.errors.failures import FAILED
 from common.control.spec import accepted_spec
+from common.kube.errors import Forbidden
 from common.sdk import (
     POD,
     PVC,
     CustomResource,
+    JsonDict,
     Key,
+    Manifest,
     Operation,
     OperationType,
     PersistentVolumeClaim,
@@ -21,18 +25,21 @@ from common.sdk import (
     World,
 )
 from common.snapshot.schedules.observe import job_image
+from common.workload.pod_template import find_container
 from common.workload.pvc import observe_pvc
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.controllers.prometheus.objects.replica import Replica, volume_blocker
 from prom_operator.controllers.snapshot.observation import SnapshotSource
 from prom_operator.controllers.snapshot.observe.jobs import newest_referrals, scheduled_sources
 from prom_operator.controllers.snapshot.rules.replicas import choose_source
+from prom_operator.server.names import SERVER
 from prom_operator.server.observation.operations import shard_rollout, volume_move
 from prom_operator.server.observation.shards import Shard
 from prom_operator.server.observe.moves import observe_move
 from prom_operator.server.observe.shards import observe_shards
 from prom_operator.server.observe.workload import omits_ids
 
+LOCAL_ADDRESS_FLAG = "--web.listen-address=127.0.0.1:9090"
 RESTART_SECONDS = 60.0
 """How long a snapshot waits for a new pod to be ready, before it reads another replica."""
 
@@ -137,12 +144,24 @@ def _is_stalled(shard: Shard, *, pods_rejected: bool) -> bool:
     return stuck or (pods_rejected and len(shard.pods) < shard.desired)
 
 
-def is_ready(source: SnapshotSource, shard: Shard | None, world: World) -> bool:
-    """Whether the pod is ready, and stays so."""
+async def is_ready(source: SnapshotSource, shard: Shard | None, world: World) -> bool:
+    """Whether the pod is ready, stays so, and is reachable: the spec drops `listenLocal` before the pods do."""
     namespace = source.meta.namespace
     pod: Pod | None = world.store(POD).get(namespace, source.replica.pod)
     if shard is None or pod is None or not (pod.ready and shard.generation_observed) or source.interruption:
         return False
     if shard.deleting or not shard.desired:
         return False
-    return pod.revision == shard.revision or any(own.uid == pod.metadata.uid for own in shard.pods)
+    if pod.revision == shard.revision:
+        return _is_reachable(shard.template)
+    controlled = any(own.uid == pod.metadata.uid for own in shard.pods)
+    if world.lookup is None or not controlled:
+        return False
+    with suppress(Forbidden):
+        live = await world.lookup.live(POD, namespace, pod.metadata.name, JsonDict)
+        return live is not None and _is_reachable(live)
+    return False
+
+
+def _is_reachable(pod: Manifest) -> bool:
+    return LOCAL_ADDRESS_FLAG not in (find_container(pod, SERVER.container).get("args") or ())

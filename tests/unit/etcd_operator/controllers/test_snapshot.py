@@ -197,7 +197,7 @@ class TestOnDemand:
                 "--tls-server-name=db-client.default.svc",
             }
             assert asked <= set(pod["containers"][0]["args"])
-            assert {v["secret"]["secretName"] for v in pod["volumes"]} == {"db-client-tls"}
+            assert {v["secret"]["secretName"] for v in pod["volumes"] if "secret" in v} == {"db-client-tls"}
 
 
 async def test_on_demand_snapshot_does_not_use_legacy_keys() -> None:

@@ -13,6 +13,7 @@ from common.cli.features.backup import Place
 from common.snapshot.api import Destination
 from common.snapshot.coverage import Coverage, Part
 from common.snapshot.formats.listing import COMPLETE, Listing, RecoveryPoint, StoredSnapshot
+from common.snapshot.lineage.model import ROOT_CA_DIRECTORY
 from common.workload.job_defaults import JobDefaults
 from tests.unit.common.cli.backup.test_target import EXAMPLES, etcd, live
 
@@ -95,7 +96,7 @@ def test_only_a_download_that_replays_gets_a_scratch_volume():
         assert len(pod.get("volumes", ())) == len(pod["containers"][0].get("volumeMounts", ()))
         return [mount["mountPath"] for mount in pod["containers"][0].get("volumeMounts", ())]
 
-    assert (mounts(), mounts(timeline="1-a")) == ([], ["/tmp"])
+    assert (mounts(), mounts(timeline="1-a")) == ([ROOT_CA_DIRECTORY], [ROOT_CA_DIRECTORY, "/tmp"])
 
 
 @pytest.mark.parametrize("unreadable", ["cold", "far"])

@@ -54,11 +54,11 @@ def test_a_copy_is_a_valid_cluster_of_the_current_kind(subject):
 
 
 @pytest.mark.parametrize("subject", EXAMPLES, ids=str)
-def test_the_listing_job_needs_no_volume_and_no_fixed_user(subject):
+def test_the_listing_job_needs_no_data_volume_and_no_fixed_user(subject):
     place = Place(Destination(bucket="hot"), "the flags")
     defaults = JobDefaults(image="triad:2", assigned_uids=True)
     pod = listing_job("list", subject, place, defaults, {}, 60)["spec"]["template"]["spec"]
-    assert "volumes" not in pod
+    assert pod["volumes"] == [{"name": "kube-root-ca", "configMap": {"name": "kube-root-ca.crt", "optional": True}}]
     assert pod["securityContext"].get("runAsUser") not in (65532, 65534)
 
 

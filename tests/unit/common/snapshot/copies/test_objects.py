@@ -39,6 +39,7 @@ def prometheus(schedule):
 
 def replicated(schedule):
     with open_scenario(Cache) as scenario:
+        scenario.user.apply({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "keys"}}, plan=False)
         scenario.request("create")
         scenario.user.edit({"spec": {"snapshots": [schedule | {"name": "h"}]}})
         cron_jobs = partial(scenario.user.kubernetes.api.all, CRON_JOB)
@@ -55,7 +56,7 @@ def test_a_copy_adds_one_cron_job_with_its_own_retention(application):
     pod = pod_templates(after)[name]["spec"]
     expected = {"--bucket=first", "--prefix=default/db", "--target-prefix=default/db", "--keep=9", "--scheduled"}
     assert expected <= set(pod["containers"][0]["args"])
-    assert [volume["secret"]["secretName"] for volume in pod["volumes"]] == ["keys"]
+    assert [volume["secret"]["secretName"] for volume in pod["volumes"] if "secret" in volume] == ["keys"]
     assert after[name]["spec"]["schedule"] == "5 * * * *"
 
 

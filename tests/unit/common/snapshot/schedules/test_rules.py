@@ -29,7 +29,11 @@ def after_runs(*warnings):
 
 @pytest.mark.parametrize(
     ("warning", "reason"),
-    [("ObjectLocked: remove the hold", "ObjectLocked"), ("AccessDenied: check the policy", "RetentionFailed")],
+    [
+        ("ObjectLocked: remove the hold", "ObjectLocked"),
+        ("LogDamaged: check the disk", "LogDamaged"),
+        ("AccessDenied: check the policy", "RetentionFailed"),
+    ],
 )
 def test_blocked_retention_is_reported_until_a_run_has_no_warning(warning, reason):
     condition = snapshot_condition(after_runs(warning), schedules(), 2)

@@ -112,7 +112,10 @@ def test_snapshot_job_reads_the_source_with_its_credentials():
     assert "--endpoint https://old:2379" in arguments
     assert "--prefix default/db" in arguments
     assert "--tls-server-name" not in arguments
-    assert {volume["secret"]["secretName"] for volume in pod["volumes"]} == {"old-tls", "old-root"}
+    assert {volume["secret"]["secretName"] for volume in pod["volumes"] if "secret" in volume} == {
+        "old-tls",
+        "old-root",
+    }
     assert analyze(observed).status["import"]["phase"] == "Snapshotting"
 
 

@@ -1,5 +1,7 @@
 """No snapshot starts on a pod that is about to stop, or that has not started yet."""
 
+import pytest
+
 from common.kube.objects import HIBERNATED_REPLICAS
 from tests.support.prom.deployed import Deployed, condition
 from tests.support.prom.observations import applied
@@ -52,13 +54,19 @@ def test_a_write_that_the_stateful_set_controller_has_not_seen_stops_the_job():
     assert request_snapshot(world).steps == ()
 
 
-def test_a_stuck_rollout_stops_no_backup():
-    world = Deployed()
-    start_rollout(world, **RESTART)
+@pytest.mark.parametrize("was_reachable", [True, False])
+def test_a_stuck_rollout_stops_no_backup(was_reachable):
+    class FakeLookup:
+        async def live(self, resource, namespace, name, type_):
+            return world.pods[name]
+
+    world = Deployed(listenLocal=not was_reachable)
+    start_rollout(world, **RESTART, listenLocal=False)
     replace_pod(world, "prometheus-x-1")
     world.crash("prometheus-x-1")
+    world.world.lookup = FakeLookup()
     assert schedule(world) == ([False], "True")
-    assert request_snapshot(world).steps
+    assert bool(request_snapshot(world).steps) == was_reachable
 
 
 def test_a_schedule_resumes_when_its_replica_is_ready():

@@ -61,9 +61,9 @@ def test_a_snapshot_that_starts_after_the_plan_stops_its_steps(type_, submit):
 
 
 def test_a_snapshot_does_not_hold_back_the_restart_that_it_needs():
-    world = Deployed()
+    world = Deployed(listenLocal=True)
     world.accept()
-    world.edit(enableAdminAPI=True)
+    world.edit(listenLocal=False)
     reason = request_snapshot(world).reasons[0].code
     request_snapshot(world, {"phase": "Pending", "conditions": [{"type": "Succeeded", "reason": reason}]})
     assert disrupted(world, world.next_plan()) == [world.name]

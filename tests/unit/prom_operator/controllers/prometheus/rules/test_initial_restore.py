@@ -238,6 +238,7 @@ def test_a_failed_restore_can_be_skipped_once_no_job_writes(annotations):
 
 def test_a_running_server_is_never_held():
     world = Recovery({})
+    world.search(backups=())
     world.settle()
     for pvc in Recovery().start_restore().pvcs:
         world.put(pvc)

@@ -97,8 +97,7 @@ def ancestry_of(
 def may_be_test(store: StreamStore, manifest: Manifest, original: Owner) -> bool:
     """Whether a snapshot is of a cluster that was restored from the original in another Kubernetes cluster."""
     inventory = read_inventory(store.bucket, store.prefix, [describe_manifest(manifest, store.prefix)])
-    lineage = Lineage(inventory, owners=[original])
-    return lineage.cluster_of(original) in lineage.possible_originals(lineage.cluster_of(manifest.owner))
+    return Lineage(inventory, owners=[original]).may_be_test(manifest.owner, original)
 
 
 class PromotionWatch:

@@ -108,6 +108,10 @@ class Lineage:
                     line.append(parent)
         return list(dict.fromkeys(originals))
 
+    def may_be_test(self, owner: Owner, original: Owner) -> bool:
+        """Whether an owner may be only a test of the original, in another Kubernetes cluster."""
+        return self.cluster_of(original) in self.possible_originals(self.cluster_of(owner))
+
     def are_related(self, one: Cluster, other: Cluster) -> bool:
         """Whether two clusters have data of the same origin."""
         return not {one, *self.ancestors(one)}.isdisjoint({other, *self.ancestors(other)} - {frozenset()})

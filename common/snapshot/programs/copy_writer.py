@@ -19,8 +19,8 @@ from common.snapshot.failure import (
     Failure,
     Ignoring,
 )
-from common.snapshot.lineage.graph import derived_branches
-from common.snapshot.lineage.model import Branch, OwnerRecord
+from common.snapshot.lineage.graph import Lineage, derived_branches
+from common.snapshot.lineage.model import Branch, Inventory, OwnerRecord
 from common.snapshot.lineage.ownership import Claim, judge_claim
 from common.snapshot.lineage.store import OWNER_MARKER, read_branches, read_owner, record_branch
 from common.snapshot.programs.cleanup import abort_uploads
@@ -92,7 +92,9 @@ class CopyWriter:
         if claim is Claim.RETURNED:
             # Unless the original still runs, the successor has taken over the copy, and may write to it.
             return bool(ours.reclaimed) or self.marker.scheduled
-        return claim is not None
+        # A test in another Kubernetes cluster has a backup volume of its own, but copies it to the same place.
+        lineage = Lineage(Inventory(branches=tuple(branches)), owners=[theirs, ours])
+        return claim is not None or (self.marker.scheduled and lineage.may_be_test(theirs, ours))
 
     def object(self, key: str, size: int, target_key: str = "") -> bool:
         """Copy an object as it is stored, unless the target has it. Return False if it was deleted meanwhile."""

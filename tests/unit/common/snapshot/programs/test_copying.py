@@ -13,7 +13,7 @@ from common.snapshot.failure import Failure
 from common.snapshot.formats.listing import newest_first
 from common.snapshot.formats.manifest import Manifest, Owner
 from common.snapshot.lineage.model import Ancestry, Fork
-from common.snapshot.lineage.store import claim_prefix, read_branches
+from common.snapshot.lineage.store import OWNER_MARKER, claim_prefix, read_branches, read_owner
 from common.snapshot.programs.backups_program import BackupFormat, run_backups_program
 from common.snapshot.programs.catalog import hold_snapshot, index_objects, write_manifest
 from common.snapshot.programs.copy_marker import CopyMarker
@@ -129,6 +129,21 @@ def test_a_cluster_that_was_recovered_from_the_copy_continues_it_and_spares_its_
     take(copy, 4, 5, uid="2", ancestry=Ancestry(forks=(Fork(("1",), day(2)),), time=day(3)))
     assert (copy.run(keep=1), days(copy)) == ({"newest": day(5)}, [1, 2, 5])
     assert read_branches(copy.target, "q") == read_branches(copy.source, "p") != []
+
+
+def test_a_recovery_test_that_took_over_the_copy_does_not_block_that_of_the_original(copy):
+    take(copy, 1)
+    copy.run()
+    original = {stored.key: copy.source.read(stored.key) for stored in copy.source.scan("")}
+    copy.empty_source()
+    take(copy, 3, uid="2", ancestry=Ancestry(forks=(Fork(("1",), day(1)),), time=day(2), remote_parent=True))
+    copy.run()
+    assert read_owner(copy.target, f"q/{OWNER_MARKER}").uid == "2"
+    copy.empty_source()
+    for key, data in original.items():
+        copy.source.write(key, data)
+    take(copy, 4)
+    assert (copy.run(), days(copy)) == ({"newest": day(4)}, [1, 3, 4])
 
 
 def test_a_snapshot_with_data_that_no_newer_one_has_stays_until_it_is_released(copy):

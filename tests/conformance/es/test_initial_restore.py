@@ -80,6 +80,7 @@ def fail_restore(scenario):
 
 @pytest.mark.parametrize("request_", ["spec", "ElasticsearchRestore"])
 def test_cluster_that_asks_for_no_restore_serves_no_client_until_it_has_its_data(scenario, request_):
+    scenario.adapter.backup = msgspec.structs.replace(LOST, owner_uid="archived")  # what the fake Job restores
     scenario.user.edit({"spec": {"restoreFrom": None}})
     scenario.user.submit()
     scenario.wait(300)

@@ -239,6 +239,11 @@ class Prometheus(Application):
     label = "prometheus"
 
     @property
+    def selector(self) -> str:
+        """The label selector of its pods, which have another name while it is a copy."""
+        return f"app.kubernetes.io/instance={self.name},app.kubernetes.io/name in (prometheus,prometheus-copy)"
+
+    @property
     def first_pod(self) -> str:
         """The replica that snapshots are taken of."""
         return f"prometheus-{self.name}-0"

@@ -126,9 +126,7 @@ class SearchProgram(Program):
         return {hit["_source"]["number"] for hit in found["hits"]["hits"]}
 
     def _ask(self, method, path, body=None):
-        user = login(self.cluster, V1, self.namespace, NAME)
-        if user is None:
-            raise ConnectionError("the Secrets do not exist")
+        user = login(self.cluster, V1, self.namespace, NAME)  # None without TLS
         try:
             return RestClient(self.address(f"{NAME}-es"), user).ask(method, path, body, timeout=3 * REQUEST_SECONDS)
         except HTTPException as error:

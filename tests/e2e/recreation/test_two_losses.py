@@ -134,9 +134,11 @@ class Deployment:
             self.cluster.apply(manifest, self.namespace)
 
     def _await_ready(self, manifest):
+        condition = "Available" if manifest["kind"] == "Prometheus" else "Ready"
+
         def ready():
             resource = self.cluster.get(manifest["apiVersion"], manifest["kind"], self.namespace, NAME)
-            found = [one for one in resource.get("status", {}).get("conditions", ()) if one["type"] == "Ready"]
+            found = [one for one in resource.get("status", {}).get("conditions", ()) if one["type"] == condition]
             return State([one["status"] for one in found] == ["True"], str(found))
 
         eventually(ready, TIMEOUT_SECONDS, f"{manifest['kind']} {NAME}")

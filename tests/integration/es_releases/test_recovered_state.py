@@ -89,6 +89,7 @@ async def test_drill_compares_and_writes(cluster):
     assert f"Restored 3 indices, compared {compared} " in result.verified
     assert "wrote to 3 " in result.verified
     assert not result.unchecked
+    await cluster.api.request("POST", "/_refresh")
     assert await cluster.counts() == {"orders": 3, "archive": 1, "shop-000001": 3}
 
 

@@ -32,7 +32,7 @@ def postgres(name, **spec):
 
 def prometheus(name, **spec):
     storage = {"volumeClaimTemplate": {"spec": {"resources": {"requests": {"storage": "1Gi"}}}}}
-    return manifest(MONITORING, "Prometheus", name, spec={"storage": storage, "enableAdminAPI": True, **spec})
+    return manifest(MONITORING, "Prometheus", name, spec={"storage": storage, **spec})
 
 
 def schedule(when, destination, **fields):

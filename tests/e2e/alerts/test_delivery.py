@@ -4,6 +4,7 @@ from contextlib import ExitStack
 
 import pytest
 
+from deploy.install.empty_start import start_empty
 from deploy.install.images import make_images
 from deploy.install.kubeconfig import ROOT
 from deploy.install.operators import Installation
@@ -104,11 +105,11 @@ def break_operator(cluster, installation, fault):
 def test_delivery(cluster, installations, namespace, bucket, pager, faulty_namespaces):
     down, other = faulty_namespaces
     server = Server(cluster, namespace, "main")
-    for where, manifests in (
-        (down, clusters.failing_backups(bucket)),
-        (other, clusters.other_faults(other, bucket)),
-        (namespace, clusters.quiet(bucket)),
-    ):
+    for manifest in clusters.failing_backups(bucket):
+        applied = cluster.apply(manifest, down)
+        if manifest["kind"] != "PrometheusSnapshot":
+            start_empty(cluster, applied)  # the search for earlier backups cannot read the missing bucket
+    for where, manifests in ((other, clusters.other_faults(other, bucket)), (namespace, clusters.quiet(bucket))):
         for manifest in manifests:
             cluster.apply(manifest, where)
     for name in ("overdue", "rotated", "resumed"):

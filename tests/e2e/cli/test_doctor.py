@@ -4,6 +4,7 @@ import base64
 import secrets
 
 from common.snapshot.recovery.search import DISMISS_ANNOTATION
+from deploy.install.empty_start import start_empty
 from deploy.install.waiting import State, eventually
 from tests.e2e.restricted import CONTAINER
 from tests.support.cli import RBAC
@@ -52,10 +53,10 @@ def test_doctor_names_each_fault_and_passes_once_they_are_fixed(triad, cluster, 
         manifest("v1", "ServiceAccount", "prometheus"),
         manifest(MONITORING, "PodMonitor", "shop", spec=monitor),
         manifest(MONITORING, "Prometheus", "metrics", spec=server),
-        etcd("db", snapshots=[good, wrong_key, no_bucket]),
         etcd("noclass", storage={"size": "1Gi", "storageClassName": "fast"}),
     ):
         cluster.apply(found, namespace)
+    start_empty(cluster, cluster.apply(etcd("db", snapshots=[good, wrong_key, no_bucket]), namespace))
     await_pod(cluster, namespace, "db-0", "'ready': True")
     repository = f"{cluster.get('v1', 'Pod', namespace, 'db-0')['status']['podIP']}:2381/etcd"  # not a registry
     pull_secrets = {"spec": {"imagePullSecrets": [{"name": "login"}]}}

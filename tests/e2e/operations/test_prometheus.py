@@ -117,7 +117,7 @@ def test_replicas_move_to_smaller_volumes_of_another_class(replicas, other_class
 
 
 def test_the_installed_operator_moves_only_what_fits_and_only_in_a_window(replicas, bucket, triad):
-    replicas.deploy("1Gi", enableAdminAPI=True)
+    replicas.deploy("1Gi")
     replicas.annotate({"triad.dev/maintenance-windows": NEVER, "triad.dev/disruption-budget": "true"})
     cluster = replicas.cluster
     namespace = replicas.namespace
@@ -176,7 +176,7 @@ def test_a_volume_grows_before_it_fills(replicas, kill_after_each_step):
 
 
 def test_hibernation_keeps_every_acknowledged_sample(replicas, bucket, triad, kill_after_each_step):
-    replicas.deploy("400Mi", enableAdminAPI=True, persistentVolumeClaimRetentionPolicy={"whenScaled": "Delete"})
+    replicas.deploy("400Mi", persistentVolumeClaimRetentionPolicy={"whenScaled": "Delete"})
     cluster = replicas.cluster
     namespace = replicas.namespace
     kills = kill_after_each_step("prom_operator")

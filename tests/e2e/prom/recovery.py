@@ -24,7 +24,7 @@ class Recoverable(Server):
         super().__init__(cluster, namespace)
         self.bucket = bucket
         self.kubectl = kubectl
-        self.spec = {"storage": STORAGE, "enableAdminAPI": True, "enableRemoteWriteReceiver": True}
+        self.spec = {"storage": STORAGE, "enableRemoteWriteReceiver": True}
         self.spec |= {"serviceAccountName": "prometheus", "serviceMonitorSelector": {}, "replicas": 1, "shards": 1}
         self.schedule = {"prometheusName": self.name, "schedule": "@yearly", "destination": bucket.destination()}
         self._numbers = itertools.count()

@@ -35,7 +35,6 @@ class PrometheusApplication(Application):
             "serviceAccountName": "prometheus",
             "podMonitorSelector": {},
             "storage": STORAGE,
-            "enableAdminAPI": True,
             "enableOTLPReceiver": True,
             "web": {"tlsConfig": tls},
         }

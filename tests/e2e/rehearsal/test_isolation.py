@@ -80,7 +80,7 @@ def test_prometheus(cluster, namespace, bucket):
     server = Server(cluster, namespace)
     account(cluster, namespace)
     server.apply("PodMonitor", "itself", ITSELF)
-    server.create(storage=STORAGE, enableAdminAPI=True)
+    server.create(storage=STORAGE)
     server.wait()
     eventually(lambda: scraped_twice(server), 120)
     ask_for(server, "PrometheusSnapshot", "one", {"prometheusName": "p", "destination": bucket.destination()})

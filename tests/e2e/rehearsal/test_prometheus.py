@@ -45,7 +45,6 @@ class Connected(Original):
         self.server.create(
             version=OLD,
             storage=STORAGE,
-            enableAdminAPI=True,
             additionalScrapeConfigs={"name": "additional", "key": "jobs"},
             additionalAlertManagerConfigs={"name": "additional", "key": "alertmanagers"},
             remoteWrite=[{"url": f"http://{address}/write", "queueConfig": {"minBackoff": "5s"}}],

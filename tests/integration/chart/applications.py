@@ -35,9 +35,12 @@ class Applications:
         """Apply the resources. `edits` has additional fields by the name of a resource."""
         for (api_version, kind, name), spec in SPECS.items():
             manifest = {"apiVersion": api_version, "kind": kind, "metadata": {"name": name}}
-            applied = self.cluster.apply(manifest | {"spec": spec | edits.get(name, {})}, self.namespace)
-            if "snapshots" in spec:  # no node runs the search for earlier backups
-                start_empty(self.cluster, applied)
+            self.apply_manifest(manifest | {"spec": spec | edits.get(name, {})})
+
+    def apply_manifest(self, manifest):
+        applied = self.cluster.apply(manifest, self.namespace)
+        if "snapshots" in manifest["spec"]:  # no node runs the search for earlier backups
+            start_empty(self.cluster, applied)
 
     def restrict(self, kind, **spec):
         self.cluster.apply(

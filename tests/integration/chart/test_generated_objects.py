@@ -42,7 +42,7 @@ def apply(applications, **labels):
     for (version, kind, name), spec in specs.items():
         annotations = {"triad.dev/common-metadata": json.dumps(common)} if kind == "Prometheus" else {}
         manifest = {"apiVersion": version, "kind": kind, "metadata": {"name": name, "annotations": annotations}}
-        applications.cluster.apply(manifest | {"spec": SPECS[version, kind, name] | spec}, applications.namespace)
+        applications.apply_manifest(manifest | {"spec": SPECS[version, kind, name] | spec})
 
 
 def generated(applications):

@@ -54,7 +54,6 @@ class Prometheus(Application):
             "replicas": desired.size,
             "shards": desired.shards,
             "paused": desired.paused,
-            "enableAdminAPI": True,
             "enableRemoteWriteReceiver": True,
             "externalLabels": {"configuration": str(desired.configurations)},
         }

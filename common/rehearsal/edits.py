@@ -17,6 +17,8 @@ _NOT_PART_OF_AN_EDIT = ("rehearsal", "paused")
 def omitted_fields(requested: _Edit, rehearsed: _Edit) -> list[str]:
     """Return the changed fields that keep their value in the copy, or get another one than requested."""
     before, after = ({k: v for k, v in spec.items() if k not in _NOT_PART_OF_AN_EDIT} for spec in requested)
+    if "version" not in after:
+        before.pop("version", None)  # the spec in effect names the running version, even if its author did not
     return [format_path(path) for path in _omitted(("spec",), before, after, *rehearsed)]
 
 

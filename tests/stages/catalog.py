@@ -192,7 +192,7 @@ RELEASE = (
     _e2e("sdk-installed", "examples", "installed postgres_rehearsal"),
     _e2e("cli-installed", "cli", "installed"),
     _e2e("cli-plan", "cli", "plan_etcd plan_elasticsearch plan_prometheus plan_secrets"),
-    _e2e("cli-commands", "cli", "backups connect copies doctor ready status"),
+    _e2e("cli-commands", "cli", "backups connect copies doctor etcd_defaults ready status"),
     _e2e("recreation", "recreation", "etcd elasticsearch prometheus"),
     _e2e("lost-namespace", "recreation", "lost_namespace"),
     _e2e("two-losses", "recreation", "two_losses"),

@@ -24,6 +24,11 @@ def test_omitted_fields(before, after, omitted):
     assert omitted_fields((before, after), (isolated(before), isolated(after))) == omitted
 
 
+def test_edit_without_a_version_omits_nothing_if_the_copy_keeps_the_running_one():
+    running = {"version": "1"}
+    assert omitted_fields((running, {}), (running, running)) == []
+
+
 def test_null_has_a_meaning_only_inside_a_pod_template():
     spec = {"image": None, "jobs": {"podTemplate": None}, "podTemplate": {"spec": {"affinity": None}}}
     assert null_fields(spec) == ["spec.podTemplate.spec.affinity"]

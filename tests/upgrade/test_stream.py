@@ -35,3 +35,4 @@ def test_a_revision_from_before_or_after_the_upgrade_restores(upgraded, stream, 
     source = {"destination": stream.destination, "toRevision": target}
     copy = upgraded.restore_ephemeral_etcd(f"{stream.etcd.name}-{written}", source, size=1)
     assert copy.keys(PREFIX) == {key for key, revision in stream.revisions.items() if revision <= target}
+    upgraded.cluster.delete(copy.api_version, copy.kind, copy.namespace, copy.name)  # later tests need its CPU request

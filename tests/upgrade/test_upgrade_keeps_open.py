@@ -31,7 +31,8 @@ def test_it_kept_its_endpoints_pods_and_data(restarted, name):
     assert all(serving_pods(restarted, name)[slice_] for slice_ in before)
     assert restarted.workload(name) == restarted.old_workloads[name]
     restarted.tours[name.removeprefix("restored-")].verify(application)
-    wait(application.name, has_condition, application.resource, "Ready")
+    condition = "Available" if application.kind == "Prometheus" else "Ready"
+    wait(application.name, has_condition, application.resource, condition)
 
 
 def test_it_serves_again_after_all_its_pods_were_deleted(restarted, name):

@@ -4,17 +4,15 @@ import pytest
 
 from deploy.demo import on_demand
 from deploy.install.cluster import manifests_of
-from tests.e2e.recreation.backup import await_gone
+from tests.e2e.recreation.test_lost_namespace import lose_namespace
 from tests.upgrade.scenario import NEVER_DUE
 
 pytestmark = pytest.mark.timeout(1800)
 
 
 @pytest.fixture(scope="module")
-def lost(upgraded, kubectl):
-    upgraded.cluster.delete("v1", "Namespace", None, upgraded.namespace)
-    await_gone(upgraded.cluster, "v1", "Namespace", None, upgraded.namespace)
-    kubectl("create", "namespace", upgraded.namespace)
+def lost(upgraded):
+    lose_namespace(upgraded)
     upgraded.bucket.give_access(upgraded.cluster, upgraded.namespace)
     return upgraded
 

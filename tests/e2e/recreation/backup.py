@@ -79,6 +79,20 @@ def await_gone(cluster, api_version, kind, namespace, name):
     eventually(gone, TIMEOUT_SECONDS, f"the deletion of {kind} {name}")
 
 
+def delete_namespace(cluster, name):
+    """If pods remain, the namespace controller sleeps for half their grace period, or until the namespace changes."""
+
+    def gone():
+        try:
+            cluster.patch("v1", "Namespace", None, name, {"metadata": {"annotations": {"polled": str(time.time())}}})
+        except ApiException as error:
+            return State(error.status == 404, str(error.reason))
+        return State(False, "it still exists")
+
+    cluster.delete("v1", "Namespace", None, name)
+    eventually(gone, TIMEOUT_SECONDS, f"the deletion of Namespace {name}")
+
+
 def import_shuffled(cluster, manifests, seed):
     """Create the objects in random order. One that exists is skipped, and a rejected one is tried again later."""
     pending = random.Random(seed).sample(manifests, len(manifests))

@@ -49,8 +49,7 @@ def azurite_in_cluster(cluster, kubeconfig):
         eventually(ready, 180, "Azurite")
         yield f"http://{cluster.pods(NAMESPACE, 'app=azurite')[0]['status']['podIP']}:{PORT}/{ACCOUNT}"
     finally:
-        cluster.delete("v1", "Namespace", None, NAMESPACE)
-        backup.await_gone(cluster, "v1", "Namespace", None, NAMESPACE)
+        backup.delete_namespace(cluster, NAMESPACE)
 
 
 class Destination:

@@ -66,8 +66,7 @@ def restore_namespace(application):
     expected = {f"{kind}/{name}" for kind, name in (*application.finished, (application.kind, application.name))}
     assert expected <= set(map(backup.name_of, manifests))
     with backup.retained_volumes(cluster, namespace) as volumes:
-        cluster.delete("v1", "Namespace", None, namespace)
-        backup.await_gone(cluster, "v1", "Namespace", None, namespace)
+        backup.delete_namespace(cluster, namespace)
         for volume in volumes.values():
             backup.release(cluster, volume)
         cluster.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}})

@@ -35,8 +35,7 @@ def apply(application, *, optional):
 def lose_namespace(application):
     cluster = application.cluster
     namespace = application.namespace
-    cluster.delete("v1", "Namespace", None, namespace)
-    backup.await_gone(cluster, "v1", "Namespace", None, namespace)
+    backup.delete_namespace(cluster, namespace)
     cluster.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}})
 
 

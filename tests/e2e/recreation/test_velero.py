@@ -20,8 +20,7 @@ def test_velero_restores_a_namespace(cluster, namespace, bucket, tmp_path):
     def back_up_and_restore(_):
         with backup.retained_volumes(cluster, namespace) as volumes:
             velero.complete("Backup", "all", f"--include-namespaces={namespace}", "--snapshot-volumes=false")
-            cluster.delete("v1", "Namespace", None, namespace)
-            backup.await_gone(cluster, "v1", "Namespace", None, namespace)
+            backup.delete_namespace(cluster, namespace)
             for volume in volumes.values():
                 cluster.delete("v1", "PersistentVolume", None, volume)
                 backup.await_gone(cluster, "v1", "PersistentVolume", None, volume)

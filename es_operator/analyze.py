@@ -37,6 +37,7 @@ from es_operator.rules import (
     node_shutdown,
     rebalancing,
     remediation,
+    repair,
     repositories,
     restore,
     rollout,
@@ -82,6 +83,7 @@ RULES = (
     remediation.replace_broken_pods,
     volume_move.recreate_for_move,
     volume_move.replace_unbound_pvcs,
+    repair.restart_stuck_nodes,
     remediation.await_ready_pod,
     bootstrap.await_bootstrap,
     auth.await_password,
@@ -107,6 +109,7 @@ RULES = (
 )
 REMEDIATION_RULES = (
     remediation.replace_broken_pods,
+    repair.restart_stuck_nodes,
     remediation.replace_rejected_nodes,
     cluster_settings.enable_allocation,
     node_shutdown.reconcile_shutdown_records,

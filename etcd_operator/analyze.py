@@ -22,14 +22,14 @@ from etcd_operator.rules.backup.snapshots import with_backup_search
 from etcd_operator.rules.live_import.checks import validate_import
 from etcd_operator.rules.live_import.stages import plan_import
 from etcd_operator.rules.membership import remediation, scaling, serving
-from etcd_operator.rules.membership.bootstrap import await_garbage_collection, bootstrap, delete_stuck_pods
+from etcd_operator.rules.membership.bootstrap import await_garbage_collection, bootstrap
 from etcd_operator.rules.membership.rehearsal import report_damaged_copy
 from etcd_operator.rules.operations import full_gate, halted_gate
 from etcd_operator.rules.report import with_report
 from etcd_operator.rules.restore import new_cluster, quorum_loss
 from etcd_operator.rules.restore.safety import safety_snapshot_is_blocked
 from etcd_operator.rules.restore.stages import await_safety_snapshot, clean_up_old_data, restore
-from etcd_operator.rules.rollout import hibernation, restarts, upgrade
+from etcd_operator.rules.rollout import hibernation, repair, restarts, upgrade
 from etcd_operator.rules.rollout.rebalancing import rebalance
 from etcd_operator.rules.security import auth, secrets, tls, tls_switch, users
 from etcd_operator.rules.standby import promotion
@@ -69,7 +69,7 @@ of a member. PVC expansion is the very last: a storage quota can block it for mo
 """
 RULES = (
     promotion.replace_followers,
-    delete_stuck_pods,
+    repair.restart_stuck_pods,
     tls.await_certificates,
     pvcs.enlarge_pvc_template,
     new_cluster.provide_first_data,

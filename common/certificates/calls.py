@@ -18,7 +18,10 @@ class MakeAuthority(TlsCall, frozen=True):
 
 
 class RotateAuthority(TlsCall, frozen=True):
-    """Add a new CA. Both are trusted, and the previous one keeps issuing until every pod trusts the new one."""
+    """Add a new CA. Both are trusted, and the previous one keeps issuing until every pod trusts the new one.
+
+    If the previous one has expired, the new CA takes its place at once.
+    """
 
     secret: str
     from_key_id: str

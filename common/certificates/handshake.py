@@ -10,7 +10,7 @@ import ssl
 import tempfile
 from collections.abc import Mapping
 
-from common.certificates.handshake_error import HandshakeError, find_handshake_error
+from common.certificates.handshake_error import Cause, HandshakeError, find_handshake_error
 from common.certificates.observation import ObservedCertificate
 from common.certificates.spec import KeyPair
 from common.kube.address import endpoint, timeout_for
@@ -51,6 +51,12 @@ async def served_fingerprint(address: str, port: int, client_pair: KeyPair | Non
         return hashlib.sha256(certificate).hexdigest()
     finally:
         writer.transport.abort()
+
+
+async def rejects_certificate(address: str, port: int, client_pair: KeyPair) -> bool:
+    """Whether a server answers this client certificate with an alert. One that does not respond does not count."""
+    error = await asyncio.to_thread(probe_client_certificate, address, port, client_pair)
+    return error is not None and error.cause is Cause.REJECTED
 
 
 def probe_client_certificate(address: str, port: int, client_pair: KeyPair | None) -> HandshakeError | None:

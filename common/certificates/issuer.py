@@ -137,7 +137,12 @@ class Issuer:
     async def _rotate(self, call: RotateAuthority) -> None:
         secret = await self._read_ca()
         observed = secret_annotations.parse_ca(secret.metadata.annotations)
-        if observed is None or observed.key_id != call.from_key_id or issuing_key_id(secret) != observed.key_id:
+        if observed is None or observed.key_id != call.from_key_id:
+            return
+        if observed.has_expired(self._world.now):
+            await self._replace_expired_ca(secret, observed, call.request)
+            return
+        if issuing_key_id(secret) != observed.key_id:
             return
         pairs = key_pairs(secret)
         pair = await asyncio.to_thread(generate_ca, self._desired.common_name, self._world.now)
@@ -150,6 +155,12 @@ class Issuer:
             spent_removal=overlap.spent_removal(self._resource.metadata.annotations, new_request),
         )
         await self._write_ca(secret, [*pairs.values(), pair], bundle, self._with_schedules(state, pairs))
+
+    async def _replace_expired_ca(self, secret: Secret, expired: ObservedCA, request: str) -> None:
+        pair = await asyncio.to_thread(generate_ca, self._desired.common_name, self._world.now)
+        state = _describe(pair, pair.certificate, expired.trust + 1, request)
+        spent = overlap.spent_removal(self._resource.metadata.annotations, "")
+        await self._write_ca(secret, [pair], pair.certificate, replace(state, spent_removal=spent))
 
     async def _schedule_overlap(self) -> None:
         secret = await self._read_ca()

@@ -61,6 +61,10 @@ class ObservedCA(Struct, frozen=True, kw_only=True):
     lacks_schedule: bool = False
     """Whether a trusted CA other than the newest is missing from `previous`."""
 
+    def has_expired(self, now: float) -> bool:
+        """Whether the newest CA has expired, and with it all certificates."""
+        return 0 < self.not_after <= now
+
 
 class ObservedCertificate(Struct, frozen=True, kw_only=True):
     """A certificate in a Secret."""

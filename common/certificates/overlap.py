@@ -39,6 +39,11 @@ def removal_requested(ca: ObservedCA, annotations: Mapping[str, str]) -> bool:
     return bool(ca.previous) and is_new and not replacement_requested(ca, annotations)
 
 
+def is_revoking(ca: ObservedCA | None, annotations: Mapping[str, str]) -> bool:
+    """Whether the resource asks to stop trusting a CA that is still trusted."""
+    return ca is not None and (replacement_requested(ca, annotations) or removal_requested(ca, annotations))
+
+
 def spent_removal(annotations: Mapping[str, str], request: str) -> str:
     """Return the removal request left over from an earlier rotation. `request` is empty for an automatic one."""
     removal = annotations.get(REMOVE_PREVIOUS_CA, "")

@@ -39,8 +39,11 @@ def certificate_steps(
         return _creation_steps(desired, observed, context)
     if ca.lacks_schedule:
         return (Step(ScheduleOverlap(desired.authority), "Recording how long the previous CA stays in use"),)
-    # An expired CA cannot sign, and trying would keep its replacement from starting.
-    leaf_steps = () if _has_expired(ca, context.now) else _leaf_steps(desired, observed, ca, context)
+    if ca.has_expired(context.now):  # no pod is healthy until it is replaced
+        request = context.annotations.get(secret_annotations.ROTATE_CA, "")
+        why = "Replacing the expired CA. Clients must load the new ca.crt"
+        return (Step(RotateAuthority(desired.authority, ca.key_id, request), why),)
+    leaf_steps = _leaf_steps(desired, observed, ca, context)
     if not context.defers_restarts and (change := _ca_change(desired, observed, context)):
         return (change, *leaf_steps)
     if observed.rotating and _pods_have_followed(desired, observed, ca, context):
@@ -68,7 +71,11 @@ def may_remove_previous_ca(
     """Whether the overlap of a previous CA has ended or was waived, and no pod serves a certificate from it."""
     ca = observed.authority
     due = overlap.due_for_removal(observed, context.annotations, context.now)
-    if ca is None or not due or not context.all_trust or observed.stale:
+    if ca is None or not due:
+        return False
+    # Pods cannot depend on an expired CA, and OpenSearch loads no bundle that has one.
+    expired = {one.key_id for one in ca.previous if one.has_key and 0 < one.not_after <= context.now}
+    if not expired.issuperset(due) and (not context.all_trust or observed.stale):
         return False
     kept = set(ca.trusted).difference(due)
     return all(part in observed.leaves and observed.leaves[part].issuer in kept for part in desired.secrets)
@@ -89,12 +96,7 @@ def _pods_have_followed(
     if not context.all_trust or observed.stale:
         return False
     issuers = {part: leaf.issuer for part, leaf in observed.leaves.items()}
-    reissued = all(issuers.get(p) == _required_signer(desired, observed, ca, context, p) for p in desired.secrets)
-    return reissued or _has_expired(ca, context.now)
-
-
-def _has_expired(ca: ObservedCA, now: float) -> bool:
-    return 0 < ca.not_after <= now
+    return all(issuers.get(p) == _required_signer(desired, observed, ca, context, p) for p in desired.secrets)
 
 
 def _creation_steps(
@@ -119,7 +121,7 @@ def _ca_change(desired: DesiredCertificates, observed: ObservedCertificates, con
         return Step(removal, "Removing the previous CA, which is no longer in use")
     why = rotation_reason(ca, context.annotations, context.now)
     # A rotation would make the pending removal request count as spent.
-    is_removing = overlap.removal_requested(ca, context.annotations) and not _has_expired(ca, context.now)
+    is_removing = overlap.removal_requested(ca, context.annotations)
     if not why or is_removing or observed.rotating or not context.at_rest:
         return None
     request = context.annotations.get(secret_annotations.ROTATE_CA, "")

@@ -112,8 +112,8 @@
       The operator retries.
     Forbidden: RBAC, a quota or an admission policy denied a request. | Follow the remedy in the message. The operator
       retries.
-    FailedCreate: A StatefulSet, Deployment, Job or CronJob cannot create its pod, PVC or Job. | Follow the remedy in the
-      message, and see [Quotas and admission policies](../policies.md).
+    FailedCreate: A StatefulSet, Deployment, Job or CronJob cannot create its pod, PVC or Job, or the new pods of a
+      rollout would be rejected. | Follow the remedy in the message, and see [Quotas and admission policies](../policies.md).
     RequestFailed: The API server or an admission webhook answers with an error. | Check the one that the message names.
       The operator retries.
     StepFailed: A step keeps failing, or its precondition stays unmet. | Check the pods and their logs.

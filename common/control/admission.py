@@ -58,6 +58,8 @@ class Exemption(StrEnum):
     INDEPENDENT_MEMBERS = "IndependentMembers"
     FOLLOWERS = "Followers"
     AUTHENTICATION = "Authentication"
+    START_FAILED = "StartFailed"
+    CA_REVOKED = "CARevoked"
 
 
 class Operation(Struct, frozen=True):

@@ -44,6 +44,12 @@ REHEARSAL_CHECK = setting(
     "The Job that tests the copy in a rehearsal, as YAML or JSON.",
     fields=("rehearsal.check",),
 )
+SKIP_POD_DRY_RUN = setting(
+    "skip-pod-dry-run",
+    [On.CLUSTERS, On.SERVERS],
+    BOOLEAN,
+    "Restarts pods without a dry run of their replacements, for a policy that rejects the operator's request itself.",
+)
 STATIC_VOLUME_MOVES = setting(
     "static-volume-moves", [On.SERVERS], BOOLEAN, "Allows a volume move to existing PersistentVolumes."
 )

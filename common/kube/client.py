@@ -192,11 +192,12 @@ class Client:
                 for line in batch:
                     yield reader.event(line)
 
-    async def create(self, manifest: Manifest, resource: Resource | None = None) -> bytes:
+    async def create(self, manifest: Manifest, resource: Resource | None = None, *, dry_run: bool = False) -> bytes:
         """Create the object. Raises Conflict if it already exists."""
         resource = resource or resource_of(manifest)
         namespace = manifest["metadata"].get("namespace")
-        return await self._transport.request("POST", resource, namespace, body=self._rewrite(manifest))
+        query = {"dryRun": "All"} if dry_run else None
+        return await self._transport.request("POST", resource, namespace, query=query, body=self._rewrite(manifest))
 
     async def apply(
         self,

@@ -11,7 +11,7 @@ from collections.abc import Iterable, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.control.admission import Operation, OperationType
+from common.control.admission import Exemption, Operation, OperationType
 from common.control.outcome import REQUEUE_WAIT_SECONDS, format_names
 from common.control.plan import Apply, Condition, Manifest, Plan, Reason, SpecFinding, Step
 from common.control.verdict import HIBERNATED, HIBERNATION_REFUSED, failing
@@ -48,13 +48,19 @@ def resume_operation(hibernation: Hibernation, *, serving: bool) -> Operation | 
 
 
 def hibernation_operation(
-    hibernation: Hibernation, pvcs: Iterable[ObservedPVC], *, persistent: bool, obstacle: str = ""
+    hibernation: Hibernation,
+    pvcs: Iterable[ObservedPVC],
+    *,
+    persistent: bool,
+    obstacle: str = "",
+    start_failed: bool = False,
 ) -> Operation | None:
     """Return the hibernation, if one is requested. `pvcs` are those of the pods that it would stop."""
     if not hibernation.requested:
         return None
     obstacle = (_terminating(pvcs) or obstacle) if persistent else _NO_PVCS
-    return Operation(OperationType.HIBERNATE, "hibernation", hibernation.stopped, obstacle)
+    exemptions = (Exemption.START_FAILED,) if start_failed else ()
+    return Operation(OperationType.HIBERNATE, "hibernation", hibernation.stopped, obstacle, exemptions)
 
 
 def hibernation_blocker(gate: Gate) -> Reason | None:

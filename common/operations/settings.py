@@ -19,6 +19,7 @@ from common.kube.objects import HIBERNATED_REPLICAS, StatefulSet
 from common.kube.quantity import to_bytes
 from common.operations import api
 from common.operations.hibernation import Hibernation
+from common.operations.repair import Outage, read_outage
 from common.operations.window import Window, window_at, with_window
 from common.resources.kind import CustomResource
 
@@ -34,6 +35,7 @@ class Operations(Struct, frozen=True, kw_only=True):
     """The limit of volume growth in bytes, if an annotation sets it. A spec has it next to each size."""
     problems: tuple[SpecFinding, ...] = ()
     """Invalid annotations. None of them starts or stops anything."""
+    outage: Outage = Outage()
 
 
 def read_operations(
@@ -42,7 +44,7 @@ def read_operations(
     """Return the settings of a resource that owns `stateful_sets`."""
     stopped = any(HIBERNATED_REPLICAS in found.metadata.annotations for found in stateful_sets)
     if resource.kind.operations is None:
-        return Operations()
+        return Operations(outage=read_outage(resource, now))
     reader = _Annotations(resource.metadata.annotations)
     spec = resource.spec
     windows: Sequence[api.MaintenanceWindow] | None
@@ -70,6 +72,7 @@ def read_operations(
         rebalances=rebalancing == "Move",
         max_size=max_size,
         problems=tuple(reader.problems),
+        outage=read_outage(resource, now),
     )
 
 

@@ -291,6 +291,16 @@ WAIVERS = {
         (Type.CLOSED_WINDOW,),
         "Enabling authentication never waits for a window, and needs etcd members that read client certificates.",
     ),
+    Exemption.START_FAILED: Waiver(
+        (Type.HIBERNATE,),
+        (Type.CREATE,),
+        "The first start keeps failing, so the wait would not end. The start continues when the cluster resumes.",
+    ),
+    Exemption.CA_REVOKED: Waiver(
+        (*_ROLLOUTS, Type.CA_ROTATION),
+        (Type.CLOSED_WINDOW,),
+        "You asked to remove a CA, and whoever has its key keeps access until every member has restarted.",
+    ),
 }
 
 _DISRUPTIVE = tuple(type_ for type_, traits in TRAITS.items() if traits.disruptive)
@@ -329,6 +339,8 @@ class Caveat(StrEnum):
     INTERRUPTED_RUN = (
         "An on-demand snapshot or a restore can fail if you delete its cluster, because nothing delays a deletion."
     )
+    OUTAGE = "A snapshot, a restore or a rehearsal can fail while a fault keeps all members from serving."
+    REVOKED_CA = "Members restart outside the maintenance window when you remove a CA, because its key may have leaked."
     REFUSED_SETTING = (
         "A rehearsal fails while the spec has a setting that the server refuses, because its copy has it too."
     )

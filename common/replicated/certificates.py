@@ -35,7 +35,7 @@ def operation(app: ReplicatedApplication, observed: ClusterObservation) -> Opera
     change = deferred_ca_change(objects.desired_certificates(observed.key), observed.certificates, context)
     if not change:
         return None
-    exemptions = rollout.expiry_exemptions(observed, observed.certificates.expires)
+    exemptions = rollout.certificate_exemptions(observed, observed.certificates.expires)
     if observed.operations.hibernation.stopped:
         exemptions = (Exemption.NO_RESTART,)
     obstacle = "" if _context(app, observed).at_rest else "all members to be healthy and up to date"

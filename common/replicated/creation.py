@@ -9,6 +9,7 @@ from common.control.condition import epoch
 from common.control.outcome import format_names, proceed, wait
 from common.control.plan import Plan, Reason, Step, apply_all
 from common.control.reporting.operation_status import is_reported_running
+from common.operations import repair
 from common.replicated import objects, origin, recovery
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import (
@@ -114,6 +115,8 @@ def finish_bootstrap(app: ReplicatedApplication, observed: ClusterObservation) -
 
 def operation(observed: ClusterObservation, *, serving: bool) -> Operation | None:
     """Return the first start of a resource, which the status tracks until the cluster serves."""
+    if observed.operations.hibernation.stopped and observed.operations.hibernation.requested:
+        return None
     resource = observed.resource
     is_recreated = not resource.condition("Available") and any(member.pvc for member in observed.members)
     is_starting = (is_recreated or is_reported_running(resource, OperationType.CREATE)) and not serving
@@ -121,6 +124,13 @@ def operation(observed: ClusterObservation, *, serving: bool) -> Operation | Non
     if observed.state.get(BOOTSTRAP) == "" and not _is_inherited(observed) and (stays_down or not is_starting):
         return None
     return Operation(OperationType.CREATE, "the creation of the cluster", started=True, identity=CORE)
+
+
+def start_has_failed(observed: ClusterObservation) -> bool:
+    """Whether the members keep failing to start. A restore is complete before the StatefulSet exists."""
+    has_failing_pod = any(member.failure_reason for member in observed.members)
+    outage = observed.operations.outage
+    return observed.workload is not None and repair.start_has_failed(outage, has_failing_pod=has_failing_pod)
 
 
 def unmanaged_pvc_problem(app: ReplicatedApplication, observed: ClusterObservation) -> Reason | None:

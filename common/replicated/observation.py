@@ -62,6 +62,8 @@ class Member(Struct, Generic[FactsT], frozen=True, kw_only=True):
     has_unmanaged_pvc: bool = False
     """Whether a PVC without the cluster's labels has the name of its PVC. `pvc` is then None."""
     pvc_annotations: Mapping[str, str] = {}
+    failure_reason: str = ""
+    """Why Kubernetes cannot start its pod, if it reports that."""
 
     @property
     def losing_volume(self) -> bool:

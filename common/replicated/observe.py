@@ -132,10 +132,17 @@ def _members(app: ReplicatedApplication, key: Key, world: World) -> dict[int, Me
         pod = pods.get(name)
         pvc = pvcs.get(f"data-{name}")
         if pod is not None:
-            problem = "" if pod.ready else f"is not ready. {snapshots.pod_start_error([pod])}".rstrip(". ")
+            failure = "" if pod.ready else snapshots.pod_start_error([pod])
+            problem = "" if pod.ready else f"is not ready. {failure}".rstrip(". ")
             version = next((image_tag(c.image) for c in pod.spec.containers if c.name == app.name), "")
             members[ordinal] = Member(
-                name=name, pod=pod.metadata, ready=pod.ready, pvc=pvc, problem=problem, version=version
+                name=name,
+                pod=pod.metadata,
+                ready=pod.ready,
+                pvc=pvc,
+                problem=problem,
+                version=version,
+                failure_reason=failure,
             )
         elif pvc is not None:
             members[ordinal] = Member(name=name, pvc=pvc, problem="has no pod")

@@ -75,7 +75,8 @@ def _hibernation(observed: ClusterObservation) -> Operation | None:
     pvcs = [member.pvc for member in observed.members if member.pvc is not None]
     is_unmanaged = any(member.has_unmanaged_pvc for member in observed.members)
     obstacle = "an unmanaged PVC to be labeled" if is_unmanaged else ""
-    return hibernation.hibernation_operation(state, pvcs, persistent=True, obstacle=obstacle)
+    failed = creation.start_has_failed(observed)
+    return hibernation.hibernation_operation(state, pvcs, persistent=True, obstacle=obstacle, start_failed=failed)
 
 
 def derive_gate(app: ReplicatedApplication, observed: ClusterObservation) -> Gate:

@@ -4,12 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from common.certificates import overlap
+from common.certificates.secret_annotations import REMOVE_PREVIOUS_CA
 from common.control.admission import Exemption, Operation, OperationType
 from common.control.condition import epoch
 from common.control.outcome import proceed, wait
 from common.control.plan import Plan
 from common.control.reporting.operation_status import is_reported_running
 from common.operations.gate import Gate
+from common.operations.repair import PodState, repair_reason
 from common.operations.resize.observation import RECORD
 from common.operations.resize.rules import with_resize_obstacle
 from common.replicated import objects, volume_record
@@ -78,7 +81,7 @@ def operation(app: ReplicatedApplication, observed: ClusterObservation, others: 
         OperationType.UPGRADE if is_upgrade else OperationType.RESTART,
         f"{description} for the upgrade to {version}" if is_upgrade else description,
         started=(bool(down) or len(versions) > 1) and not yields and not observed.operations.hibernation.stopped,
-        exemptions=expiry_exemptions(observed, expires),
+        exemptions=certificate_exemptions(observed, expires),
         identity=CORE,
     )
     return with_resize_obstacle(rollout, resizes_of(observed))
@@ -87,6 +90,23 @@ def operation(app: ReplicatedApplication, observed: ClusterObservation, others: 
 def expiry_exemptions(observed: ClusterObservation, expires: float) -> tuple[Exemption, ...]:
     """Return the exemption for replacing a certificate that cannot wait for the next window."""
     return () if observed.operations.window.defers(expires) else (Exemption.CERTIFICATE_EXPIRES,)
+
+
+def certificate_exemptions(observed: ClusterObservation, expires: float) -> tuple[Exemption, ...]:
+    """Return why the members' certificates cannot wait for the next window."""
+    exemptions = expiry_exemptions(observed, expires)
+    return (*exemptions, Exemption.CA_REVOKED) if _trusts_revoked_ca(observed) else exemptions
+
+
+def _trusts_revoked_ca(observed: ClusterObservation) -> bool:
+    """Members trust a CA that was removed on request until they restart."""
+    ca = observed.certificates.authority
+    annotations = observed.resource.metadata.annotations
+    if ca is None or overlap.is_revoking(ca, annotations):
+        return ca is not None
+    was_removed = annotations.get(REMOVE_PREVIOUS_CA, "") not in ("", ca.spent_removal)
+    loaded = {member.pod.annotations.get(objects.TRUST) for member in observed.members if member.pod is not None}
+    return was_removed and bool(loaded - {str(ca.trust)})
 
 
 def _is_stopping(member: Member) -> bool:
@@ -118,16 +138,32 @@ def replace_stuck_pod(app: ReplicatedApplication, observed: ClusterObservation) 
 def _is_stuck(
     app: ReplicatedApplication, observed: ClusterObservation, member: Member, outdated: Sequence[Member]
 ) -> bool:
-    """A member that still runs is restarted only if the current template works wherever it was tried."""
+    """A running member that has not failed yet is restarted only if the template works wherever it was tried."""
     if resizes_of(observed).blocker_of(member.name):
         return False
-    if member.facts is None and not member.ready:
+    if repair_reason(_repair_state(app, observed, member)):
         return True
     if not member.problem or any(other.problem for other in observed.members if other not in outdated):
         return False
     if not member.ready:
         return member is next(other for other in outdated if not other.ready)
     return len(outdated) == 1 and len(observed.members) > 1 and not app.is_leader(observed, member)
+
+
+def _repair_state(app: ReplicatedApplication, observed: ClusterObservation, member: Member) -> PodState:
+    """A ready member without facts may only be out of the operator's reach. `restart` refuses to lose data."""
+    if member.facts is None and not member.ready:
+        return PodState(failure="it does not run")
+    if member.pod is None or not member.problem:
+        return PodState()
+    if float(member.pod.annotations.get(objects.EXPIRES, "inf")) <= observed.now:
+        return PodState(failure="its certificate has expired")
+    if member.facts is None:
+        return PodState()
+    age = observed.now - epoch(member.pod.creation_timestamp)
+    outage = observed.operations.outage
+    is_needed = app.is_leader(observed, member)
+    return PodState(down_seconds=min(age, outage.unavailable_seconds if is_needed else outage.degraded_seconds))
 
 
 def roll_out(app: ReplicatedApplication, observed: ClusterObservation) -> Plan | None:

@@ -51,6 +51,7 @@ from es_operator.observation.takeover import (
 )
 from es_operator.observation.tls import HTTP, PublishCertificate
 from es_operator.observation.users import InvalidateCredentials
+from es_operator.observe.cache import node_pods
 from es_operator.observe.cluster import current_credentials, observe, observe_security
 from es_operator.rules.tls import can_remove_previous_ca
 
@@ -104,6 +105,8 @@ async def _delegate(call: Call, key: Key, world: World, kubernetes: Kubernetes) 
         await write_initial_restore(kubernetes, key, world, call)
     elif isinstance(call, calls.ConfirmStop):
         await confirm_stop(kubernetes, key, world)
+    elif isinstance(call, calls.ReplaceShutOutNode) and not any(pod.ready for pod in node_pods(key, world)):
+        await replace_rejected_node(None, kubernetes, key, world, call)
     elif isinstance(call, SecurityCall):
         await _act_on_security(call, key, require_resource(key, world), world, kubernetes)
     else:

@@ -8,7 +8,6 @@ from es_operator.act.preconditions import (
     PreconditionFailed,
     label_selector,
     observe_live,
-    read_cluster_state,
     read_pods_and_pvcs,
     refresh_cache,
 )
@@ -54,10 +53,10 @@ async def confirm_stop(kubernetes: Kubernetes, key: Key, world: World) -> None:
 
 
 async def replace_rejected_node(
-    client: Client, kubernetes: Kubernetes, key: Key, world: World, call: ReplaceShutOutNode
+    client: Client | None, kubernetes: Kubernetes, key: Key, world: World, call: ReplaceShutOutNode
 ) -> None:
-    """Delete the pod of a node that cannot join, unless it has joined in the meantime."""
-    if (await read_cluster_state(client)).node(call.pod) is not None:
+    """Delete the pod of a node that does not serve, unless it has joined. There is no client if no pod is ready."""
+    if client is not None and call.pod in (await observe_live(client, kubernetes, key, world)).joined:
         raise PreconditionFailed(f"{call.pod} has joined the cluster and is not replaced")
     await _delete_pod(kubernetes, key, world, call.pod, call.uid)
 

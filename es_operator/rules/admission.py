@@ -52,6 +52,8 @@ def with_admission(observed: Observation, plan: Plan, operation: Operation) -> P
 
 
 def _creation(observed: Observation) -> Operation | None:
+    if observed.operations.hibernation.stopped and observed.operations.hibernation.requested:
+        return None
     if is_closed(observed):
         return Operation(OperationType.CREATE, "the initial restore", started=True)
     if observed.cluster_uuid or observed.taking_over or _is_overdue(observed):

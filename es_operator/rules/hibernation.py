@@ -9,6 +9,7 @@ from msgspec.structs import replace
 
 from common.control.objects import inventory
 from common.operations.hibernation import hibernation_operation, stopped_steps, with_hibernation
+from common.operations.repair import start_has_failed
 from common.sdk import (
     PVC,
     STATEFUL_SET,
@@ -46,6 +47,7 @@ def hibernation_gate(observed: Observation) -> Gate:
         pvcs_lost_by_stopping(observed),
         persistent=state.stopped or all(_keeps_data(observed, group) for group in stateful),
         obstacle="" if state.stopped else _needed_for_resume(observed) or _verification(observed, gate),
+        start_failed=_first_start_failed(observed),
     )
     return gate.including(operation)
 
@@ -76,10 +78,15 @@ def _keeps_data(observed: Observation, group: NodeGroup) -> bool:
     return all(mount.get("name", claim) == claim for mount in at_data_path)
 
 
+def _first_start_failed(observed: Observation) -> bool:
+    has_failing_pod = any(pod.trouble or pod.exit_error for pod in observed.pods)
+    return not observed.cluster_uuid and start_has_failed(observed.operations.outage, has_failing_pod=has_failing_pod)
+
+
 def _needed_for_resume(observed: Observation) -> str:
     """Name what goes first even if it is not under way, because the nodes could not all start without it."""
     if not observed.cluster_uuid:
-        return "the first master election"
+        return "" if _first_start_failed(observed) else "the first master election"
     if drained := observed.draining or [w.name for w in observed.workloads if _needs_drain(observed, w)]:
         return f"the drain of {format_names(drained)}"
     if observed.move.group and (awaited := missing_pvcs(observed)):

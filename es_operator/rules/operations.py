@@ -25,6 +25,7 @@ from es_operator.rules.move_progress import move_problems
 from es_operator.rules.move_records import desired_moves
 from es_operator.rules.rebalancing import rebalance_operation
 from es_operator.rules.remediation import replace_broken_pods, replace_rejected_nodes, stuck_terminating_reason
+from es_operator.rules.repair import restart_stuck_nodes
 from es_operator.rules.rollout_predicates import is_scaled_away, rollout_operation
 from es_operator.rules.storage import deletable_pvc, expand_full_volumes, expand_volumes, unexpandable_pvc
 from es_operator.rules.storage_classes import unmoved_pvcs
@@ -71,7 +72,7 @@ def _uncommitted_takeover(observed: Observation, gate: Gate) -> Operation | None
 
 
 def _repair(observed: Observation) -> Operation | None:
-    if replace_broken_pods(observed) is None and replace_rejected_nodes(observed) is None:
+    if all(rule(observed) is None for rule in (replace_broken_pods, restart_stuck_nodes, replace_rejected_nodes)):
         return None
     return Operation(OperationType.REPAIR, "the replacement of a pod that cannot start or join")
 

@@ -193,6 +193,8 @@ class TlsObservation(ObservedCertificates, frozen=True, kw_only=True):
     deployed_trust: str = ""
     """The value of `trust` in the StatefulSet's pod template; empty if there is no StatefulSet."""
     cert_manager_installed: bool = False
+    rejecting_peers: tuple[str, ...] = ()
+    """Pods that were started with other CAs, and whose peer port rejects the current peer certificate."""
 
     def keys_of(self, role: CertRole) -> SecretKeys:
         """Return the Secret keys that hold a certificate."""

@@ -71,7 +71,7 @@ from etcd_operator.observe.restore import observe_restores, observe_survivors, r
 from etcd_operator.observe.standby import observe_followers
 from etcd_operator.observe.storage import allows_expansion, find_stranded_pods
 from etcd_operator.observe.stream import observe_streams
-from etcd_operator.observe.tls import observe_tls, peer_credentials, with_stale_members
+from etcd_operator.observe.tls import observe_tls, peer_credentials, with_rejecting_peers, with_stale_members
 from etcd_operator.observe.workload import observe_pod, observe_pvc, observe_stateful_set, pod_ordinal
 from etcd_operator.rules.security.user_policy import USER_POLICY
 from etcd_operator.rules.state.record import volume_state
@@ -251,6 +251,7 @@ async def _build_observation(
         credentials=credentials,
         handshake_errors=report.handshake_errors,
     )
+    observed = await with_rejecting_peers(observed, running, world)
     growth = await allows_expansion(observed.claims, spec.storage, lookup)
     before = observed.is_new and await _is_run_by_legacy_operator(key, resource, world, lookup)
     search = observe_backup_search(observed, resource, world)

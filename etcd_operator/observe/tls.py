@@ -2,19 +2,21 @@
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import Mapping
+from itertools import compress
 
 from msgspec import Struct
 from msgspec.structs import replace
 
+from common.certificates import handshake
 from common.certificates.company_ca import read_company_ca
-from common.certificates.handshake import pods_with_stale_certificates
 from common.certificates.observe import observe_managed, observe_provided
 from common.certificates.overlap import due_for_removal
 from common.certificates.parse import InvalidCertificate
 from common.certificates.publication import is_unpublished
 from common.certificates.secret_keys import CA_KEY, SecretKeys
-from common.certificates.spec import matches_hostname
+from common.certificates.spec import KeyPair, matches_hostname
 from common.kube.resource import CRD
 from common.sdk import CustomResource, Key, ObservedCertificate, Secret, World
 from common.workload.names import labels
@@ -32,6 +34,7 @@ from etcd_operator.objects.tls import (
     headless_service_host,
     publication,
 )
+from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.tls import Credentials, PeerCredentials, TlsConfig, TlsObservation
 from etcd_operator.observation.tls_keys import (
     ACCEPTED_SECRET_KEYS,
@@ -110,8 +113,22 @@ async def with_stale_members(observed: TlsObservation, addresses: Mapping[str, s
     """While a CA is added or removed, add the members that do not serve their new certificates yet."""
     if not observed.rotating and not observed.removal_due:
         return observed
-    stale = await pods_with_stale_certificates(addresses, observed.leaves, PORTS)
+    stale = await handshake.pods_with_stale_certificates(addresses, observed.leaves, PORTS)
     return replace(observed, stale=stale)
+
+
+async def with_rejecting_peers(observed: Observation, addresses: Mapping[str, str], world: World) -> Observation:
+    """Add the members that need a restart to accept new peer connections. Their existing ones may last for days."""
+    tls = observed.tls
+    stale = [pod.name for pod in observed.pods if pod.name in addresses and pod.trust not in ("", tls.trust)]
+    if not stale or not tls.config.peer or tls.config.switch is not None or tls.problems or world.offline:
+        return observed
+    peer = next(iter(await peer_credentials(observed.key, observed.spec, tls, world)), None)
+    if peer is None:
+        return observed
+    pair = KeyPair(peer.certificate, peer.key)
+    rejected = await asyncio.gather(*(handshake.rejects_certificate(addresses[pod], PEER_PORT, pair) for pod in stale))
+    return replace(observed, tls=replace(tls, rejecting_peers=tuple(compress(stale, rejected))))
 
 
 async def peer_credentials(key: Key, spec: EtcdClusterSpec, observed: TlsObservation, world: World) -> PeerCredentials:

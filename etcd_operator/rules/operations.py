@@ -15,6 +15,7 @@ from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.volume_move import can_move, pvcs_to_replace, unmoved_volume
 from etcd_operator.rules.membership.remediation import corrupt_members, is_lost
 from etcd_operator.rules.rollout.rebalancing import MIN_VOTERS, rebalance_operation
+from etcd_operator.rules.rollout.repair import stuck_pods
 from etcd_operator.rules.rollout.restarts import restart_operation
 from etcd_operator.rules.rollout.upgrade import pending_upgrade
 from etcd_operator.rules.security.tls import ca_operation
@@ -120,6 +121,7 @@ def _repair(observed: Observation) -> Operation | None:
     down = {member.pod for member in observed.own_members if not member.alive}
     outdated = (pod for pod in observed.pods if pod.outdated and not pod.ready and not pod.terminating)
     pods += [pod.name for pod in outdated if pod.complaint or pod.name in down]
+    pods += [pod.name for pod in stuck_pods(observed) if pod.name not in pods]
     return member_changes.repair_operation(pods) if pods else None
 
 

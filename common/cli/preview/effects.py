@@ -16,6 +16,7 @@ from msgspec.structs import replace
 from common.cli.features.application import Application
 from common.cli.features.forecast import Edit, Forecast, unknown_effect
 from common.cli.preview.held_upgrade import after_rehearsal, with_rehearsal
+from common.cli.preview.new_pods import with_pod_admission
 from common.cli.preview.protection import assume_protection
 from common.cli.preview.rehearsals import rehearsal_notes, suggest_rehearsal
 from common.cli.preview.result import ResultRejected
@@ -86,7 +87,10 @@ async def _predict(application: Application, edit: Edit, client: Client | None) 
         return Forecast(messages=tuple(rehearsal_notes(resource, plan)))
     messages = () if client is None else await _validate_objects(client, plan, edit, resource)
     module = application.feature("forecast")
-    forecast = await _across_windows(module.forecast, dataclasses.replace(edit, plan=plan))
+    edit = dataclasses.replace(edit, plan=plan)
+    forecast = await _across_windows(module.forecast, edit)
+    if client is not None:
+        forecast = await with_pod_admission(forecast, edit, resource, client)
     # That condition is about the template before the edit. The forecast has the verdict on the next one.
     plan = replace(plan, conditions=tuple(one for one in plan.conditions if one.type != verdict.RESIZED_IN_PLACE))
     calls = (s for s in plan.steps if isinstance(s.action, Call) and not isinstance(s.action, module.KnownCall))

@@ -9,6 +9,8 @@ import time
 from collections.abc import Iterable, Sequence
 from contextlib import AsyncExitStack
 
+from msgspec.structs import replace
+
 from common.control import metrics
 from common.control.admission import OperationType
 from common.control.errors.failures import failure_of, tolerated, with_failures
@@ -20,6 +22,7 @@ from common.control.plan import Apply, Call, Manifest, Plan, Step
 from common.control.reconcile.bookkeeping import Bookkeeper, same_input
 from common.control.reconcile.executor import Executor, needed_steps, step_batches
 from common.control.reconcile.planner import compute_plan
+from common.control.reconcile.pod_admission import PodAdmission
 from common.control.reconcile.queue import WorkQueue
 from common.control.reconcile.status_writer import StatusWriter
 from common.control.reporting.events import EventRecorder, record_plan_events, record_steps
@@ -79,6 +82,7 @@ class Controller:
         self._relabeler = Relabeler(operator, world, client, self._on_record_denied)
         self._status = StatusWriter(operator, world, client, recorder, self._bookkeeper, self._failures)
         self._pod_creation = PodCreation(world, client, self._failures)
+        self._pod_admission = PodAdmission(world, client, recorder, self._failures)
         self._releaser = Releaser(operator.name, world, client, recorder)
         self._unobserved_since: dict[Key, float] = {}
         self._blocked: dict[Key, tuple[str, ...]] = {}
@@ -160,6 +164,7 @@ class Controller:
         self._unobserved_since.pop(key, None)
         self._failures.forget(key)
         self._pod_creation.forget(key)
+        self._pod_admission.forget(key)
         self._releaser.forget(key)
         self._protector.forget(key)
         self._relabeler.forget(key)
@@ -178,6 +183,9 @@ class Controller:
         if await self._bookkeeper.rejects(key, resource, plan, steps):
             self.queue.add(key)
             return "requeue"
+        if (admitted := await self._pod_admission.admitted(key, resource, steps)) != steps:
+            steps = admitted
+            plan = replace(plan, requeue_after=REQUEUE_AFTER_DENIAL_SECONDS)
         self._failures.retain(key, RECORD)
         self._failures.retain(key, STEP, map(subject_of, steps))
         resource = await self._bookkeeper.before_steps(resource, plan)

@@ -1,6 +1,6 @@
 """Whether a namespace admits pods with their new resources. Pure.
 
-A dry run cannot tell: the operator may not create pods, and the quota still counts the pod that is replaced.
+A dry run judges one pod, so it cannot tell whether the quota has room for the growth of all.
 Source: Kubernetes, "Resource Quotas" and "Limit Ranges".
 """
 

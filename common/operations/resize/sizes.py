@@ -12,6 +12,7 @@ from typing import NamedTuple
 from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.quantity import parse
 from common.workload.pod_template import as_mapping, as_mappings
+from common.workload.successor import peak_usage
 
 CPU = "cpu"
 MEMORY = "memory"
@@ -135,15 +136,8 @@ def qos_class(pod: JsonMapping, sizes: Sizes) -> str:
 
 
 def pod_total(pod: JsonMapping, sizes: Sizes, section: str, resource: str) -> Decimal:
-    """Return the most that the containers need at any one time, which is what the scheduler and quotas count."""
-    temporary = run_once(pod)
-    running = peak = Decimal(0)
-    for container in containers_of(pod):
-        own = amount(sizes, Setting(container["name"], section, resource))
-        peak = max(peak, running + own)
-        if container["name"] not in temporary:
-            running += own
-    return peak
+    """Return what the scheduler and quotas count for a pod with these sizes."""
+    return peak_usage(pod, lambda container: amount(sizes, Setting(container["name"], section, resource)))
 
 
 def referenced_settings(pod: JsonMapping) -> Iterator[Setting]:

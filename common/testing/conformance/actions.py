@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 
 from common.certificates.secret_annotations import REMOVE_PREVIOUS_CA, ROTATE_CA, ROTATION, TRUSTED_KEY_IDS
 from common.control.admission import OperationType as Type
 from common.control.condition import timestamp
 from common.kube.quantity import to_bytes
 from common.kube.resource import POD, PVC, SECRET
+from common.testing.conformance.faults import BAD_SETTING, FaultyProcesses
 from common.testing.conformance.user import ANNOTATIONS, User, UserAction
 from common.testing.kubernetes.cluster import STORAGE_CLASSES
 from common.testing.kubernetes.documents import at, is_terminating
@@ -35,6 +36,8 @@ REQUIRED = (
     "recreate",
     "delete-pvc",
 )
+OUTAGES = ("bad-edit", "hang")
+"""The actions that take all members down, until the user edits the pod template."""
 SCHEDULE = "*/10 * * * *"
 SCHEDULE_SECONDS = 600.0
 STALE_CACHE_SECONDS = 15.0
@@ -75,6 +78,8 @@ def standard_actions(sizes: Sequence[int], versions: Sequence[str]) -> dict[str,
         ),
         "recreate": UserAction(_recreate),
         "delete-pvc": UserAction(_delete_pvc, side_effects=(Type.REPAIR,), lift=_release_pvcs),
+        "bad-edit": _fault(_edit_badly),
+        "hang": _fault(_hang),
     }
 
 
@@ -90,6 +95,26 @@ def _advance(user: User, setting: str, values: Sequence[object]) -> None:
 
 def _restart(user: User) -> None:
     user.set("restart", timestamp(user.kubernetes.now + len(user.requests)))
+
+
+def _fault(request: Callable[[User], None]) -> UserAction:
+    return UserAction(request, side_effects=(Type.RESTART, Type.REPAIR), lift=_restart, lift_order=-1)
+
+
+def _edit_badly(user: User) -> None:
+    """A rollout stops at the first member, so the others get the bad setting through a restart of their nodes."""
+    FaultyProcesses.install(user)
+    user.set("restart", BAD_SETTING)
+    user.session.wait(RECREATE_SECONDS)
+    for pod in members_of(user):
+        user.kubernetes.api.delete(POD, pod.name)
+
+
+def _hang(user: User) -> None:
+    processes = FaultyProcesses.install(user)
+    for pod in members_of(user):
+        if pod.running:
+            processes.hang(pod)
 
 
 def _grow(user: User) -> None:

@@ -31,6 +31,11 @@ class Forecasts:
         self._forecasts: list[Forecast] = []
         self._known: set[str] = set()
 
+    @property
+    def last(self) -> Forecast:
+        """The forecast of the latest edit."""
+        return self._forecasts[-1]
+
     def clear(self) -> None:
         """Forget the edits that have been carried out."""
         self._forecasts.clear()

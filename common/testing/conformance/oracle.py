@@ -4,14 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+from common.certificates.secret_annotations import REMOVE_PREVIOUS_CA
 from common.control.admission import OperationType as Type
 from common.control.key import Key
 from common.control.plan import Call
 from common.kube.json_types import JsonDict
 from common.kube.resource import CONFIG_MAP, DEPLOYMENT, JOB, POD, PVC, SECRET, SERVICE, STATEFUL_SET
 from common.operations.table import Caveat
+from common.testing.conformance.actions import OUTAGES
 from common.testing.conformance.adapter import ConformanceAdapter
 from common.testing.conformance.forecasts import Forecasts, key_of
+from common.testing.conformance.user import ANNOTATIONS
 from common.testing.conformance.violations import Check, Violation
 from common.testing.kubernetes.api import Change
 from common.testing.kubernetes.documents import at, condition_of, is_terminating, merged, name_of
@@ -87,6 +90,10 @@ class Oracle:
         is_on_demand = check is Check.RUN_FAILED or (check is Check.SNAPSHOT_FAILED and not self._is_scheduled(subject))
         if is_on_demand and self._user.did("recreate"):
             return Caveat.INTERRUPTED_RUN
+        if check in (Check.RUN_FAILED, Check.SNAPSHOT_FAILED) and self._user.did(*OUTAGES):
+            return Caveat.OUTAGE
+        if check is Check.CLOSED_WINDOW and at(self._user.manifest, *ANNOTATIONS, REMOVE_PREVIOUS_CA):
+            return Caveat.REVOKED_CA
         return self._adapter.tolerates(check, subject)
 
     def _is_scheduled(self, job: str) -> bool:

@@ -37,6 +37,8 @@ def after_call(
     match call:
         case calls.MakeAuthority(trust=trust):
             ca = fresh_ca(("first",), trust, now)
+        case calls.RotateAuthority(request=request) if ca is not None and ca.has_expired(now):
+            ca = fresh_ca((f"after {ca.key_id}",), ca.trust + 1, now, request)
         case calls.RotateAuthority(request=request) if ca is not None:
             ca = replace(
                 fresh_ca((*ca.trusted, f"after {ca.key_id}"), ca.trust + 1, now, request),

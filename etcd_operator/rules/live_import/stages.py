@@ -41,7 +41,7 @@ from etcd_operator.rules.live_import.join import (
     with_member_changes,
 )
 from etcd_operator.rules.live_import.start import BLOCKED_POLL_SECONDS, blocked, save_import_state, start_import
-from etcd_operator.rules.membership.bootstrap import delete_stuck_pods
+from etcd_operator.rules.rollout.repair import restart_stuck_pods
 from etcd_operator.rules.security import tls
 from etcd_operator.rules.state.record import desired_replicas, next_record, replicas_to_confirm
 from etcd_operator.rules.storage import pvcs
@@ -122,7 +122,7 @@ def _is_ready(observed: Observation, state: ImportState) -> bool:
 def _next_step(observed: Observation, state: ImportState) -> Plan:
     if not observed.has_quorum:
         problem = observed.source.problem or "No quorum. Waiting for the members to return"
-        return delete_stuck_pods(observed) or blocked(problem + observed.pod_problems)
+        return restart_stuck_pods(observed) or blocked(problem + observed.pod_problems)
     if observed.source.problem:
         return blocked(observed.source.problem)
     if state.stage == "Aborting":

@@ -1,15 +1,11 @@
-"""The first start of a cluster, and pods that cannot start while there is no quorum."""
+"""The first start of a cluster."""
 
 from __future__ import annotations
 
-from msgspec.structs import replace
-
 from common.control.objects.closed_service import ServiceState
 from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
-from common.sdk import Delete, Plan, Step, proceed, wait
-from etcd_operator.observation.calls import ConfirmClaimsStay
+from common.sdk import Delete, Plan, wait
 from etcd_operator.observation.cluster import Observation
-from etcd_operator.observation.evidence import deletion_releases_data
 from etcd_operator.observation.members import ObservedPod
 
 
@@ -22,33 +18,6 @@ def await_garbage_collection(observed: Observation) -> Plan | None:
         return None
     message = f"Waiting for garbage collection of {join_names(observed.former)} from a deleted resource of this name"
     return wait("WaitingForFormer", message, REQUEUE_SOON_SECONDS)
-
-
-def delete_stuck_pods(observed: Observation) -> Plan | None:
-    """Without a quorum, delete pods that cannot start from an outdated template.
-
-    A StatefulSet never replaces them, even once the template is fixed (kubernetes/kubernetes #67250). The
-    resourceVersion protects a pod that has started since. Pods that may hold data in an emptyDir, or that keep a
-    terminating PVC alive, stay.
-    """
-    if observed.has_quorum or (
-        observed.ephemeral and observed.bootstrapped and not observed.recovery_state.restored_but_not_serving
-    ):
-        return None
-    stuck = [
-        p
-        for p in observed.pods
-        if p.outdated and p.complaint and not p.terminating and not deletion_releases_data(observed, p.name)
-        if not observed.resizes.blocker_of(p.name)
-    ]
-    if not stuck:
-        return None
-    message = f"Recreating pod {join_names([p.name for p in stuck])}: it cannot start from its outdated template"
-    plan = proceed("Starting", message, *(delete_pod(observed, p) for p in stuck))
-    if observed.ephemeral or observed.never_had_volumes:
-        return plan
-    confirm = Step(ConfirmClaimsStay(tuple(p.name for p in stuck)), message, quiet=True)
-    return replace(plan, steps=(confirm, *plan.steps))
 
 
 def bootstrap(observed: Observation) -> Plan | None:

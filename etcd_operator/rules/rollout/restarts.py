@@ -129,8 +129,8 @@ def _exemptions(observed: Observation) -> Iterator[Exemption]:
     if any(pod.ignores_client_certificates for pod in observed.pods):
         yield Exemption.AUTHENTICATION
     # A CA is rotated only once no restart is pending.
-    if (rotation := ca_operation(observed)) is not None and Exemption.CERTIFICATE_EXPIRES in rotation.exemptions:
-        yield Exemption.CERTIFICATE_EXPIRES
+    if (rotation := ca_operation(observed)) is not None:
+        yield from (exemption for exemption in rotation.exemptions if exemption is not Exemption.NO_RESTART)
 
 
 def _needs_raised_quota(observed: Observation) -> bool:

@@ -200,7 +200,7 @@ def handshake_failure(observed: Observation) -> Reason | None:
         remedy = "The CA has changed, and etcd loads CAs only at startup. " + (
             "Put the previous certificates back and trust both CAs first: deleting these pods would lose their data"
             if observed.ephemeral or any(deletion_releases_data(observed, pod) for pod in stale)
-            else f"If the rolling restart does not proceed, delete the pods {join_names(stale)}"
+            else f"The operator restarts {join_names(stale)} unless the cluster is paused"
         )
     config = observed.tls.config
     secrets = join_names({config.server, config.client} - {""})
@@ -246,6 +246,8 @@ def _due_ca_change(observed: Observation, desired: DesiredCertificates, context:
     exemptions = [Exemption.NO_RESTART] if _runs_no_member(observed) else []
     if not observed.operations.window.defers(ca.not_after):
         exemptions.append(Exemption.CERTIFICATE_EXPIRES)
+    if overlap.is_revoking(ca, context.annotations):
+        exemptions.append(Exemption.CA_REVOKED)
     obstacle = "" if context.at_rest or can_drop_previous_ca(observed) else "healthy members with no restart pending"
     return Operation(OperationType.CA_ROTATION, work, obstacle=obstacle, exemptions=tuple(exemptions))
 
@@ -303,7 +305,6 @@ def can_drop_previous_ca(observed: Observation) -> bool:
 
 
 def _rotation_inputs(observed: Observation) -> tuple[DesiredCertificates, TlsObservation, RotationContext]:
-    # While no member runs, even an expired CA can be replaced.
     stopped = _runs_no_member(observed)
     trusted = stopped or all_members_trust_ca(observed)
     restarting = observed.tls.config.switch is not None or any(p.outdated for p in observed.pods)

@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from msgspec.structs import replace
 
 from common.operations.hibernation import hibernation_operation
+from common.operations.repair import start_has_failed
 from common.sdk import Exemption, Gate, Operation, OperationType, Plan, admitted_steps
 from common.snapshot.schedules.operations import snapshot_operations
 from etcd_operator.observation.cluster import Observation
@@ -110,11 +111,14 @@ def _hibernation(observed: Observation) -> Operation | None:
         return None
     if hibernation.stopped or _has_no_workload(observed):
         return hibernation_operation(replace(hibernation, stopped=True), (), persistent=True)
+    has_failing_pod = any(pod.complaint for pod in observed.pods)
+    start_failed = start_has_failed(observed.operations.outage, has_failing_pod=has_failing_pod)
     return hibernation_operation(
         hibernation,
         observed.claims,
         persistent=not observed.ephemeral,
-        obstacle="" if observed.bootstrapped else CREATE.description,
+        obstacle="" if observed.bootstrapped or start_failed else CREATE.description,
+        start_failed=start_failed,
     )
 
 

@@ -126,7 +126,7 @@ class Nodes:
 
     def responds(self, service):
         """Whether a client reaches the elected master through a Service."""
-        pods = (pod for pod in self.kubernetes.endpoints(service) if pod.running)
+        pods = (pod for pod in self.kubernetes.endpoints(service) if pod.uid in self.es.running)
         return any(self.es.joined(self.es.running[pod.uid]) and self._is_trusted(pod) for pod in pods)
 
     def handshake(self, pod, port, client_pair):
@@ -166,13 +166,17 @@ class Nodes:
 def connected(kubernetes, nodes_of):
     """Route each of the operator's connections to the cluster of the pod at its address."""
 
+    def listening_at(address):
+        pod = kubernetes.pod_at(address)
+        return pod if pod is not None and pod.uid in nodes_of(pod).es.running else None
+
     def send(address, method, path, body):
-        if (pod := kubernetes.pod_at(address)) is None:
+        if (pod := listening_at(address)) is None:
             raise elastic_transport.ConnectionError("connection refused")
         return nodes_of(pod).send(pod, method, path, body)
 
     async def handshake(address, port, client_pair=None):
-        pod = kubernetes.pod_at(address)
+        pod = listening_at(address)
         return pod and nodes_of(pod).handshake(pod, port, client_pair)
 
     with routed_to(send, _NoDelays(0)), patch.object(tls, "served_fingerprint", handshake):

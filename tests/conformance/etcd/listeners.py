@@ -56,6 +56,9 @@ class Listener:
         """Whether the handshake succeeds with a client that has this certificate and trusts these CAs."""
         if "https" not in self.schemes or self.certificate.issuer_key_id not in trusted:
             return False
+        return self.accepts_client(certificate)
+
+    def accepts_client(self, certificate):
         return not self.trusted or (certificate is not None and certificate.issuer_key_id in self.trusted)
 
     def accepts(self, authorities, certificate):

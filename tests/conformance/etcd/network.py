@@ -4,8 +4,11 @@ from contextlib import asynccontextmanager, contextmanager
 from unittest.mock import patch
 from zlib import crc32
 
+from common.certificates.handshake_error import Cause, HandshakeError
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.client.cluster import EtcdError
+from etcd_operator.client.responses import MemberStatus
+from tests.conformance.etcd.listeners import certificates
 from tests.conformance.etcd.members import SOURCES, values_of
 from tests.support.simulation.etcd.import_world import SourceNetwork
 from tests.support.simulation.etcd_tls import TlsSession
@@ -26,6 +29,12 @@ class DataSession(TlsSession):
 
     async def hash_kv(self, revision):
         return crc32(repr(values_of(self._process.data)).encode()), 0
+
+
+def _rejection(address):
+    error = HandshakeError(Cause.REJECTED, "it rejected the client certificate (unknown ca)")
+    unknown = dict.fromkeys(("member_id", "cluster_id", "leader_id", "raft_index"), 0)
+    return MemberStatus(address=address, version="", learner=False, handshake_error=error, **unknown)
 
 
 class MemberNetwork(SourceNetwork):
@@ -55,7 +64,21 @@ class MemberNetwork(SourceNetwork):
         )
 
     async def fetch_statuses(self, addresses, port=0, credentials=None):
-        return await super().fetch_statuses(address for address in addresses if self._responds(address, credentials))
+        addresses = list(addresses)
+        found = await super().fetch_statuses(address for address in addresses if self._responds(address, credentials))
+        certificate = credentials and credentials.certificate
+        rejecting = [address for address in addresses if self._rejects(address, "client", certificate)]
+        return found | {address: _rejection(address) for address in rejecting}
+
+    def _rejects(self, address, port, certificate):
+        process = self.process(address)
+        if process is None or not certificate:
+            return False
+        listener = getattr(self._members_at(address).ports[process.pod], port)
+        return "https" in listener.schemes and not listener.accepts_client(certificates(certificate)[0])
+
+    async def rejects_certificate(self, address, port, client_pair):
+        return self._rejects(address, "client" if port == CLIENT_PORT else "peer", client_pair.certificate)
 
     @asynccontextmanager
     async def session(self, address, port=0, credentials=None):
@@ -78,5 +101,9 @@ class MemberNetwork(SourceNetwork):
 
     @contextmanager
     def connected(self):
-        with super().connected(), patch("common.certificates.handshake.served_fingerprint", self.served_fingerprint):
+        with (
+            super().connected(),
+            patch("common.certificates.handshake.served_fingerprint", self.served_fingerprint),
+            patch("common.certificates.handshake.rejects_certificate", self.rejects_certificate),
+        ):
             yield

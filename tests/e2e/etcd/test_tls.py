@@ -150,6 +150,28 @@ def test_no_request_fails_during_ca_rotation(etcd: Etcd, operator: Installed | L
     assert new != old
 
 
+def provide_certificates(etcd: Etcd, *secrets: str) -> None:
+    """Put certificates of a new CA into these Secrets."""
+    now = time.time()
+    ca = generate_ca("corp", now)
+    names = (f"*.db.{etcd.namespace}.svc", f"db-client.{etcd.namespace}.svc", "localhost")
+    for name in secrets:
+        pair = issue_certificate(ca, Subject(common_name="root", names=names, server=True, client=True), now, 86400)
+        put_secret(etcd, name, {"tls.crt": pair.certificate, "tls.key": pair.key, "ca.crt": ca.certificate})
+
+
+@pytest.mark.parametrize("replaced", [LEAVES, LEAVES[:1]], ids=["all", "peer"])
+def test_members_come_back_when_the_ca_is_replaced_at_once(etcd: Etcd, replaced: tuple[str, ...]) -> None:
+    provide_certificates(etcd, *LEAVES)
+    secrets = dict(zip(("peerSecret", "serverSecret", "clientSecret"), LEAVES, strict=True))
+    etcd.create(size=3, version=VERSION, storage=STORAGE, tls={"mode": "Secrets", **secrets})
+    before = set(restarted(etcd).values())
+    provide_certificates(etcd, *replaced)
+    etcd.settle(3, lambda: before.isdisjoint(restarted(etcd).values()))
+    own = read_secret(etcd, CLIENT)
+    await_access(etcd, grpc.ssl_channel_credentials(own["ca.crt"], own["tls.key"], own["tls.crt"]))
+
+
 def _trust(pod: dict[str, Any]) -> str:
     return str(pod["metadata"]["annotations"]["triad.dev/etcd-trust"])
 

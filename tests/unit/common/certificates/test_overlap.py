@@ -7,6 +7,7 @@ import json
 import pytest
 
 from common.certificates import secret_annotations
+from common.certificates.parse import parse_certificate
 from common.certificates.report import CLIENT_RESTART_REQUIRED, DEADLINE_METRIC
 from common.certificates.signers import client_signer, key_pairs
 from common.certificates.verify import untrusted_issuer
@@ -177,3 +178,21 @@ async def test_cluster_that_slept_through_the_expiry_of_all_cas_recovers(db):
     observed = (await db.see()).tls
     assert len(observed.authority.trusted) == 1
     assert observed.metrics["certificate_expiry_timestamp_seconds"] == db.now + 90 * DAY
+
+
+@pytest.mark.parametrize("rotating", [False, True])
+async def test_an_expired_ca_is_replaced_without_waiting_for_the_members(db, rotating):
+    expired = (await db.secret("db-ca")).data["tls.crt"]
+    created = db.now
+    if rotating:
+        db.now = created + 8 * YEAR
+        assert "RotateAuthority" in await db.turn()
+    db.now = created + 11 * YEAR
+    db.start("db-0")
+    db.trusts["db-1"] = "never loaded"
+    for _ in range(5):
+        await db.turn()
+    client = await start_client(db)
+    assert expired not in client["ca.crt"]
+    assert parse_certificate(client["tls.crt"]).not_after > db.now
+    assert await trusts_server(db, client)

@@ -76,6 +76,8 @@ EXEMPT = {
     Exemption.INDEPENDENT_MEMBERS: "requested Hibernate, started Create",
     Exemption.FOLLOWERS: "requested Restart, started ClosedWindow",
     Exemption.AUTHENTICATION: "requested Restart, started ClosedWindow",
+    Exemption.START_FAILED: "requested Hibernate, started Create",
+    Exemption.CA_REVOKED: "requested CARotation, started ClosedWindow",
 }
 
 

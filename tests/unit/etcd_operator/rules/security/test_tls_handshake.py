@@ -57,13 +57,45 @@ def test_cluster_that_cannot_be_reached_is_not_reported_as_waiting_for_members()
     ("observed", "trust", "remedy"),
     [
         (BLIND, "new", "Use a valid client certificate"),
-        (BLIND, "old", "delete the pods db-0, db-1"),
+        (BLIND, "old", "The operator restarts db-0, db-1"),
         (cluster("abc", known=False, ephemeral=True), "old", "would lose their data"),
         (terminating(BLIND, "a"), "old", "would lose their data"),
     ],
 )
-def test_deleting_pods_is_advised_only_for_a_new_ca_and_if_it_keeps_the_data(observed, trust, remedy):
+def test_a_restart_is_announced_only_for_a_new_ca_and_if_it_keeps_the_data(observed, trust, remedy):
     assert remedy in conditions(failing(observed, REJECTED, "db-0", "db-1", trust=trust))["Degraded"].message
+
+
+def deleted_pods(observed):
+    return [action.split()[-1] for action in next_actions(observed) if action.startswith("Delete Pod")]
+
+
+OUTDATED = cluster("abc", known=False, outdated="abc")
+UNTRUSTED = HandshakeError(Cause.UNTRUSTED, "its certificate was not accepted (unknown issuer)")
+
+
+@pytest.mark.parametrize("error", [REJECTED, EXPIRED])
+def test_members_that_reject_the_current_ca_restart_together(error):
+    assert deleted_pods(failing(OUTDATED, error, "db-0", "db-2", trust="old")) == ["db-0", "db-2"]
+
+
+def test_members_that_reject_new_peers_restart_although_they_have_a_quorum():
+    observed = failing(cluster("abc", outdated="abc"), REJECTED, trust="old")
+    observed = replace(observed, tls=replace(TLS, rejecting_peers=("db-0", "db-1", "db-2")))
+    assert deleted_pods(observed) == ["db-0", "db-1", "db-2"]
+
+
+@pytest.mark.parametrize(
+    ("observed", "error", "trust"),
+    [
+        pytest.param(OUTDATED, REJECTED, "new", id="the restart loads no other CA"),
+        pytest.param(OUTDATED, UNTRUSTED, "old", id="it still serves the previous clients"),
+        pytest.param(cluster("abc", known=False, outdated="abc", ephemeral=True), REJECTED, "old", id="emptyDir"),
+        pytest.param(terminating(OUTDATED, "a"), REJECTED, "old", id="terminating PVC"),
+    ],
+)
+def test_member_keeps_running_if_its_restart_is_useless_or_harmful(observed, error, trust):
+    assert deleted_pods(failing(observed, error, "db-0", trust=trust)) == []
 
 
 def test_outdated_member_that_fails_the_handshake_restarts_first():

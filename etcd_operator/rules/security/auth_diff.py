@@ -55,7 +55,13 @@ def _grant_changes(role: str, desired: frozenset[Grant], live: frozenset[Grant])
 def _user_changes(
     desired: DesiredAuth, live: LiveAuth, managed: ManagedAuth, secrets: Mapping[str, str]
 ) -> Iterator[calls.AuthChange]:
-    for name, user in sorted(desired.users.items()):
+    """Root comes first, so that it has its role before etcd writes any other user.
+
+    etcd 3.5 looks one entry past the end of its read buffer, where a committed version of a user can remain
+    (bucketBuffer.Range, fixed in 3.6). If that is root without its role, the member denies root until its next commit.
+    The first entry is always overwritten.
+    """
+    for name, user in sorted(desired.users.items(), key=lambda entry: (entry[0] != ROOT, entry[0])):
         if name not in live.users:
             yield calls.AddUser(name)
         elif (user.password is None) != (name not in managed.passwords) and name in managed.users and name != ROOT:

@@ -24,6 +24,7 @@ from etcd_operator.client.cluster import session
 from etcd_operator.objects.cluster import auth_config_map
 from etcd_operator.objects.names import OPERATOR
 from etcd_operator.observation.auth import LiveAuth, ManagedAuth, managed_auth_after_restore
+from etcd_operator.observation.calls import AddUser
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.login import with_passwords
 from etcd_operator.observe.auth import observe_auth
@@ -272,3 +273,25 @@ async def test_no_interruption_loses_track_of_a_user(db: Database, monkeypatch: 
         live = await db.live()
         assert "new" not in (*live.users, *live.roles), f"after write {writes}"
         assert await db.logs_in("old")
+
+
+@pytest.fixture
+def rare_commits(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("ETCD_BACKEND_BATCH_INTERVAL", "1h")
+
+
+@pytest.mark.parametrize("db", etcd_releases("etcd-3.5.35", "etcd-3.6.16"), indirect=True)
+async def test_commit_before_root_has_its_role_does_not_lock_the_operator_out(
+    rare_commits: None, db: Database, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """etcd 3.5 can read a user from a buffer that it has already committed."""
+
+    async def with_commit(member: Any, change: Any, password_of: Any) -> None:
+        await apply_auth_change(member, change, password_of)
+        if change == AddUser("root"):
+            db.snapshot()  # this commits
+
+    monkeypatch.setattr(acting, "apply_auth_change", with_commit)
+    await db.apply("old")
+    await db.apply("new", "old")
+    assert await db.logs_in("new")

@@ -44,7 +44,7 @@ def test_root_password_is_generated_first() -> None:
 def test_all_differences_are_applied_in_one_call() -> None:
     (call,) = todo(with_auth({"users": [{"name": "app"}]}))
     assert isinstance(call, ChangeAuth)
-    assert call.differences == ("AddRole root", "AddUser app", "AddUser root", "GiveRole root root", "Enable")
+    assert call.differences == ("AddRole root", "AddUser root", "GiveRole root root", "AddUser app", "Enable")
 
 
 def test_failing_auth_change_does_not_block_remediation() -> None:

@@ -82,8 +82,16 @@ class ClusterObjects:
     _any_peer = False
 
     def __init__(
-        self, observed: Observation, record: ClusterRecord, replicas: int, version: Version, image: str
+        self,
+        observed: Observation,
+        record: ClusterRecord,
+        replicas: int,
+        version: Version,
+        image: str,
+        *,
+        awaits_revocation: bool = False,
     ) -> None:
+        self._awaits_revocation = awaits_revocation
         self._observed = observed
         self._record = record
         self._replicas = replicas
@@ -124,7 +132,7 @@ class ClusterObjects:
     @property
     def closed_to_clients(self) -> bool:
         """Whether the client Service selects no pod."""
-        return is_closed(self._observed, self._record)
+        return self._awaits_revocation or is_closed(self._observed, self._record)
 
     def client_service(self) -> names.Manifest:
         """Return the Service that clients connect to."""

@@ -48,6 +48,10 @@ class Grant(Struct, frozen=True, order=True):
         """Whether the range has no key, in which case etcd rejects it."""
         return not self.key or (self.end not in (b"", ALL_KEYS) and self.end <= self.key)
 
+    def has_range_of(self, other: Grant) -> bool:
+        """Whether both are for the same keys."""
+        return (self.key, self.end) == (other.key, other.end)
+
 
 class DesiredUser(Struct, frozen=True, kw_only=True):
     """The desired roles and password of a user."""

@@ -35,6 +35,7 @@ from etcd_operator.rules.live_import.status import ignored_import_fields, import
 from etcd_operator.rules.restore.report import recovery_status
 from etcd_operator.rules.security.auth import auth_blocker
 from etcd_operator.rules.security.auth_ownership import ownership_risks
+from etcd_operator.rules.security.opening import awaits_revocation
 from etcd_operator.rules.security.tls import handshake_failure
 from etcd_operator.rules.security.tls_switch import ignored_tls_change, plaintext_risks
 from etcd_operator.rules.security.users import account_risks, ignored_disabling
@@ -102,6 +103,10 @@ def build_conditions(observed: Observation, plan: Plan) -> tuple[Condition, ...]
 
 
 def _available(observed: Observation, plan: Plan) -> Condition:
+    responds = observed.leader is not None or bool(observed.denying)
+    if responds and observed.client_service is ServiceState.CLOSED and awaits_revocation(observed):
+        cause = f". {plan.reasons[0].message}" if plan.reasons else ""
+        return closed_condition(f"{observed.key.name}-client", f"its users have no more access than declared{cause}")
     if observed.leader is not None and (not observed.importing or any(m.alive for m in observed.own_voters)):
         if observed.client_service is ServiceState.CLOSED:
             return closed_condition(f"{observed.key.name}-client")

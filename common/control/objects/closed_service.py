@@ -2,6 +2,8 @@
 
 Until that record is stored, a member that finds its volume empty creates new data instead of reporting a loss. The
 operator may be down or paused meanwhile, so the client Service selects no pod, and no write can be lost that way.
+
+An application can keep the Service closed for longer, such as until it has revoked the access that old data grants.
 """
 
 from __future__ import annotations
@@ -56,7 +58,6 @@ def closing_selector(*, closed: bool) -> dict[str, str]:
     return {CLOSED_LABEL: "true"} if closed else {}
 
 
-def closed_condition(service: str) -> Condition:
+def closed_condition(service: str, until: str = "the operator has recorded that the cluster has started") -> Condition:
     """Return Available for a cluster whose members respond behind a closed Service."""
-    message = f"Service {service} is closed to clients until the operator has recorded that the cluster has started"
-    return Condition("Available", "False", SERVICE_CLOSED, message)
+    return Condition("Available", "False", SERVICE_CLOSED, f"Service {service} is closed to clients until {until}")

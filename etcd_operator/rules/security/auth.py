@@ -13,6 +13,7 @@ from etcd_operator.observation import calls
 from etcd_operator.observation.auth import (
     ROOT,
     LiveAuth,
+    ManagedAuth,
     root_secret_name,
     to_grant,
 )
@@ -26,7 +27,7 @@ from etcd_operator.observation.login import (
 )
 from etcd_operator.rules.security.auth_diff import diff_auth as diff_auth
 from etcd_operator.rules.security.auth_ownership import resolve_ownership
-from etcd_operator.rules.security.auth_update import plan_update
+from etcd_operator.rules.security.auth_update import AuthUpdate, plan_update
 from etcd_operator.rules.security.user_policy import permission_problem
 from etcd_operator.rules.security.users import auth_goal, outdated_accounts
 
@@ -163,14 +164,25 @@ def _differences(observed: Observation, live: LiveAuth) -> tuple[str, ...]:
     goal = auth_goal(observed)
     if current.settled or (goal.auth is None and not goal.existing_accounts(current.managed)):
         return ("Disable",) if goal.disables(live, current.managed) else ()
-    adopting = current.login is not None and live.enabled and ROOT not in current.managed.passwords
-    secrets = {**current.secrets, ROOT: ""} if adopting else current.secrets  # a working password is kept
-    managed = resolve_ownership(current.managed, live, goal.declared, imported=observed.spec.import_from is not None)
-    update = plan_update(goal, live, managed, secrets, goal.revoked_accounts(managed))
-    changes = tuple(map(describe_change, update.changes))
-    if goal.auth is None and goal.existing_accounts(managed) == goal.existing_accounts(current.managed):
+    changes = tuple(map(describe_change, pending_update(observed, live).changes))
+    if goal.auth is None and goal.existing_accounts(_owned(observed, live)) == goal.existing_accounts(current.managed):
         return changes
     return changes or ("only the recorded state",)
+
+
+def pending_update(observed: Observation, live: LiveAuth) -> AuthUpdate:
+    """Return the changes that the next call is expected to make. `live` must have all users and roles."""
+    current = observed.auth
+    goal = auth_goal(observed)
+    adopting = current.login is not None and live.enabled and ROOT not in current.managed.passwords
+    secrets = {**current.secrets, ROOT: ""} if adopting else current.secrets  # a working password is kept
+    managed = _owned(observed, live)
+    return plan_update(goal, live, managed, secrets, goal.revoked_accounts(managed))
+
+
+def _owned(observed: Observation, live: LiveAuth) -> ManagedAuth:
+    imported = observed.spec.import_from is not None
+    return resolve_ownership(observed.auth.managed, live, auth_goal(observed).declared, imported=imported)
 
 
 def warn_operator_denied(observed: Observation) -> Reason | None:

@@ -26,8 +26,10 @@ from etcd_operator.observation.login import decode_password_history, encode_pass
 from etcd_operator.observation.tls import Credentials
 from etcd_operator.observation.users import desired_accounts
 from etcd_operator.observe.auth import accounts_digest, auth_digest, read_auth_config_map
+from etcd_operator.observe.watches import find_watched_pods
 from etcd_operator.rules.security.auth_ownership import resolve_ownership, with_record_updates
 from etcd_operator.rules.security.auth_update import AuthGoal, plan_update
+from etcd_operator.rules.security.revocation import revokes_reading
 
 PASSWORD_KEY = "password"  # noqa: S105 - a Secret key, not a password
 PASSWORD_BYTES = 24
@@ -49,18 +51,24 @@ class AuthExecutor:
         self._owner = owner_reference(resource.kind.resource, resource.metadata)
 
     async def execute(
-        self, call: calls.AuthCall, leader: str, credentials: Credentials | None, *, logs_in: bool = False
+        self,
+        call: calls.AuthCall,
+        leader: str,
+        credentials: Credentials | None,
+        *,
+        logs_in: bool = False,
+        voters: Mapping[str, str] | None = None,
     ) -> None:
         """Execute the call. Raises Conflict or EtcdError if that is not possible now.
 
-        `logs_in` means that the operator depends on the root password.
+        `logs_in` means that the operator depends on the root password. `voters` has their pods' addresses by UID.
         """
         match call:
             case calls.MakeRootPassword(secret=name):
                 await self._make_root_password(name)
             case calls.ChangeAuth():
                 async with session(leader, credentials=credentials) as member:
-                    await self._change(member, logs_in=logs_in)
+                    await self._change(member, voters or {}, credentials, logs_in=logs_in)
             case _:
                 raise TypeError(f"Unknown authentication call {type(call).__name__}")
 
@@ -73,8 +81,13 @@ class AuthExecutor:
     def _secret(self, name: str, data: Mapping[str, str | bytes]) -> Manifest:
         return generated_secret(self._key, self._resource, "Opaque", name, None, encode_data(data))
 
-    async def _change(self, member: Session, *, logs_in: bool) -> None:
-        """Record new users before creating them, and password versions afterwards, so that a retry is safe."""
+    async def _change(
+        self, member: Session, voters: Mapping[str, str], credentials: Credentials | None, *, logs_in: bool
+    ) -> None:
+        """Record new users before creating them, and password versions afterwards, so that a retry is safe.
+
+        Likewise, every voter is recorded before a revocation, and those without a watch are dropped after it.
+        """
         accounts, texts = await read_passwords(self._goal.accounts, self._world)
         goal = replace(self._goal, accounts=accounts)
         passwords = await self._passwords(goal.declared)
@@ -93,12 +106,16 @@ class AuthExecutor:
         desired = goal.declared | desired_accounts(goal.admitted)
         requests = tuple(with_record_updates(update.changes, desired, live, managed))
         managed = _managed_before_changes(managed, update.changes)
+        if revokes_reading(live, await _without_unchanged_passwords(member, live, update.changes, texts)):
+            managed = replace(managed, watched_pods=managed.watched_pods.union(voters))
         await self._write(managed, "")
         for change in requests:
             await apply_auth_change(member, change, texts.get)
 
         versions = {account.username: account.password_version for account in goal.admitted if account.password_version}
         managed = managed_after_changes(managed, update.changes, versions | states)
+        recorded = {uid: address for uid, address in voters.items() if uid in managed.watched_pods}
+        managed = replace(managed, watched_pods=await find_watched_pods(recorded, credentials))
         digest = auth_digest(goal.declared, states, goal.enabled, logs_in=logs_in) + accounts_digest(accounts, managed)
         revision = (await read_auth_status(member)).revision
         settled = f"{digest} {revision}" if update.complete and unconfirmed is None else ""
@@ -154,6 +171,19 @@ async def _adopted(
     """
     known = {auth_state.ROOT: version} if await member.accepts(auth_state.ROOT, root_password) else {}
     return replace(managed, enabled=True, passwords={**managed.passwords, **known})
+
+
+async def _without_unchanged_passwords(
+    member: Session, live: auth_state.LiveAuth, changes: Sequence[calls.AuthChange], passwords: Mapping[str, str]
+) -> list[calls.AuthChange]:
+    """A password is also set after a recreation, or if only the metadata of its Secret has changed."""
+
+    async def is_unchanged(change: calls.AuthChange) -> bool:
+        if not live.enabled or not isinstance(change, calls.SetPassword):
+            return False
+        return await member.accepts(change.user, passwords.get(change.user, ""))
+
+    return [change for change in changes if not await is_unchanged(change)]
 
 
 def _managed_before_changes(

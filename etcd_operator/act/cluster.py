@@ -23,6 +23,7 @@ from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.learner_guard import SERVING_LABEL
 from etcd_operator.observation.live_import import SourceAddress
 from etcd_operator.observe.cluster import observe_live
+from etcd_operator.observe.watches import voter_addresses
 from etcd_operator.rules.membership.scaling import must_join_as_voter
 from etcd_operator.rules.rollout.rebalancing import MIN_VOTERS
 from etcd_operator.rules.security.users import auth_goal
@@ -66,7 +67,9 @@ async def act(call: Call, key: Key, world: World, client: Client) -> None:
     if isinstance(call, calls.AuthCall):
         leader = "" if isinstance(call, calls.MakeRootPassword) else _leader_address(observed)
         executor = AuthExecutor(key, resource, world, client, auth_goal(observed))
-        await executor.execute(call, leader, observed.credentials, logs_in=observed.auth.login is not None)
+        logs_in = observed.auth.login is not None
+        voters = voter_addresses(observed, world)
+        await executor.execute(call, leader, observed.credentials, logs_in=logs_in, voters=voters)
         return
     if isinstance(call, TlsSwitchCall):
         await act_tls_switch(call, observed, world, client)

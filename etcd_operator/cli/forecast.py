@@ -33,6 +33,7 @@ from etcd_operator.observation.tls import TlsConfig, TlsObservation
 from etcd_operator.observe.cluster import observe
 from etcd_operator.observe.resources import CLUSTER_KINDS, find_cluster
 from etcd_operator.observe.restore import RESTORE_KINDS, pending_requests, target_cluster_name
+from etcd_operator.observe.watches import with_open_watches
 from etcd_operator.observe.workload import pod_ordinal
 from etcd_operator.rules.membership.bootstrap import await_garbage_collection
 from etcd_operator.rules.rollout.upgrade import target_release
@@ -98,6 +99,7 @@ async def _effects(edit: Edit, resource: CustomResource, observed: Observation, 
         return Forecast(added=created, messages=tuple(_creation_messages(observed)))
     if edit.after.secrets is None:
         observed = reported.with_presumed_secrets(observed, {} if live is None else live.metadata.annotations)
+    observed = await with_open_watches(observed, edit.after)
     out_of_reach = reported.is_out_of_reach(observed, report)
     current = reported.with_reported_members(observed, report) if out_of_reach else observed
     result = await dry_run_with_resizes(

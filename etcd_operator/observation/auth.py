@@ -29,6 +29,7 @@ UNKNOWN_USERS_KEY = "unknown-users"
 UNKNOWN_ROLES_KEY = "unknown-roles"
 ACCOUNT_GRANTS_KEY = "account-grants"
 HAD_ACCOUNTS_KEY = "had-accounts"
+WATCHED_PODS_KEY = "watched-pods"
 SYNCED_KEY = "settled"
 """Holds a digest of the desired state, and the auth revision at which etcd matched it."""
 RESTORED_PASSWORD_VERSION = "restored"  # noqa: S105 - a Secret version, not a password
@@ -149,6 +150,8 @@ class ManagedAuth(Struct, frozen=True, kw_only=True):
     """A digest of the permissions that the account of each EtcdUser has in etcd."""
     had_accounts: bool = False
     """True from before the first EtcdUser gets credentials. It stays, because a certificate outlasts its account."""
+    watched_pods: frozenset[str] = frozenset()
+    """The UIDs of the pods that may serve a watch from before a revocation."""
 
 
 class AuthObservation(Struct, frozen=True, kw_only=True):
@@ -197,6 +200,7 @@ def decode_managed_auth(data: Mapping[str, str]) -> ManagedAuth:
         unknown_roles=frozenset(data.get(UNKNOWN_ROLES_KEY, "").splitlines()),
         account_grants=_decode_pairs(data.get(ACCOUNT_GRANTS_KEY, "")),
         had_accounts=data.get(HAD_ACCOUNTS_KEY) == "true",
+        watched_pods=frozenset(data.get(WATCHED_PODS_KEY, "").splitlines()),
     )
 
 
@@ -223,6 +227,7 @@ def encode_managed_auth(managed: ManagedAuth, settled: str) -> dict[str, str]:
         UNKNOWN_ROLES_KEY: "".join(f"{name}\n" for name in sorted(managed.unknown_roles)),
         ACCOUNT_GRANTS_KEY: _encode_pairs(managed.account_grants),
         HAD_ACCOUNTS_KEY: "true" if managed.had_accounts else "false",
+        WATCHED_PODS_KEY: "".join(f"{uid}\n" for uid in sorted(managed.watched_pods)),
     }
 
 

@@ -193,6 +193,8 @@ class ChangeAuth(AuthCall, frozen=True):
 
     differences: tuple[str, ...]
     """Descriptions of the changes at planning time."""
+    revokes_reading: bool = False
+    """True if the members with open watches are expected to restart afterwards."""
 
 
 class AuthChange(Struct, frozen=True, tag=True):

@@ -116,7 +116,7 @@ class ObservedPod(Struct, frozen=True, kw_only=True):
     uid: str
     ready: bool = False
     outdated: bool = False
-    """True if the pod was created from an earlier template."""
+    """True if the pod was created from an earlier template, or must restart for another reason."""
     terminating: bool = False
     overdue: bool = False
     """True if the pod is stuck in Terminating because its node is dead."""
@@ -152,6 +152,10 @@ class ObservedPod(Struct, frozen=True, kw_only=True):
     """How long Kubernetes has reported it as not ready."""
     ignores_client_certificates: bool = False
     """True if its member takes no user name from a certificate. Observed only before authentication is enabled."""
+    has_watches: bool = False
+    """True if its member may have an open watch. Observed only for a forecast."""
+    restarts_for_watches: bool = False
+    """True if it counts as outdated because a watch from before a revocation may still be open."""
 
     @property
     def volume_is_full(self) -> bool:

@@ -72,6 +72,7 @@ from etcd_operator.observe.standby import observe_followers
 from etcd_operator.observe.storage import allows_expansion, find_stranded_pods
 from etcd_operator.observe.stream import observe_streams
 from etcd_operator.observe.tls import observe_tls, peer_credentials, with_stale_members
+from etcd_operator.observe.watches import with_revoked_watches
 from etcd_operator.observe.workload import observe_pod, observe_pvc, observe_stateful_set, pod_ordinal
 from etcd_operator.rules.security.user_policy import USER_POLICY
 from etcd_operator.rules.state.record import volume_state
@@ -265,7 +266,7 @@ async def _build_observation(
     accounts = await observe_accounts(USER_POLICY, resource, world)
     observed = replace(observed, auth=await observe_auth(key, spec, leader, credentials, world, login, accounts))
     observed = await with_resizes(observed, objects.stateful_set, objects.pods, world)
-    return await with_certificate_checks(observed, lookup)
+    return with_revoked_watches(await with_certificate_checks(observed, lookup), world)
 
 
 async def _is_run_by_legacy_operator(key: Key, resource: CustomResource, world: World, lookup: Lookup | None) -> bool:

@@ -12,6 +12,7 @@ from etcd_operator.observation.tls import Credentials
 
 _NUMBER = r"[0-9]+(?:\.[0-9]+)?(?:e[-+][0-9]{1,2})?"
 _SAMPLE = re.compile(rf'^(?:etcd|process)_(\w+)(?:\{{\w+="([^"]*)"\}})? ({_NUMBER})$', re.MULTILINE)
+_WATCH_STREAMS = "debugging_mvcc_watch_stream_total"
 
 
 class MemberMetrics(Struct, frozen=True, kw_only=True):
@@ -23,6 +24,8 @@ class MemberMetrics(Struct, frozen=True, kw_only=True):
     applied_index: int = 0
     revision: int = 0
     resident_bytes: int = 0
+    watch_streams: int | None = None
+    """None if it does not report them."""
     reached: frozenset[int] = frozenset()
     """The peers that have answered its probes, which it sends to their peer URLs every few seconds."""
     sent_to: frozenset[int] = frozenset()
@@ -39,6 +42,7 @@ def parse_metrics(text: str) -> MemberMetrics:
     def ids(name: str) -> frozenset[int]:
         return frozenset(int(label, 16) for label in samples.get(name, {}) if re.fullmatch("[0-9a-f]+", label))
 
+    watch_streams = int(samples.get(_WATCH_STREAMS, {}).get("", 0))
     return MemberMetrics(
         id=max(ids("server_id"), default=0),
         version=max(samples.get("server_version", {}), default=""),
@@ -46,6 +50,7 @@ def parse_metrics(text: str) -> MemberMetrics:
         applied_index=int(samples.get("server_proposals_applied_total", {}).get("", 0)),
         revision=int(samples.get("debugging_mvcc_current_revision", {}).get("", 0)),
         resident_bytes=int(samples.get("resident_memory_bytes", {}).get("", 0)),
+        watch_streams=watch_streams if _WATCH_STREAMS in text else None,
         reached=ids("network_peer_round_trip_time_seconds_sum"),
         sent_to=ids("network_peer_sent_bytes_total"),
     )

@@ -38,7 +38,7 @@ from etcd_operator.rules.security.auth_ownership import ownership_risks
 from etcd_operator.rules.security.opening import awaits_revocation
 from etcd_operator.rules.security.tls import handshake_failure
 from etcd_operator.rules.security.tls_switch import ignored_tls_change, plaintext_risks
-from etcd_operator.rules.security.users import account_risks, ignored_disabling
+from etcd_operator.rules.security.users import account_risks, ignored_disabling, watch_risks
 from etcd_operator.rules.state.first_data import awaits_restore
 from etcd_operator.rules.state.links import describe_down
 from etcd_operator.rules.state.member_changes import (
@@ -201,6 +201,7 @@ def _risks(observed: Observation, plan: Plan) -> list[tuple[str, str]]:
         risks.append((terminating.reason, terminating.message))
     risks += leftover_risks(observed)
     risks += account_risks(observed, plan)
+    risks += watch_risks(observed)
     risks += plaintext_risks(observed)
     risks += ownership_risks(observed)
     if (small := warn_quota_exceeds_volume(observed)) is not None:

@@ -126,4 +126,6 @@ def _restart_cause(pod: ObservedPod, model: Model) -> str:
         return "It loads its certificates" if stateful_set.terms.stage == "Preparing" else "It switches to peer TLS"
     if stateful_set.trust not in ("", pod.trust):
         return "The trusted CAs change"
+    if pod.restarts_for_watches:
+        return "It may serve a watch of a client whose access is revoked"
     return "A rollout is under way" if model.pod_templates[pod.name] is None else "The pod template changes"

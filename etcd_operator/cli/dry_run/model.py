@@ -39,6 +39,7 @@ from etcd_operator.observation.cluster import MIN_CONNECTED_SECONDS, Observation
 from etcd_operator.observation.learner_guard import without_guard
 from etcd_operator.observation.members import ClusterProtocol, DataFault, Member, ObservedPod, ObservedPvc, VolumeState
 from etcd_operator.observation.state import INITIAL_CLUSTER, MaintenanceState, decode_record
+from etcd_operator.observation.watches import with_watch_restarts
 from etcd_operator.observe.workload import observe_stateful_set, pod_ordinal
 from etcd_operator.rules.rollout.restarts import STALL_TIMEOUT_SECONDS
 
@@ -120,9 +121,15 @@ class Model:
             case calls.CancelDowngrade():
                 self._set(protocol=replace(observed.protocol, downgrade_to=None))
             case calls.ChangeAuth():
-                self._set(auth=replace(observed.auth, live=None))
+                self._change_auth(action)
             case _:
                 assert_never(action)
+
+    def _change_auth(self, call: calls.ChangeAuth) -> None:
+        self._set(auth=replace(self.observed.auth, live=None))
+        if call.revokes_reading:
+            watched = [pod.uid for pod in self.observed.pods if pod.has_watches]
+            self.observed = with_watch_restarts(self.observed, watched)
 
     def settle(self) -> None:
         """Let Kubernetes and etcd finish what has begun."""
@@ -160,7 +167,10 @@ class Model:
         applied = observe_stateful_set(msgspec.json.decode(msgspec.json.encode(manifest), type=StatefulSet))
         assert applied is not None  # noqa: S101 - only a missing StatefulSet gives None
         self._template = template = manifest["spec"]["template"]
-        pods = tuple(replace(p, outdated=not self._is_current(p.name, template)) for p in self.observed.pods)
+        pods = tuple(
+            replace(pod, outdated=pod.restarts_for_watches or not self._is_current(pod.name, template))
+            for pod in self.observed.pods
+        )
         operations = self.observed.operations
         stopped = HIBERNATED_REPLICAS in manifest["metadata"]["annotations"]
         operations = replace(operations, hibernation=replace(operations.hibernation, stopped=stopped))

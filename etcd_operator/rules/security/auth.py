@@ -28,6 +28,7 @@ from etcd_operator.observation.login import (
 from etcd_operator.rules.security.auth_diff import diff_auth as diff_auth
 from etcd_operator.rules.security.auth_ownership import resolve_ownership
 from etcd_operator.rules.security.auth_update import AuthUpdate, plan_update
+from etcd_operator.rules.security.revocation import revokes_reading
 from etcd_operator.rules.security.user_policy import permission_problem
 from etcd_operator.rules.security.users import auth_goal, outdated_accounts
 
@@ -124,8 +125,8 @@ def sync_auth(observed: Observation) -> Plan | None:
     if auth is not None and not auth.root_password_secret and root_secret_name(observed.key.name) in current.missing:
         if auth_blocker(observed):
             return None
-        call = calls.MakeRootPassword(root_secret_name(observed.key.name))
-        return proceed("Authenticating", "Generating the root password", call)
+        generate = calls.MakeRootPassword(root_secret_name(observed.key.name))
+        return proceed("Authenticating", "Generating the root password", generate)
     if auth is not None and current.deferred and not auth_blocker(observed):
         message = "Waiting to apply spec.auth until every member has started with etcd 3.5 or later"
         return wait("Authenticating", message, REQUEUE_SOON_SECONDS)
@@ -142,7 +143,8 @@ def sync_auth(observed: Observation) -> Plan | None:
     if not changes:
         return None
     message = f"Updating users and roles: {', '.join(changes)}"[:500]
-    plan = proceed("Authenticating", message, calls.ChangeAuth(changes))
+    call = calls.ChangeAuth(changes, _revokes_reading(observed, current.live))
+    plan = proceed("Authenticating", message, call)
     revokes = current.live.enabled and outdated_accounts(observed)
     return replace(plan, steps=remediation_steps(plan)) if revokes else plan
 
@@ -178,6 +180,10 @@ def pending_update(observed: Observation, live: LiveAuth) -> AuthUpdate:
     secrets = {**current.secrets, ROOT: ""} if adopting else current.secrets  # a working password is kept
     managed = _owned(observed, live)
     return plan_update(goal, live, managed, secrets, goal.revoked_accounts(managed))
+
+
+def _revokes_reading(observed: Observation, live: LiveAuth) -> bool:
+    return not observed.auth.settled and revokes_reading(live, pending_update(observed, live).changes)
 
 
 def _owned(observed: Observation, live: LiveAuth) -> ManagedAuth:

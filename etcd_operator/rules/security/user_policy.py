@@ -34,12 +34,13 @@ def is_covered(permission: Permission, limits: Iterable[Permission]) -> bool:
     allowed = [to_grant(limit) for limit in limits if not permission_problem(limit)]
     accesses = ("READ", "WRITE") if requested.access == "READWRITE" else (requested.access,)
     return all(
-        _contains([grant for grant in allowed if grant.access in (access, "READWRITE")], requested)
+        contains([grant for grant in allowed if grant.access in (access, "READWRITE")], requested)
         for access in accesses
     )
 
 
-def _contains(allowed: Iterable[Grant], requested: Grant) -> bool:
+def contains(allowed: Iterable[Grant], requested: Grant) -> bool:
+    """Whether the allowed ranges together have every key of the requested one."""
     first_uncovered = requested.key
     for grant in sorted(allowed):
         if grant.key <= first_uncovered:

@@ -13,6 +13,7 @@ from etcd_operator.observation.users import (
     grants_digest,
     issues_user_certificates,
 )
+from etcd_operator.observation.watches import restarts_keep_quorum
 from etcd_operator.rules.security.auth_update import AuthGoal
 
 UPDATE_TIMEOUT_SECONDS = 60.0
@@ -78,6 +79,21 @@ def account_risks(observed: Observation, plan: Plan) -> list[tuple[str, str]]:
     if message := enforcement_problem(min(observed.versions(), default=observed.deployed_version)):
         risks.append(("PermissionsNotEnforced", message))
     return risks
+
+
+def watch_risks(observed: Observation) -> list[tuple[str, str]]:
+    """Return the reason and message if a client may still receive events although its access was revoked."""
+    pods = [pod.name for pod in observed.pods if pod.uid in observed.auth.managed.watched_pods]
+    if not pods:
+        return []
+    message = f"A watch that was opened before access was revoked may still receive events from {format_names(pods)}"
+    if observed.spec.paused:
+        remedy = "Unset spec.paused to let the operator continue"
+    elif restarts_keep_quorum(observed):
+        remedy = "The operator ends it by restarting these members one at a time"
+    else:
+        remedy = "Only a restart ends it, which interrupts a cluster of fewer than three members. Run `triad restart`"
+    return [("RevocationPending", f"{message}. {remedy}")]
 
 
 def outdated_accounts(observed: Observation) -> list[str]:

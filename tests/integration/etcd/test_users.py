@@ -1,18 +1,26 @@
 """What the Secret of an EtcdUser lets a client do in a real member, before and after changes and restores."""
 
 import queue
+from contextlib import contextmanager
 
 import grpc
 import pytest
 import requests
 from aetcd import rpc
+from msgspec.structs import replace
 
 from common.sdk import Conflict, Plan
+from etcd_operator.act import auth as acting
 from etcd_operator.api import v1_user
+from etcd_operator.client.auth import apply_auth_change
+from etcd_operator.client.channel import is_denial
+from etcd_operator.observation.calls import DeleteUser
+from etcd_operator.observe.watches import with_revoked_watches
 from etcd_operator.rules.security.auth_update import MAX_ACCOUNTS_PER_CALL
 from etcd_operator.rules.status import build_conditions
 from tests.support.certificates import write_secret
-from tests.support.etcd.users import database
+from tests.support.etcd.observations import cluster
+from tests.support.etcd.users import POD_UID, database
 from tests.support.versions import ETCD_VERSION, etcd_versions
 
 every_release = pytest.mark.parametrize("db", etcd_versions("3.5.21", "3.6.16", "3.7.3"), indirect=True)
@@ -208,3 +216,118 @@ async def test_what_a_deleted_user_can_still_do_is_as_documented(db):
     assert client.call(rpc.ClusterStub, "MemberList", rpc.MemberListRequest()).members
     assert client.call(rpc.MaintenanceStub, "Status", rpc.StatusRequest()).version
     assert client.call(rpc.LeaseStub, "LeaseGrant", rpc.LeaseGrantRequest(TTL=60)).ID
+
+
+@contextmanager
+def watching(client, key):
+    assert client.can_write(key)  # this logs in
+    outgoing = queue.Queue()
+    outgoing.put(rpc.WatchRequest(create_request={"key": key.encode()}))
+    events = rpc.WatchStub(client.channel).Watch(iter(outgoing.get, None), metadata=client.metadata, timeout=60)
+    try:
+        assert not next(events).canceled
+        yield events
+    finally:
+        outgoing.put(None)
+        events.cancel()
+
+
+def restarts(db):
+    """The pods that would restart if the member were the first of three."""
+    observed = cluster()
+    observed = replace(observed, pods=(replace(observed.pods[0], uid=POD_UID), *observed.pods[1:]))
+    return [pod.name for pod in with_revoked_watches(observed, db.world).pods if pod.outdated]
+
+
+async def delete(db):
+    await db.delete("app")
+    await db.reconcile()
+
+
+async def rotate(db):
+    await db.provision("app", login="Password", annotations=ROTATE)
+
+
+async def restrict(db):
+    await db.provision("app", login="Password", permissions=[{"key": "/app/", "prefix": True, "access": "Write"}])
+
+
+@pytest.mark.parametrize("db", etcd_versions("3.5.35", "3.6.16"), indirect=True)
+@pytest.mark.parametrize("revoke", [delete, rotate, restrict])
+async def test_watch_outlasts_a_revocation_until_the_marked_member_restarts(db, revoke):
+    client = db.client(await db.provision("app", login="Password"))
+    with watching(client, "/app/key") as events:
+        await revoke(db)
+        assert (await db.root()).can_write("/app/key")
+        assert next(events).events[0].kv.key == b"/app/key"
+        assert restarts(db) == ["db-0"]
+        db.process.stop()
+        db.process.start()
+        with pytest.raises(grpc.RpcError, match="UNAVAILABLE"):
+            next(events)
+    request = rpc.WatchRequest(create_request={"key": b"/app/key"})
+    stub = rpc.WatchStub(client.channel)
+    assert next(stub.Watch(iter([request]), metadata=client.metadata, timeout=60, wait_for_ready=True)).canceled
+
+
+async def test_member_without_a_watch_needs_no_restart(db):
+    await db.provision("app")
+    await delete(db)
+    with watching(await db.root(), "/later"):
+        await db.provision("next")
+        assert not restarts(db)
+
+
+async def test_setting_the_same_password_needs_no_restart(db):
+    await db.kube.put("password", {"password": b"same"})
+    db.edit({"rootPasswordSecret": {"name": "password"}})
+    await db.reconcile()
+    with watching(await db.root(), "/key"):
+        for password, expected in ((b"same", []), (b"other", ["db-0"])):
+            before = (await db.observe()).auth.managed.passwords
+            await db.kube.put("password", {"password": password, "unrelated": b"edit"})
+            await db.reconcile()
+            assert (await db.observe()).auth.managed.passwords != before
+            assert restarts(db) == expected
+
+
+async def test_interrupted_revocation_still_ends_the_watch(db, monkeypatch):
+    async def interrupted(member, change, password_of):
+        await apply_auth_change(member, change, password_of)
+        if isinstance(change, DeleteUser):
+            raise InterruptedError
+
+    with watching(db.client(await db.provision("app")), "/app/key"):
+        with monkeypatch.context() as patched, pytest.raises(InterruptedError):
+            patched.setattr(acting, "apply_auth_change", interrupted)
+            await delete(db)
+        assert not restarts(db)
+        await db.reconcile()
+        assert restarts(db)
+
+
+@pytest.mark.compiled
+@pytest.mark.parametrize(
+    ("db", "is_renewed"), [("3.5.16", True), ("3.5.35", False), ("3.6.16", False)], indirect=["db"]
+)
+@pytest.mark.parametrize("login", ["Certificate", "Password"])
+async def test_lease_of_a_deleted_user_is_renewed_only_by_old_releases(db, is_renewed, login):
+    client = db.client(await db.provision("app", login=login))
+    assert client.can_write("/app/key")
+    lease = client.call(rpc.LeaseStub, "LeaseGrant", rpc.LeaseGrantRequest(TTL=60)).ID
+    client.call(rpc.KVStub, "Put", rpc.PutRequest(key=b"/app/lock", lease=lease))
+    outgoing = queue.Queue()
+    renewals = client.call(rpc.LeaseStub, "LeaseKeepAlive", iter(outgoing.get, None))
+
+    def renews():
+        outgoing.put(rpc.LeaseKeepAliveRequest(ID=lease))
+        try:
+            return next(renewals).TTL > 0
+        except grpc.RpcError as error:
+            assert is_denial(error.details()), error
+            return False
+
+    assert renews()
+    await delete(db)
+    assert renews() is is_renewed
+    outgoing.put(None)

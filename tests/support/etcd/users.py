@@ -21,6 +21,7 @@ from common.sdk import CONFIG_MAP, POD, STATEFUL_SET, Pod, RawObject, StatefulSe
 from common.users.accounts import observe_accounts
 from etcd_operator.act.auth import AuthExecutor
 from etcd_operator.api import v1, v1_user
+from etcd_operator.api.ports import METRICS_PORT
 from etcd_operator.client.channel import BASE_CHANNEL_OPTIONS
 from etcd_operator.client.login import _TOKENS
 from etcd_operator.jobs import restore
@@ -41,6 +42,7 @@ from tests.support.servers import Process, program
 from tests.support.versions import ETCD_VERSION
 
 LOOPBACK = "127.0.0.1"
+POD_UID = "uid-of-db-0"
 TIMEOUT_SECONDS = 10
 
 
@@ -81,6 +83,7 @@ class Database:
         self.world = kube.world
         self.folder = folder
         self.port = free_port()
+        self.metrics_port = free_port()
         self.process = None
         self._release = f"etcd-{version}"
         self._spec = {"version": version, "tls": tls}
@@ -94,7 +97,7 @@ class Database:
 
     async def create(self):
         self.kube.now = time.time()
-        self.world.route = lambda *_: (LOOPBACK, self.port)
+        self.world.route = lambda _, __, port: (LOOPBACK, self.metrics_port if port == METRICS_PORT else self.port)
         self.world.store(CONFIG_MAP).decode = msgspec.json.Decoder(RawObject).decode
         self.edit(None)
         await self.kube.turn()
@@ -103,6 +106,7 @@ class Database:
         flags = [f"--listen-client-urls={url}", f"--advertise-client-urls={url}", f"--data-dir={self.folder}/data"]
         flags += [f"--listen-peer-urls={self._peer_url}", *self._peer_flags(), "--unsafe-no-fsync", "--bcrypt-cost=4"]
         flags += ["--heartbeat-interval=10", "--election-timeout=100"]
+        flags += [f"--listen-metrics-urls=http://{LOOPBACK}:{self.metrics_port}"]
         if config.server:
             write_secret(self.folder, (await self.kube.secret(config.server)).data)
             flags += [f"--cert-file={self.folder}/tls.crt", f"--key-file={self.folder}/tls.key"]
@@ -114,7 +118,7 @@ class Database:
         metadata = {"name": "db", "namespace": KEY.namespace, "labels": object_labels(KEY), "annotations": annotations}
         status = {"phase": "Running", "podIP": LOOPBACK, "conditions": [{"type": "Ready", "status": "True"}]}
         self._cache(STATEFUL_SET, StatefulSet, {"metadata": metadata, "spec": {}})
-        self._cache(POD, Pod, {"metadata": metadata | {"name": "db-0"}, "status": status})
+        self._cache(POD, Pod, {"metadata": metadata | {"name": "db-0", "uid": POD_UID}, "status": status})
 
     def _peer_flags(self):
         return [f"--initial-advertise-peer-urls={self._peer_url}", f"--initial-cluster=default={self._peer_url}"]
@@ -145,7 +149,11 @@ class Database:
             executor = AuthExecutor(KEY, self.kube.resource, self.world, self.kube.client, auth_goal(observed))
             for step in plan.steps:
                 await executor.execute(
-                    step.action, self._address, observed.credentials, logs_in=observed.auth.login is not None
+                    step.action,
+                    self._address,
+                    observed.credentials,
+                    logs_in=observed.auth.login is not None,
+                    voters={POD_UID: self._address},
                 )
         raise AssertionError(plan)
 

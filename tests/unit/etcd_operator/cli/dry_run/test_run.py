@@ -202,3 +202,14 @@ def test_provided_secret_restarts_members_only_for_other_cas():
     replaced = with_secret(before, "new", "renewed")
     assert restarts(dry_run(replaced, templates)) == "210"
     assert restarts(edited(replaced)) == "210", "the Secret was applied during a pause"
+
+
+def test_revocation_restarts_the_members_that_have_watches():
+    users = {"root": frozenset({"root"}), "admin": frozenset({"root"})}
+    live = LiveAuth(enabled=True, users=users, roles={"root": frozenset()})
+    auth = AuthObservation(live=live, managed=ManagedAuth(users=frozenset(users), enabled=True))
+    before = with_own_ca()
+    pods = tuple(replace(pod, has_watches=pod.ordinal != 1) for pod in before.pods)
+    forecast = edited(replace(before, auth=auth, pods=pods), auth={})
+    assert restarts(forecast) == "20"
+    assert forecast.blocked is None

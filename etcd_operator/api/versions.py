@@ -39,6 +39,7 @@ UNREADY_LEARNERS_SINCE = Version(3, 5, 19)
 """The first release whose /readyz fails on a learner (etcd-io/etcd #19280)."""
 _DEGRADED_JOIN_SINCE = {(3, 5): Version(3, 5, 30), (3, 6): Version(3, 6, 11)}
 """By minor version, the first release that adds a member while another is down. Source: etcd's changelogs."""
+_LIVEZ_SINCE = {(3, 4): Version(3, 4, 29), (3, 5): Version(3, 5, 11)}
 MIN_UPGRADE_SOURCE = {(3, 6): Version(3, 5, 26), (3, 7): Version(3, 6, 11)}
 """By target minor version, the oldest release to upgrade from. Source: etcd's upgrade guides for 3.6 and 3.7."""
 
@@ -155,3 +156,8 @@ def safe_release(line: MinorVersion) -> str:
     """Return a release of this minor version that is allowed both as the source and as the target of an upgrade."""
     patch = KNOWN_PATCH.get(line)
     return f"{line[0]}.{line[1]}.{'x' if patch is None else patch}"
+
+
+def has_livez(version: Version) -> bool:
+    """Whether the release serves /livez and /readyz. Source: etcd, "Monitoring etcd"."""
+    return version >= _LIVEZ_SINCE.get(version.line, Version(3, 6, 0))

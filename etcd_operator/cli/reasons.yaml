@@ -122,6 +122,8 @@
     DataRolledBack: A restore or rebuild may have discarded writes (event). The message gives the revisions.
     EphemeralStorage: The data is in emptyDir volumes, and is lost if a majority of the pods is deleted at once. | Use
       persistent storage for data that you need.
+    DefragmentationSkipped: A large member is not defragmented, because the liveness probe from an earlier operator
+      release could restart it meanwhile. | Run `triad restart`, or wait for the next rollout.
     PlaintextAllowed: TLS is being turned on, or the client port still accepts connections without TLS. | Wait until the
       message allows https, move all clients to it, and set `spec.tls.plaintextClients` to `Deny`.
     QuotaExceedsVolume: The volumes can fill up before the database reaches its quota. | Raise `spec.storage.size` or

@@ -20,7 +20,7 @@ from etcd_operator.api.ports import METRICS_PORT
 from etcd_operator.api.v1 import pvc_spec
 from etcd_operator.api.v1_stream import streaming_schedules
 from etcd_operator.api.versions import Version
-from etcd_operator.objects import flags, learner_guard, names, quota, restore_containers
+from etcd_operator.objects import flags, learner_guard, liveness, names, quota, restore_containers
 from etcd_operator.objects import tls as tls_objects
 from etcd_operator.objects.environment import with_metrics_listener
 from etcd_operator.objects.flags import etcd_env
@@ -163,14 +163,19 @@ class ClusterObjects:
     def stateful_set(self) -> names.Manifest:
         """Return the StatefulSet that runs the members."""
         observed = self._observed
+        template = liveness.with_tolerant_probe_annotation(with_pod_metadata(self._pod_template(), observed.spec))
+        digest = liveness.template_digest(template)
+        kept_digest = liveness.kept_probe_digest(observed, digest)
+        if kept_digest == digest:
+            template = with_pod_metadata(self._pod_template(earlier_probe=True), observed.spec)
         annotations = {
             names.VERSION_ANNOTATION: str(self._version),
             names.IMAGE_ANNOTATION: self._image,
             **self._pvc_spec_annotation(),
             **({} if observed.tls.config == TLS_OFF else {TLS_ANNOTATION: encode_tls_config(observed.tls.config)}),
             **self._quota_annotation(),
+            **({liveness.KEPT_PROBE_ANNOTATION: kept_digest} if kept_digest else {}),
         }
-        template = with_pod_metadata(self._pod_template(), observed.spec)
         return self._render(
             "stateful_set",
             metadata=self._metadata(self._name, annotations),
@@ -217,7 +222,7 @@ class ClusterObjects:
             return desired
         return stateful_set.claim_spec
 
-    def _pod_template(self) -> names.Manifest:
+    def _pod_template(self, *, earlier_probe: bool = False) -> names.Manifest:
         observed = self._observed
         user = with_metrics_listener(observed.spec.pod_template)
         derived = self._record.default_quota
@@ -240,7 +245,7 @@ class ClusterObjects:
             annotations=tls_objects.member_annotations(observed.tls),
             mounts=tls_objects.member_mounts(observed.tls),
             volumes=[*tls_objects.member_volumes(observed.tls), *([_EMPTY_DIR] if observed.ephemeral else [])],
-            health=flags.health_endpoints(self._version, secured=bool(tls.server)),
+            health=flags.health_endpoints(self._version, secured=bool(tls.server), earlier_probe=earlier_probe),
             readiness=learner_guard.probe_timing(observed, self._guard, self._version),
             resources=spec_resources(observed.spec),
             pod_security=pod_security(names.RUN_AS_USER),

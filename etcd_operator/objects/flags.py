@@ -12,7 +12,7 @@ from common.sdk import JsonMapping
 from common.workload.pod_template import as_mapping, as_mappings
 from etcd_operator.api.ports import CLIENT_PORT, METRICS_PORT
 from etcd_operator.api.v1 import EtcdOptions
-from etcd_operator.api.versions import Version
+from etcd_operator.api.versions import Version, has_livez
 
 METRICS_URL = f"http://0.0.0.0:{METRICS_PORT}"
 SECONDS_PER_HOUR = 3600.0
@@ -39,7 +39,6 @@ _ADDED_VARIABLES = {"ETCD_FEATURE_GATES": _FEATURE_GATES_SINCE, "ETCD_LOG_LEVEL"
 """The version that removed or added each variable, from `--help` of 3.4.23, 3.5.35, 3.6.16 and 3.7.3. etcd only logs a
 warning for an unknown variable.
 """
-_LIVEZ_SINCE = {(3, 4): Version(3, 4, 29), (3, 5): Version(3, 5, 11)}
 
 RESERVED_VARIABLES = frozenset(
     {
@@ -62,17 +61,17 @@ class HealthEndpoints(Struct, frozen=True):
     """Empty if every health path requires a quorum, in which case the probe checks only the port."""
 
 
-def health_endpoints(version: Version, *, secured: bool = False) -> HealthEndpoints:
+def health_endpoints(version: Version, *, secured: bool = False, earlier_probe: bool = False) -> HealthEndpoints:
     """Return the probe targets for a version. `secured` means that the client port uses TLS.
 
     `/health` fails without a leader, so as a liveness probe it would restart healthy members that wait for a quorum.
-    `/livez` and `/readyz` exist since 3.4.29, 3.5.11 and 3.6 (etcd, "Monitoring etcd").
+    The read of `/livez` blocks during a defragmentation, which has no time limit, so only an `earlier_probe` has it.
     """
     if version < _METRICS_LISTENER_SINCE and secured:
         return HealthEndpoints(CLIENT_PORT, "", "")
     port = METRICS_PORT if version >= _METRICS_LISTENER_SINCE else CLIENT_PORT
-    if version >= _LIVEZ_SINCE.get(version.line, _FEATURE_GATES_SINCE):
-        return HealthEndpoints(port, "/readyz", "/livez")
+    if has_livez(version):
+        return HealthEndpoints(port, "/readyz", "/livez" if earlier_probe else "/livez?exclude=serializable_read")
     return HealthEndpoints(port, "/health", "")
 
 

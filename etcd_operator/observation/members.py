@@ -152,6 +152,8 @@ class ObservedPod(Struct, frozen=True, kw_only=True):
     """How long Kubernetes has reported it as not ready."""
     ignores_client_certificates: bool = False
     """True if its member takes no user name from a certificate. Observed only before authentication is enabled."""
+    tolerates_defragmentation: bool = False
+    """False if it has the liveness probe of an earlier release."""
     has_watches: bool = False
     """True if its member may have an open watch. Observed only for a forecast."""
     restarts_for_watches: bool = False
@@ -215,6 +217,10 @@ class ObservedStatefulSet(Struct, frozen=True, kw_only=True):
     revision: str = ""
     unguarded_digest: str = ""
     """Both identify its pod template. The digest is empty if the template has always had the guard."""
+    tolerates_defragmentation: bool = False
+    """False if its pod template has the liveness probe of an earlier release."""
+    kept_probe_digest: str = ""
+    """Identifies the pod template that keeps that probe; empty if none is recorded."""
 
     @property
     def kept_revision(self) -> str | None:

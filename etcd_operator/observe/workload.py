@@ -17,6 +17,7 @@ from common.workload.manifests import decode_or_none
 from common.workload.payload import decode_spec
 from common.workload.pvc import observe_pvc as volume_claim
 from etcd_operator.api.versions import parse_version
+from etcd_operator.objects.liveness import KEPT_PROBE_ANNOTATION, TOLERANT_PROBE_ANNOTATION
 from etcd_operator.objects.names import (
     CONTAINER,
     DATA_VOLUME,
@@ -74,6 +75,8 @@ def observe_stateful_set(found: StatefulSet | None) -> ObservedStatefulSet | Non
         guard=guard,
         revision=found.status.update_revision,
         unguarded_digest="" if guard == LearnerGuard() else unguarded_digest(pod),
+        tolerates_defragmentation=TOLERANT_PROBE_ANNOTATION in pod_annotations,
+        kept_probe_digest=annotations.get(KEPT_PROBE_ANNOTATION, ""),
         default_quota=parse_count(annotations.get(QUOTA_ANNOTATION, "")) or 0,
     )
 
@@ -96,6 +99,7 @@ def observe_pod(pod: Pod, stateful_set: ObservedStatefulSet | None, now: float) 
         outdated=current is not None and pod.revision != current.revision and not predates_guard,
         guard=decode_guard(pod.metadata.annotations),
         predates_guard=predates_guard,
+        tolerates_defragmentation=TOLERANT_PROBE_ANNOTATION in pod.metadata.annotations,
         serves_clients=pod.metadata.labels.get(SERVING_LABEL) == "true",
         terminating=pod.metadata.deletion_timestamp is not None,
         complaint=pods.pod_problem(pod, now),

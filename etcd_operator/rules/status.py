@@ -46,6 +46,7 @@ from etcd_operator.rules.state.member_changes import (
 )
 from etcd_operator.rules.state.volume_space import warn_quota_exceeds_volume, warn_volume_full
 from etcd_operator.rules.storage.growth import volume_usages
+from etcd_operator.rules.storage.maintenance import defragmentation_risks
 
 NEWEST_KNOWN_MINOR = (3, 7)
 _RISKS_WITHOUT_ALERT = frozenset(
@@ -204,6 +205,7 @@ def _risks(observed: Observation, plan: Plan) -> list[tuple[str, str]]:
     risks += watch_risks(observed)
     risks += plaintext_risks(observed)
     risks += ownership_risks(observed)
+    risks += defragmentation_risks(observed)
     if (small := warn_quota_exceeds_volume(observed)) is not None:
         risks.append((small.code, small.message))
     if observed.ephemeral:

@@ -207,7 +207,13 @@ class Model:
         if stateful_set is None or self.observed.operations.hibernation.stopped:
             return
         for ordinal, name in self._missing_pods(stateful_set.replicas):
-            pod = ObservedPod(name=name, ordinal=ordinal, uid=str(next(self._ids)), trust=stateful_set.trust)
+            pod = ObservedPod(
+                name=name,
+                ordinal=ordinal,
+                uid=str(next(self._ids)),
+                trust=stateful_set.trust,
+                tolerates_defragmentation=stateful_set.tolerates_defragmentation,
+            )
             self._set(pods=(*self.observed.pods, pod))
             self.pod_templates[name] = self._template
             self.versions[name] = stateful_set.version

@@ -12,6 +12,7 @@ from etcd_operator.api.versions import may_lose_data
 from etcd_operator.objects.quota import ETCD_QUOTA_BYTES, MEBIBYTE
 from etcd_operator.observation.calls import Compact, Defragment, Disarm
 from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.liveness import may_be_killed_by_defragmentation, must_restart_to_reclaim_space
 from etcd_operator.observation.members import CORRUPT, NOSPACE, Alarm, Member
 from etcd_operator.observation.state import DISARM_ATTEMPT, RECLAIM_ATTEMPT
 from etcd_operator.rules.membership.scaling import transfer_leadership
@@ -42,7 +43,7 @@ def reclaim_space(observed: Observation) -> Plan | None:
     "Maintenance: space quota".
     """
     operation = reclaim_operation(observed)
-    if operation is None or not admits(observed, operation):
+    if operation is None or not admits(observed, operation) or must_restart_to_reclaim_space(observed):
         return None
     alarms = [a for a in observed.alarms if a.name == NOSPACE]
     state = observed.maintenance_state
@@ -169,8 +170,24 @@ def _due_members(observed: Observation) -> list[Member]:
         return []
     if not all(p.ready and not p.terminating for p in observed.pods) or observed.leader is None:
         return []
+    return [m for m in _members_to_defragment(observed) if not may_be_killed_by_defragmentation(observed, m)]
+
+
+def _members_to_defragment(observed: Observation) -> list[Member]:
     due = (m for m in observed.members if _is_fragmented(observed, m) or _is_scheduled(observed, m))
     return [member for member in due if has_room_to_defragment(observed, member)]
+
+
+def defragmentation_risks(observed: Observation) -> list[tuple[str, str]]:
+    """Return the reason and message if a defragmentation is due but is skipped because of a liveness probe."""
+    pods = [m.pod for m in _members_to_defragment(observed) if may_be_killed_by_defragmentation(observed, m)]
+    if not pods:
+        return []
+    message = (
+        f"Not defragmenting {join_names(pods)}: the liveness probe from an earlier operator release could restart the "
+        "member meanwhile. The next rollout replaces that probe; to start one, run `triad restart`"
+    )
+    return [("DefragmentationSkipped", message)]
 
 
 def _is_fragmented(observed: Observation, member: Member) -> bool:

@@ -1,12 +1,19 @@
-"""The readiness probe of a new cluster against real learners."""
+"""The probes of a new cluster against real learners, and against a member that is being defragmented."""
 
 import asyncio
 
+import grpc
 import pytest
+import requests
+from aetcd import rpc
 
+from deploy.install.waiting import State, eventually
+from etcd_operator.client.channel import BASE_CHANNEL_OPTIONS
 from etcd_operator.client.http import http_get
+from tests.support.etcd.ensemble import Ensemble
 from tests.support.etcd.observations import applied, new
 from tests.support.etcd.partitions import RelayedEnsemble
+from tests.support.versions import etcd_versions
 
 LEARNER = "127.0.0.2"
 KUBELETS = 30  # /readyz runs its checks in random order
@@ -41,5 +48,37 @@ async def test_learner_never_passes_enough_probes_to_be_ready(version, tmp_path)
         assert not any(await results)
         etcd.ctl("member", "promote", etcd.member_id(LEARNER))
         await until_passes(probe["httpGet"]["path"])
+    finally:
+        etcd.stop()
+
+
+@pytest.mark.parametrize("version", etcd_versions("3.5.35", "3.6.16"))
+def test_member_stays_live_while_it_is_defragmented(version, tmp_path):
+    template = applied(new(version=version), "StatefulSet")["spec"]["template"]
+    path = template["spec"]["containers"][0]["livenessProbe"]["httpGet"]["path"]
+    etcd = Ensemble(tmp_path, f"etcd-{version}")
+
+    def passes(path):
+        with requests.Session() as session:
+            session.trust_env = False
+            try:
+                return session.get(f"http://127.0.0.1:{etcd.metrics_port}{path}", timeout=5).ok
+            except requests.Timeout:
+                return False
+
+    try:
+        etcd.start()
+        etcd.ctl("put", "first", "value")
+        options = (*BASE_CHANNEL_OPTIONS, ("grpc.http2.bdp_probe", 0))
+        with grpc.insecure_channel(f"127.0.0.1:{etcd.port}", options) as channel:
+            for key in range(16):
+                rpc.KVStub(channel).Put(rpc.PutRequest(key=bytes([key + 1]), value=bytes(1 << 20)), timeout=30)
+            maintenance = rpc.MaintenanceStub(channel)
+            snapshot = maintenance.Snapshot(rpc.SnapshotRequest())
+            next(snapshot)  # the defragmentation cannot finish while the rest is unread
+            defragmentation = maintenance.Defragment.future(rpc.DefragmentRequest())
+            eventually(lambda: State(not passes("/livez"), "the member still serves reads"), 30)
+            assert passes(path)
+            assert not defragmentation.done()
     finally:
         etcd.stop()

@@ -141,11 +141,11 @@ def test_pod_monitors_only_where_they_are_served() -> None:
         ("3.2.32", 2379, "/health", ""),
         ("3.3.27", 2381, "/health", ""),
         ("3.4.28", 2381, "/health", ""),
-        ("3.4.29", 2381, "/readyz", "/livez"),
+        ("3.4.29", 2381, "/readyz", "/livez?exclude=serializable_read"),
         ("3.5.10", 2381, "/health", ""),
-        ("3.5.11", 2381, "/readyz", "/livez"),
-        ("3.6.0", 2381, "/readyz", "/livez"),
-        ("3.7.3", 2381, "/readyz", "/livez"),
+        ("3.5.11", 2381, "/readyz", "/livez?exclude=serializable_read"),
+        ("3.6.0", 2381, "/readyz", "/livez?exclude=serializable_read"),
+        ("3.7.3", 2381, "/readyz", "/livez?exclude=serializable_read"),
     ],
 )
 def test_probes_follow_the_version(text: str, port: int, ready: str, live: str) -> None:

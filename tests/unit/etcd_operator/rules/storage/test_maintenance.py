@@ -23,7 +23,8 @@ from etcd_operator.observation.state import (
     decode_maintenance_state,
     encode_maintenance_state,
 )
-from tests.support.etcd.observations import cluster, next_actions, non_apply_steps, reasons
+from tests.support.etcd.observations import applied, cluster, next_actions, non_apply_steps, reasons
+from tests.support.etcd.operations import outside_window
 
 NOW = 1_000_000.0
 MIB = 1 << 20
@@ -283,3 +284,38 @@ def test_schedule_starts_at_the_creation_of_the_resource() -> None:
     fresh = msgspec.structs.replace(observed, meta=meta)
     assert fresh.created_at > 86_400.0 * 20_000
     assert next_actions(fresh) == []
+
+
+def with_new_probes(observed: Observation) -> Observation:
+    pods = tuple(msgspec.structs.replace(pod, tolerates_defragmentation=True) for pod in observed.pods)
+    return msgspec.structs.replace(observed, pods=pods)
+
+
+def test_large_member_is_not_defragmented_while_its_probe_would_kill_it() -> None:
+    observed = fragmented(size=1900, used=900)
+    assert next_actions(observed) == []
+    (risk,) = (condition for condition in analyze(observed).conditions if condition.type == "AtRisk")
+    assert (risk.reason, "triad restart" in risk.message) == ("DefragmentationSkipped", True)
+    assert next_actions(with_new_probes(observed)) == ["Defragment db-1"]
+
+
+def test_large_member_with_the_users_own_probe_is_defragmented() -> None:
+    template = {"spec": {"containers": [{"name": "etcd", "livenessProbe": {"failureThreshold": 60}}]}}
+    assert next_actions(fragmented(size=1900, used=900, podTemplate=template)) == ["Defragment db-1"]
+
+
+def large_and_full(**symptoms: Any) -> Observation:
+    observed = fragmented(size=2048, used=900, state=MaintenanceState(space_since=NOW - 10), **symptoms)
+    return msgspec.structs.replace(observed, alarms=(Alarm(0x101, NOSPACE),))
+
+
+def test_nospace_gives_large_members_the_new_probe_before_it_defragments_them() -> None:
+    (etcd,) = applied(large_and_full(), "StatefulSet")["spec"]["template"]["spec"]["containers"]
+    assert "exclude" in etcd["livenessProbe"]["httpGet"]["path"]
+    assert next_actions(large_and_full()) == []
+    assert next_actions(outside_window(large_and_full(outdated="abc"))) == ["RestartMember db-2"]
+    assert next_actions(with_new_probes(large_and_full())) == ["Defragment db-1"]
+
+
+def test_nospace_does_not_wait_for_a_rollout_that_would_stall() -> None:
+    assert next_actions(large_and_full(down="c", complaints={"c": "Unschedulable"})) == ["Defragment db-1"]

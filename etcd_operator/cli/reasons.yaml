@@ -3,7 +3,7 @@
   text: Each of these is present only while it is `True`, and has a reason of the same name.
   entries:
     QuorumLost: So many members have lost their data that the rest cannot form a quorum. | Restore a snapshot, or allow
-      a rebuild from a survivor. See [Failure modes](../etcd/failure-modes.md).
+      a rebuild from a survivor. See [etcd has lost its quorum](../emergencies/etcd-quorum.md).
     DataLost: The data of all members is gone. | [Restore a snapshot](../etcd/restore.md).
     SourceMatched: Set to `False` while the new members of a live import are not known to have all the source's settings.
     Superseded: Set to `True` when a [standby](../etcd/standby.md) of the cluster was promoted.

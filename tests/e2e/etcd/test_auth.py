@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 import base64
+import queue
 import subprocess
 import sys
 import time
+from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any
 
 import grpc
+import pytest
 from aetcd import rpc
 from aetcd.rpc import rpc_pb2_grpc
 
@@ -69,6 +72,16 @@ class User:
         """Return the user names."""
         stub = rpc_pb2_grpc.AuthStub(self._channel)
         return sorted(stub.UserList(rpc.AuthUserListRequest(), timeout=5, metadata=self._token).users)
+
+    def watch(self, key: str) -> Iterator[Any]:
+        """Open a watch, and return its later responses."""
+        requests: queue.Queue[Any] = queue.Queue()
+        requests.put(rpc.WatchRequest(create_request={"key": key.encode()}))
+        stub = rpc_pb2_grpc.WatchStub(self._channel)
+        responses = stub.Watch(iter(requests.get, None), timeout=300, metadata=self._token)
+        responses.add_done_callback(lambda _: requests.put(None))
+        assert not next(responses).canceled
+        return responses
 
     def put(self, key: str) -> str:
         """Write a key. Return etcd's error, or an empty string on success."""
@@ -212,6 +225,39 @@ def test_removed_users_lose_access_after_a_recreation_and_a_recovery(etcd: Etcd,
     create("app", storage={"size": "1Gi"}, restoreFrom={"destination": bucket.destination(), "key": taken["key"]})
     with User(etcd) as user:
         assert [user.log_in(name, FIRST) for name in ("leaver", "app")] == [False, True]
+
+
+def test_watch_of_a_deleted_user_ends_with_the_restart_of_one_member(etcd: Etcd) -> None:
+    role = {"name": "app", "permissions": [{"key": "/app/", "prefix": True}]}
+    auth = {"users": [{"name": "app", "roles": ["app"]}], "roles": [role]}
+    etcd.create(size=3, version="3.6.16", storage={"size": "1Gi"}, tls={"mode": "Own"}, auth=auth)
+    settled(etcd)
+    before = {pod["metadata"]["uid"] for pod in etcd.pods().values()}
+    with User(etcd, "app") as app:
+        responses = app.watch("/app/x")
+        etcd.edit(auth={"users": []})
+        with pytest.raises(grpc.RpcError) as ended:
+            next(responses)
+    assert ended.value.code() is not grpc.StatusCode.DEADLINE_EXCEEDED
+    etcd.settle(3, lambda: etcd.condition("AtRisk").get("reason") != "RevocationPending")
+    assert len(before - {pod["metadata"]["uid"] for pod in etcd.pods().values()}) == 1
+
+
+def test_user_that_is_removed_during_hibernation_never_gets_through(etcd: Etcd) -> None:
+    auth = {"users": [{"name": "leaver", "roles": ["root"]}]}
+    etcd.create(size=1, version="3.6.16", storage={"size": "1Gi"}, tls={"mode": "Own"}, auth=auth)
+    etcd.settle(1, lambda: etcd.condition("Ready").get("status") == "True")
+    etcd.edit(hibernated=True)
+    eventually(lambda: State(etcd.condition("Hibernated").get("status") == "True", "still running"), 120)
+    etcd.edit(hibernated=False, auth={"users": []})
+
+    def is_denied() -> State:
+        with User(etcd, "leaver") as leaver:
+            error = leaver.put("key")
+        assert error, "the removed user wrote a key"
+        return State("permission denied" in error, error)
+
+    eventually(is_denied, 180)
 
 
 def test_quorum_is_rebuilt_although_nobody_can_log_in(etcd: Etcd, operator: Installed | LocalOperator) -> None:

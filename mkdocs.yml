@@ -83,6 +83,7 @@ nav:
           - Import a snapshot file: etcd/import-snapshot.md
           - Use the legacy APIs: etcd/legacy-apis.md
       - Failure modes: etcd/failure-modes.md
+      - etcd has lost its quorum: emergencies/etcd-quorum.md
   - Elasticsearch:
       - Create a cluster: elasticsearch/clusters.md
       - Operate:

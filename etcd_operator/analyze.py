@@ -31,7 +31,7 @@ from etcd_operator.rules.restore.safety import safety_snapshot_is_blocked
 from etcd_operator.rules.restore.stages import await_safety_snapshot, clean_up_old_data, restore
 from etcd_operator.rules.rollout import hibernation, repair, restarts, upgrade
 from etcd_operator.rules.rollout.rebalancing import rebalance
-from etcd_operator.rules.security import auth, secrets, tls, tls_switch, users
+from etcd_operator.rules.security import auth, opening, secrets, tls, tls_switch, users
 from etcd_operator.rules.standby import promotion
 from etcd_operator.rules.state import move_checks, recovery_progress, volume_space
 from etcd_operator.rules.state.history import record_history
@@ -176,11 +176,15 @@ def _with_objects(observed: Observation, gate: Gate, concurrent: Sequence[Plan],
         history = recovery_progress.without_retained_restore(observed, record.recovery, release.version)
         record = replace(record, version=str(release.version), image=release.image, recovery=history)
         record = with_pending_votes(record, [step.action for step in outcome.steps])
-    applies = _apply_steps(
+    objects = ClusterObjects(
         observed,
-        ClusterObjects(observed, record, desired_replicas(observed), release.version, release.image),
-        release.why,
+        record,
+        desired_replicas(observed),
+        release.version,
+        release.image,
+        awaits_revocation=opening.awaits_revocation(observed),
     )
+    applies = _apply_steps(observed, objects, release.why)
     late_steps = [step for entry in concurrent for step in entry.steps if isinstance(step.action, Call)]
     state_steps = [step for entry in concurrent for step in entry.steps if step not in late_steps]
     remediating = any(reason.code in REMEDIATION_REASONS for reason in outcome.reasons)

@@ -56,8 +56,8 @@
     Copy: The cluster is an isolated [copy](../copies.md) of another one.
     Scheduled: The snapshot schedule is in effect.
     PodsNotReady: The spec is applied, but some pods are not ready yet. | If it lasts, check their events and logs.
-    ServiceClosed: A new or restored cluster has started, but the operator has yet to open its client Service. | If this
-      lasts, unset `spec.paused`, or correct a rejected spec.
+    ServiceClosed: The members have started, but the operator has yet to record that, or to revoke outdated access. | If
+      this lasts, follow the message, unset `spec.paused`, or correct a rejected spec.
     Valid: The spec is accepted.
     InvalidSpec: A field has an invalid value, or the API server rejects the StatefulSet that results from the spec. |
       Correct the field that the message names.
@@ -332,8 +332,8 @@
       both namespaces.
     ClusterStopped: The user's cluster is paused, hibernated or a standby, so the user cannot be applied or checked.
     ClusterUnreachable: The cluster does not respond. | Run `triad status {cluster}` for the cluster.
-    RevocationPending: A user that was deleted or restricted still has its previous access. | Resume the cluster, bring
-      its pods back, or correct its spec.
+    RevocationPending: A user that was deleted or restricted still has its previous access, or an open watch. | Follow
+      the message. It may ask you to resume the cluster, bring its pods back, correct its spec or restart it.
     UsersUnreadable: The operator cannot read the user resources of an allowed namespace, so their accounts stay as they
       are. | Let it watch that namespace, or remove the namespace from `spec.auth.allowedNamespaces`.
     WriteBinding: The step that writes a user's Secret.

@@ -21,4 +21,13 @@ TLS = record("etcd-tls", ["StatefulSet", "PVC"], ValueType.TEXT, "The TLS settin
 TRUST = record("etcd-trust", ["Pod"], ValueType.TEXT, "The CAs that the member read at startup.")
 HISTORY = record("etcd-history", ["PVC"], ValueType.JSON, "Where the data came from.")
 LEARNER_GUARD = record("etcd-learner-guard", ["Pod"], ValueType.TEXT, "The pod template keeps learners from clients.")
+TOLERATES_DEFRAGMENTATION = record(
+    "etcd-tolerates-defragmentation", ["Pod"], ValueType.TEXT, "The liveness probe passes during a defragmentation."
+)
+KEPT_PROBE = record(
+    "etcd-kept-probe",
+    ["StatefulSet"],
+    ValueType.TEXT,
+    "The pod template that keeps the liveness probe of an earlier release, to avoid a restart.",
+)
 IMPORT = record("etcd-import", ["EtcdCluster"], ValueType.TEXT, "The progress of an import.")

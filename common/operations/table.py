@@ -289,7 +289,7 @@ WAIVERS = {
     Exemption.AUTHENTICATION: Waiver(
         _ROLLOUTS,
         (Type.CLOSED_WINDOW,),
-        "Enabling authentication never waits for a window, and needs etcd members that read client certificates.",
+        "An etcd member must restart to read client certificates, or to end a watch whose access was revoked.",
     ),
     Exemption.START_FAILED: Waiver(
         (Type.HIBERNATE,),

@@ -13,6 +13,7 @@ from etcd_operator.observation import calls
 from etcd_operator.observation.auth import (
     ROOT,
     LiveAuth,
+    ManagedAuth,
     root_secret_name,
     to_grant,
 )
@@ -26,7 +27,8 @@ from etcd_operator.observation.login import (
 )
 from etcd_operator.rules.security.auth_diff import diff_auth as diff_auth
 from etcd_operator.rules.security.auth_ownership import resolve_ownership
-from etcd_operator.rules.security.auth_update import plan_update
+from etcd_operator.rules.security.auth_update import AuthUpdate, plan_update
+from etcd_operator.rules.security.revocation import revokes_reading
 from etcd_operator.rules.security.user_policy import permission_problem
 from etcd_operator.rules.security.users import auth_goal, outdated_accounts
 
@@ -123,8 +125,8 @@ def sync_auth(observed: Observation) -> Plan | None:
     if auth is not None and not auth.root_password_secret and root_secret_name(observed.key.name) in current.missing:
         if auth_blocker(observed):
             return None
-        call = calls.MakeRootPassword(root_secret_name(observed.key.name))
-        return proceed("Authenticating", "Generating the root password", call)
+        generate = calls.MakeRootPassword(root_secret_name(observed.key.name))
+        return proceed("Authenticating", "Generating the root password", generate)
     if auth is not None and current.deferred and not auth_blocker(observed):
         message = "Waiting to apply spec.auth until every member has started with etcd 3.5 or later"
         return wait("Authenticating", message, REQUEUE_SOON_SECONDS)
@@ -141,7 +143,8 @@ def sync_auth(observed: Observation) -> Plan | None:
     if not changes:
         return None
     message = f"Updating users and roles: {', '.join(changes)}"[:500]
-    plan = proceed("Authenticating", message, calls.ChangeAuth(changes))
+    call = calls.ChangeAuth(changes, _revokes_reading(observed, current.live))
+    plan = proceed("Authenticating", message, call)
     revokes = current.live.enabled and outdated_accounts(observed)
     return replace(plan, steps=remediation_steps(plan)) if revokes else plan
 
@@ -163,14 +166,29 @@ def _differences(observed: Observation, live: LiveAuth) -> tuple[str, ...]:
     goal = auth_goal(observed)
     if current.settled or (goal.auth is None and not goal.existing_accounts(current.managed)):
         return ("Disable",) if goal.disables(live, current.managed) else ()
-    adopting = current.login is not None and live.enabled and ROOT not in current.managed.passwords
-    secrets = {**current.secrets, ROOT: ""} if adopting else current.secrets  # a working password is kept
-    managed = resolve_ownership(current.managed, live, goal.declared, imported=observed.spec.import_from is not None)
-    update = plan_update(goal, live, managed, secrets, goal.revoked_accounts(managed))
-    changes = tuple(map(describe_change, update.changes))
-    if goal.auth is None and goal.existing_accounts(managed) == goal.existing_accounts(current.managed):
+    changes = tuple(map(describe_change, pending_update(observed, live).changes))
+    if goal.auth is None and goal.existing_accounts(_owned(observed, live)) == goal.existing_accounts(current.managed):
         return changes
     return changes or ("only the recorded state",)
+
+
+def pending_update(observed: Observation, live: LiveAuth) -> AuthUpdate:
+    """Return the changes that the next call is expected to make. `live` must have all users and roles."""
+    current = observed.auth
+    goal = auth_goal(observed)
+    adopting = current.login is not None and live.enabled and ROOT not in current.managed.passwords
+    secrets = {**current.secrets, ROOT: ""} if adopting else current.secrets  # a working password is kept
+    managed = _owned(observed, live)
+    return plan_update(goal, live, managed, secrets, goal.revoked_accounts(managed))
+
+
+def _revokes_reading(observed: Observation, live: LiveAuth) -> bool:
+    return not observed.auth.settled and revokes_reading(live, pending_update(observed, live).changes)
+
+
+def _owned(observed: Observation, live: LiveAuth) -> ManagedAuth:
+    imported = observed.spec.import_from is not None
+    return resolve_ownership(observed.auth.managed, live, auth_goal(observed).declared, imported=imported)
 
 
 def warn_operator_denied(observed: Observation) -> Reason | None:

@@ -24,8 +24,7 @@ class TLS(Struct, rename="camel", frozen=True, kw_only=True):
         doc(
             "Source of the certificates. Own: the operator creates a CA, and issues and renews them. Secrets: you "
             "provide httpSecret and optionally transportSecret. Disabled or Off: no TLS and no authentication. If "
-            "unset, a new Elasticsearch cluster uses Own if its version supports it, a new OpenSearch cluster uses "
-            "Off, and an existing cluster keeps its mode."
+            "unset, a new cluster uses Own if its version supports it, and an existing cluster keeps its mode."
         ),
     ] = None
     http_secret: Annotated[

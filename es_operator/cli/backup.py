@@ -74,7 +74,7 @@ class ElasticsearchBackups(Backup):
         subject = request.subject
         (snapshot,) = request.snapshots
         if snapshot.prefix:
-            return super().restore_fields(request)
+            return super().restore_fields(request) | _plain_template(request)
         if subject.live is None or not request.place.schedule:
             raise CommandError(
                 f"The repository is at the root of the bucket, where only the schedule of {subject} can select it. "
@@ -96,6 +96,8 @@ class ElasticsearchBackups(Backup):
         if rename := options.get("rename"):
             restores += f", renamed from {rename['pattern']} to {rename['replacement']}"
         rows.append(("Restores", restores))
+        if _plain_template(request):
+            rows.append(("Security", "NONE, as in the lost cluster; set spec.tls.mode to Own for TLS and users"))
         if request.template is not None or request.subject.resource is None:
             return rows
         replaced = [_replaced_indices(api, request)]
@@ -124,6 +126,17 @@ class ElasticsearchBackups(Backup):
 
 
 BACKUP = ElasticsearchBackups()
+
+
+def _plain_template(request: RestoreRequest) -> Object:
+    """Return the field `template` for a lost OpenSearch cluster whose clients use plain HTTP, or else no field."""
+    template = request.template
+    if template is None or request.target != request.subject.name or not request.snapshots[0].anonymous_access:
+        return {}
+    tls = template.get("tls") or {}
+    if template.get("distribution") != "opensearch" or "mode" in tls or "auth" in template:
+        return {}
+    return {"template": {**template, "tls": {**tls, "mode": "Disabled"}}}
 
 
 def _replaced_indices(api: Api, request: RestoreRequest) -> str:

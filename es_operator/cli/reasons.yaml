@@ -199,8 +199,7 @@
     PrivilegeUnknown: A role has a privilege that the operator does not know. | Check its spelling.
     KeptAsMade: The cluster keeps the TLS state that it was created with. | To change it, restore a snapshot into a new
       cluster.
-    VersionWithout: This version or image has no TLS support, or OpenSearch was created without `spec.tls.mode`, so
-      connections use plain HTTP.
+    VersionWithout: This version or image has no TLS support, so connections use plain HTTP.
     SecurityIndexUnavailable: The security index of OpenSearch has no started copy. | Bring a data node back, or delete
       the index with the admin certificate so that the operator recreates it.
     PlainText: A legacy resource contains credentials in plain text. | Remove them from the resource and rotate them.

@@ -56,6 +56,7 @@ from es_operator.jobs.repository import (
     await_snapshot,
     connect_when_ready,
     ensure_repository,
+    has_mounted_credentials,
     repository_settings,
     retry_while_busy,
 )
@@ -191,6 +192,7 @@ def _record(
         scope=proven_scope(done, scope_of(request.indices)),
         volumes=request.volumes,
         complete=done.state == "SUCCESS",
+        secured=has_mounted_credentials(),
         namesakes=tuple(one.snapshot for one in alike if not belongs_to_schedule(one, request, owner)),
     )
 

@@ -27,6 +27,7 @@ from es_operator.jobs.coverage import label_of
 from es_operator.jobs.ownership import is_own_folder, recorded_owner
 from es_operator.jobs.repository_files import newest_generation
 from es_operator.jobs.schedule_record import ScheduleRecord, read_records
+from es_operator.observation.auth import SECURITY_INDEX
 from es_operator.observation.restore import data_stream_of, is_user_index
 from es_operator.rules.restore_selection import GLOBAL_STATE
 
@@ -103,6 +104,7 @@ def _snapshots_at(bucket: Storage, path: str) -> Iterator[StoredSnapshot]:
     complete = {record.snapshot for record in records if record.complete}
     data.snapshots = [replace(one, state=_SUCCESS) if one.name in complete else one for one in data.snapshots]
     coverages = _coverages(data, records, abridged=counts.total() > MAX_LISTED_PARTS) | _partial_coverages(data)
+    anonymous_access = bool(records) and not records[-1].secured and SECURITY_INDEX not in data.indices
     for one in data.snapshots:
         record = _record_of(one.name, records)
         yield StoredSnapshot(
@@ -121,6 +123,7 @@ def _snapshots_at(bucket: Storage, path: str) -> Iterator[StoredSnapshot]:
             empty=one.uuid not in with_data,
             coverage=coverages.get(one.uuid),
             group_volume_bytes=records[-1].volumes if records else (),
+            anonymous_access=anonymous_access,
         )
 
 

@@ -163,6 +163,11 @@ def _same_settings(found: Mapping[str, object], desired: Mapping[str, str]) -> b
     return {name: str(value).lower() for name, value in found.items()} == {n: v.lower() for n, v in desired.items()}
 
 
+def has_mounted_credentials() -> bool:
+    """Whether the Job's cluster has TLS and users."""
+    return (SECRETS_DIRECTORY / USER_MOUNT).is_dir()
+
+
 def read_mounted_credentials(folder: Path, host: str) -> Credentials | None:
     """Read the credentials from the mounted Secrets. Return None for a cluster without TLS."""
     if not (folder / USER_MOUNT).is_dir():

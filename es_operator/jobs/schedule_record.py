@@ -26,6 +26,8 @@ class ScheduleRecord(Struct, frozen=True, rename="camel", kw_only=True, omit_def
     """The snapshots that are named like the schedule's, but that it did not take."""
     complete: bool = False
     """Whether it lacks nothing. OpenSearch stores it as partial if an index was deleted meanwhile."""
+    secured: bool = False
+    """Whether the cluster has TLS and users. 0.3.0 did not record this."""
 
 
 def write_record(bucket: Storage, path: str, record: ScheduleRecord) -> str:

@@ -13,7 +13,7 @@ from common.kube.quantity import QuantityError, to_bytes
 from common.operations.observe import observe_imbalance
 from common.operations.resize.edits import refuse_unusable_resources
 from common.operations.resize.observe import Workloads, observe_resizes
-from common.sdk import SECRET, STATEFUL_SET, CustomResource, Key, Plan, Reason, World
+from common.sdk import PVC, SECRET, STATEFUL_SET, CustomResource, Key, Plan, Reason, World
 from common.workload.names import MANAGED_BY
 from common.workload.pvc_expansion import allows_expansion
 from es_operator.api.security import TLS
@@ -26,7 +26,7 @@ from es_operator.objects.storage import volume_bytes
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState
 from es_operator.observation.repositories import CLOUD_PLUGINS, S3_PLUGIN, parse_key_source
-from es_operator.observation.state import KeystoreState, TlsConfig, decode_keystore_state
+from es_operator.observation.state import TLS_ANNOTATION, TLS_OFF, KeystoreState, TlsConfig, decode_keystore_state
 from es_operator.observation.workloads import Pod
 from es_operator.observe.auth import observe_auth, read_credentials, with_security_index
 from es_operator.observe.cache import node_pods, observe_cached
@@ -40,7 +40,7 @@ from es_operator.observe.users import with_issued_credentials
 from es_operator.rules.bootstrap import masters_to_query_for_uuid
 from es_operator.rules.keystore import s3_keys_blocker, s3_plugin_is_bundled
 from es_operator.rules.resize import RESIZE
-from es_operator.rules.tls_mode import effective_tls_config
+from es_operator.rules.tls_mode import effective_tls_config, succeeds_plain_cluster
 
 
 async def observe(key: Key, resource: CustomResource, world: World) -> Observation:
@@ -216,11 +216,20 @@ async def with_imbalance(observed: Observation, world: World) -> Observation:
 def current_tls_config(observed: Observation, world: World) -> TlsConfig:
     """Return the effective TLS configuration, given the one that was recorded before the first node started."""
     existing = observed.record.terms if observed.record else next((w.terms for w in observed.workloads), None)
+    if existing is None and succeeds_plain_cluster(observed, has_tls_traces=_has_tls_traces(observed, world)):
+        return TLS_OFF
     tls = observed.hub.tls
     known = world.store(SECRET).get(observed.key.namespace, observed.layout.secrets.legacy_certificates)
     if known is not None and tls.mode != "Off" and known.metadata.labels.get(MANAGED_BY) != OPERATOR:
         tls = TLS(mode="Secrets", http_secret=known.metadata.name)  # the legacy name of user certificates
     return effective_tls_config(tls, observed.version, observed.hub.image, existing)
+
+
+def _has_tls_traces(observed: Observation, world: World) -> bool:
+    """Whether a PVC was created for a node with TLS. Those of 0.3.0 do not say, but Secrets are retained too."""
+    on_pvcs = any(TLS_ANNOTATION in pvc.metadata.annotations for pvc in world.owned(observed.key, PVC))
+    secrets = {secret.metadata.name for secret in world.owned(observed.key, SECRET)}
+    return on_pvcs or observed.layout.secrets.users in secrets
 
 
 def is_tls_enabled(key: Key, resource: CustomResource, world: World) -> bool:

@@ -26,7 +26,7 @@ from es_operator.rules.restrictions import writable_condition
 from es_operator.rules.storage import unexpandable_pvc
 from es_operator.rules.storage_classes import unavailable_storage_class
 from es_operator.rules.tls_conditions import certificate_problems
-from es_operator.rules.tls_mode import tls_change_error, tls_not_default_reason
+from es_operator.rules.tls_mode import tls_change_error, tls_unsupported_reason
 from es_operator.rules.upgrade import target_release
 from es_operator.rules.validation import NO_HOT_TIER, lacks_hot_tier
 
@@ -264,7 +264,7 @@ def encryption(observed: Observation) -> Condition:
     plain = "Connections use plain HTTP and need no password"
     if observed.hub.tls.mode == "Off":
         return Condition("Encrypted", "False", "TurnedOff", plain)
-    if why := tls_not_default_reason(observed.version, observed.hub.image):
+    if why := tls_unsupported_reason(observed.version, observed.hub.image):
         return Condition("Encrypted", "False", "VersionWithout", f"{plain}: {why}")
     fixed = "The cluster was created without TLS. To use TLS, restore a snapshot into a new cluster."
     return Condition("Encrypted", "False", "KeptAsMade", f"{plain}. {change_error or fixed}")

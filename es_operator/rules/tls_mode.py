@@ -11,6 +11,8 @@ from msgspec.structs import replace
 from es_operator.api.security import TLS
 from es_operator.api.security_plugin import OLDEST_WITH_TLS
 from es_operator.api.versions import Version
+from es_operator.observation.cluster import Observation
+from es_operator.observation.initial_restore import exists, is_closed
 from es_operator.observation.state import TLS_OFF, TlsConfig
 
 
@@ -26,18 +28,19 @@ def tls_unsupported_reason(version: Version | None, image: str | None) -> str:
     return ""
 
 
-def tls_not_default_reason(version: Version | None, image: str | None) -> str:
-    """Return why a cluster without spec.tls.mode is created without TLS, or an empty string if it gets TLS.
+def succeeds_plain_cluster(observed: Observation, *, has_tls_traces: bool) -> bool:
+    """Whether a cluster without a record gets the data of an OpenSearch cluster that had no TLS, and so its clients.
 
-    0.1.0 ran OpenSearch without TLS, and the clients of a manifest that was written for it use plain HTTP.
+    Up to 0.3.0, the same manifest created such a cluster. `has_tls_traces` says whether a retained PVC or Secret shows
+    that the earlier cluster had TLS.
     """
-    if why := tls_unsupported_reason(version, image):
-        return why
-    if version is not None and version.is_opensearch:
-        return (
-            "the OpenSearch security plugin is enabled only if the cluster is created with spec.tls.mode Own or Secrets"
-        )
-    return ""
+    hub = observed.hub
+    if hub.distribution != "opensearch" or hub.tls.mode is not None or hub.auth is not None:
+        return False
+    if exists(observed):
+        return not has_tls_traces
+    sources = observed.backup_search.decision.sources if is_closed(observed) else ()
+    return bool(sources) and sources[0].newest.anonymous_access
 
 
 def effective_tls_config(tls: TLS, version: Version | None, image: str | None, existing: TlsConfig | None) -> TlsConfig:
@@ -46,7 +49,7 @@ def effective_tls_config(tls: TLS, version: Version | None, image: str | None, e
     requested = TlsConfig(secured=True, http=given.http_secret or "", transport=given.transport_secret or "")
     requested = replace(requested, plain_http=tls.plain_http if existing is None else existing.plain_http)
     if existing is None:
-        off = tls.mode == "Off" or (tls.mode is None and tls_not_default_reason(version, image))
+        off = tls.mode == "Off" or (tls.mode is None and tls_unsupported_reason(version, image))
         return TLS_OFF if off else requested
     if not existing.secured or tls.mode == "Off":
         return existing

@@ -62,8 +62,8 @@ def restore_snapshot(api: Api, subject: Subject, flags: RestoreFlags, options: R
     request = RestoreRequest(
         subject, found.place, snapshots, target.name, target.template, flags.fields, api.now(), found.point
     )
-    spec = {subject.application.cluster_field: target.name, **subject.feature.restore_fields(request), **own}
-    spec |= creation_fields(target, snapshots[0].prefix)
+    spec = {subject.application.cluster_field: target.name, **creation_fields(target, snapshots[0].prefix)}
+    spec |= {**subject.feature.restore_fields(request), **own}
     kind = subject.application.restore
     manifest = one_shot(kind, subject.namespace, target.name, spec)
     if annotations:

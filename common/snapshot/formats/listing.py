@@ -62,6 +62,8 @@ class StoredSnapshot(Struct, frozen=True, rename="camel", kw_only=True, omit_def
     volume_bytes: int = 0
     group_volume_bytes: tuple[tuple[str, int], ...] = ()
     """The largest volume of each node set, where their sizes can differ."""
+    anonymous_access: bool = False
+    """Whether the cluster that took it is known to have served clients without TLS or a login."""
     timeline: str = ""
     """Set only for the end of a continuous backup, which has no name."""
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import base64
 import ssl
-from dataclasses import dataclass
+from dataclasses import astuple, dataclass
 from pathlib import Path
 
 import pytest
@@ -30,6 +30,14 @@ ROLE = {"name": "app", "cluster": ["monitor"], "indices": [{"names": ["app-*"], 
 AUTH = {"roles": [ROLE], "users": [{"name": "app", "passwordSecret": {"name": "app"}, "roles": ["app"]}]}
 USERS_API = "/_plugins/_security/api/internalusers"
 API_PASSWORD = "made-with-the-API-8!"
+
+
+class AnonymousLogin(Login):
+    """A client that trusts the CA, and sends no credentials."""
+
+    @property
+    def headers(self) -> dict[str, str]:
+        return {}
 
 
 @dataclass(frozen=True, repr=False)
@@ -99,8 +107,7 @@ def test_lifecycle_with_tls_and_users(search: Search, bucket: Bucket, kubeconfig
     make_images(kubeconfig, *(f"opensearch-{version}" for version in (BEFORE, NEWEST)))
     put_secret(search, "app", password=ODD)
     nightly = {"name": "nightly", "schedule": "0 3 1 1 *", "destination": bucket.destination()}
-    secured = {"tls": {"mode": "Own"}, "auth": AUTH}
-    search.create(NODES | {"count": 3}, distribution="opensearch", version=BEFORE, snapshots=[nightly], **secured)
+    search.create(NODES | {"count": 3}, distribution="opensearch", version=BEFORE, snapshots=[nightly], auth=AUTH)
     assert search.condition("Encrypted")["status"] == "True"
     check_users(search)
     check_ca_rotation(search)
@@ -129,9 +136,19 @@ def test_lifecycle_with_tls_and_users(search: Search, bucket: Bucket, kubeconfig
     assert search.rest().ask("GET", "/_cluster/settings?flat_settings=true") == {"persistent": {}, "transient": {}}
 
 
-def test_cluster_without_tls_mode_serves_plain_http(search: Search, kubeconfig: str) -> None:
+def test_shortest_manifest_answers_no_anonymous_client(search: Search, kubeconfig: str) -> None:
     make_images(kubeconfig, f"opensearch-{BEFORE}")
     search.create(NODES | {"count": 1}, distribution="opensearch", version=BEFORE)
+    assert search.condition("Encrypted")["status"] == "True"
+    assert search.rest().ask("GET", "/_cluster/health")["number_of_nodes"] == 1
+    with pytest.raises(RequestError) as rejected:
+        RestClient(search.address(), AnonymousLogin(*astuple(search.login()))).ask("GET", "/_cluster/health")
+    assert rejected.value.status == 401
+
+
+def test_cluster_that_opts_out_serves_plain_http(search: Search, kubeconfig: str) -> None:
+    make_images(kubeconfig, f"opensearch-{BEFORE}")
+    search.create(NODES | {"count": 1}, distribution="opensearch", version=BEFORE, tls={"mode": "Disabled"})
     assert search.login() is None
     assert "opensearch-security" in [row["component"] for row in search.rest().ask("GET", "/_cat/plugins?format=json")]
 

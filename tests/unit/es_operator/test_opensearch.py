@@ -69,8 +69,8 @@ def test_keystore_uses_the_opensearch_name() -> None:
     assert keystore_format(Version(2, 19, 1)) == 4
 
 
-def test_plain_http_is_used_and_reported() -> None:
-    encrypted = next(c for c in analyze(new(opensearch())).conditions if c.type == "Encrypted")
+def test_plain_http_of_a_version_without_tls_is_reported() -> None:
+    encrypted = next(c for c in analyze(new(opensearch("1.3.20"))).conditions if c.type == "Encrypted")
     assert encrypted.status == "False"
     assert "OpenSearch security plugin" in encrypted.message
 

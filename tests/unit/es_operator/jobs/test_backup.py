@@ -8,6 +8,7 @@ from typing import Any
 
 import pytest
 
+from common.snapshot.backends import open_storage
 from common.snapshot.failure import ACCESS_DENIED, PREFIX_TAKEN, Failure
 from common.snapshot.formats.manifest import Owner
 from common.snapshot.formats.result import MAX_MESSAGE_BYTES, decode_result, encode_with_newest
@@ -26,6 +27,7 @@ from es_operator.jobs.backup import (
     take_snapshot,
 )
 from es_operator.jobs.repository import SNAPSHOT_FAILED, repository_settings
+from es_operator.jobs.schedule_record import read_records
 from es_operator.observation.backup import SnapshotEntry, SnapshotResult
 from tests.support.es.snapshot_api import Elasticsearch
 from tests.support.storages import volume
@@ -65,6 +67,17 @@ async def test_repository_is_registered_and_snapshot_is_named_by_time() -> None:
     assert es.repositories == {"backups": {"type": "s3", "settings": settings}}, (
         "the verification repository is removed"
     )
+
+
+@pytest.mark.parametrize("secured", [False, True])
+async def test_record_says_whether_the_cluster_has_users(secured, tmp_path, monkeypatch):
+    monkeypatch.setattr(repository, "SECRETS_DIRECTORY", tmp_path)
+    if secured:
+        (tmp_path / repository.USER_MOUNT).mkdir()
+    es = Elasticsearch("s3-a")
+    bucket = open_storage(volume(tmp_path / "backups"))
+    await take_snapshot(SnapshotClient(es, Version(8, 19, 0)), make_request(), OWNER, lambda: es.clock, bucket)
+    assert [record.secured for record in read_records(bucket, "ns/c/u-1")] == [secured]
 
 
 async def test_job_waits_for_nodes_to_load_the_credentials() -> None:

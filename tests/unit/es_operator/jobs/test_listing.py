@@ -101,6 +101,19 @@ def test_coverage_is_recorded_or_derived_from_the_previous_run(place, limit, mon
 
 
 @pytest.mark.parametrize(
+    ("secured", "index", "anonymous_access"),
+    [(False, "orders", True), (True, "orders", False), (False, ".opendistro_security", False), (None, "orders", False)],
+    ids=["plain", "secured", "secured under 0.3.0", "no record"],
+)
+def test_access_counts_as_anonymous_only_with_a_record(place, secured, index, anonymous_access):
+    store(place, "shop", (1, "nightly", index))
+    if secured is not None:
+        write_record(open_storage(place), "shop", ScheduleRecord(snapshot=name(1, "nightly"), secured=secured))
+    (found,) = listing.stored_snapshots(open_storage(place), "shop")
+    assert found.anonymous_access is anonymous_access
+
+
+@pytest.mark.parametrize(
     ("scope", "newest", "expired_days"),
     [(("*", "-new"), ["orders"], [1]), (("*",), ["orders"], [1, 2, 3]), (("*",), ["orders", "new"], [1, 2, 3])],
     ids=["closed", "deleted", "saved"],

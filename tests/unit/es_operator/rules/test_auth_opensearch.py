@@ -42,9 +42,9 @@ def with_index(index: SecurityIndex | None, spec: dict[str, Any] | None = None, 
 
 @pytest.mark.parametrize(
     ("mode", "existing", "secured"),
-    [(None, None, False), ("Own", None, True), ("Own", TLS_OFF, False), (None, TlsConfig(secured=True), True)],
+    [(None, None, True), ("Off", None, False), ("Own", TLS_OFF, False), (None, TLS_OFF, False)],
 )
-def test_plugin_is_enabled_only_on_request_at_creation(mode: Any, existing: TlsConfig | None, secured: bool) -> None:
+def test_plugin_is_enabled_by_default_at_creation(mode: Any, existing: TlsConfig | None, secured: bool) -> None:
     assert effective_tls_config(TLS(mode=mode), Version(2, 19, 4), None, existing).secured is secured
 
 
@@ -57,7 +57,7 @@ def test_running_cluster_without_tls_is_neither_refused_nor_changed_by_the_mode(
     ("spec", "code", "names"),
     [
         (opensearch("1.3.20"), "SecurityNotPossible", "from 2.0.0"),
-        (opensearch(tls={}, auth={}), "AuthNotPossible", "set spec.tls.mode: Own"),
+        (opensearch(tls={"mode": "Disabled"}, auth={}), "AuthNotPossible", "set spec.tls.mode: Own"),
         (role(runAs=["other"]), "AuthNotPossible", "runAs"),
         (role(name="readall"), "AuthNotPossible", "readall"),
         (role(cluster=["manage_ilm"]), "AuthNotPossible", "manage_ilm"),

@@ -27,12 +27,20 @@ from es_operator.act.users import unconfirmed_deletions
 from es_operator.api.versions import parse_version
 from es_operator.client.security_index import SecurityIndexClient
 from es_operator.objects import security_config
-from es_operator.objects.auth import USERS_FILE, desired_realm, parse_users_file, realm_files, security_plugin_files
+from es_operator.objects.auth import (
+    USERS_FILE,
+    FileRealm,
+    desired_realm,
+    parse_realm,
+    parse_users_file,
+    realm_files,
+    security_plugin_files,
+)
 from es_operator.objects.kibana import KEY_SETTINGS
 from es_operator.objects.names import OPERATOR, layout_of
 from es_operator.objects.secrets import OPAQUE_SECRET_TYPE, outlives_cluster, secret_manifest
 from es_operator.objects.security_config import REQUIRED_DOCUMENTS, ROLES, USERS, password_hashes
-from es_operator.objects.users import with_accounts, with_key_search
+from es_operator.objects.users import with_accounts, with_key_search, with_revocations
 from es_operator.observation.auth import LoadedUsers, LoadUsers
 from es_operator.observation.calls import SetSecretOwners, WriteUsers
 from es_operator.observation.layout import Layout
@@ -42,6 +50,7 @@ from es_operator.observe.cache import secrets_with_wrong_owner
 from es_operator.observe.users import parse_ledger
 from es_operator.rules.user_accounts import fitting_accounts, next_ledger, requested_accounts
 from es_operator.rules.user_policy import POLICY
+from es_operator.rules.user_roles import restricted_users
 
 PBKDF2_ROUNDS = 10_000  # Elasticsearch's default
 PBKDF2_ROUNDS_LONG_PASSWORD = 1_000  # Elasticsearch's minimum; enough for a long random password
@@ -76,14 +85,28 @@ class FileRealmWriter:
         ledger = parse_ledger(before)
         hashes = self._hashes(before)
         accounts, passwords = await self._accounts(ledger)
-        for user, secret in by_user.items():
-            if user not in hashes or ledger.hashed.get(user) != versions[user]:
-                passwords[user] = read_password(secret, self._realm.users[user])
+        touched = (user for user in by_user if user not in hashes or ledger.hashed.get(user) != versions[user])
+        candidates = {user: read_password(by_user[user], self._realm.users[user]) for user in touched}
+        passwords |= await asyncio.to_thread(self._new_passwords, candidates, hashes)
         hash_one = bcrypt_password if self._opensearch else hash_password
-        hashes |= await asyncio.to_thread(lambda: {user: hash_one(value) for user, value in passwords.items() if value})
-        accounts = {name: account for name, account in accounts.items() if name in hashes}
-        ledger = replace(next_ledger(ledger, accounts, self._world.now), hashed=versions)
-        await self._write_realm(call.secret, realm_digest(self._realm, states), hashes, ledger)
+        new = await asyncio.to_thread(lambda: {user: hash_one(value) for user, value in passwords.items() if value})
+        accounts = {name: account for name, account in accounts.items() if name in hashes or name in new}
+        realm = with_accounts(self._realm, accounts, opensearch=self._opensearch)
+
+        rotated = hashes.keys() & new.keys() & self._realm.users.keys()
+        revoked = rotated | (hashes.keys() - realm.users.keys())
+        if before is None and self._resource.status.get("clusterUUID") and self._resource.hub.takeover is None:
+            revoked.update(new_users)  # the previous hashes were deleted together with the passwords
+        if before is not None and not self._opensearch:
+            revoked.update(restricted_users(parse_realm(before.data), realm))
+        ledger = replace(ledger, hashed={user: versions.get(user, "") for user in self._realm.users})
+        ledger = next_ledger(ledger, accounts, self._world.now, revoked)
+        await self._write_realm(call.secret, realm, realm_digest(self._realm, states), hashes | new, ledger)
+
+    def _new_passwords(self, passwords: Mapping[str, bytes], hashes: Mapping[str, str]) -> dict[str, bytes]:
+        """Return those that differ from their hash. A Secret also gets a new version for a label, or from a backup."""
+        matches = matches_bcrypt if self._opensearch else matches_hash
+        return {user: value for user, value in passwords.items() if not matches(value, hashes.get(user, ""))}
 
     async def _accounts(self, ledger: Ledger) -> tuple[dict[str, RealmAccount], dict[str, bytes]]:
         """Return the accounts of the user resources, and those of their passwords that have changed."""
@@ -103,12 +126,14 @@ class FileRealmWriter:
         accounts = fitting_accounts(self._realm, requested, ledger, opensearch=self._opensearch)
         return accounts, {name: password for name, password in passwords.items() if name in accounts}
 
-    async def _write_realm(self, name: str, digest: str, hashes: Mapping[str, str], ledger: Ledger) -> None:
-        realm = with_accounts(self._realm, ledger.accounts, opensearch=self._opensearch)
+    async def _write_realm(
+        self, name: str, realm: FileRealm, digest: str, hashes: Mapping[str, str], ledger: Ledger
+    ) -> None:
+        if not self._opensearch:
+            realm = with_key_search(with_revocations(realm, ledger), parse_version(self._resource.hub.version))
         files = {}
         annotations = {USERS_ANNOTATION: digest}
         if ledger.accounts or ledger.revoked:
-            realm = with_key_search(realm, parse_version(self._resource.hub.version))
             files[LEDGER_KEY] = msgspec.json.encode(ledger, order="sorted")
             annotations[ACCOUNTS_ANNOTATION] = json_digest(ledger.accounts)
         render = security_plugin_files if self._opensearch else realm_files
@@ -160,10 +185,32 @@ def bcrypt_password(password: bytes) -> str:
     return bcrypt.hashpw(password[:BCRYPT_MAX_BYTES], bcrypt.gensalt(BCRYPT_COST)).decode()
 
 
+def matches_bcrypt(password: bytes, hashed: str) -> bool:
+    """Whether `bcrypt_password` has returned this hash for the password."""
+    import bcrypt
+
+    try:
+        return bcrypt.checkpw(password[:BCRYPT_MAX_BYTES], hashed.encode())
+    except ValueError:
+        return False
+
+
 def hash_password(password: bytes) -> str:
     """Hash a password for the users file. Every version accepts PBKDF2, whatever its default algorithm is."""
-    salt = secrets.token_bytes(SALT_BYTES)
     rounds = PBKDF2_ROUNDS_LONG_PASSWORD if len(password) >= GENERATED_PASSWORD_LENGTH else PBKDF2_ROUNDS
+    return _pbkdf2(password, secrets.token_bytes(SALT_BYTES), rounds)
+
+
+def matches_hash(password: bytes, hashed: str) -> bool:
+    """Whether `hash_password` has returned this hash for the password."""
+    try:
+        rounds, salt, _ = hashed.removeprefix("{PBKDF2}").split("$")
+        return int(rounds) <= PBKDF2_ROUNDS and _pbkdf2(password, base64.b64decode(salt), int(rounds)) == hashed
+    except ValueError:
+        return False
+
+
+def _pbkdf2(password: bytes, salt: bytes, rounds: int) -> str:
     key = hashlib.pbkdf2_hmac("sha512", password, salt, rounds, 32)
     return f"{{PBKDF2}}{rounds}${base64.b64encode(salt).decode()}${base64.b64encode(key).decode()}"
 

@@ -5,16 +5,31 @@ from __future__ import annotations
 from collections.abc import Collection
 from itertools import groupby
 
+import msgspec
+from msgspec.structs import replace
+
 from common.kube.errors import Forbidden
+from common.kube.secrets import read_secret
 from common.sdk import SECRET, Conflict, CustomResource, Key, World
 from common.sdk import Client as Kubernetes
 from common.users.accounts import confirm_revocation
+from common.workload.manifests import encode_data
 from es_operator.act.preconditions import require_resource
 from es_operator.client.cluster import Client
 from es_operator.client.users import invalidate
 from es_operator.objects.names import layout_of
-from es_operator.observation.users import INVALIDATED_ANNOTATION, InvalidateCredentials
+from es_operator.objects.users import revocations_role
+from es_operator.observation.users import (
+    INVALIDATED_ANNOTATION,
+    LEDGER_KEY,
+    InvalidateCredentials,
+    RecordLoadedRevocations,
+)
+from es_operator.observe.users import parse_ledger
 from es_operator.rules.user_policy import POLICY
+
+RELOAD_SECONDS = 5.0
+"""A node checks each realm file at this interval, so it can load the roles that much earlier than the passwords."""
 
 
 async def unconfirmed_deletions(
@@ -42,3 +57,19 @@ async def invalidate_credentials(
         name = layout_of(key, cluster, cluster.hub).secrets.users
         patch = {"metadata": {"annotations": {INVALIDATED_ANNOTATION: call.mark}}}
         world.remember(SECRET, await kubernetes.merge_patch(SECRET, key.namespace, name, patch))
+
+
+async def record_loaded_revocations(
+    kubernetes: Kubernetes, key: Key, world: World, call: RecordLoadedRevocations
+) -> None:
+    """End the time in which new API keys count as revoked. Raises Conflict if more has been revoked since."""
+    cluster = require_resource(key, world)
+    name = layout_of(key, cluster, cluster.hub).secrets.users
+    realm = await read_secret(kubernetes, key.namespace, name)
+    ledger = parse_ledger(realm)
+    if realm is None or revocations_role(ledger) != call.revision:
+        raise Conflict(409, "Changed", f"Secret {name} has changed")
+    ledger = replace(ledger, loaded=dict.fromkeys(call.users, world.now + RELOAD_SECONDS) | ledger.loaded)
+    data = encode_data({LEDGER_KEY: msgspec.json.encode(ledger, order="sorted")})
+    patch = {"metadata": {"resourceVersion": realm.metadata.resource_version}, "data": data}
+    world.remember(SECRET, await kubernetes.merge_patch(SECRET, key.namespace, name, patch))

@@ -22,6 +22,7 @@ from es_operator.api.versions import Version, parse_version
 from es_operator.objects import names as es_names
 from es_operator.objects.backup import SNAPSHOT_APPLICATION, job_pod_template, repository_for, with_node_user
 from es_operator.observation.restore import INTERNAL_PREFIXES, Inventory, SnapshotContents, data_stream_of
+from es_operator.observation.revocation import replaces_api_keys
 from es_operator.rules.restore_selection import select
 
 FIRST_WITH_HIDDEN_INDICES = Version(7, 7, 0)
@@ -111,10 +112,13 @@ class ElasticsearchBackups(Backup):
             safety = f"of what is replaced, in the repository of schedule {schedules[0].name}"
         else:
             safety = "NONE, because the cluster has no schedule"
+        downtime = "none, but a restored index is unavailable until its primary shards have recovered"
+        if replaces_api_keys(features):
+            downtime = "until the restore ends if the cluster has ever revoked a user or a password; otherwise none"
         return [
             *rows,
             ("Replaces", "; ".join(replaced)),
-            ("Downtime", "none, but a restored index is unavailable until its primary shards have recovered"),
+            ("Downtime", downtime),
             ("Safety snapshot", safety),
         ]
 

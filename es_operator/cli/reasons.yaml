@@ -83,7 +83,7 @@
     SkippedByAnnotation: The rules in the message are [skipped](../elasticsearch/upgrades.md#skip-a-rule).
     Draining: Shards are moving off nodes.
     WaitingForPodToGo: The pod of a removed node is terminating.
-    PasswordSpreads: The nodes have not loaded the new password of the operator, or OpenSearch's security index, yet.
+    PasswordSpreads: The nodes have not loaded a changed password or permission, or OpenSearch's security index, yet.
     SecureSettingsChanged: Secure settings are being written to the keystore.
     SpecPaused: Reconciliation is paused by `spec.paused`. | To continue, run `triad resume {cluster}`.
     ByTLS: Connections use TLS.
@@ -327,7 +327,9 @@
     RecordOnClaims: Copies the cluster record to the PVCs, which outlive its ConfigMap.
     WriteUsers: Writes users, roles and password hashes to the Secret of the file realm.
     LoadUsers: Writes users and roles to the security index of OpenSearch, and has the nodes load them.
-    InvalidateCredentials: Invalidates the API keys and tokens of users that were deleted or lost a permission.
+    InvalidateCredentials: Invalidates the API keys and tokens of users that were deleted, or lost a password or a
+      permission.
+    RecordLoadedRevocations: Records that no node accepts the previous access of these users, so their next API keys stay valid.
     PublishCertificate: Writes the renewed HTTP certificate and its CA to the Secret in which ECK published them.
     CopyCertificate: Copies a certificate that you supplied to the Secret that the pods mount.
     TellPods: Updates pods so that the kubelet refreshes their certificates and users at once.

@@ -6,11 +6,14 @@ from collections.abc import Iterable
 from urllib.parse import quote
 
 from common.sdk import JsonDict
+from common.users.identity import is_generated
 from es_operator.client.cluster import LONG_TIMEOUT_SECONDS, TIMEOUT_SECONDS, Client, RequestFailed
+from es_operator.observation.auth import ELASTIC_USER
 
 FILE_REALM = "file1"
 _API_KEYS = "/_security/api_key"
 _TOKENS = "/_security/oauth2/token"
+_NOT_RECOVERED_BLOCK_ID = "1"
 _SERVICE_OFF = ("not enabled", "license is non-compliant")
 """The status of these errors differs between versions. Nodes accept no credential of a service that is off."""
 
@@ -33,9 +36,15 @@ async def role_exists(client: Client, name: str) -> bool:
 
 
 async def security_indices(client: Client) -> tuple[str, ...]:
-    """Return the UUIDs of the indices that store API keys and tokens. They are created on first use."""
-    query = "expand_wildcards=all&filter_path=metadata.indices.*.settings.index.uuid"
-    body = await client.request("GET", f"/_cluster/state/metadata/.security*?{query}")
+    """Return the UUIDs of the indices that store API keys and tokens. They are created on first use.
+
+    Raises RequestFailed until a new master has recovered the cluster state, which lists no index before that.
+    """
+    path = "/_cluster/state/metadata,blocks/.security*"
+    fields = f"metadata.indices.*.settings.index.uuid,blocks.global.{_NOT_RECOVERED_BLOCK_ID}.retryable"
+    body = await client.request("GET", f"{path}?expand_wildcards=all&filter_path={fields}")
+    if _NOT_RECOVERED_BLOCK_ID in body.get("blocks", {}).get("global", ()):
+        raise RequestFailed(path, 503, {"error": "the cluster state is not recovered yet"})
     indices = body.get("metadata", {}).get("indices", {})
     return tuple(sorted(index["settings"]["index"]["uuid"] for index in indices.values()))
 
@@ -61,8 +70,8 @@ async def invalidate(client: Client, key_owners: Iterable[str], token_owners: It
     failures = []
     for path, owners in ((_API_KEYS, key_owners), (_TOKENS, token_owners)):
         for owner in owners:
-            try:  # no realm is named, because a key that was created with a key can have another one
-                result = await _request(client, "DELETE", path, {"username": owner}, LONG_TIMEOUT_SECONDS)
+            try:
+                result = await _request(client, "DELETE", path, _selection(owner), LONG_TIMEOUT_SECONDS)
             except RequestFailed as error:
                 failures.append(error)
                 continue
@@ -72,6 +81,16 @@ async def invalidate(client: Client, key_owners: Iterable[str], token_owners: It
                 failures.append(RequestFailed(path, 500, {"error": f"{count} credentials of {owner} are still valid"}))
     if failures:
         raise failures[0]
+
+
+def _selection(owner: str) -> JsonDict:
+    """A name from spec.auth can belong to someone else in another realm.
+
+    For the other users, no realm is named, because a key that was created with a key or before a takeover can have
+    another one.
+    """
+    is_unique = is_generated(owner) or owner == ELASTIC_USER
+    return {"username": owner} if is_unique else {"username": owner, "realm_name": FILE_REALM}
 
 
 async def _request(

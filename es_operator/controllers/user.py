@@ -108,6 +108,8 @@ async def _why_not_in_realm(
 ) -> Reason | None:
     ledger = parse_ledger(await world.secret(observed.key.namespace, observed.layout.secrets.users))
     if ledger.accounts.get(account.username) == RealmAccount(account.spec.permissions, account.password_version):
+        if observed.hub.distribution == "elasticsearch" and account.username in ledger.propagating(world.now):
+            return Reason(PROVISIONING, "Waiting for every node to stop accepting the user's previous access")
         return None
     if account.username in (await observe_user_resources(cluster, observed.layout, world)).overflow:
         message = "The cluster has no room for these permissions. Shorten them, or ask its owner to delete other users."

@@ -9,6 +9,7 @@ import msgspec
 from msgspec import Struct
 
 from common.resources.fields import PasswordSource
+from common.workload.manifests import decode_or
 from es_operator.api.security import Auth, ElasticsearchRole, IndexPrivileges
 from es_operator.objects import security_config
 from es_operator.observation.auth import DASHBOARDS_USER, ELASTIC_USER, EXPORTER_USER, KIBANA_USER, OPERATOR_USER
@@ -96,6 +97,20 @@ def realm_files(realm: FileRealm, hashes: Mapping[str, str]) -> dict[str, bytes]
         USERS_ROLES_FILE: "".join(f"{role}:{','.join(names)}\n" for role, names in sorted(members.items())).encode(),
         ROLES_FILE: roles.encode(),  # JSON is valid YAML and escapes user input
     }
+
+
+def parse_realm(files: Mapping[str, bytes]) -> FileRealm:
+    """Return the users that have a role in the realm files, and the roles. Their password Secrets are unknown."""
+    roles_of: dict[str, list[str]] = defaultdict(list)
+    for line in files.get(USERS_ROLES_FILE, b"").decode().splitlines():
+        role, _, members = line.partition(":")
+        for name in members.split(","):
+            roles_of[name].append(role)
+    definitions = (line.partition(b": ") for line in files.get(ROLES_FILE, b"").splitlines())
+    return FileRealm(
+        users={name: RealmUser(roles=tuple(of), password=PasswordSource(name="")) for name, of in roles_of.items()},
+        roles={name.decode(): decode_or(text, dict[str, object]()) for name, _, text in definitions},
+    )
 
 
 def security_plugin_files(realm: FileRealm, hashes: Mapping[str, str]) -> dict[str, bytes]:

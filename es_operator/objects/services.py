@@ -14,6 +14,7 @@ from es_operator.objects.names import GROUP_LABEL, MASTER_LABEL, SERVING_LABEL, 
 from es_operator.observation.cluster import Observation
 from es_operator.observation.first_start import awaits_uuid
 from es_operator.observation.initial_restore import is_closed
+from es_operator.observation.revocation import awaits_revocation
 
 
 def services(observed: Observation) -> list[Manifest]:
@@ -124,5 +125,5 @@ def _client_selector(observed: Observation, labels: dict[str, str]) -> dict[str,
 
 
 def _closing_labels(observed: Observation) -> dict[str, str]:
-    """Select no pod while a write could be lost with the first cluster, or create an index that fails the restore."""
-    return closing_selector(closed=awaits_uuid(observed) or is_closed(observed))
+    """Select no pod while a client could lose a write, fail the initial restore, or use a revoked credential."""
+    return closing_selector(closed=awaits_uuid(observed) or is_closed(observed) or awaits_revocation(observed))

@@ -15,10 +15,11 @@ from es_operator.api.versions import Version
 from es_operator.objects.auth import FileRealm, RealmUser, realm_files, role_definition, security_plugin_files
 from es_operator.objects.security_config import role_entry
 from es_operator.observation.auth import OPERATOR_USER
-from es_operator.observation.users import RealmAccount
+from es_operator.observation.users import Ledger, RealmAccount
 
 _LONGEST_HASH = "x" * 110
-_KEY_SEARCH_ROLE = "_triad-key-search"
+INTERNAL_ROLE_PREFIX = "_triad-"
+_KEY_SEARCH_ROLE = f"{INTERNAL_ROLE_PREFIX}key-search"
 
 
 def revision_role(realm: FileRealm, permissions: Permissions) -> str:
@@ -27,7 +28,7 @@ def revision_role(realm: FileRealm, permissions: Permissions) -> str:
     The role with the privileges keeps its name, or requests would fail until a node has reloaded both files.
     """
     definitions = [realm.roles.get(name) for name in permissions.roles]
-    return f"_triad-revision-{json_digest((permissions, definitions))}"
+    return f"{INTERNAL_ROLE_PREFIX}revision-{json_digest((permissions, definitions))}"
 
 
 def with_accounts(realm: FileRealm, accounts: Mapping[str, RealmAccount], *, opensearch: bool) -> FileRealm:
@@ -40,10 +41,25 @@ def with_accounts(realm: FileRealm, accounts: Mapping[str, RealmAccount], *, ope
         indices = msgspec.convert(msgspec.to_builtins(permissions.indices), list[IndexPrivileges])
         own = ElasticsearchRole(name=name, cluster=permissions.cluster, indices=indices)
         roles[name] = role_entry(own) if opensearch else role_definition(own)
-        # Elasticsearch lists a user's index patterns only for roles that it has loaded. No index can have this name.
-        roles[revision] = {} if opensearch else {"indices": [{"names": [revision], "privileges": ["monitor"]}]}
+        roles[revision] = {} if opensearch else _revision_definition(revision)
         users[name] = RealmUser(roles=(name, revision, *permissions.roles), password=PasswordSource(name=""))
     return replace(realm, users=users, roles=roles)
+
+
+def _revision_definition(name: str) -> dict[str, object]:
+    """Elasticsearch lists a user's index patterns only for roles that it has loaded. No index can have this name."""
+    return {"indices": [{"names": [name], "privileges": ["monitor"]}]}
+
+
+def revocations_role(ledger: Ledger) -> str:
+    """Return the name of a role of the operator that grants nothing, and shows which revocations a node has loaded."""
+    return f"{INTERNAL_ROLE_PREFIX}revocations-{json_digest(sorted(ledger.revoked.items()))}"
+
+
+def with_revocations(realm: FileRealm, ledger: Ledger) -> FileRealm:
+    """Give the operator that role, if anything was revoked."""
+    name = revocations_role(ledger)
+    return _with_operator_role(realm, name, _revision_definition(name)) if ledger.revoked else realm
 
 
 def with_key_search(realm: FileRealm, version: Version | None) -> FileRealm:
@@ -51,9 +67,13 @@ def with_key_search(realm: FileRealm, version: Version | None) -> FileRealm:
     if version is None or version.is_opensearch or version >= Version(8, 0, 0):
         return realm
     role = {"indices": [{"names": [".security*"], "privileges": ["read"], "allow_restricted_indices": True}]}
+    return _with_operator_role(realm, _KEY_SEARCH_ROLE, role)
+
+
+def _with_operator_role(realm: FileRealm, name: str, role: Mapping[str, object]) -> FileRealm:
     operator = realm.users[OPERATOR_USER]
-    operator = replace(operator, roles=(*operator.roles, _KEY_SEARCH_ROLE))
-    return FileRealm(users={**realm.users, OPERATOR_USER: operator}, roles={**realm.roles, _KEY_SEARCH_ROLE: role})
+    operator = replace(operator, roles=(*operator.roles, name))
+    return FileRealm(users={**realm.users, OPERATOR_USER: operator}, roles={**realm.roles, name: role})
 
 
 def realm_bytes(realm: FileRealm, *, opensearch: bool) -> int:

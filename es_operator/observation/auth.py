@@ -71,5 +71,11 @@ class AuthObservation(Struct, frozen=True, kw_only=True):
         """The digest of everything in the realm files, including the accounts of user resources."""
         return self.current_digest + self.resources.digest
 
+    @property
+    def is_in_security_index(self) -> bool:
+        """Whether OpenSearch is known to have loaded the users Secret as it is."""
+        loaded = None if self.index is None else self.index.loaded
+        return loaded is not None and loaded.digest == self.files_digest
+
 
 NO_AUTH = AuthObservation()

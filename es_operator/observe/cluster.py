@@ -36,7 +36,7 @@ from es_operator.observe.metrics import HEALTH_METRICS
 from es_operator.observe.repositories import with_repositories
 from es_operator.observe.takeover import with_eck_pvcs, with_source, with_source_nodes
 from es_operator.observe.tls import observe_ca_rotation, observe_tls, with_handshake_errors
-from es_operator.observe.users import with_issued_credentials
+from es_operator.observe.users import with_client_access, with_issued_credentials, with_loaded_revocations
 from es_operator.rules.bootstrap import masters_to_query_for_uuid
 from es_operator.rules.keystore import s3_keys_blocker, s3_plugin_is_bundled
 from es_operator.rules.resize import RESIZE
@@ -94,6 +94,8 @@ async def with_cluster_state(observed: Observation, world: World, *, needs_s3: b
                 full = await observe_full_disks(client, cluster or ClusterState(uuid=""), ready, known)
                 observed = replace(observed, full_disks=full)
             observed = with_handshake_errors(observed, client.handshake_errors)
+        if known is not None:
+            observed = await with_loaded_revocations(observed, addresses, known)
         if cluster is not None and not cluster.uuid:
             cluster = await _ask_initial_masters(observed, known, world)
     except Unauthorized:
@@ -188,7 +190,8 @@ async def with_security(observed: Observation, resource: CustomResource, world: 
     tls = await observe_tls(key, resource, layout, hub.tls, current, world, taking_over=observed.taking_over)
     addresses = {p.name: _address(observed, p, world) for p in observed.pods if not p.leaving}
     tls = await observe_ca_rotation(tls, layout, key.namespace, addresses, world)
-    return replace(observed, tls=tls, auth=await observe_auth(key, resource, layout, world))
+    auth = await observe_auth(key, resource, layout, world)
+    return with_client_access(replace(observed, tls=tls, auth=auth), world)
 
 
 async def with_volume_expansion(observed: Observation, world: World) -> Observation:

@@ -2,16 +2,24 @@
 
 from __future__ import annotations
 
+import asyncio
+from collections.abc import Sequence
+
 from msgspec.structs import replace
 
-from common.sdk import SECRET, CustomResource, Secret, World
+from common.control.objects.closed_service import service_state
+from common.sdk import SECRET, SERVICE, CustomResource, Secret, World
 from common.users.accounts import observe_accounts
 from common.workload.manifests import decode_or
-from es_operator.client.cluster import Client, RequestFailed, Unreachable
-from es_operator.client.users import oldest_api_keys, security_indices
+from es_operator.api import v1_restore
+from es_operator.client.cluster import Client, RequestFailed, Unauthorized, Unreachable, connect
+from es_operator.client.credentials import Credentials
+from es_operator.client.users import oldest_api_keys, own_index_patterns, security_indices
 from es_operator.objects.auth import desired_realm
+from es_operator.objects.users import revocations_role
 from es_operator.observation.cluster import Observation
 from es_operator.observation.layout import Layout
+from es_operator.observation.revocation import may_have_revoked_keys, replaces_api_keys
 from es_operator.observation.users import (
     ACCOUNTS_ANNOTATION,
     INVALIDATED_ANNOTATION,
@@ -60,17 +68,51 @@ async def _denied_by_edit(cluster: CustomResource, ledger: Ledger, world: World)
     return tuple(name for name in ledger.accounts if name not in allowed)
 
 
+def with_client_access(observed: Observation, world: World) -> Observation:
+    """Add the state of the client Service, and whether a restore is a reason to close it."""
+    key = observed.key
+    service = service_state(world.store(SERVICE).get(key.namespace, observed.layout.http_service))
+    restores = world.runs(v1_restore.KIND, key.namespace, key.name) if observed.is_restoring else ()
+    running = (one.spec for one in restores if one.spec is not None and one.status.get("phase") == "Restoring")
+    keys = any(replaces_api_keys(spec.feature_states) for spec in running)
+    return _with_resources(observed, replace(observed.auth.resources, service=service, restores_keys=keys))
+
+
 async def with_issued_credentials(client: Client, observed: Observation) -> Observation:
-    """Add the API keys if the cluster has had user resources, or has the data of a cluster that may have."""
+    """Add the API keys if the cluster has had user resources, or may have revoked ones."""
     users = observed.auth.resources
     has_api_keys = observed.tls.config.secured and observed.hub.distribution == "elasticsearch"
-    if not has_api_keys or not (users.digest or observed.was_restored):
+    if not has_api_keys or not (users.digest or may_have_revoked_keys(observed)):
         return observed
     issued = IssuedCredentials()
     try:
         issued = replace(issued, indices=await security_indices(client))
         if issued.indices:
             issued = replace(issued, oldest_keys=await oldest_api_keys(client, observed.now))
+        issued = replace(issued, complete=True)
     except (Unreachable, RequestFailed) as error:
         issued = replace(issued, error=str(error))
-    return replace(observed, auth=replace(observed.auth, resources=replace(users, issued=issued)))
+    return _with_resources(observed, replace(users, issued=issued))
+
+
+async def with_loaded_revocations(observed: Observation, addresses: Sequence[str], login: Credentials) -> Observation:
+    """Ask the ready nodes whether they have loaded the latest revocations. Any other node may not have."""
+    users = observed.auth.resources
+    unconfirmed = set(users.ledger.propagating(observed.now)) - users.ledger.loaded.keys()
+    if not unconfirmed or not users.issued.complete or len(addresses) < len(observed.pods):
+        return observed
+    role = revocations_role(users.ledger)
+    loaded = all(await asyncio.gather(*(_has_role(address, login, role) for address in addresses)))
+    return _with_resources(observed, replace(users, issued=replace(users.issued, revocations_loaded=loaded)))
+
+
+async def _has_role(address: str, login: Credentials, role: str) -> bool:
+    try:
+        async with connect([address], login) as client:
+            return role in await own_index_patterns(client)
+    except (Unreachable, Unauthorized, RequestFailed):
+        return False
+
+
+def _with_resources(observed: Observation, users: UserResources) -> Observation:
+    return replace(observed, auth=replace(observed.auth, resources=users))

@@ -10,9 +10,9 @@ from es_operator.objects.security_config import REQUIRED_DOCUMENTS
 from es_operator.observation.auth import SECURITY_INDEX, LoadUsers
 from es_operator.observation.calls import TellPods, WriteUsers
 from es_operator.observation.cluster import Observation
+from es_operator.observation.users import PROPAGATION_TIMEOUT_SECONDS
 
 PASSWORD_POLL_SECONDS = 2.0  # no watch reports that a node has reloaded its files
-PROPAGATION_TIMEOUT_SECONDS = 180.0  # the slowest kubelet delivers a changed Secret in half this time
 INDEX_CREATION_SECONDS = 60.0  # starting nodes create a missing security index within seconds
 
 

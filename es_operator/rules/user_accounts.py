@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from functools import partial
 
 from msgspec.structs import replace
@@ -55,19 +55,26 @@ def fitting_accounts(
 
 
 def losing_access(ledger: Ledger, desired: Mapping[str, RealmAccount]) -> list[str]:
-    """Return the existing accounts that are to be deleted, or to lose a permission."""
+    """Return the existing accounts that are to be deleted, or to lose their password or a permission."""
     changed = ((name, account) for name, account in ledger.accounts.items() if desired.get(name) != account)
     return sorted(
         name
         for name, account in changed
-        if name not in desired or first_excess(account.permissions, desired[name].permissions)
+        if name not in desired
+        or account.password_version != desired[name].password_version
+        or first_excess(account.permissions, desired[name].permissions)
     )
 
 
-def next_ledger(ledger: Ledger, accounts: Mapping[str, RealmAccount], now: float) -> Ledger:
-    """Return the ledger once the realm has these accounts."""
-    revoked = ledger.revoked | dict.fromkeys(losing_access(ledger, accounts), now)
-    deleted = sorted((time, name) for name, time in revoked.items() if name not in accounts)
+def next_ledger(
+    ledger: Ledger, accounts: Mapping[str, RealmAccount], now: float, also_revoked: Collection[str] = ()
+) -> Ledger:
+    """Return the ledger once the realm has these accounts. `also_revoked` is what the accounts do not show."""
+    losing = {*losing_access(ledger, accounts), *also_revoked}
+    revoked = ledger.revoked | dict.fromkeys(losing, now)
+    written = replace(ledger, accounts=dict(accounts))
+    deleted = sorted((revoked[name], name) for name in revoked.keys() - written.usernames)
     for _, name in deleted[:-MAX_DELETED_ACCOUNTS]:
         del revoked[name]
-    return replace(ledger, accounts=dict(accounts), revoked=revoked)
+    loaded = {name: time for name, time in ledger.loaded.items() if name in revoked and name not in losing}
+    return replace(written, revoked=revoked, loaded=loaded)

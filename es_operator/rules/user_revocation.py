@@ -6,61 +6,72 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
+from common.control.objects.closed_service import SERVICE_CLOSED
+from common.control.plan import merge_plans
 from common.control.verdict import failing, findings
-from common.sdk import Plan, Reason, SpecFinding, Step, format_names
-from common.users.identity import is_generated
-from common.workload.manifests import json_digest
+from common.sdk import Condition, Plan, Reason, SpecFinding, Step, format_names, wait
+from es_operator.objects.users import revocations_role
 from es_operator.observation.auth import LoadUsers
 from es_operator.observation.calls import WriteUsers
 from es_operator.observation.cluster import Observation
-from es_operator.observation.users import InvalidateCredentials
-from es_operator.rules.auth import PROPAGATION_TIMEOUT_SECONDS
+from es_operator.observation.revocation import (
+    awaits_revocation,
+    due_invalidation,
+    may_have_revoked_keys,
+    recent_revocations,
+    stale_key_owners,
+)
+from es_operator.observation.users import InvalidateCredentials, RecordLoadedRevocations
+from es_operator.rules.auth import PASSWORD_POLL_SECONDS
 from es_operator.rules.user_accounts import losing_access
 
-TOKEN_LIFETIME_SECONDS = 24 * 3600.0  # of a refresh token; a later restore brings back only expired ones
+CLOSED_POLL_SECONDS = 5.0  # no watch reports that the security index has started
 _CONDITION = "UsersAsAsked"
 
 
 def invalidate_credentials(observed: Observation) -> Plan | None:
-    """Invalidate what revoked users have created for themselves."""
-    call = _due_invalidation(observed)
+    """Invalidate what revoked users have created for themselves, until no node lets them create more."""
+    plans = [plan for rule in (_invalidate, _await_nodes, _poll_while_closed) if (plan := rule(observed)) is not None]
+    return merge_plans(plans) if plans else None
+
+
+def _invalidate(observed: Observation) -> Plan | None:
+    call = due_invalidation(observed)
     if call is None:
         return None
     why = f"Invalidating the API keys and tokens of {format_names(_owners(call))}"
-    return Plan((Step(call, why, alone=True, quiet=not _stale_key_owners(observed), healing=True),))
+    return Plan((Step(call, why, alone=True, quiet=not stale_key_owners(observed), healing=True),))
 
 
-def _due_invalidation(observed: Observation) -> InvalidateCredentials | None:
-    """Tokens are invalidated at once, again when no node accepts the password any more, and after each restore."""
+def _await_nodes(observed: Observation) -> Plan | None:
+    """A key from a new password looks like one from the previous password, so the time with both is kept short."""
     users = observed.auth.resources
-    stale = _stale_key_owners(observed)
-    recent = _recent_revocations(observed)
-    propagated = sorted(name for name, time in recent.items() if observed.now > time + PROPAGATION_TIMEOUT_SECONDS)
-    mark = json_digest((recent, propagated, users.issued.indices))
-    if recent and users.issued.indices and mark != users.invalidated:
-        deleted = recent.keys() - users.ledger.accounts.keys()  # by name, in case there are too many keys to list
-        return InvalidateCredentials(tuple(sorted({*stale, *deleted})), tuple(sorted(recent)), mark)
-    return InvalidateCredentials(stale) if stale else None
+    propagating = users.ledger.propagating(observed.now)
+    if not propagating or not users.issued.complete:
+        return None
+    if users.issued.revocations_loaded:
+        call = RecordLoadedRevocations(tuple(propagating), revocations_role(users.ledger))
+        return Plan((Step(call, "Recording that every node has loaded the changed users", quiet=True, healing=True),))
+    message = f"Waiting for every node to stop accepting the previous access of {format_names(propagating)}"
+    return wait("PasswordSpreads", message, PASSWORD_POLL_SECONDS)
 
 
-def _recent_revocations(observed: Observation) -> dict[str, float]:
-    since = observed.now - TOKEN_LIFETIME_SECONDS - PROPAGATION_TIMEOUT_SECONDS
-    return {name: time for name, time in observed.auth.resources.ledger.revoked.items() if time > since}
+def _poll_while_closed(observed: Observation) -> Plan | None:
+    is_waiting = observed.cluster is not None and awaits_revocation(observed)
+    return Plan(requeue_after=CLOSED_POLL_SECONDS) if is_waiting else None
 
 
-def _stale_key_owners(observed: Observation) -> tuple[str, ...]:
-    """A restore can bring keys that no ledger knows. Only triad writes the file realm, so their owner's name tells."""
+def closed_for_revocation(observed: Observation) -> Condition | None:
+    """Return Available for a cluster whose clients wait for a revocation."""
+    if not awaits_revocation(observed):
+        return None
     users = observed.auth.resources
-    known = {*users.ledger.accounts, *(account.username for account in users.accounts.admitted)}
-    known.update(user.name for user in (observed.hub.auth.users if observed.hub.auth else ()))
-    stale = []
-    for name, created in sorted(users.issued.oldest_keys.items()):
-        revoked = users.ledger.revoked.get(name)
-        outdated = revoked is not None and created < revoked + PROPAGATION_TIMEOUT_SECONDS
-        deleted = is_generated(name) and name not in known and not users.accounts.is_unknown(name)
-        if outdated or deleted:
-            stale.append(name)
-    return tuple(stale)
+    message = f"Service {observed.layout.http_service} is closed to clients until revoked credentials are gone"
+    if users.restores_keys:
+        message += ", because the running restore brings earlier API keys back"
+    elif users.issued.error:
+        message += f". The API keys cannot be listed: {users.issued.error}"
+    return Condition("Available", "False", SERVICE_CLOSED, message)
 
 
 def _owners(call: InvalidateCredentials) -> list[str]:
@@ -82,11 +93,7 @@ def _problems(observed: Observation, plan: Plan) -> Iterator[Reason]:
     if pending := sorted(set(_pending_revocations(observed, plan))):
         message = f"The previous access of {format_names(pending)} is not revoked yet. {_remedy(observed, plan)}"
         yield Reason("RevocationPending", message)
-    if (
-        users.issued.error
-        and (users.ledger.revoked or (users.digest and observed.was_restored))
-        and not observed.is_restoring
-    ):
+    if users.issued.error and may_have_revoked_keys(observed) and not observed.is_restoring:
         message = f"Cannot check whether revoked users still have API keys: {users.issued.error}"
         yield Reason("ApiKeysUnchecked", f"{message}. Check the health of the .security index")
     if (unreadable := users.accounts.warning(users.ledger.accounts)) is not None:
@@ -102,12 +109,11 @@ def _pending_revocations(observed: Observation, plan: Plan) -> Iterator[str]:
     yield from users.denied_by_edit
     if WriteUsers not in planned:
         yield from losing_access(users.ledger, users.desired)
-    if InvalidateCredentials not in planned and (call := _due_invalidation(observed)) is not None:
+    if InvalidateCredentials not in planned and (call := due_invalidation(observed)) is not None:
         yield from _owners(call)
-    index = observed.auth.index
-    loaded = index is None or (index.loaded is not None and index.loaded.digest == observed.auth.files_digest)
+    loaded = observed.auth.index is None or observed.auth.is_in_security_index
     if not loaded and planned.isdisjoint((LoadUsers, WriteUsers)):
-        yield from users.ledger.revoked if observed.hub.paused else _recent_revocations(observed)
+        yield from users.ledger.revoked if observed.hub.paused else recent_revocations(observed)
 
 
 def _remedy(observed: Observation, plan: Plan) -> str:

@@ -18,7 +18,7 @@ from es_operator.observation.takeover import (
     ReleaseClaims,
 )
 from es_operator.observation.tls import PublishCertificate
-from es_operator.observation.users import InvalidateCredentials
+from es_operator.observation.users import InvalidateCredentials, RecordLoadedRevocations
 
 DisruptiveCall = (
     calls.RestartNode | calls.ReplaceBrokenPod | calls.ReplaceShutOutNode | calls.ResumeBootstrap
@@ -42,7 +42,7 @@ InertCall = (
     | calls.CreateKibanaKeys | calls.ConfirmStop | SyncItems | AdoptNodes | AdoptClientObjects
     | calls.RecordInitialRestore | InvalidateCredentials | WriteBinding | HelmCall | ConfirmTakeover | ReleaseClaims
     | calls.DropSurplusCopies | LoadUsers | tls.MakeAuthority | tls.ScheduleOverlap | tls.CompleteRotation | tls.Trust
-    | tls.PublishAuthority | PublishCertificate | DeleteEckRecords | ResizeCall
+    | tls.PublishAuthority | PublishCertificate | DeleteEckRecords | ResizeCall | RecordLoadedRevocations
 )  # fmt: skip
 """These change nothing in the model."""
 KnownCall = DisruptiveCall | ClusterCall | ObjectCall | InertCall

@@ -162,8 +162,10 @@ def check_revocation(search, user, client, bucket):
         "ElasticsearchRestore", "back", {"clusterName": search.name, "source": {"snapshotName": "one"}, **state}
     )
     await_phase(search, "ElasticsearchRestore", "back", "Succeeded")
+    search.settle()  # the Service is closed until the restored key is invalidated
     assert is_refused(client)
-    wait_for(lambda: not is_refused(by_owners_key) and is_refused(by_key), "the revocation of the restored key")
+    assert is_refused(by_key)
+    assert not is_refused(by_owners_key)
 
 
 def test_official_client_works_until_its_user_is_deleted(
@@ -182,8 +184,11 @@ def test_official_client_works_until_its_user_is_deleted(
         with pytest.raises(AuthorizationException):
             client.index(index="shop-other", document={})
         user.edit(cluster=["monitor", "manage_own_api_key"])
+        user.wait()
+        by_key = client.options(api_key=client.security.create_api_key(name="leaked")["encoded"])
         rotate(user)
         assert is_refused(client)
+        wait_for(lambda: is_refused(by_key), "the revocation of the key from the previous password")
     assert pod_uids(search) == pods
 
     with run_example(user, tmp_path / "rotated", monkeypatch) as client:
@@ -206,8 +211,7 @@ def write_status(binding, index=INDEX):
 
 def test_opensearch_user_is_created_limited_rotated_and_deleted(search, app_namespace, kubeconfig):
     make_images(kubeconfig, f"opensearch-{BEFORE}")
-    secured = {"tls": {"mode": "Own"}, "auth": allowing(app_namespace)}
-    search.create(NODES | {"count": 1}, distribution="opensearch", version=BEFORE, **secured)
+    search.create(NODES | {"count": 1}, distribution="opensearch", version=BEFORE, auth=allowing(app_namespace))
     pods = pod_uids(search)
     user = declare_user(search, app_namespace)
     user.wait()

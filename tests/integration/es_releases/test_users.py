@@ -6,14 +6,17 @@ import shutil
 import tempfile
 import time
 from pathlib import Path
+from uuid import uuid4
 
 import aiohttp
 import pytest
 
 from common.kube.address import ForwardedAddress
+from common.resources.fields import PasswordSource
 from deploy.local.images.elasticsearch import HERE
 from deploy.local.images.java_plugin import compile_plugin
 from es_operator.act.auth import hash_password
+from es_operator.api.security import Auth, ElasticsearchUser
 from es_operator.api.user_permissions import IndexGrant, Permissions
 from es_operator.api.versions import parse_version
 from es_operator.client import users
@@ -22,15 +25,17 @@ from es_operator.client.credentials import Credentials
 from es_operator.controllers.user import check_node
 from es_operator.objects.auth import desired_realm, realm_files
 from es_operator.objects.tls import tls_settings
-from es_operator.objects.users import revision_role, with_accounts, with_key_search
+from es_operator.objects.users import revision_role, revocations_role, with_accounts, with_key_search, with_revocations
 from es_operator.observation.auth import OPERATOR_USER
-from es_operator.observation.users import RealmAccount
+from es_operator.observation.users import Ledger, RealmAccount
 from tests.integration.es_releases.conftest import HOST, RELEASES, Node
 from tests.support.es.observations import new
 
 pytestmark = pytest.mark.timeout(1200)
 
-REALM = desired_realm(new().layout, None)
+APP = ElasticsearchUser(name="app", password_secret=PasswordSource(name="app"), roles=["superuser"])
+REALM = desired_realm(new().layout, Auth(users=[APP]))
+LEDGER = Ledger(revoked={"app": 1.0})
 PASSWORD = "a-password"
 PERMISSIONS = {
     "shop.app.1": Permissions(["all"], [IndexGrant(names=["shop-*"], privileges=["read"])]),
@@ -60,7 +65,8 @@ def secure(home, version):
     config = home / "config/elasticsearch.yml"
     config.write_text(config.read_text().replace("xpack.security.enabled: false", lines))
     accounts = {name: RealmAccount(permissions, "1") for name, permissions in PERMISSIONS.items()}
-    realm = with_key_search(with_accounts(REALM, accounts, opensearch=False), parse_version(version))
+    realm = with_revocations(with_accounts(REALM, accounts, opensearch=False), LEDGER)
+    realm = with_key_search(realm, parse_version(version))
     for name, content in realm_files(realm, dict.fromkeys(realm.users, hash_password(PASSWORD.encode()))).items():
         (home / "config" / name).write_bytes(content)
     if not version.startswith("6"):
@@ -73,8 +79,8 @@ def address(node):
     return ForwardedAddress(HOST, lambda _: (HOST, node.port))
 
 
-def login(user):
-    return Credentials(authorities=b"", server_name="", user=user, password=PASSWORD)
+def login(user, password=PASSWORD):
+    return Credentials(authorities=b"", server_name="", user=user, password=password)
 
 
 async def problem(node, user, permissions):
@@ -106,16 +112,25 @@ async def test_login_check_sees_the_loaded_permissions(node, operator):
     assert not await users.role_exists(operator, "no such role")
 
 
+async def test_operator_sees_the_loaded_revocations(operator):
+    assert revocations_role(LEDGER) in await users.own_index_patterns(operator)
+
+
+async def issue(node, credentials):
+    """Return the headers with a new API key and a new token of a user."""
+    async with connect([address(node)], credentials) as client:
+        key = await client.request("POST", "/_security/api_key", {"name": uuid4().hex, "role_descriptors": {}}, 60)
+        grant = {"grant_type": "password", "username": credentials.user, "password": credentials.password}
+        token = await client.request("POST", "/_security/oauth2/token", grant, 60)
+    encoded = base64.b64encode(f"{key['id']}:{key['api_key']}".encode()).decode()
+    return f"ApiKey {encoded}", f"Bearer {token['access_token']}"
+
+
 async def test_api_key_and_token_are_invalidated(node, operator):
     owner = "shop.app.1"
     await users.invalidate(operator, [owner], [owner])  # the basic license has no tokens
     await operator.request("POST", "/_license/start_trial?acknowledge=true", timeout=60)
-    async with connect([address(node)], login(owner)) as client:
-        key = await client.request("POST", "/_security/api_key", {"name": "own", "role_descriptors": {}}, 60)
-        grant = {"grant_type": "password", "username": owner, "password": PASSWORD}
-        token = await client.request("POST", "/_security/oauth2/token", grant, 60)
-    encoded = base64.b64encode(f"{key['id']}:{key['api_key']}".encode()).decode()
-    headers = (f"ApiKey {encoded}", f"Bearer {token['access_token']}")
+    headers = await issue(node, login(owner))
     await users.invalidate(operator, ["1.2.3"], ["1.2.3"])
     assert [await status(node, header) for header in headers] == [200, 200]
     assert await users.security_indices(operator)
@@ -124,3 +139,11 @@ async def test_api_key_and_token_are_invalidated(node, operator):
     await users.invalidate(operator, [owner], [owner])
     assert [await status(node, header) for header in headers] == [401, 401]
     assert await users.oldest_api_keys(operator, time.time()) == {}
+
+
+async def test_namesake_in_another_realm_keeps_its_credentials(node, operator):
+    await operator.send("POST", "/_license/start_trial?acknowledge=true", timeout=60)
+    await operator.request("PUT", "/_security/user/app", {"password": "of-the-namesake", "roles": ["superuser"]}, 60)
+    headers = (*await issue(node, login("app")), *await issue(node, login("app", "of-the-namesake")))
+    await users.invalidate(operator, ["app"], ["app"])
+    assert [await status(node, header) for header in headers] == [401, 401, 200, 200]

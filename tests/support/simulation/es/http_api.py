@@ -76,7 +76,7 @@ class Api:
                 return 200, {"snapshots": []}
             case ["_all", "_settings", *_]:
                 return 200, {s.index: {"settings": {"index.version.created": _created(s)}} for s in self.es.shards}
-            case ["_migration", "deprecations"] | ["_cluster", "state", "metadata", ".security*"]:
+            case ["_migration", "deprecations"]:
                 return 200, {}
             case ["_migration", "system_features"]:
                 return 200, {"migration_status": "NO_MIGRATION_NEEDED"}

@@ -1,10 +1,12 @@
 """The accounts of user resources in the realm Secret."""
 
 import pytest
+from msgspec.structs import replace
 
 from es_operator.api.v1_user import KIND
 from es_operator.objects.auth import parse_users_file
 from es_operator.objects.security_config import password_hashes
+from tests.support.es.observations import spec_of
 from tests.support.es.users import apply_user, delete_user, grant, shared_cluster
 
 OPENSEARCH = {"distribution": "opensearch", "version": "2.19.4", "tls": {"mode": "Own"}}
@@ -65,3 +67,67 @@ async def test_deleted_realm_secret_is_rebuilt_with_the_accounts():
         await play.lose("c-es-users")
         await play.turn()
         assert name in await hashes(play)
+
+
+def auth(roles=("app",), **role):
+    user = {"name": "app", "passwordSecret": {"name": "app"}, "roles": list(roles)}
+    return {"users": [user], "roles": [{"name": "app", "indices": [grant("/logs-[ab]/"), grant("shop-a")], **role}]}
+
+
+async def revoked(play):
+    await play.turn()
+    return set((await play.see()).auth.resources.ledger.revoked)
+
+
+@pytest.mark.parametrize("spec", [{}, OPENSEARCH])
+async def test_only_another_password_is_a_rotation(spec):
+    async with shared_cluster({"app": {"password": b"first"}}, auth=auth(), **spec) as play:
+        await play.put("app", {"password": b"first", "note": b"edited"})
+        assert await revoked(play) == set()
+        await play.lose("app")
+        assert await revoked(play) == set()
+        await play.put("app", {"password": b"first"})
+        assert await revoked(play) == set()
+        await play.put("app", {"password": b"second"})
+        assert await revoked(play) == {"app"}
+        await play.lose("c-es-elastic-user")
+        assert await revoked(play) == {"app", "elastic"}
+
+
+async def test_password_that_is_deleted_together_with_its_hash_is_rotated():
+    async with shared_cluster() as play:
+        play.resource = replace(play.resource, status={"clusterUUID": "formed"})
+        await play.lose("c-es-users")
+        await play.lose("c-es-elastic-user")
+        assert await revoked(play) == {"elastic"}
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "is_revoked"),
+    [
+        (auth(), {}, True),
+        (auth(["app", "viewer"]), auth(), True),
+        (auth(cluster=["monitor"]), auth(), True),
+        (auth(runAs=["other"]), auth(), True),
+        (auth(), auth(indices=[grant("shop-a")]), True),
+        (auth(), auth(["app", "viewer"], cluster=["monitor"]), False),
+        (auth(), auth(indices=[grant("/logs-[ab]/"), grant("shop-*", "all")]), False),
+        (auth(), auth(["superuser"]), False),
+    ],
+)
+async def test_user_in_the_spec_is_revoked_when_it_loses_a_permission(before, after, is_revoked):
+    async with shared_cluster({"app": {"password": b"first"}}, auth=before) as play:
+        play.edit(spec_of(auth=after))
+        assert await revoked(play) == ({"app"} if is_revoked else set())
+
+
+async def test_user_resource_is_revoked_when_its_role_loses_a_permission():
+    async with shared_cluster(auth={"roles": auth()["roles"]}) as play:
+        name = await apply_user(play, "local", "ns", roles=["app"])
+        play.edit(spec_of(auth={"roles": [{"name": "app"}]}))
+        assert await revoked(play) == {name}
+
+
+async def test_operator_of_an_old_version_can_find_restored_keys():
+    async with shared_cluster(version="6.8.23") as play:
+        assert b".security*" in (await play.secret("c-es-users")).data["roles.yml"]

@@ -30,10 +30,10 @@ def test_full_realm_fits_a_secret_and_displaces_nobody(opensearch):
     assert "oldest" not in fit(requested | {"oldest": account(64, prefix="other")}, full)
 
 
-def test_only_a_loss_of_permissions_is_a_revocation():
+def test_only_a_loss_of_the_password_or_of_permissions_is_a_revocation():
     before = Ledger(accounts=dict.fromkeys(("wider", "rotated", "narrower", "deleted"), account(2)))
     after = {"wider": account(3), "rotated": account(2, password="2"), "narrower": account(1)}
-    assert next_ledger(before, after, 5.0).revoked == {"deleted": 5.0, "narrower": 5.0}
+    assert next_ledger(before, after, 5.0).revoked == {"deleted": 5.0, "narrower": 5.0, "rotated": 5.0}
 
 
 def test_ledger_forgets_only_the_oldest_deleted_accounts():

@@ -1,9 +1,11 @@
 import pytest
 from msgspec.structs import replace
 
+from common.control.objects.closed_service import CLOSED_LABEL, ServiceState
 from es_operator.analyze import analyze
 from es_operator.objects.security_config import REQUIRED_DOCUMENTS
-from es_operator.observation.auth import LoadUsers, SecurityIndex
+from es_operator.objects.services import services
+from es_operator.observation.auth import LoadedUsers, LoadUsers, SecurityIndex
 from es_operator.observation.calls import WriteUsers
 from es_operator.observation.users import InvalidateCredentials, IssuedCredentials
 from tests.support.es.observations import resource, spec_of
@@ -95,3 +97,23 @@ async def test_rejected_stateful_set_holds_up_no_revocation():
         index = SecurityIndex(versions=dict.fromkeys(REQUIRED_DOCUMENTS, 1))
         plan = analyze(replace(observed, auth=replace(observed.auth, index=index)))
         assert [step.healing for step in plan.steps if isinstance(step.action, LoadUsers)] == [True]
+
+
+@pytest.mark.parametrize("service", [ServiceState.CLOSED, ServiceState.OPEN])
+async def test_opensearch_opens_once_its_index_has_lost_the_deleted_user(service):
+    async with shared_cluster(distribution="opensearch", version="2.19.4") as play:
+        await apply_user(play)
+        previous = (await play.see()).auth.files_digest
+        await delete_user(play)
+
+        async def is_open(digest):
+            observed = await play.see()
+            index = digest and SecurityIndex(loaded=LoadedUsers(digest=digest))
+            auth = replace(observed.auth, index=index, resources=replace(observed.auth.resources, service=service))
+            return CLOSED_LABEL not in services(replace(observed, auth=auth))[0]["spec"]["selector"]
+
+        was_open = service is ServiceState.OPEN
+        assert await is_open(previous) is was_open
+        await play.turn()
+        assert await is_open(previous) is await is_open(None) is was_open
+        assert await is_open((await play.see()).auth.files_digest)

@@ -55,6 +55,8 @@ class Effects:
                 self.add_message("The nodes load the new certificates without a restart.")
             case calls.WriteUsers() if observed.auth.current_digest:
                 self.add_message("Users, roles and passwords are updated without a restart.")
+                if observed.hub.distribution == "elasticsearch":
+                    self.add_message("A user that loses its password or a permission loses its API keys and tokens.")
             case calls.AskForRestore():
                 self.add_message("The new cluster is restored from the snapshot in spec.restoreFrom.")
             case calls.MigrateFeatures():

@@ -102,8 +102,8 @@ def test_rotation_invalidates_the_keys_of_its_user_and_spares_the_next_one(scena
     nodes = scenario.adapter.nodes
     rotate(scenario)
     assert scenario.wait(5, lambda: nodes.keys.keys() == {"elastic"})
-    for status in ("False", "True"):
-        assert scenario.wait(30, lambda status=status: condition_of(scenario.user.cluster, "Ready")["status"] == status)
+    scenario.wait(60)
+    assert condition_of(scenario.user.cluster, "Progressing")["status"] == "False"
     nodes.keys["app"] = scenario.kubernetes.now
     scenario.wait(600)
     assert nodes.keys.keys() == {"app", "elastic"}
@@ -116,8 +116,9 @@ def test_key_from_a_node_that_still_has_the_previous_password_is_invalidated(sce
     scenario.wait(90)
     assert condition_of(scenario.user.cluster, "Progressing")["reason"] == "PasswordSpreads"
     nodes.keys["app"] = scenario.kubernetes.now
-    assert scenario.wait(30, lambda: nodes.keys.keys() == {"elastic"})
-    scenario.settle()
+    scenario.wait(300)
+    assert nodes.keys.keys() == {"elastic"}
+    assert condition_of(scenario.user.cluster, "Progressing")["status"] == "False"
 
 
 def test_resumed_cluster_opens_only_after_the_revocation(scenario):

@@ -83,7 +83,7 @@
     SkippedByAnnotation: The rules in the message are [skipped](../elasticsearch/upgrades.md#skip-a-rule).
     Draining: Shards are moving off nodes.
     WaitingForPodToGo: The pod of a removed node is terminating.
-    PasswordSpreads: The nodes have not loaded the new password of the operator, or OpenSearch's security index, yet.
+    PasswordSpreads: The nodes have not loaded a changed password or permission, or OpenSearch's security index, yet.
     SecureSettingsChanged: Secure settings are being written to the keystore.
     SpecPaused: Reconciliation is paused by `spec.paused`. | To continue, run `triad resume {cluster}`.
     ByTLS: Connections use TLS.
@@ -199,8 +199,7 @@
     PrivilegeUnknown: A role has a privilege that the operator does not know. | Check its spelling.
     KeptAsMade: The cluster keeps the TLS state that it was created with. | To change it, restore a snapshot into a new
       cluster.
-    VersionWithout: This version or image has no TLS support, or OpenSearch was created without `spec.tls.mode`, so
-      connections use plain HTTP.
+    VersionWithout: This version or image has no TLS support, so connections use plain HTTP.
     SecurityIndexUnavailable: The security index of OpenSearch has no started copy. | Bring a data node back, or delete
       the index with the admin certificate so that the operator recreates it.
     PlainText: A legacy resource contains credentials in plain text. | Remove them from the resource and rotate them.
@@ -328,7 +327,9 @@
     RecordOnClaims: Copies the cluster record to the PVCs, which outlive its ConfigMap.
     WriteUsers: Writes users, roles and password hashes to the Secret of the file realm.
     LoadUsers: Writes users and roles to the security index of OpenSearch, and has the nodes load them.
-    InvalidateCredentials: Invalidates the API keys and tokens of users that were deleted or lost a permission.
+    InvalidateCredentials: Invalidates the API keys and tokens of users that were deleted, or lost a password or a
+      permission.
+    RecordLoadedRevocations: Records that no node accepts the previous access of these users, so their next API keys stay valid.
     PublishCertificate: Writes the renewed HTTP certificate and its CA to the Secret in which ECK published them.
     CopyCertificate: Copies a certificate that you supplied to the Secret that the pods mount.
     TellPods: Updates pods so that the kubelet refreshes their certificates and users at once.

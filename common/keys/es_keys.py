@@ -28,7 +28,7 @@ UNSIZED_TEMPLATE_HASH = record(
 CREATED_FOR_VOLUME = record(
     "created-for-volume", ["StatefulSet"], ValueType.TEXT, "The StorageClass and size that it was created for."
 )
-TLS = record("es-tls", ["StatefulSet"], ValueType.JSON, "The TLS settings, in case the ConfigMap is lost.")
+TLS = record("es-tls", ["StatefulSet", "PVC"], ValueType.JSON, "The TLS settings, in case the ConfigMap is lost.")
 SERVER_HOST = record("server-host", ["Deployment"], ValueType.TEXT, "The address that Kibana listens on.")
 
 # Pods

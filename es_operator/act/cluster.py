@@ -32,7 +32,7 @@ from es_operator.act.scaling import abandon_initial_masters, reset_retention_pol
 from es_operator.act.storage import delete_drained_pvc, mark_drained, write_cluster_record, write_initial_restore
 from es_operator.act.takeover import adopt_client_objects, adopt_nodes, confirm_takeover, release_claims
 from es_operator.act.tls import certificate_issuer, copy_certificate, publish_ca, publish_certificate, renew_certificate
-from es_operator.act.users import invalidate_credentials
+from es_operator.act.users import invalidate_credentials, record_loaded_revocations
 from es_operator.act.volume_move import drop_surplus_copies, replace_volume
 from es_operator.api.v1_restore import KIND as RESTORE
 from es_operator.client.cluster import Client, connect
@@ -50,7 +50,7 @@ from es_operator.observation.takeover import (
     ReleaseClaims,
 )
 from es_operator.observation.tls import HTTP, PublishCertificate
-from es_operator.observation.users import InvalidateCredentials
+from es_operator.observation.users import InvalidateCredentials, RecordLoadedRevocations
 from es_operator.observe.cache import node_pods
 from es_operator.observe.cluster import current_credentials, observe, observe_security
 from es_operator.rules.tls import can_remove_previous_ca
@@ -103,6 +103,8 @@ async def _delegate(call: Call, key: Key, world: World, kubernetes: Kubernetes) 
         await act_on_release(kubernetes, key, world, call)
     elif isinstance(call, calls.RecordInitialRestore):
         await write_initial_restore(kubernetes, key, world, call)
+    elif isinstance(call, RecordLoadedRevocations):
+        await record_loaded_revocations(kubernetes, key, world, call)
     elif isinstance(call, calls.ConfirmStop):
         await confirm_stop(kubernetes, key, world)
     elif isinstance(call, calls.ReplaceShutOutNode) and not any(pod.ready for pod in node_pods(key, world)):

@@ -36,6 +36,7 @@ from es_operator.observation.backup import ADMIN_MOUNT, JobTarget
 from es_operator.observation.cluster import Observation
 from es_operator.observation.layout import NodeGroup
 from es_operator.observation.restore import Recovery, SnapshotLocation
+from es_operator.observation.revocation import replaces_api_keys
 from es_operator.observation.upgrade import Release
 
 RESTORE_JOB_SUFFIX = "esrestore"
@@ -81,10 +82,10 @@ def restore_task(
         "earlier-paths": place.earlier_paths,
         **_source_options(place.cluster_id, place.schedules),
     }
+    if recovery is not None or replaces_api_keys(spec.feature_states):  # the client Service may be closed
+        options |= {"host": target.discovery_host, "server-name": target.host}
     if recovery is not None:
         options |= {
-            "host": target.discovery_host,
-            "server-name": target.host,
             "closed-since": recovery.closed_since,
             "source": [msgspec.json.encode(source).decode() for source in recovery.sources],
             "ancestry": recovery.ancestry or None,

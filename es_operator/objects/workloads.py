@@ -230,7 +230,8 @@ def _volume_values(observed: Observation, group: NodeGroup) -> dict[str, object]
 
 def _claim_annotations(observed: Observation, group: NodeGroup) -> dict[str, str]:
     restore = encode_initial_restore(initial_restore(observed), INITIAL_RESTORE_ANNOTATION)
-    return {**PRUNE_PROTECTION, **default_memory_annotation(group.node_set), **restore}
+    tls = encode_tls_config(observed.tls.config, TLS_ANNOTATION) if observed.hub.distribution == "opensearch" else {}
+    return {**PRUNE_PROTECTION, **default_memory_annotation(group.node_set), **restore, **tls}
 
 
 def pod_labels(observed: Observation, group: NodeGroup) -> dict[str, str]:

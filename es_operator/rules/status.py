@@ -40,6 +40,7 @@ from es_operator.rules.shutdown_readiness import restart_not_prepared
 from es_operator.rules.takeover import takeover_condition
 from es_operator.rules.takeover_verdict import takeover_stop
 from es_operator.rules.tls import handshake_failure
+from es_operator.rules.user_revocation import closed_for_revocation
 
 UNKNOWN = "unknown"
 MAX_PENDING_NODES = 50  # otherwise a large rolling restart would rewrite a long list at every step
@@ -222,7 +223,7 @@ def _available(observed: Observation) -> Condition:
     if health != UNKNOWN and is_closed(observed) and (restore := awaited_restore(observed)) is not None:
         return Condition("Available", "False", restore.code, restore.message)
     if health != UNKNOWN and observed.environment.service_closed:
-        return closed_condition(observed.layout.http_service)
+        return closed_for_revocation(observed) or closed_condition(observed.layout.http_service)
     if health in ("green", "yellow"):
         return Condition("Available", "True", "Answering", "Every shard has a started copy")
     if (full := volume_full(observed)) is not None:

@@ -71,12 +71,8 @@ from etcd_operator.observe.restore import observe_restores, observe_survivors, r
 from etcd_operator.observe.standby import observe_followers
 from etcd_operator.observe.storage import allows_expansion, find_stranded_pods
 from etcd_operator.observe.stream import observe_streams
-<<<<<<< HEAD
 from etcd_operator.observe.tls import observe_tls, peer_credentials, with_rejecting_peers, with_stale_members
-=======
-from etcd_operator.observe.tls import observe_tls, peer_credentials, with_stale_members
 from etcd_operator.observe.watches import with_revoked_watches
->>>>>>> team/etcd
 from etcd_operator.observe.workload import observe_pod, observe_pvc, observe_stateful_set, pod_ordinal
 from etcd_operator.rules.security.user_policy import USER_POLICY
 from etcd_operator.rules.state.record import volume_state

@@ -41,8 +41,10 @@ def repair_wals(observed: Workload) -> Plan:
 
 
 def repairable_pods(observed: Workload) -> list[str]:
-    """Return the pods that write again, and still have to repair their WAL."""
-    return [w.pod for w in observed.writes or () if w.has_resumed and w.pod in observed.pods_needing_room]
+    """Return the pods that have to repair their WAL, and either write again or are down and never will."""
+    down = {pod.name for pod in observed.pods if not pod.ready}
+    failed = (writes for writes in observed.writes or () if writes.has_failed)
+    return [w.pod for w in failed if (w.has_resumed or w.pod in down) and w.pod in observed.pods_needing_room]
 
 
 def restart_blocker(observed: Workload, pod: str) -> str:
@@ -153,4 +155,6 @@ def _find_pod(observed: Workload, name: str) -> tuple[Shard, ShardPod] | None:
 
 
 def _other_pods(shard: Shard, pod: ShardPod) -> tuple[str, ...]:
-    return tuple(f"{shard.name}-{ordinal}" for ordinal in range(shard.desired) if ordinal != pod.ordinal)
+    """Return the replicas that must be ready while this one restarts. A pod that is down needs none."""
+    others = (ordinal for ordinal in range(shard.desired) if ordinal != pod.ordinal)
+    return tuple(f"{shard.name}-{ordinal}" for ordinal in others) if pod.ready else ()

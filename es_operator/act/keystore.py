@@ -6,6 +6,7 @@ import asyncio
 from collections.abc import Mapping
 
 import msgspec
+from msgspec.structs import replace
 
 from common.control.objects.ownership import write_object
 from common.kube.client import annotate_pod
@@ -13,7 +14,7 @@ from common.kube.ownership import write_secret
 from common.kube.secrets import read_secret
 from common.sdk import SECRET, Client, Conflict, CustomResource, JsonDict, Key, Secret, World
 from common.workload.manifests import encode_data, object_metadata, owner_reference, secret_object
-from es_operator.act.keystore_file import SEED_ENTRY, encode_keystore, new_seed
+from es_operator.act.keystore_file import SEED_ENTRY, decode_keystore, encode_keystore, new_seed
 from es_operator.act.repository_keys import client_settings
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.enterprises_v1_types import ClusterSpec
@@ -49,21 +50,44 @@ async def write_keystore(call: KeepKeys, key: Key, resource: CustomResource, wor
     origins, desired = _desired_entries(stored, known, sources)
     given = [await _require_secret(client, key.namespace, name) for name in resource.hub.secure_settings]
     own, settings = keystore.secure_settings_entries(given, stored[SEED_ENTRY])
-    requested = state.KeystoreState(formats=known.formats | set(call.formats), origins=origins, settings=settings)
-    same = desired == stored and settings.digest == known.settings.digest
-    data: dict[str, bytes] = dict(before.data) if before is not None and same else {}
+    if call.previous_settings is not None:
+        known = replace(known, settings=replace(known.settings, previous=frozenset(call.previous_settings)))
+    requested = replace(known.with_settings(settings), formats=known.formats | set(call.formats), origins=origins)
     program = DISTRIBUTIONS[resource.hub.distribution].program
-    for format_version in requested.formats:
-        file = keystore.keystore_file_name(format_version)
-        data[file] = data.get(file, b"") or await asyncio.to_thread(
-            encode_keystore, {**own, **desired}, format_version, program
-        )
+    data = await asyncio.to_thread(_keystore_files, before, requested, own, desired, program)
     data[ENTRIES_KEY] = msgspec.json.encode(desired)
     manifest = _secret_manifest(key, resource, layout.keystore, state.encode_keystore_state(requested), data)
     world.remember(SECRET, await write_secret(client, manifest, OPERATOR, before))
-    if before is not None and not same:
+    if before is not None and desired != stored:
         await asyncio.sleep(SECRET_PROPAGATION_SECONDS)
         await _trigger_volume_sync(key, world, client, str(sorted(o.client for o in origins.values())))
+
+
+def _keystore_files(
+    before: Secret | None,
+    requested: state.KeystoreState,
+    current_settings: Mapping[str, bytes],
+    operator_entries: Mapping[str, str],
+    program: str,
+) -> dict[str, bytes]:
+    """Return a file for each format and each revision of the secure settings. An unchanged file keeps its bytes.
+
+    Earlier settings exist only in their files, so the current ones take their place if those are lost.
+    """
+    existing = before.data if before is not None else {}
+    stored = stored_entries(before)
+    files = {}
+    for suffix in {"", requested.settings.suffix, *requested.settings.previous}:
+        names = {version: keystore.keystore_file_name(version, suffix) for version in requested.formats}
+        decoded = {name: decode_keystore(existing.get(name, b"")) for name in names.values()}
+        earlier = next(filter(None, decoded.values()), None)
+        settings = current_settings
+        if earlier is not None and suffix in requested.settings.previous:
+            settings = {name: value for name, value in earlier.items() if name not in stored}
+        entries = {**settings, **{name: value.encode() for name, value in operator_entries.items()}}
+        for version, name in names.items():
+            files[name] = existing[name] if decoded[name] == entries else encode_keystore(entries, version, program)
+    return files
 
 
 async def _require_secret(client: Client, namespace: str, name: str) -> Secret:

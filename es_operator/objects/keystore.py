@@ -41,9 +41,9 @@ def supports_generated_keystore(version: Version) -> bool:
     return version.api >= _FORMATS[-1][0]
 
 
-def keystore_file_name(format_version: int) -> str:
-    """Return the Secret key that holds the keystore in this format."""
-    return f"{KEYSTORE_FILE}.{format_version}"
+def keystore_file_name(format_version: int, suffix: str = "") -> str:
+    """Return the Secret key that holds the keystore in this format, with the secure settings of this suffix."""
+    return f"{KEYSTORE_FILE}.{format_version}{suffix}"
 
 
 def client_name(secret: str, credentials: Mapping[str, str], seed: str) -> str:

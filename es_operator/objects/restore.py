@@ -36,6 +36,7 @@ from es_operator.observation.backup import ADMIN_MOUNT, JobTarget
 from es_operator.observation.cluster import Observation
 from es_operator.observation.layout import NodeGroup
 from es_operator.observation.restore import Recovery, SnapshotLocation
+from es_operator.observation.state import KeystoreState
 from es_operator.observation.upgrade import Release
 
 RESTORE_JOB_SUFFIX = "esrestore"
@@ -143,6 +144,7 @@ def _drill_node(observed: Observation, release: Release) -> dict[str, object]:
     first = data_groups[0]
     user = container_security(read_only_root=False) | node_user(observed.hub, first.node_set)
     grown = sum(max(0, c.requested - volume_bytes(group)) for group in data_groups for c in group_pvcs(observed, group))
+    secure_settings = (observed.keystore or KeystoreState()).settings
     pod = TEMPLATES.render(
         "drill_pod",
         image=release.image,
@@ -158,7 +160,7 @@ def _drill_node(observed: Observation, release: Release) -> dict[str, object]:
         ),
         data_path=observed.layout.data_path,
         keystore=observed.layout.keystore,
-        keystore_file=keystore_file_name(keystore_format(release.version)),
+        keystore_file=keystore_file_name(keystore_format(release.version), secure_settings.suffix),
         storage_class=storage_class_for(observed, first),
         storage_size=str(grown + sum(volume_bytes(group) * group.count for group in data_groups)),
     )

@@ -47,6 +47,7 @@ from es_operator.observation.master_handover import with_retained_master_role
 from es_operator.observation.state import (
     INITIAL_RESTORE_ANNOTATION,
     TLS_ANNOTATION,
+    KeystoreState,
     encode_initial_restore,
     encode_tls_config,
 )
@@ -153,12 +154,13 @@ def pod_template(
     version = release.version
     config = settings_hash(node_settings(observed, group, version, old_defaults=old_defaults))
     security = container_security(read_only_root=False)  # nodes write to their config directory
+    secure_settings = (observed.keystore or KeystoreState()).settings
     generated = TEMPLATES.render(
         "pod",
         labels=labels,
         config_hash=config,
         old_defaults=old_defaults,
-        secure_settings=observed.keystore.settings.digest if observed.keystore is not None else "",
+        secure_settings=secure_settings.revision,
         restarted_at=hub.restarted_at,
         plugins=plugin_installer(observed, group, release, security, old_defaults=old_defaults),
         pod_security=pod_security(RUN_AS_USER, RUN_AS_GROUP),
@@ -177,7 +179,7 @@ def pod_template(
         config_map=layout.config_map,
         config_key=settings_file(group.name, config),
         keystore=layout.keystore,
-        keystore_file=keystore_file_name(keystore_format(version)),
+        keystore_file=keystore_file_name(keystore_format(version), secure_settings.suffix),
         generated_keystore=supports_generated_keystore(version),
         data_volume=layout.claim_of(group),
         http_port=layout.http_port,

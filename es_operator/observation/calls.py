@@ -248,6 +248,8 @@ class KeepKeys(Call, frozen=True):
     """Write it without any S3 keys, because a node might not start with them."""
     remove_cloud_keys: tuple[str, ...] = ()
     """Likewise, the other providers whose keys it must not have."""
+    previous_settings: tuple[str, ...] | None = None
+    """The file suffixes of the earlier secure settings that pods still mount; None if they are as recorded."""
 
     @property
     def removed_providers(self) -> tuple[str, ...]:

@@ -7,6 +7,7 @@ from typing import Literal
 
 import msgspec
 from msgspec import Struct, field
+from msgspec.structs import replace
 
 from common.keys import es_keys
 from common.workload.manifests import decode_or, decode_or_none
@@ -32,6 +33,7 @@ CURRENT_UUID_KEY = "current-uuid"
 INITIAL_RESTORE_KEY = "initial-restore"
 INITIAL_RESTORE_ANNOTATION = es_keys.INITIAL_RESTORE
 """The copy of that ConfigMap entry on the PVCs."""
+_EDITED_PREFIX = "edited-"
 
 
 class TlsConfig(Struct, frozen=True, kw_only=True, omit_defaults=True):
@@ -200,13 +202,41 @@ class KeyOrigin(Struct, frozen=True, rename="camel", omit_defaults=True, kw_only
     """Why the Secret has no usable credentials."""
 
 
-class SecureSettingsState(Struct, frozen=True):
-    """The user's secure settings in the keystore."""
+class SecureSettingsState(Struct, frozen=True, omit_defaults=True):
+    """The user's secure settings in the keystore.
+
+    Each edit of them gets keystore files of its own, so that a node which cannot start with it is the only one down.
+    """
 
     secrets: tuple[tuple[str, str], ...] = ()
     """The name of each Secret, and its resourceVersion when it was read."""
     digest: str = ""
     """A digest of their entries; empty if there are none."""
+    original: str | None = None
+    """The digest of the settings whose files have no suffix, if these are not the current ones."""
+    previous: frozenset[str] = frozenset()
+    """The file suffixes of the earlier settings that are kept for pods which have yet to restart."""
+
+    @property
+    def revision(self) -> str:
+        """The value of the pod annotation, which also determines the files' suffix."""
+        return self.digest if self.original is None else f"{_EDITED_PREFIX}{self.digest or 'none'}"
+
+    @property
+    def suffix(self) -> str:
+        """The suffix of the current settings' files."""
+        return keystore_suffix(self.revision)
+
+    def followed_by(self, new: SecureSettingsState) -> SecureSettingsState:
+        """Return the state after an edit. A revert returns to the files that it had, and so restarts no other pod."""
+        original = self.digest if self.original is None else self.original
+        edited = replace(new, original=None if new.digest == original else original)
+        return replace(edited, previous=(self.previous | {self.suffix}) - {edited.suffix})
+
+
+def keystore_suffix(revision: str) -> str:
+    """Return the suffix of the keystore file that a pod with this revision of the secure settings mounts."""
+    return f".{revision}" if revision.startswith(_EDITED_PREFIX) else ""
 
 
 class KeystoreState(Struct, frozen=True, kw_only=True):
@@ -222,6 +252,10 @@ class KeystoreState(Struct, frozen=True, kw_only=True):
             return ""
         origin = self.origins.get(secret)
         return origin.client or None if origin is not None else None
+
+    def with_settings(self, settings: SecureSettingsState) -> KeystoreState:
+        """Return the state with these secure settings. A keystore without formats has not been written yet."""
+        return replace(self, settings=self.settings.followed_by(settings) if self.formats else settings)
 
 
 def encode_keystore_state(keystore: KeystoreState) -> dict[str, str]:

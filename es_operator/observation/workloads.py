@@ -59,6 +59,8 @@ class Workload(Struct, frozen=True):
     java_options: str = ""
     unsized_hash: str = ""
     """Like `template_hash`, but without the resources."""
+    keystore_suffix: str = ""
+    """The suffix of the keystore file that its template mounts."""
 
     @property
     def volume(self) -> VolumeSpec:
@@ -113,6 +115,8 @@ class Pod(Struct, frozen=True, metaclass=RenamedFields):
     """Whether an unfinished resize may have given it other resources than its revision has."""
     restarted: bool = False
     """Whether the kubelet has restarted Elasticsearch in it."""
+    keystore_suffix: str = ""
+    """The suffix of the keystore file that it mounts."""
 
     @property
     def ordinal(self) -> int:

@@ -22,7 +22,7 @@ from es_operator.objects import workloads
 from es_operator.objects.names import ADOPTED_ANNOTATION, CONTAINER, FILES_ANNOTATION, GROUP_LABEL, MASTER_LABEL
 from es_operator.observation.environment import AuxiliaryObject
 from es_operator.observation.repositories import ACCESS_ANNOTATION
-from es_operator.observation.state import TLS_ANNOTATION, decode_tls_config
+from es_operator.observation.state import TLS_ANNOTATION, decode_tls_config, keystore_suffix
 from es_operator.observation.workloads import Pod, Workload
 
 FAILURE_REASONS = frozenset({
@@ -150,6 +150,7 @@ def _workload(found: kube.RawObject, spec: WorkloadSpec) -> Workload:
         master=template.labels.get(MASTER_LABEL) == "true",
         plugins=next((c.args for c in startup.init_containers if _is_plugin_installer(c)), ()),
         java_options=_java_options(startup, recorded),
+        keystore_suffix=keystore_suffix(template.annotations.get(es_keys.SECURE_SETTINGS, "")),
     )
 
 
@@ -198,6 +199,7 @@ def parse_pod(found: kube.Pod) -> Pod:
         s3_access=meta.annotations.get(ACCESS_ANNOTATION, ""),
         master=meta.labels.get(MASTER_LABEL) == "true",
         out_of_space=not found.ready and exited_on_full_volume(found, CONTAINER),
+        keystore_suffix=keystore_suffix(meta.annotations.get(es_keys.SECURE_SETTINGS, "")),
     )
 
 

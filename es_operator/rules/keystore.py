@@ -46,7 +46,7 @@ def sync_secure_settings(observed: Observation) -> Plan | None:
 
 
 def keystore_step(observed: Observation) -> Step | None:
-    """Rewrite the keystore when a Secret's keys change or another version needs another format.
+    """Rewrite the keystore when a Secret's keys change, or the pods need other files than it has.
 
     It is created even without keys, because a node that starts without one writes its own and never reads ours.
     """
@@ -63,7 +63,7 @@ def keystore_step(observed: Observation) -> Step | None:
         # Earlier releases did not read AWS's key names.
         keys = observed.snapshots.secret_keys
         unread += [n for n in call.secrets if n in origins and origins[n].complaint and has_key_pair(keys.get(n, ()))]
-        if not unread and known.formats.issuperset(call.formats):
+        if not unread and known.formats.issuperset(call.formats) and call.previous_settings is None:
             return None
     why = "Writing the snapshot credentials to the keystore" if call.secrets else "Writing the keystore"
     return Step(call, why, alone=True)
@@ -71,13 +71,27 @@ def keystore_step(observed: Observation) -> Step | None:
 
 def _keystore_call(observed: Observation) -> KeepKeys:
     record = observed.surviving_record
-    versions = [v for v in (observed.version, record.version if record else None) if v is not None]
-    formats = tuple(sorted({keystore_format(version) for version in versions}))
+    versions = (observed.version, record.version if record else None, *(w.version for w in observed.workloads))
+    formats = tuple(sorted({keystore_format(version) for version in versions if version is not None}))
     blocked = [provider for provider in CLOUD_PLUGINS if cloud_keys_blocker(observed, provider) is not None]
     removed = tuple(provider for provider in blocked if has_keys(observed, provider))
     blocked += ["s3"] if s3_keys_blocker(observed) is not None else []
     sources = (source for source in sorted(observed.s3_secrets) if parse_key_source(source).provider not in blocked)
-    return KeepKeys(tuple(sources), formats, remove_s3_keys="s3" in blocked, remove_cloud_keys=removed)
+    return KeepKeys(
+        tuple(sources),
+        formats,
+        remove_s3_keys="s3" in blocked,
+        remove_cloud_keys=removed,
+        previous_settings=_changed_previous_settings(observed),
+    )
+
+
+def _changed_previous_settings(observed: Observation) -> tuple[str, ...] | None:
+    """Return the earlier secure settings that a pod or template mounts, unless the keystore has exactly those."""
+    settings = (observed.keystore or KeystoreState()).settings
+    mounted = {pod.keystore_suffix for pod in observed.pods} | {w.keystore_suffix for w in observed.workloads}
+    previous = mounted - {settings.suffix}
+    return None if previous == settings.previous else tuple(sorted(previous))
 
 
 def s3_plugin_is_bundled(observed: Observation) -> bool:

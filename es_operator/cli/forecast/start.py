@@ -140,7 +140,7 @@ async def _with_secure_settings(observed: Observation, before: Observation | Non
         secrets = [secret for name in names if (secret := await world.secret(namespace, name)) is not None]
         digest = secure_settings_entries(secrets, seed)[1].digest
     settings = SecureSettingsState(observed.environment.secure_settings, digest)
-    return replace(observed, keystore=replace(keystore, settings=settings))
+    return replace(observed, keystore=keystore.with_settings(settings))
 
 
 def _reported_state(observed: Observation, resource: CustomResource) -> ClusterState | None:

@@ -230,3 +230,23 @@ def test_deleting_needs_no_operator_and_leaves_nothing(clusters: Clusters) -> No
     assert "finalizers" not in clusters.read("c")["metadata"]
     clusters.delete("c")
     eventually(lambda: clusters.owned("c") == [], lambda: clusters.owned("c"), 60)
+
+
+def test_keystore_holds_earlier_secure_settings_only_while_they_are_mounted(clusters):
+    def files():
+        data = clusters.core.read_namespaced_secret("c-es-keystore", clusters.namespace).data
+        return {name for name in data if name.startswith("elasticsearch.keystore")}
+
+    def mounted():
+        volumes = clusters.stateful_sets()["c-es-all"].spec.template.spec.volumes
+        return next(volume.secret.items[0].key for volume in volumes if volume.name == "keystore")
+
+    clusters.core.create_namespaced_secret(clusters.namespace, {"metadata": {"name": "own"}, "stringData": {"a": "1"}})
+    clusters.create("c", version="8.19.0", nodeSets=[{"name": "all", "count": 1}], secureSettings=["own"])
+    eventually(clusters.stateful_sets)
+    first = mounted()
+    for value in ("2", "3"):
+        before = mounted()
+        clusters.core.patch_namespaced_secret("own", clusters.namespace, {"stringData": {"a": value}})
+        eventually(lambda before=before: mounted() != before)
+    eventually(lambda: files() == {first, mounted()}, files)

@@ -22,7 +22,7 @@ from common.kube.resource import SECRET
 from common.kube.secrets import read_secret
 from common.resources.kind import CustomResource
 from es_operator.act.keystore import write_keystore
-from es_operator.act.keystore_file import SEED_ENTRY, encode_keystore
+from es_operator.act.keystore_file import SEED_ENTRY, decode_keystore, encode_keystore
 from es_operator.act.repository_keys import parse_s3_credentials
 from es_operator.api import v1
 from es_operator.api.versions import Version
@@ -76,6 +76,13 @@ def opened(file: bytes, form: int) -> dict[str, str]:
 def test_entries_round_trip(form: int) -> None:
     entries = {SEED_ENTRY: "x" * 20, "s3.client.a.secret_key": 'with "quotes", a\nline and ü'}
     assert opened(encode_keystore(entries, form), form) == entries
+    assert decode_keystore(encode_keystore(entries, form)) == {name: value.encode() for name, value in entries.items()}
+
+
+def test_a_damaged_file_is_not_decoded():
+    file = encode_keystore({SEED_ENTRY: "x"}, 4)
+    for damaged in (b"", b"text", file[:60], file[:-30], file[:-20] + bytes(20)):
+        assert decode_keystore(damaged) is None
 
 
 def test_keystore_format_depends_on_the_version() -> None:
@@ -157,9 +164,8 @@ class Stage:
         assert {keystore_file_name(f) for f in state.decode_keystore_state(found.metadata.annotations).formats} <= set(
             found.data
         )
-        return opened(found.data[keystore_file_name(7)], 7), state.decode_keystore_state(
-            found.metadata.annotations
-        ).origins.get("s3")
+        known = state.decode_keystore_state(found.metadata.annotations)
+        return opened(found.data[keystore_file_name(7, known.settings.suffix)], 7), known.origins.get("s3")
 
     async def secret(self) -> Secret:
         found = await read_secret(self.client, "ns", "c-es-keystore")

@@ -11,7 +11,6 @@ from common.resources.fields import CertificatesExpire, EmbeddedList, Text
 from common.sdk import Conditions, Embedded, ObservedGeneration, doc, matching
 from common.snapshot.api import ENDPOINT_PATTERN, LastSnapshotTime
 from es_operator.api.snapshots import SnapshotSummary
-from es_operator.api.v1 import NewestVersion
 
 Amount = Annotated[
     int | Annotated[str, Meta(max_length=64)], Meta(extra_json_schema={"x-kubernetes-int-or-string": True})
@@ -170,4 +169,6 @@ class ClusterStatus(Struct, kw_only=True):
     snapshots: Annotated[list[SnapshotSummary], doc("Most recent successful snapshots.")] = []
     last_snapshot_time: LastSnapshotTime = field(default="", name="lastSnapshotTime")
     last_accepted_spec: LastAcceptedSpec = field(default="", name="lastAcceptedSpec")
-    newest_version: NewestVersion = field(default="", name="newestVersion")
+    newest_version: Annotated[str, doc("Highest version that a node has started on.")] = field(
+        default="", name="newestVersion"
+    )

@@ -280,12 +280,15 @@ def _nodes_down(observed: Observation) -> Reason | None:
 def _common_status(observed: Observation) -> dict[str, object]:
     """Return the status fields that both API groups share."""
     newest = observed.newest_started_version if observed.cluster_uuid else None
+    has_version_field = observed.resource != enterprises_v1.KIND.resource
+    if has_version_field and observed.running_versions == (newest,):
+        newest = None  # status.version says the same
     return {
         "health": cluster_health(observed),
         "nodes": len(observed.joined),
         "ready": f"{observed.ready}/{observed.layout.size}",
         **({"clusterUUID": observed.cluster_uuid} if observed.cluster_uuid else {}),
-        **({"newestVersion": str(newest)} if newest and observed.running_versions != (newest,) else {}),
+        **({"newestVersion": str(newest)} if newest else {}),
         **({"certificatesExpire": timestamp(observed.tls.expires)} if observed.tls.expires else {}),
         **snapshot_status(observed.snapshots),
     }

@@ -202,3 +202,15 @@ def test_a_version_jump_is_refused_while_the_first_pods_are_being_replaced():
     observed = replaced(running(spec_of(version="7.17.29")), record=ClusterRecord(), cluster=None)
     observed = with_pods(observed, ready=False, started=False, leaving=True, created=observed.now - 10)
     assert condition(asks_for(observed, spec_of(version="9.2.0")), "VersionAsAsked").reason == "UpgradeRefused"
+
+
+def test_the_version_of_a_healthy_legacy_cluster_outlives_its_objects():
+    def legacy(version):
+        return {"master-node-replicas": 3, "data-node-replicas": 2, "elastic-search-image": f"elasticsearch:{version}"}
+
+    before = running(legacy("9.2.0"), "2017")
+    found = msgspec.structs.replace(resource(legacy("7.17.29"), "2017"), status=analyze(before).status)
+    observed = observe_cached(before.key, found, World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: 0.0))
+    pods = [manifest["spec"]["template"]["spec"] for manifest in applied(observed, "StatefulSet").values()]
+    assert {pod["containers"][0]["image"].rpartition(":")[2] for pod in pods} == {"9.2.0"}
+    assert condition(observed, "VersionAsAsked").reason == "DowngradeRefused"

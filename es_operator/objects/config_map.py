@@ -75,12 +75,14 @@ def config_map(
 def _files_in_use(observed: Observation) -> dict[str, str]:
     """Return the files that a pod or template still mounts, and all files of removed groups, which cannot be rebuilt.
 
-    During an import, or with a stale cache, only its PVCs or Elasticsearch may show that such a group exists.
+    During an import, or with a stale cache, only its PVCs or Elasticsearch may show that such a group exists. If the
+    ConfigMap was deleted, the copies on the StatefulSets take the place of its files.
     """
     named = {settings_file(p.group, p.config) for p in observed.pods}
     named |= {settings_file(w.name, w.config) for w in observed.workloads}
     groups = {w.name for w in observed.workloads} | {c.group for c in observed.claims if not c.drained}
-    files = observed.record.files if observed.record is not None else {}
+    files = {settings_file(w.name, w.config): w.settings for w in observed.workloads if w.settings}
+    files |= observed.record.files if observed.record is not None else {}
     if observed.cluster is not None and observed.cluster.formed:
         groups |= {node.name.rpartition("-")[0] for node in observed.cluster.nodes}
     elif observed.cluster_uuid:

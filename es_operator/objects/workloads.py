@@ -37,7 +37,7 @@ from es_operator.objects.names import (
 from es_operator.objects.node_attributes import with_label_affinity
 from es_operator.objects.repository_access import plugin_installer, with_repository_access
 from es_operator.objects.security_plugin import enable_security_plugin
-from es_operator.objects.settings import java_options, node_settings, settings_hash
+from es_operator.objects.settings import bootstrap_settings, java_options, node_settings, render_settings, settings_hash
 from es_operator.objects.storage import desired_volume, new_volume_size, storage_class_for
 from es_operator.objects.tls import mount_security_files
 from es_operator.observation.cluster import Observation
@@ -84,6 +84,8 @@ def workload_manifest(observed: Observation, group: NodeGroup, release: Release,
         annotations[TEMPLATE_HASH_ANNOTATION] = defaults.template_hash
     if defaults.unsized_hash:
         annotations[es_keys.UNSIZED_TEMPLATE_HASH] = defaults.unsized_hash
+    if group.workload == "StatefulSet":
+        annotations[es_keys.SETTINGS] = _settings_copy(observed, defaults, effective.version)
     common = {
         "metadata": metadata(observed, group.name, annotations),
         "replicas": replicas,
@@ -93,6 +95,12 @@ def workload_manifest(observed: Observation, group: NodeGroup, release: Release,
     if group.workload == "Deployment":
         return TEMPLATES.render("deployment", **common)
     return TEMPLATES.render("stateful_set", **common, **_volume_values(observed, group))
+
+
+def _settings_copy(observed: Observation, defaults: PodDefaults, version: Version) -> str:
+    """Return the settings file for the time when the spec no longer has the group. It can never bootstrap a cluster."""
+    static = node_settings(observed, defaults.group, version, old_defaults=defaults.old)
+    return render_settings({**static, **bootstrap_settings(observed, defaults.group, version, ())})
 
 
 def _created_for(observed: Observation, group: NodeGroup) -> VolumeSpec | None:

@@ -61,6 +61,8 @@ class Workload(Struct, frozen=True):
     """Like `template_hash`, but without the resources."""
     keystore_suffix: str = ""
     """The suffix of the keystore file that its template mounts."""
+    settings: str = ""
+    """Its copy of the settings file that its template mounts; empty if it has none."""
 
     @property
     def volume(self) -> VolumeSpec:

@@ -91,7 +91,7 @@ def observe_cached(key: Key, resource: CustomResource, world: World) -> Observat
         claims=tuple(parse_pvc(c, layout.claim) for c in world.owned(key, kinds.PVC)),
         auxiliary_objects=tuple(_auxiliary_objects(key, hub, layout, world)),
         environment=_observe_environment(key, resource, hub, layout, world),
-        node_labels=observe_node_labels(hub, record, world),
+        node_labels=observe_node_labels(hub, record, workloads, world),
         legacy_options=observe_legacy_options(resource, layout, world.store(kinds.STORAGE_CLASS)),
         keystore=_keystore_state(world.store(kinds.SECRET).get(key.namespace, layout.keystore)),
         s3_secrets=key_source_versions(key, (schedule.destination for schedule in hub.snapshots), world),

@@ -150,6 +150,7 @@ def _workload(found: kube.RawObject, spec: WorkloadSpec) -> Workload:
         master=template.labels.get(MASTER_LABEL) == "true",
         plugins=next((c.args for c in startup.init_containers if _is_plugin_installer(c)), ()),
         java_options=_java_options(startup, recorded),
+        settings=meta.annotations.get(es_keys.SETTINGS, ""),
         keystore_suffix=keystore_suffix(template.annotations.get(es_keys.SECURE_SETTINGS, "")),
     )
 

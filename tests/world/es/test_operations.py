@@ -4,10 +4,11 @@ import msgspec
 import pytest
 
 from common.kube.errors import Conflict
-from common.kube.resource import POD, PVC, SECRET, STATEFUL_SET
+from common.kube.resource import CONFIG_MAP, POD, PVC, SECRET, STATEFUL_SET
 from es_operator.act.cluster import act
-from es_operator.objects.names import DRAINED_ANNOTATION
+from es_operator.objects.names import DRAINED_ANNOTATION, settings_file
 from es_operator.observation.calls import DeleteDrainedClaim, LowerReplicas, ReplaceBrokenPod
+from es_operator.observe.workloads import parse_stateful_set
 from tests.support.simulation import operations
 from tests.support.simulation.cluster import NAME
 from tests.support.simulation.es.scenario import ES
@@ -49,6 +50,21 @@ async def test_invalid_edit_does_not_stop_remediation_after_an_operator_restart(
     with world.connected():
         await converge(ES, world)
     assert (world.conditions["Accepted"]["status"], world.conditions["Degraded"]["status"]) == ("False", "False")
+
+
+async def test_removed_node_set_is_drained_although_the_config_map_was_deleted_and_its_pod_restarts():
+    world = await converged(0)
+    (masters, data) = world.spec["nodeSets"]
+    world.edit_spec(nodeSets=[masters, {**data, "name": "next"}])
+    world.api.remove(CONFIG_MAP, f"{NAME}-es-config")
+    world.kubernetes.end(world.api.get(POD, LAST))
+    with world.connected():
+        await world.reconcile()
+        files = msgspec.json.decode(world.api.get(CONFIG_MAP, f"{NAME}-es-config").data)
+        config = parse_stateful_set(world.api.get(STATEFUL_SET, DATA)).config
+        assert 'node.roles: ["data"' in files[settings_file(DATA, config)]
+        await converge(ES, world)
+    assert world.api.get(STATEFUL_SET, DATA) is None
 
 
 async def lowered(seed=0):

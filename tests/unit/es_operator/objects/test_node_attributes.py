@@ -4,13 +4,18 @@ import os
 import shutil
 import subprocess
 
+import msgspec
 import pytest
 import yaml
 
-from common.kube.objects import Object, ObjectMeta
+from common.kube.objects import Object, ObjectMeta, StatefulSet
+from common.sdk import World
 from es_operator.observation.node_labels import NodeLabels, exposed_labels
 from es_operator.observation.settings import AWARENESS_SETTING
 from es_operator.observation.state import NODE_LABELS_KEY
+from es_operator.observe.node_labels import observe_node_labels
+from es_operator.observe.workloads import parse_stateful_set
+from es_operator.operator import OPERATOR
 from tests.support.es.node_attributes import LABELED, ZONE, ZONE_LABEL, applied, deployed, labels
 from tests.support.es.observations import asks_for, new, node_set, replaced, spec_of
 
@@ -81,6 +86,17 @@ def test_table_is_kept_without_access_to_nodes_and_for_the_pods_of_a_removed_nod
     assert table(replaced(observed, node_labels=NodeLabels(by_operator=True))) == table(observed)
     assert table(asks_for(observed, spec_of(node_set("next")))) == table(observed)
     assert table(deployed(spec_of())) is None
+
+
+def test_table_is_rebuilt_for_a_removed_node_set_after_the_config_map_is_deleted():
+    observed = deployed(ZONED)
+    workload = parse_stateful_set(
+        msgspec.json.decode(msgspec.json.encode(applied(observed, "StatefulSet")), type=StatefulSet)
+    )
+    removed = replaced(asks_for(observed, spec_of(node_set("next"))), record=None, workloads=(workload,))
+    world = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: 0.0)
+    assert observe_node_labels(removed.hub, None, removed.workloads, world).by_node is not None
+    assert table(removed) == table(observed)
 
 
 def test_only_topology_labels_are_exposed():

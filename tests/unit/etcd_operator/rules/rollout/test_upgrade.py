@@ -6,8 +6,11 @@ from typing import Any
 
 import msgspec
 import pytest
+from msgspec.structs import replace
 
+from common.sdk import Key
 from etcd_operator.analyze import analyze
+from etcd_operator.api import coreos_v1beta1, coreos_v1beta2, v1
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import Alarm, ClusterProtocol
 from etcd_operator.observation.state import decode_record
@@ -376,3 +379,11 @@ def test_a_crash_loop_is_recognized_in_any_wording() -> None:
     *others, last = observed.pods
     crashing = msgspec.structs.replace(last, complaint="it keeps exiting", crash_looping=True)
     assert reasons(msgspec.structs.replace(observed, pods=(*others, crashing))) == ["Upgrading"]
+
+
+@pytest.mark.parametrize("kind", [v1.KIND, coreos_v1beta1.KIND, coreos_v1beta2.KIND], ids=lambda kind: kind.key)
+def test_refused_version_does_not_start_after_the_stateful_set_and_the_record_are_deleted(kind):
+    before = replace(cluster(made="3.5.35", version="3.7.3"), key=Key(kind.key, "default", "db"))
+    annotations = {name: value for name, value in analyze(before).annotations.items() if value is not None}
+    meta = replace(before.meta, annotations=annotations)
+    assert image(replace(before, meta=meta, record=None, stateful_set=None, pods=(), members=())) == "3.5.35"

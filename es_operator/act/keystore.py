@@ -50,6 +50,9 @@ async def write_keystore(call: KeepKeys, key: Key, resource: CustomResource, wor
     origins, desired = _desired_entries(stored, known, sources)
     given = [await _require_secret(client, key.namespace, name) for name in resource.hub.secure_settings]
     own, settings = keystore.secure_settings_entries(given, stored[SEED_ENTRY])
+    refused = None if call.retry_settings else call.refused_settings or known.settings.refused
+    if refused is not None and settings.secrets == known.settings.secrets:
+        settings = replace(settings, digest=refused.earlier_digest, refused=refused)
     if call.previous_settings is not None:
         known = replace(known, settings=replace(known.settings, previous=frozenset(call.previous_settings)))
     requested = replace(known.with_settings(settings), formats=known.formats | set(call.formats), origins=origins)
@@ -82,7 +85,7 @@ def _keystore_files(
         decoded = {name: decode_keystore(existing.get(name, b"")) for name in names.values()}
         earlier = next(filter(None, decoded.values()), None)
         settings = current_settings
-        if earlier is not None and suffix in requested.settings.previous:
+        if earlier is not None and (suffix in requested.settings.previous or requested.settings.refused):
             settings = {name: value for name, value in earlier.items() if name not in stored}
         entries = {**settings, **{name: value.encode() for name, value in operator_entries.items()}}
         for version, name in names.items():

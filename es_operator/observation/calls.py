@@ -7,7 +7,7 @@ from typing import ClassVar, Literal
 from common.sdk import Call
 from common.workload.volume_refresh import VolumeRefresh
 from es_operator.observation.node_shutdown import ShutdownType
-from es_operator.observation.state import InitialRestore
+from es_operator.observation.state import InitialRestore, RefusedSettings
 
 
 class ExcludeFromAllocation(Call, frozen=True):
@@ -250,6 +250,10 @@ class KeepKeys(Call, frozen=True):
     """Likewise, the other providers whose keys it must not have."""
     previous_settings: tuple[str, ...] | None = None
     """The file suffixes of the earlier secure settings that pods still mount; None if they are as recorded."""
+    refused_settings: RefusedSettings | None = None
+    """Return to earlier secure settings, because a node does not start with the current ones."""
+    retry_settings: bool = False
+    """Put the secure settings that were refused into effect again."""
 
     @property
     def removed_providers(self) -> tuple[str, ...]:

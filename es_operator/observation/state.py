@@ -34,6 +34,7 @@ INITIAL_RESTORE_KEY = "initial-restore"
 INITIAL_RESTORE_ANNOTATION = es_keys.INITIAL_RESTORE
 """The copy of that ConfigMap entry on the PVCs."""
 _EDITED_PREFIX = "edited-"
+_NO_SETTINGS = "none"
 
 
 class TlsConfig(Struct, frozen=True, kw_only=True, omit_defaults=True):
@@ -202,6 +203,15 @@ class KeyOrigin(Struct, frozen=True, rename="camel", omit_defaults=True, kw_only
     """Why the Secret has no usable credentials."""
 
 
+class RefusedSettings(Struct, frozen=True, kw_only=True, rename="camel"):
+    """Secure settings with which a node could not start. The earlier ones stay in effect."""
+
+    error: str
+    software: str
+    """A digest of the images and plugins that were deployed. Others may know the setting."""
+    earlier_digest: str
+
+
 class SecureSettingsState(Struct, frozen=True, omit_defaults=True):
     """The user's secure settings in the keystore.
 
@@ -216,16 +226,24 @@ class SecureSettingsState(Struct, frozen=True, omit_defaults=True):
     """The digest of the settings whose files have no suffix, if these are not the current ones."""
     previous: frozenset[str] = frozenset()
     """The file suffixes of the earlier settings that are kept for pods which have yet to restart."""
+    refused: RefusedSettings | None = None
+    """Set if the contents of `secrets` are not in effect. `digest` is then that of the earlier settings."""
 
     @property
     def revision(self) -> str:
         """The value of the pod annotation, which also determines the files' suffix."""
-        return self.digest if self.original is None else f"{_EDITED_PREFIX}{self.digest or 'none'}"
+        return self.digest if self.original is None else f"{_EDITED_PREFIX}{self.digest or _NO_SETTINGS}"
 
     @property
     def suffix(self) -> str:
         """The suffix of the current settings' files."""
         return keystore_suffix(self.revision)
+
+    def digest_of(self, suffix: str) -> str:
+        """Return the digest of the earlier settings whose files have this suffix."""
+        if not suffix:
+            return self.original or ""
+        return suffix.removeprefix(f".{_EDITED_PREFIX}").removesuffix(_NO_SETTINGS)
 
     def followed_by(self, new: SecureSettingsState) -> SecureSettingsState:
         """Return the state after an edit. A revert returns to the files that it had, and so restarts no other pod."""

@@ -6,6 +6,8 @@ So they are written only after every node has reported the plugin. Only the node
 
 from __future__ import annotations
 
+from msgspec.structs import replace
+
 from common.sdk import Destination, Plan, Reason, Step
 from common.snapshot.one_time.on_demand import pending_plan
 from common.snapshot.secret_keys import has_key_pair
@@ -15,6 +17,7 @@ from es_operator.observation.calls import KeepKeys, MoveKeys
 from es_operator.observation.cluster import Observation
 from es_operator.observation.repositories import CLOUD_PLUGINS, S3_PLUGIN, key_source, parse_key_source
 from es_operator.observation.state import KeystoreState
+from es_operator.rules import refused_secure_settings
 from es_operator.rules.repositories import PLUGIN_MISSING, PLUGIN_UNCONFIRMED, cloud_keys_blocker, plugin_advice
 
 IMMEDIATE_REQUEUE_SECONDS = 0.1  # the operator's own writes do not trigger a reconcile
@@ -35,11 +38,20 @@ def sync_secure_settings(observed: Observation) -> Plan | None:
     would restart each node twice. Source: Elasticsearch, "Secure settings", on reloadable settings.
     """
     read = observed.keystore.settings.secrets if observed.keystore is not None else ()
-    if observed.environment.offline or read == observed.environment.secure_settings:
+    if observed.environment.offline:
         return None
     why = "Writing the secure settings to the keystore"
+    if read != observed.environment.secure_settings:
+        call = _keystore_call(observed)
+    elif refused_secure_settings.may_retry(observed):
+        call = replace(_keystore_call(observed), retry_settings=True)
+    elif (refused := refused_secure_settings.find_refusal(observed)) is not None:
+        call = replace(_keystore_call(observed), refused_settings=refused)
+        why = f"Returning to the previous secure settings: {refused.error}"
+    else:
+        return None
     return Plan(
-        (Step(_keystore_call(observed), why),),
+        (Step(call, why),),
         reasons=(Reason("SecureSettingsChanged", why),),
         requeue_after=IMMEDIATE_REQUEUE_SECONDS,
     )

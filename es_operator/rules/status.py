@@ -34,6 +34,7 @@ from es_operator.rules.drain import await_termination, terminating_drained_nodes
 from es_operator.rules.initial_restore import RESTORING, awaited_restore, initial_restore_status
 from es_operator.rules.maintenance import is_rolling
 from es_operator.rules.overrides import skipped_rules_condition
+from es_operator.rules.refused_secure_settings import refusal_reason
 from es_operator.rules.restrictions import write_restriction
 from es_operator.rules.rollout_predicates import restart_blockers, restart_order, stateful_set_pending
 from es_operator.rules.shutdown_readiness import restart_not_prepared
@@ -259,6 +260,8 @@ def _degraded(observed: Observation, plan: Plan) -> Condition:
         return Condition("Degraded", "True", down.code, down.message)
     if (block := flood_stage(observed) or write_restriction(observed)) is not None:
         return Condition("Degraded", "True", block.code, block.message)
+    if (refused := refusal_reason(observed)) is not None:
+        return Condition("Degraded", "True", refused.code, refused.message)
     if cluster_health(observed) == "yellow":
         return Condition("Degraded", "True", "Yellow", "Some replicas are not allocated")
     return Condition("Degraded", "False", "AsExpected")

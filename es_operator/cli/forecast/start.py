@@ -132,6 +132,8 @@ async def _with_secure_settings(observed: Observation, before: Observation | Non
     namespace = observed.key.namespace
     names = observed.hub.secure_settings
     keystore = observed.keystore or KeystoreState()
+    if keystore.settings.refused and keystore.settings.secrets == observed.environment.secure_settings:
+        return observed
     digest = keystore.settings.digest
     if world.secrets is None:
         digest = digest if before is None or names == before.hub.secure_settings else EDITED

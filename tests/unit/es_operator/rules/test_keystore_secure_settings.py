@@ -10,15 +10,16 @@ from common.kube.errors import Conflict
 from common.kube.objects import Pod
 from es_operator.act.keystore import write_keystore
 from es_operator.act.keystore_file import SEED_ENTRY
+from es_operator.analyze import analyze
 from es_operator.objects.keystore import keystore_file_name
 from es_operator.observation import state
 from es_operator.observation.environment import Environment
 from es_operator.observation.state import SecureSettingsState
 from es_operator.observe.workloads import parse_pod
-from es_operator.rules.keystore import keystore_step
+from es_operator.rules.keystore import keystore_step, sync_secure_settings
 from es_operator.rules.scaling import desired_workloads
 from es_operator.rules.upgrade import target_release
-from tests.support.es.observations import KEYSTORE, new, replaced, resource, running, spec_of
+from tests.support.es.observations import KEYSTORE, calls, condition, new, replaced, resource, running, spec_of
 from tests.unit.es_operator.act.test_keystore import KEY, Stage, calls_and_kinds, opened, stage
 
 SPEC = spec_of(secureSettings=["s3"])
@@ -165,3 +166,56 @@ def test_the_keystore_of_an_earlier_release_keeps_its_template_and_is_not_rewrit
     assert template["metadata"]["annotations"]["triad.dev/secure-settings"] == "abc"
     assert "'elasticsearch.keystore.7'" in str(template["spec"]["volumes"])
     assert keystore_step(observed) is None
+
+
+UNKNOWN = "unknown secure setting [unknown] please check that any required plugins are installed"
+
+
+async def stalled(there, old, edited, error=UNKNOWN, **workload):
+    """Return a cluster in which the first pod that got the new template has exited."""
+    keystore = state.decode_keystore_state((await there.secret()).metadata.annotations)
+    before = with_pods_of(old, keystore)
+    after = with_pods_of(edited, keystore)
+    failed = replace(after.pods[2], ready=False, exit_error=error, trouble="CrashLoopBackOff")
+    pods = (*(replace(pod, revision="old") for pod in before.pods[:2]), failed)
+    return replaced(after, pods=pods, workloads=(replace(after.workloads[0], **workload),))
+
+
+async def carry_out(there, observed):
+    (call,) = calls(analyze(observed))
+    await write_keystore(call, KEY, there.resource, there.world, there.client)
+
+
+@pytest.mark.parametrize("history", [[{}], [{"known": "1"}], [{"known": "1"}, {"known": "2"}], [{"known": "1"}, {}]])
+async def test_a_recreated_pod_gets_the_previous_settings_once_a_node_has_refused_the_new_ones(there, history):
+    old = [await rolled_out(there, **settings) for settings in history][-1]
+    bad = await rolled_out(there, unknown="3")
+    await carry_out(there, await stalled(there, old, bad))
+    await there.keep()  # as for a snapshot's credentials
+    assert await template_of(there) == old
+    assert await mounted(there, old) == history[-1]
+
+    repaired = with_pods_of(old, state.decode_keystore_state((await there.secret()).metadata.annotations))
+    assert sync_secure_settings(repaired) is None
+    assert condition(repaired, "Degraded").reason == "SettingRefused"
+    assert UNKNOWN in condition(repaired, "Degraded").message
+
+
+async def test_refused_settings_are_tried_again_after_a_change_of_the_secret_or_the_plugins(there):
+    old = await rolled_out(there, known="1")
+    bad = await rolled_out(there, unknown="2")
+    await carry_out(there, await stalled(there, old, bad))
+    await carry_out(there, await stalled(there, old, old, error="", plugins=("its-plugin",)))
+    assert await template_of(there) == bad
+    assert await mounted(there, bad) == {"unknown": "2"}
+
+    await carry_out(there, await stalled(there, old, bad))
+    assert await mounted(there, await rolled_out(there, known="3")) == {"known": "3"}
+    assert state.decode_keystore_state((await there.secret()).metadata.annotations).settings.refused is None
+
+
+async def test_settings_are_not_given_up_for_another_error_or_one_of_an_outdated_pod(there):
+    old = await rolled_out(there, known="1")
+    new = await rolled_out(there, known="2")
+    assert sync_secure_settings(await stalled(there, old, new, error="unknown setting [x]")) is None
+    assert sync_secure_settings(await stalled(there, old, new, update_revision="with-plugin")) is None

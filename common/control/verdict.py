@@ -17,6 +17,7 @@ STANDBY = "Standby"
 RESIZED_IN_PLACE = "ResizedInPlace"
 OPERATIONS = "OperationsInProgress"
 UPGRADE_REHEARSED = "UpgradeRehearsed"
+VOLUMES_REACHABLE = "VolumesReachable"
 REHEARSAL_CONFIGURED = "RehearsalConfigured"
 _STATE_TYPES = frozenset({
     "Accepted", "Available", "Degraded", "Progressing", "Reconciled", "Succeeded", "Ready", "Reconciling", "Stalled",

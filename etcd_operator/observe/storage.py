@@ -5,15 +5,13 @@ A node counts as gone only when its Node object is deleted. A node that is merel
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Sequence
 
 from common.control.condition import epoch
 from common.kube.lookup import Lookup, LookupForbidden
 from common.kube.quantity import QuantityError, to_bytes
-from common.kube.resource import NODE, PERSISTENT_VOLUME
-from common.operations.placement import PersistentVolume
 from common.sdk import PersistentVolumeClaim, Pod
+from common.workload.local_volumes import find_volume_nodes
 from common.workload.pvc_expansion import can_expand_to
 from etcd_operator.api.v1 import Storage, pvc_spec
 from etcd_operator.objects.volume_size import (
@@ -23,10 +21,6 @@ from etcd_operator.observation.members import ObservedPvc
 
 UNSCHEDULABLE_TIMEOUT_SECONDS = 600.0
 """Long enough for a node to reboot or to be recreated manually."""
-_SINGLE_NODE_LABEL = re.compile(r"(?:^|[./])(?:hostname|node)$")
-"""Labels that identify one node, such as kubernetes.io/hostname. Zone labels do not count: an empty zone keeps its
-volumes.
-"""
 
 
 async def find_stranded_pods(
@@ -55,14 +49,8 @@ def _is_long_unschedulable(pod: Pod, now: float) -> bool:
 
 
 async def _volume_node_is_gone(name: str, lookup: Lookup) -> bool:
-    volume = await lookup.get(PERSISTENT_VOLUME, None, name, PersistentVolume)
-    terms = volume.spec.node_affinity.required.node_selector_terms if volume is not None else ()
-    for term in terms:
-        node_labels = (e for e in term.match_expressions if e.operator == "In" and _SINGLE_NODE_LABEL.search(e.key))
-        here = next(node_labels, None)
-        if here is None or await lookup.any(NODE, f"{here.key} in ({','.join(here.values)})"):
-            return False
-    return bool(terms)
+    nodes = await find_volume_nodes(name, lookup)
+    return nodes is not None and not nodes.existing
 
 
 async def allows_expansion(pvcs: Sequence[ObservedPvc], storage: Storage, lookup: Lookup | None) -> bool | None:

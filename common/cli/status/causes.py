@@ -20,6 +20,11 @@ _STARTING = frozenset({"ContainerCreating", "PodInitializing"})
 _NO_ANSWER = frozenset({"NoLeader", "NotAnswering", "WaitingForMembers"})
 _ERROR_LINE = re.compile(r"error|fatal|panic|exception", re.IGNORECASE)
 _RESIZE_ERRORS = ("ControllerResizeError", "NodeResizeError")
+_VOLUME_AFFINITY = re.compile(r"volume node affinity conflict|didn't match PersistentVolume's node affinity")
+_VOLUME_AFFINITY_REMEDY = (
+    "Its volume is tied to a node or zone. Bring that back, uncordon it, or make room there. Only if it is gone for "
+    "good, delete the PVC and then the pod, which starts on an empty volume."
+)
 _PULL = "Check the image name and version, the registry and the pull secrets."
 _REMEDIES = {
     "Unschedulable": "Check the resource requests, node selectors, affinity and volumes against the nodes.",
@@ -169,6 +174,8 @@ def _is_pod_warning(event: Object) -> bool:
 def _cause(name: str, source: Object) -> Cause:
     reason = value(source, str, "reason")
     message = value(source, str, "message").strip()
+    if _VOLUME_AFFINITY.search(message):
+        return Cause(name, reason, message, _VOLUME_AFFINITY_REMEDY)
     return Cause(name, reason, message, terminating_pvc_remedy(message) or _REMEDIES.get(reason, ""))
 
 

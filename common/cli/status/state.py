@@ -11,7 +11,14 @@ from typing import Literal, NamedTuple
 from common.cli.features.cluster import Cluster
 from common.cli.features.status import status_module
 from common.cli.features.values import mappings, value
-from common.control.verdict import HIBERNATED, MAINTENANCE_PENDING, STANDBY, UPGRADE_REHEARSED, reports_problem
+from common.control.verdict import (
+    HIBERNATED,
+    MAINTENANCE_PENDING,
+    STANDBY,
+    UPGRADE_REHEARSED,
+    VOLUMES_REACHABLE,
+    reports_problem,
+)
 from common.kube.json_types import JsonDict
 
 StateName = Literal[
@@ -168,6 +175,8 @@ def _problems(cluster: Cluster, by_type: dict[str, Finding]) -> Iterator[tuple[S
     yield from (problem for problem in found if problem[0] == "Unavailable")
     if accepted.status == "False":
         yield "Rejected", accepted
+    if VOLUMES_REACHABLE in by_type:  # the cause of what the application reports
+        yield "Degraded", by_type[VOLUMES_REACHABLE]
     if _FAILED in by_type:
         yield "Degraded", by_type[_FAILED]
     elif available is None and accepted.status != "False":

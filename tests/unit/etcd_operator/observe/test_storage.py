@@ -7,11 +7,12 @@ from typing import Any
 import msgspec
 import pytest
 
-from common.kube.lookup import LookupForbidden
+from common.kube.errors import Forbidden
+from common.kube.lookup import Lookup
 from common.kube.objects import ObjectMeta, PersistentVolumeClaim, Pod, PodCondition, PodStatus, PVCSpec
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import VolumeState
-from etcd_operator.observe.storage import UNSCHEDULABLE_TIMEOUT_SECONDS, PersistentVolume, find_stranded_pods
+from etcd_operator.observe.storage import UNSCHEDULABLE_TIMEOUT_SECONDS, find_stranded_pods
 from tests.support.etcd.observations import cluster, next_actions, reasons
 
 THEN = "2026-01-01T00:00:00Z"
@@ -19,23 +20,24 @@ NOW = 1_767_225_600.0 + UNSCHEDULABLE_TIMEOUT_SECONDS
 CLAIM = PersistentVolumeClaim(metadata=ObjectMeta(name="data-db-1"), spec=PVCSpec(volume_name="pv-1"))
 
 
-class Cluster:
-    """A fake Lookup with one volume and the existing nodes, keyed by `label in (values)`."""
+class Cluster(Lookup):
+    """A Lookup with one volume and the existing nodes, keyed by `label in (values)`."""
 
     def __init__(self, affinity: list[dict[str, Any]] | None, *nodes: str, allowed: bool = True) -> None:
         terms = None if affinity is None else {"nodeSelectorTerms": [{"matchExpressions": [e]} for e in affinity]}
         spec = {} if terms is None else {"nodeAffinity": {"required": terms}}
-        self.volume = msgspec.convert({"metadata": {"name": "pv-1"}, "spec": spec}, PersistentVolume)
+        super().__init__(client=None)
+        self.volume = {"metadata": {"name": "pv-1"}, "spec": spec}
         self.nodes = nodes
         self.allowed = allowed
 
-    async def get(self, resource: Any, namespace: str | None, name: str, type_: Any) -> PersistentVolume:
-        return self.volume
+    async def live(self, resource, namespace, name, type_):
+        return msgspec.convert(self.volume, type_)
 
-    async def any(self, resource: Any, label_selector: str) -> bool:
+    async def live_list(self, resource, namespace, type_, label_selector=""):
         if not self.allowed:
-            raise LookupForbidden("nodes")
-        return label_selector in self.nodes
+            raise Forbidden(403, "Forbidden", "nodes")
+        return [type_(metadata=ObjectMeta(name="node"))] if label_selector in self.nodes else []
 
 
 def pod(reason: str = "PodScheduled", status: str = "False", deleted: str | None = None) -> Pod:

@@ -56,6 +56,13 @@ def test_cause_of_a_pod(broken, cause):
     assert found(pod_causes(broken, recorded, NOW)) == [cause]
 
 
+@pytest.mark.parametrize("text", ["had volume node affinity conflict", "didn't match PersistentVolume's node affinity"])
+def test_a_pod_that_its_volume_ties_to_a_node_has_its_own_remedy(text):
+    pending = pod(conditions=[{**UNSCHEDULABLE, "message": f"0/2 nodes are available: 2 node(s) {text}."}])
+    (cause,) = pod_causes(pending, events(), NOW)
+    assert "delete the PVC and then the pod" in cause.remedy
+
+
 def test_events_do_not_count_for_a_ready_pod_or_for_its_successor():
     warning = (1, {"reason": "Unhealthy"})
     assert found(pod_causes(pod(conditions=[{"type": "Ready", "status": "True"}]), events(warning), NOW)) == []

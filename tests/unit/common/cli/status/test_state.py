@@ -111,3 +111,9 @@ def test_a_hibernated_cluster_that_lost_a_pvc_is_degraded():
     stopped = ("Hibernated=True Hibernated", "Available=False Hibernated")
     assert cluster_state(sample("etcd", *stopped)).name == "Hibernated"
     assert cluster_state(sample("etcd", *stopped, "Degraded=True VolumesMissing")).name == "Degraded"
+
+
+@pytest.mark.parametrize("kind", ["etcd", "es", "prometheus"])
+def test_a_lost_local_volume_comes_before_its_consequences(kind):
+    state = cluster_state(sample(kind, "Degraded=True NodesMissing", "VolumesReachable=False VolumeNodeLost remedy"))
+    assert (state.name, state.blockers[0].reason) == ("Degraded", "VolumeNodeLost")

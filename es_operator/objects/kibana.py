@@ -22,10 +22,11 @@ from es_operator.observation.settings import flatten_settings
 
 DEFAULT_RESOURCES = Resources(requests={"memory": "1Gi"}, limits={"memory": "2Gi"})
 CONFIG_FILE = "kibana.yml"
+SAVED_OBJECTS_KEY = "xpack.encryptedSavedObjects.encryptionKey"
 KEY_SETTINGS = {
     "xpack.security.encryptionKey": Version(5, 0, 0),
     "xpack.reporting.encryptionKey": Version(5, 0, 0),
-    "xpack.encryptedSavedObjects.encryptionKey": Version(7, 7, 0),
+    SAVED_OBJECTS_KEY: Version(7, 7, 0),
 }
 """The keys of the Secret with the encryption keys, and the first version that has the setting of that name."""
 HOST_ANNOTATION = es_keys.SERVER_HOST

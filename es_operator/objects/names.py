@@ -89,7 +89,7 @@ def _v1_layout(name: str, hub: ElasticsearchClusterSpec) -> Layout:
             operator_user=f"{name}-es-operator-user",
             elastic_user=f"{name}-es-elastic-user",
             kibana_user=f"{name}-es-kibana-user" if kibana else "",
-            kibana_keys=f"{name}-es-kibana-keys" if kibana and hub.distribution == "elasticsearch" else "",
+            kibana_keys=kibana_keys_secret(name) if kibana and hub.distribution == "elasticsearch" else "",
             exporter_user=f"{name}-es-exporter-user" if exporter else "",
             admin=f"{name}-es-admin-tls" if hub.distribution == "opensearch" else "",
         ),
@@ -198,3 +198,8 @@ def duplicate_group_name(layout: Layout) -> str | None:
     """Return a name that two groups would share, as with the zones `a.b` and `a-b`."""
     name, times = Counter(g.name for g in layout.groups).most_common(1)[0] if layout.groups else ("", 0)
     return name if times > 1 else None
+
+
+def kibana_keys_secret(cluster: str) -> str:
+    """Return the name of the Secret with the encryption keys of a cluster's Kibana."""
+    return f"{cluster}-es-kibana-keys"

@@ -105,3 +105,21 @@ def test_the_nodes_of_a_zone_restart_together_while_a_client_indexes(search: Sea
         eventually(restarted, SETTLED_WITHIN)
         search.settle()
     assert min(ready) == 3
+
+
+def test_an_unknown_secure_setting_keeps_no_node_down(search: Search) -> None:
+    search.create({**ONE, "count": 2})
+    untouched = uids(search)
+    put(search, "Secret", "own", data={"no.such.setting": base64.b64encode(b"1").decode()})
+    search.edit(secureSettings=["own"])
+    await_message(search, "Degraded", "keep their previous secure settings")
+    search.settle()
+    assert len(untouched & uids(search)) == 1, "only the node that refused the setting has restarted"
+
+    before = uids(search)
+    search.kill(*search.pods())
+    search.settle(lambda: before.isdisjoint(uids(search)))
+    assert "unknown secure setting [no.such.setting]" in search.condition("Degraded")["message"]
+
+    search.edit(secureSettings=[])
+    search.settle(lambda: search.condition("Degraded")["status"] == "False")

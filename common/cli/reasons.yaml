@@ -45,6 +45,8 @@
     Balanced: Set to `False` when losing one node would be an outage, although another node could take a pod. See
       [Rebalancing](../rebalancing.md).
     VolumesHaveRoom: Set to `False` when a nearly full volume cannot [grow](../volume-growth.md) any further.
+    VolumesReachable: Set to `False` while the local volume of a member is on a node that has been down for five minutes,
+      or was deleted.
     AnnotationsValid: Set to `False` when a [label or annotation](annotations.md) is unknown, misplaced or invalid.
     Isolated: Set to `True` while the cluster is a [copy](../copies.md). Other clusters do not have it.
     Standby: Set to `True` while all members of a [standby cluster](../etcd/standby.md) are current. Only standbys have it.
@@ -95,6 +97,8 @@
       supports it, or restore the previous size.
     PVCTerminating: A PVC is being deleted, and its data can be lost as soon as its pod stops. | Take a snapshot at
       once, then follow [Data safety](../data-safety.md).
+    VolumeNodeLost: A pod can run only on the node that has its local volume, and that node is down or deleted. | Bring
+      the machine back. Only if it is gone for good, run the commands in the message, which give up that volume.
     RetentionRaised: An object was changed, or a snapshot Job stopped, to keep
       [what the spec retains](../data-safety.md#edits-that-protect-data).
     RetentionPending: The pod of a continuous backup or of a retained Prometheus shard uses the previous retention until

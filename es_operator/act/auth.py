@@ -36,8 +36,8 @@ from es_operator.objects.auth import (
     realm_files,
     security_plugin_files,
 )
-from es_operator.objects.kibana import KEY_SETTINGS
-from es_operator.objects.names import OPERATOR, layout_of
+from es_operator.objects.kibana import KEY_SETTINGS, SAVED_OBJECTS_KEY
+from es_operator.objects.names import OPERATOR, kibana_keys_secret, layout_of
 from es_operator.objects.secrets import OPAQUE_SECRET_TYPE, outlives_cluster, secret_manifest
 from es_operator.objects.security_config import REQUIRED_DOCUMENTS, ROLES, USERS, password_hashes
 from es_operator.objects.users import with_accounts, with_key_search, with_revocations
@@ -146,7 +146,17 @@ class FileRealmWriter:
 
     async def create_kibana_keys(self, name: str) -> None:
         """Generate Kibana's encryption keys, which need at least 32 characters. Existing ones are never replaced."""
-        await self._create(name, {setting: secrets.token_hex(32) for setting in KEY_SETTINGS})
+        keys = {setting: secrets.token_hex(32) for setting in KEY_SETTINGS}
+        await self._create(name, keys | await self._restored_kibana_key())
+
+    async def _restored_kibana_key(self) -> dict[str, str]:
+        """Return the key of the cluster in spec.restoreFrom, which alone decrypts the restored rules and connectors."""
+        source = self._resource.hub.restore_from
+        if source is None or not source.cluster_name:
+            return {}
+        found = await read_secret(self._client, self._key.namespace, kibana_keys_secret(source.cluster_name))
+        key = found.data.get(SAVED_OBJECTS_KEY) if found is not None else None
+        return {SAVED_OBJECTS_KEY: key.decode()} if key else {}
 
     async def _create(self, name: str, values: Mapping[str, str]) -> None:
         try:

@@ -6,6 +6,8 @@ So they are written only after every node has reported the plugin. Only the node
 
 from __future__ import annotations
 
+from msgspec.structs import replace
+
 from common.sdk import Destination, Plan, Reason, Step
 from common.snapshot.one_time.on_demand import pending_plan
 from common.snapshot.secret_keys import has_key_pair
@@ -15,6 +17,7 @@ from es_operator.observation.calls import KeepKeys, MoveKeys
 from es_operator.observation.cluster import Observation
 from es_operator.observation.repositories import CLOUD_PLUGINS, S3_PLUGIN, key_source, parse_key_source
 from es_operator.observation.state import KeystoreState
+from es_operator.rules import refused_secure_settings
 from es_operator.rules.repositories import PLUGIN_MISSING, PLUGIN_UNCONFIRMED, cloud_keys_blocker, plugin_advice
 
 IMMEDIATE_REQUEUE_SECONDS = 0.1  # the operator's own writes do not trigger a reconcile
@@ -35,18 +38,27 @@ def sync_secure_settings(observed: Observation) -> Plan | None:
     would restart each node twice. Source: Elasticsearch, "Secure settings", on reloadable settings.
     """
     read = observed.keystore.settings.secrets if observed.keystore is not None else ()
-    if observed.environment.offline or read == observed.environment.secure_settings:
+    if observed.environment.offline:
         return None
     why = "Writing the secure settings to the keystore"
+    if read != observed.environment.secure_settings:
+        call = _keystore_call(observed)
+    elif refused_secure_settings.may_retry(observed):
+        call = replace(_keystore_call(observed), retry_settings=True)
+    elif (refused := refused_secure_settings.find_refusal(observed)) is not None:
+        call = replace(_keystore_call(observed), refused_settings=refused)
+        why = f"Returning to the previous secure settings: {refused.error}"
+    else:
+        return None
     return Plan(
-        (Step(_keystore_call(observed), why),),
+        (Step(call, why),),
         reasons=(Reason("SecureSettingsChanged", why),),
         requeue_after=IMMEDIATE_REQUEUE_SECONDS,
     )
 
 
 def keystore_step(observed: Observation) -> Step | None:
-    """Rewrite the keystore when a Secret's keys change or another version needs another format.
+    """Rewrite the keystore when a Secret's keys change, or the pods need other files than it has.
 
     It is created even without keys, because a node that starts without one writes its own and never reads ours.
     """
@@ -63,7 +75,7 @@ def keystore_step(observed: Observation) -> Step | None:
         # Earlier releases did not read AWS's key names.
         keys = observed.snapshots.secret_keys
         unread += [n for n in call.secrets if n in origins and origins[n].complaint and has_key_pair(keys.get(n, ()))]
-        if not unread and known.formats.issuperset(call.formats):
+        if not unread and known.formats.issuperset(call.formats) and call.previous_settings is None:
             return None
     why = "Writing the snapshot credentials to the keystore" if call.secrets else "Writing the keystore"
     return Step(call, why, alone=True)
@@ -71,13 +83,27 @@ def keystore_step(observed: Observation) -> Step | None:
 
 def _keystore_call(observed: Observation) -> KeepKeys:
     record = observed.surviving_record
-    versions = [v for v in (observed.version, record.version if record else None) if v is not None]
-    formats = tuple(sorted({keystore_format(version) for version in versions}))
+    versions = (observed.version, record.version if record else None, *(w.version for w in observed.workloads))
+    formats = tuple(sorted({keystore_format(version) for version in versions if version is not None}))
     blocked = [provider for provider in CLOUD_PLUGINS if cloud_keys_blocker(observed, provider) is not None]
     removed = tuple(provider for provider in blocked if has_keys(observed, provider))
     blocked += ["s3"] if s3_keys_blocker(observed) is not None else []
     sources = (source for source in sorted(observed.s3_secrets) if parse_key_source(source).provider not in blocked)
-    return KeepKeys(tuple(sources), formats, remove_s3_keys="s3" in blocked, remove_cloud_keys=removed)
+    return KeepKeys(
+        tuple(sources),
+        formats,
+        remove_s3_keys="s3" in blocked,
+        remove_cloud_keys=removed,
+        previous_settings=_changed_previous_settings(observed),
+    )
+
+
+def _changed_previous_settings(observed: Observation) -> tuple[str, ...] | None:
+    """Return the earlier secure settings that a pod or template mounts, unless the keystore has exactly those."""
+    settings = (observed.keystore or KeystoreState()).settings
+    mounted = {pod.keystore_suffix for pod in observed.pods} | {w.keystore_suffix for w in observed.workloads}
+    previous = mounted - {settings.suffix}
+    return None if previous == settings.previous else tuple(sorted(previous))
 
 
 def s3_plugin_is_bundled(observed: Observation) -> bool:

@@ -150,10 +150,14 @@ def _starting_nodes(observed: Observation) -> Reason | None:
 
 
 def health_red(observed: Observation) -> Reason | None:
-    """Block on red, because a running pod may hold the last of a shard. Only `replace_broken_pods` deletes pods."""
+    """Block on red, because a running pod may hold the last of a shard.
+
+    A restore is what ends that state, and it may need the nodes to restart with a plugin, a CA or a volume first.
+    """
     if observed.health is None:
         return Reason("NoMaster", "No master is elected")
-    if observed.health.status != "red":
+    awaits_restore = any(one.type is OperationType.RESTORE and one.obstacle for one in observed.backup_operations)
+    if observed.health.status != "red" or (awaits_restore and started_upgrade(observed) is None):
         return None
     message = f"{describe_unassigned_primaries(observed)}. No node is restarted while a shard is missing."
     return unless_skipped(observed, Reason("Red", message))

@@ -34,6 +34,7 @@ from es_operator.rules.drain import await_termination, terminating_drained_nodes
 from es_operator.rules.initial_restore import RESTORING, awaited_restore, initial_restore_status
 from es_operator.rules.maintenance import is_rolling
 from es_operator.rules.overrides import skipped_rules_condition
+from es_operator.rules.refused_secure_settings import refusal_reason
 from es_operator.rules.restrictions import write_restriction
 from es_operator.rules.rollout_predicates import restart_blockers, restart_order, stateful_set_pending
 from es_operator.rules.shutdown_readiness import restart_not_prepared
@@ -260,6 +261,8 @@ def _degraded(observed: Observation, plan: Plan) -> Condition:
         return Condition("Degraded", "True", down.code, down.message)
     if (block := flood_stage(observed) or write_restriction(observed)) is not None:
         return Condition("Degraded", "True", block.code, block.message)
+    if (refused := refusal_reason(observed)) is not None:
+        return Condition("Degraded", "True", refused.code, refused.message)
     if cluster_health(observed) == "yellow":
         return Condition("Degraded", "True", "Yellow", "Some replicas are not allocated")
     return Condition("Degraded", "False", "AsExpected")
@@ -281,12 +284,15 @@ def _nodes_down(observed: Observation) -> Reason | None:
 def _common_status(observed: Observation) -> dict[str, object]:
     """Return the status fields that both API groups share."""
     newest = observed.newest_started_version if observed.cluster_uuid else None
+    has_version_field = observed.resource != enterprises_v1.KIND.resource
+    if has_version_field and observed.running_versions == (newest,):
+        newest = None  # status.version says the same
     return {
         "health": cluster_health(observed),
         "nodes": len(observed.joined),
         "ready": f"{observed.ready}/{observed.layout.size}",
         **({"clusterUUID": observed.cluster_uuid} if observed.cluster_uuid else {}),
-        **({"newestVersion": str(newest)} if newest and observed.running_versions != (newest,) else {}),
+        **({"newestVersion": str(newest)} if newest else {}),
         **({"certificatesExpire": timestamp(observed.tls.expires)} if observed.tls.expires else {}),
         **snapshot_status(observed.snapshots),
     }

@@ -210,7 +210,7 @@ RELEASE = (
         ("tests/e2e/full_disks",),
     ),
     _nodes("nodes", "cluster etcd rebalancing prometheus"),
-    _nodes("es-nodes", "elasticsearch"),
+    _nodes("es-nodes", "elasticsearch local_volumes"),
     _nodes("es-detection", "fast_detection"),
     Stage("parity", "make parity", ("tests/parity",), ("configurations: 0 differ",), UPSTREAM_BUILDS),
     Stage("verdicts", ".venv/bin/python -m pytest -s tests/integration/verdicts", ("tests/integration/verdicts",)),

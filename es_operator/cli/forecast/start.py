@@ -132,6 +132,8 @@ async def _with_secure_settings(observed: Observation, before: Observation | Non
     namespace = observed.key.namespace
     names = observed.hub.secure_settings
     keystore = observed.keystore or KeystoreState()
+    if keystore.settings.refused and keystore.settings.secrets == observed.environment.secure_settings:
+        return observed
     digest = keystore.settings.digest
     if world.secrets is None:
         digest = digest if before is None or names == before.hub.secure_settings else EDITED
@@ -140,7 +142,7 @@ async def _with_secure_settings(observed: Observation, before: Observation | Non
         secrets = [secret for name in names if (secret := await world.secret(namespace, name)) is not None]
         digest = secure_settings_entries(secrets, seed)[1].digest
     settings = SecureSettingsState(observed.environment.secure_settings, digest)
-    return replace(observed, keystore=replace(keystore, settings=settings))
+    return replace(observed, keystore=keystore.with_settings(settings))
 
 
 def _reported_state(observed: Observation, resource: CustomResource) -> ClusterState | None:

@@ -127,8 +127,8 @@ def await_master(observed: Observation) -> Plan | None:
         return wait(
             "NoMasterElected",
             f"{len(running)} of {len(observed.layout.masters)} masters are running, but none is elected. If the "
-            "master role was removed from a node set while the other masters were down, revert its roles, keep "
-            "its PVCs and delete its pods. If a majority of the masters lost their volumes, the cluster state is "
+            "master role was removed from a node set while the other masters were down, revert its roles and keep "
+            "its PVCs. If a majority of the masters lost their volumes, the cluster state is "
             "lost: bring the old volumes back, or restore a snapshot into a new cluster.",
             UNREACHABLE_POLL_SECONDS * 6,
         )

@@ -51,7 +51,7 @@ def test_no_master_is_first_waited_for_and_then_explained() -> None:
     leaderless = with_cluster(replaced(running(), pods=long), health=None)
     assert waits_for(leaderless) == "NoMasterElected"
     message = analyze(leaderless).reasons[0].message
-    assert "revert its roles, keep its PVCs and delete its pods" in message
+    assert "revert its roles and keep its PVCs" in message
     assert "bring the old volumes back" in message
 
 

@@ -116,9 +116,7 @@ async def _effects(edit: Edit, resource: CustomResource, observed: Observation, 
         messages.append("The edit also applies the corrections to legacy fields that were deferred to avoid a restart.")
     if result.restarts and current.leader is None:
         result = replace(result, restarts=tuple(_unordered(result.restarts)))
-        messages.append(
-            "The leader is not known, so neither is the order: members restart one at a time, the leader last."
-        )
+        messages.append(_unknown_order_message(current))
     elif result.restarts and out_of_reach:
         messages.append("The members could not be queried, so their health and the leader are taken from the status.")
     return replace(
@@ -269,6 +267,12 @@ def _spec_messages(before: Observation, after: Observation) -> Iterator[str]:
         yield f"The continuous backup of schedule {name} stops, so later writes are only in full snapshots."
     if after.spec.auth != before.spec.auth and after.auth.live is None:
         yield "Users and roles change without a restart; the current ones could not be read."
+
+
+def _unknown_order_message(observed: Observation) -> str:
+    if observed.handshake_errors and any(pod.trust not in ("", observed.tls.trust) for pod in observed.pods):
+        return "The members do not trust the new CA, so they restart together, and clients are interrupted."
+    return "The leader is not known, so neither is the order: members restart one at a time, the leader last."
 
 
 def _unordered(restarts: tuple[Restart, ...]) -> Iterator[Restart]:

@@ -114,6 +114,10 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, list, watch, patch, delete]
+  # Used only for a dry run: would a rollout's new pod be admitted? RBAC cannot restrict a verb to dry runs.
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [create]
   # Expand PVCs if their StorageClass allows it, create PVCs for a restore, and replace them in a volume move.
   - apiGroups: [""]
     resources: [persistentvolumeclaims]

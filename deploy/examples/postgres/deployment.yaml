@@ -33,6 +33,8 @@ rules:
   # Isolate the pods of rehearsals and restored copies.
   - {apiGroups: [networking.k8s.io], resources: [networkpolicies], verbs: [get, list, create, patch, delete]}
   - {apiGroups: [""], resources: [pods], verbs: [get, list, watch, patch, delete]}
+  # Used only for a dry run: would a rollout's new pod be admitted? RBAC cannot restrict a verb to dry runs.
+  - {apiGroups: [""], resources: [pods], verbs: [create]}
   # In-place resize, which also patches pods. Without these, new resources take a rolling restart.
   - {apiGroups: [""], resources: [pods/resize], verbs: [patch]}
   - {apiGroups: [apps], resources: [controllerrevisions], verbs: [get]}

@@ -66,6 +66,9 @@ namespaced:
     resources: [pods]
     verbs: [get, list, watch, patch, delete]  # patch: label a learner before etcd 3.5.19
   - apiGroups: [""]
+    resources: [pods]
+    verbs: [create]
+  - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [get, list, watch, delete, patch]
   - apiGroups: [""]

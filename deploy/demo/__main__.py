@@ -23,6 +23,7 @@ from deploy.demo.tour import TIMEOUT_SECONDS
 from deploy.install import preflight
 from deploy.install.cluster import Cluster
 from deploy.install.kubeconfig import kubeconfig
+from deploy.install.operators import operators
 from deploy.local import settings
 from deploy.local.kind import KindCluster
 from deploy.local.shell import Trouble
@@ -132,8 +133,8 @@ def _report_failure(demo: Demo, problem: str) -> int:
     demo.say(f"  {_exports(demo)}")
     for application in demo.applications:
         demo.say(f"  triad -n {application.namespace} why {application.typed_name}")
-    for operator in ("etcd-operator", "es-operator", "prom-operator"):
-        demo.say(f"  kubectl logs deployment/{operator}")
+    for operator in operators():
+        demo.say(f"  kubectl -n {operator.namespace} logs deployment/{operator.deployment}")
     return 1
 
 

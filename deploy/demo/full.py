@@ -16,6 +16,7 @@ from deploy.demo.targets import TargetChecks
 from deploy.install.cluster import manifests_of
 from deploy.install.images import make_images
 from deploy.install.kubeconfig import ROOT
+from deploy.install.monitoring import ALERTS, MONITORS
 
 EXAMPLES = tuple(
     ROOT / "deploy" / example
@@ -26,8 +27,6 @@ EXAMPLES = tuple(
         "prometheus/examples/alertmanager.yaml",
     )
 )
-MONITORS = sorted((ROOT / "deploy").glob("*/pod-monitor.yaml"))
-ALERTS = sorted((ROOT / "deploy" / "monitoring").glob("*.yaml"))
 KINDS = ("Cluster", "ElasticsearchCluster", "Prometheus", "Alertmanager")
 TEST_ENTRY = ("demo/witness", "written before the resize")
 

@@ -3,7 +3,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
   name: es-operator
-  namespace: default
+  namespace: triad-system
   labels:
     app.kubernetes.io/name: es-operator
 spec:
@@ -21,7 +21,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
   name: elasticsearch-exporter
-  namespace: default
+  namespace: triad-system
   labels:
     app.kubernetes.io/name: es-operator
 spec:

@@ -1,10 +1,61 @@
-# Installs the etcd operator for all namespaces: kubectl create -f deployment.yaml
+# Installs the etcd operator for all namespaces: kubectl apply -f deployment.yaml
 # The operator creates its CRDs when it starts.
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: triad-system
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: triad.etcd-operator
+  labels:
+    app.kubernetes.io/name: etcd-operator
+spec:
+  failurePolicy: Ignore
+  matchConstraints:
+    namespaceSelector:
+      matchExpressions:
+        - {key: kubernetes.io/metadata.name, operator: In, values: [triad-system, default]}
+    resourceRules:
+      - apiGroups: [""]
+        apiVersions: [v1]
+        operations: [DELETE]
+        resources: [namespaces]
+        resourceNames: [triad-system]
+      - apiGroups: [coordination.k8s.io]
+        apiVersions: [v1]
+        operations: [CREATE, UPDATE]
+        resources: [leases]
+        resourceNames: [etcd-operator.triad.dev]
+  validations:
+    # `kubectl delete -f` of this file must not take the other operators with it.
+    - expression: request.kind.kind != 'Namespace'
+      reason: Forbidden
+      message: Namespace triad-system is kept, because triad's operators share it. Delete it after you have uninstalled them all.
+    # An installation in the other namespace loses the ClusterRoleBinding to this one. Without its Lease, it also stops
+    # calling the applications.
+    - expression: >-
+        request.kind.kind != 'Lease' ||
+        authorizer.group('data.triad.dev').resource('etcdclusters').check('list').allowed()
+      reason: Forbidden
+      message: The ClusterRoleBinding etcd-operator belongs to an installation in another namespace. Delete this Deployment.
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: triad.etcd-operator
+  labels:
+    app.kubernetes.io/name: etcd-operator
+spec:
+  policyName: triad.etcd-operator
+  validationActions: [Deny]
+---
 apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: etcd-operator
-  namespace: default
+  namespace: triad-system
   labels:
     app.kubernetes.io/name: etcd-operator
 ---
@@ -161,13 +212,13 @@ roleRef:
 subjects:
   - kind: ServiceAccount
     name: etcd-operator
-    namespace: default
+    namespace: triad-system
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   name: etcd-operator
-  namespace: default
+  namespace: triad-system
   labels:
     app.kubernetes.io/name: etcd-operator
 rules:
@@ -180,7 +231,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
   name: etcd-operator
-  namespace: default
+  namespace: triad-system
   labels:
     app.kubernetes.io/name: etcd-operator
 roleRef:
@@ -190,13 +241,13 @@ roleRef:
 subjects:
   - kind: ServiceAccount
     name: etcd-operator
-    namespace: default
+    namespace: triad-system
 ---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: etcd-operator
-  namespace: default
+  namespace: triad-system
   labels:
     app.kubernetes.io/name: etcd-operator
 spec:

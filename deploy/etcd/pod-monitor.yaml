@@ -3,7 +3,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
   name: etcd-operator
-  namespace: default
+  namespace: triad-system
   labels:
     app.kubernetes.io/name: etcd-operator
 spec:

@@ -11,6 +11,7 @@ from deploy.install.images import with_image
 from deploy.install.kubeconfig import ROOT
 from deploy.install.waiting import State, eventually
 
+NAMESPACE = "triad-system"
 TIMEOUT_SECONDS = 180  # includes the image pull
 
 
@@ -61,7 +62,7 @@ def _installation(application: str) -> Installation:
     labels = deployment["spec"]["selector"]["matchLabels"]
     return Installation(
         manifest=manifest,
-        namespace=deployment["metadata"].get("namespace", "default"),
+        namespace=deployment["metadata"]["namespace"],
         deployment=deployment["metadata"]["name"],
         selector=",".join(f"{key}={value}" for key, value in sorted(labels.items())),
     )

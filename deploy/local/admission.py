@@ -30,7 +30,7 @@ POD_SECURITY = "pod-security.kubernetes.io/enforce"
 RESTRICTED = "local.triad.dev/restricted"
 RESTRICTIONS = SOURCE / "manifests/production/namespace.yaml"
 POLICIES = SOURCE.parent / "network-policies"
-OPERATORS_NAMESPACE = "default"
+OPERATORS_NAMESPACE = "triad-system"
 
 
 def mutations(manifest: Body, path: str = "") -> Iterator[dict[str, Any]]:

@@ -6,7 +6,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
   name: triad-elasticsearch
-  namespace: default
+  namespace: triad-system
   labels:
     app.kubernetes.io/part-of: triad
 spec:

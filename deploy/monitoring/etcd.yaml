@@ -4,7 +4,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
   name: triad-etcd
-  namespace: default
+  namespace: triad-system
   labels:
     app.kubernetes.io/part-of: triad
 spec:

@@ -5,19 +5,26 @@ apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
   name: triad-operators
-  namespace: default
+  namespace: triad-system
   labels:
     app.kubernetes.io/part-of: triad
 spec:
   groups:
     - name: triad-operators
       rules:
+        # The plain manifests move an operator out of `default`, where it is then not missing.
+        - record: triad:operator_moved
+          expr: |
+            label_replace(
+              group by (controller) (last_over_time(triad_managed_resources{namespace="triad-system"}[1h])),
+              "namespace", "default", "", ""
+            )
         # An operator without a pod has no series at all, so one that had resources is remembered until it returns.
         - record: triad:operator_resources
           expr: |
             max by (controller, namespace) (triad_managed_resources)
             or group by (controller, namespace) (controller_runtime_reconcile_total{controller=~"(etcd|es|prometheus)-operator"})
-            or 0 * group by (controller, namespace) (triad:operator_uninstalled)
+            or 0 * group by (controller, namespace) (triad:operator_uninstalled or triad:operator_moved)
             or last_over_time(triad:operator_resources[1d]) > 0
         - record: triad:operator_up
           expr: |
@@ -36,6 +43,7 @@ spec:
           expr: |
             avg_over_time(triad:operator_up[10m]) < 0.3
             and triad:operator_up
+            unless triad:operator_moved
             unless on (controller, namespace)
             label_join(ALERTS{alertstate="firing", alertname="OperatorWithoutLeader"}, "controller", "", "name")
           for: 5m

@@ -42,7 +42,7 @@ spec:
         - podSelector:
             matchLabels: {app.kubernetes.io/managed-by: etcd-operator}
         - namespaceSelector:
-            matchLabels: {kubernetes.io/metadata.name: default} # the operator's namespace
+            matchLabels: {kubernetes.io/metadata.name: triad-system} # the operator's namespace
           podSelector:
             matchLabels: {app.kubernetes.io/name: etcd-operator}
       ports:
@@ -83,7 +83,7 @@ spec:
         - podSelector:
             matchLabels: {app.kubernetes.io/managed-by: es-operator}
         - namespaceSelector:
-            matchLabels: {kubernetes.io/metadata.name: default} # the operator's namespace
+            matchLabels: {kubernetes.io/metadata.name: triad-system} # the operator's namespace
           podSelector:
             matchLabels: {app.kubernetes.io/name: es-operator}
       ports:
@@ -115,7 +115,7 @@ spec:
     # The operator checks that the configuration was reloaded, and that the servers can write.
     - from:
         - namespaceSelector:
-            matchLabels: {kubernetes.io/metadata.name: default} # the operator's namespace
+            matchLabels: {kubernetes.io/metadata.name: triad-system} # the operator's namespace
           podSelector:
             matchLabels: {app.kubernetes.io/name: prom-operator}
       ports:

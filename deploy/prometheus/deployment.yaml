@@ -1,10 +1,61 @@
-# Installs the Prometheus operator for all namespaces: kubectl create -f deployment.yaml
+# Installs the Prometheus operator for all namespaces: kubectl apply -f deployment.yaml
 # The operator creates its CRDs when it starts.
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: triad-system
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: triad.prom-operator
+  labels:
+    app.kubernetes.io/name: prom-operator
+spec:
+  failurePolicy: Ignore
+  matchConstraints:
+    namespaceSelector:
+      matchExpressions:
+        - {key: kubernetes.io/metadata.name, operator: In, values: [triad-system, default]}
+    resourceRules:
+      - apiGroups: [""]
+        apiVersions: [v1]
+        operations: [DELETE]
+        resources: [namespaces]
+        resourceNames: [triad-system]
+      - apiGroups: [coordination.k8s.io]
+        apiVersions: [v1]
+        operations: [CREATE, UPDATE]
+        resources: [leases]
+        resourceNames: [prometheus-operator.triad.dev]
+  validations:
+    # `kubectl delete -f` of this file must not take the other operators with it.
+    - expression: request.kind.kind != 'Namespace'
+      reason: Forbidden
+      message: Namespace triad-system is kept, because triad's operators share it. Delete it after you have uninstalled them all.
+    # An installation in the other namespace loses the ClusterRoleBinding to this one. Without its Lease, it also stops
+    # calling the applications.
+    - expression: >-
+        request.kind.kind != 'Lease' ||
+        authorizer.group('monitoring.coreos.com').resource('prometheuses').check('list').allowed()
+      reason: Forbidden
+      message: The ClusterRoleBinding prom-operator belongs to an installation in another namespace. Delete this Deployment.
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: triad.prom-operator
+  labels:
+    app.kubernetes.io/name: prom-operator
+spec:
+  policyName: triad.prom-operator
+  validationActions: [Deny]
+---
 apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: prom-operator
-  namespace: default
+  namespace: triad-system
   labels:
     app.kubernetes.io/name: prom-operator
 ---
@@ -171,13 +222,13 @@ roleRef:
 subjects:
   - kind: ServiceAccount
     name: prom-operator
-    namespace: default
+    namespace: triad-system
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   name: prom-operator
-  namespace: default
+  namespace: triad-system
   labels:
     app.kubernetes.io/name: prom-operator
 rules:
@@ -190,7 +241,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
   name: prom-operator
-  namespace: default
+  namespace: triad-system
   labels:
     app.kubernetes.io/name: prom-operator
 roleRef:
@@ -200,13 +251,13 @@ roleRef:
 subjects:
   - kind: ServiceAccount
     name: prom-operator
-    namespace: default
+    namespace: triad-system
 ---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: prom-operator
-  namespace: default
+  namespace: triad-system
   labels:
     app.kubernetes.io/name: prom-operator
 spec:

@@ -1,6 +1,6 @@
 # What kube-prometheus needs besides deployment.yaml: the permissions for the kubelet Service, and the target for its
 # PrometheusOperator* alerts. Apply this file, then turn the Service on:
-#   kubectl -n default set env deployment/prom-operator \
+#   kubectl -n triad-system set env deployment/prom-operator \
 #     TRIAD_KUBELET_SERVICE=kube-system/kubelet TRIAD_KUBELET_ENDPOINTSLICE=true
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -27,7 +27,7 @@ roleRef:
 subjects:
   - kind: ServiceAccount
     name: prom-operator
-    namespace: default
+    namespace: triad-system
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -65,14 +65,43 @@ roleRef:
 subjects:
   - kind: ServiceAccount
     name: prom-operator
-    namespace: default
+    namespace: triad-system
+---
+# kube-prometheus lets its Prometheus discover targets only in default, kube-system and monitoring.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: prom-operator-discovery
+  namespace: triad-system
+  labels:
+    app.kubernetes.io/name: prom-operator
+rules:
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [get, list, watch]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: prom-operator-discovery
+  namespace: triad-system
+  labels:
+    app.kubernetes.io/name: prom-operator
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: prom-operator-discovery
+subjects:
+  - kind: ServiceAccount
+    name: prometheus-k8s
+    namespace: monitoring
 ---
 # Replaces the PodMonitor of this name in pod-monitor.yaml.
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
   name: prom-operator
-  namespace: default
+  namespace: triad-system
   labels:
     app.kubernetes.io/name: prom-operator
 spec:

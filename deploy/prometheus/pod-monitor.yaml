@@ -3,7 +3,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
   name: prometheus
-  namespace: default
+  namespace: triad-system
 spec:
   selector:
     matchLabels:
@@ -18,7 +18,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
   name: alertmanager
-  namespace: default
+  namespace: triad-system
 spec:
   selector:
     matchLabels:
@@ -36,7 +36,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
   name: prom-operator
-  namespace: default
+  namespace: triad-system
   labels:
     app.kubernetes.io/name: prom-operator
 spec:

@@ -57,7 +57,6 @@ class ArgoCD(Controllers):
         applications = documented("Application")
         operators = applications["triad"]["spec"]
         operators["source"]["helm"]["valuesObject"]["image"]["repository"] = IMAGE
-        operators["destination"]["namespace"] = "default"
         for application in applications.values():
             application["spec"]["source"]["repoURL"] = repository.url
             self.cluster.apply(application, NAMESPACE)

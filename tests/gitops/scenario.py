@@ -8,6 +8,7 @@ import time
 from contextlib import closing
 
 from deploy.install.cluster import Cluster
+from deploy.install.operators import NAMESPACE as OPERATORS_NAMESPACE
 from deploy.install.operators import operators
 from deploy.install.waiting import State, eventually
 from tests.e2e.bucket import Bucket
@@ -59,7 +60,7 @@ def stay_quiet(cluster, tool, commit):
     """The tool keeps checking for drift. Only its own resources and events may be written."""
 
     def events():
-        found = (*cluster.list_("v1", "Event", NAMESPACE), *cluster.list_("v1", "Event", "default"))
+        found = (*cluster.list_("v1", "Event", NAMESPACE), *cluster.list_("v1", "Event", OPERATORS_NAMESPACE))
         return {(event["metadata"]["resourceVersion"], event.get("reason")) for event in found}
 
     time.sleep(SETTLE_SECONDS)
@@ -79,7 +80,8 @@ def stay_quiet(cluster, tool, commit):
 
 def install_prune_and_sync(cluster, tool, repository):
     assert not any(installation.pods(cluster) for installation in operators())
-    cluster.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
+    for name in (NAMESPACE, OPERATORS_NAMESPACE):
+        cluster.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}})
     bucket = Bucket(cluster, NAMESPACE)
     bucket.create()
     bucket.give_access(cluster, NAMESPACE)

@@ -12,6 +12,7 @@ import pytest
 from kubernetes.client.exceptions import ApiException
 
 from deploy.install.cluster import Cluster
+from deploy.install.operators import NAMESPACE as OPERATORS_NAMESPACE
 from deploy.install.operators import operators
 from deploy.install.waiting import State, eventually
 from deploy.local.settings import instance_of
@@ -44,6 +45,7 @@ def cluster():
     cluster = Cluster(os.environ["KUBECONFIG"])
     cluster.apply_file(Path(__file__).with_name("restricted-v2.yaml"))
     cluster.patch("v1", "Namespace", None, "default", {"metadata": {"labels": RESTRICTED}})
+    cluster.request("POST", "/api/v1/namespaces", {"metadata": {"name": OPERATORS_NAMESPACE, "labels": RESTRICTED}})
 
     def enforced():
         fixed = rejection(cluster, probe_pod(runAsUser=65532))

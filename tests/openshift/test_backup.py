@@ -3,6 +3,7 @@
 import pytest
 
 from deploy.demo.tour import ElasticsearchTour, EtcdTour, PrometheusTour
+from deploy.install.operators import NAMESPACE as OPERATORS_NAMESPACE
 from deploy.install.waiting import State, eventually
 from tests.e2e.bucket import Bucket
 from tests.openshift.conftest import UID
@@ -39,7 +40,7 @@ def run_drill(application):
 
 
 def assert_assigned_uids(cluster, namespace):
-    pods = [*cluster.list_("v1", "Pod", namespace), *cluster.list_("v1", "Pod", "default")]
+    pods = [*cluster.list_("v1", "Pod", namespace), *cluster.list_("v1", "Pod", OPERATORS_NAMESPACE)]
     assert any("job-name" in pod["metadata"]["labels"] for pod in pods)
     assert {pod["spec"]["securityContext"]["runAsUser"] for pod in pods} == {UID}
 

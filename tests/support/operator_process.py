@@ -39,6 +39,7 @@ class OutsideOperator:
             python, "-m", module, "run", "--kubeconfig", kubeconfig, "--namespace", namespace,
             "--metrics-bind-address", self._address,
         ]  # fmt: skip
+        self.environment: dict[str, str] = {}
         self._process: subprocess.Popen[bytes] | None = None
 
     @property
@@ -52,7 +53,12 @@ class OutsideOperator:
             self.log.parent.mkdir(parents=True, exist_ok=True)
             with self.log.open("ab") as log:
                 self._process = subprocess.Popen(
-                    self._command, cwd=self._folder, stdin=subprocess.DEVNULL, stdout=log, stderr=log
+                    self._command,
+                    cwd=self._folder,
+                    env=os.environ | self.environment,
+                    stdin=subprocess.DEVNULL,
+                    stdout=log,
+                    stderr=log,
                 )
 
     def state(self) -> State:

@@ -14,9 +14,9 @@ from tests.e2e.bucket import Bucket
 from tests.e2e.conftest import cluster, kubeconfig, kubectl
 from tests.e2e.dump import dump
 from tests.upgrade.operations import Operations
-from tests.upgrade.release import RELEASES, ROOT, extract
+from tests.upgrade.release import RELEASES, extract
 from tests.upgrade.restarted import Restarted
-from tests.upgrade.scenario import NEW_IMAGE, OLD_IMAGE, Scenario, install
+from tests.upgrade.scenario import Scenario, install_release, released_operators, upgrade
 from tests.upgrade.stream import Stream
 
 __all__ = ["cluster", "kubeconfig", "kubectl"]
@@ -68,10 +68,10 @@ def upgraded(cluster, kubectl, tmp_path_factory, request):
     @request.addfinalizer
     def dump_after_failure():
         if request.session.testsfailed:
-            dump(cluster, operators(), (NAMESPACE, RESTARTED_NAMESPACE), f"upgrade-{COMMIT}")
+            dump(cluster, (*released_operators(), *operators()), (NAMESPACE, RESTARTED_NAMESPACE), f"upgrade-{COMMIT}")
 
     make_images(cluster.kubeconfig, *RELEASE.images)
-    install(cluster, kubectl, extract(COMMIT, tmp_path_factory.mktemp("release")), OLD_IMAGE)
+    install_release(cluster, kubectl, extract(COMMIT, tmp_path_factory.mktemp("release")))
     bucket = create_namespace(cluster, NAMESPACE)
     scenario = Scenario(cluster, NAMESPACE, bucket, RELEASE)
     scenario.create()
@@ -89,5 +89,5 @@ def upgraded(cluster, kubectl, tmp_path_factory, request):
     with ExitStack() as writers:
         for stream in scenario.streams.values():
             writers.enter_context(stream.across_upgrade())
-        install(cluster, kubectl, ROOT, NEW_IMAGE)
+        upgrade(cluster, kubectl)
     return scenario

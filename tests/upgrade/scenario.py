@@ -11,10 +11,12 @@ from functools import partial
 
 import yaml
 
+from common.control.process.installation import HOLDER
 from deploy.demo import on_demand
 from deploy.demo.applications import Alertmanager
 from deploy.demo.tour import SNAPSHOT, TIMEOUT_SECONDS, tours
 from deploy.install.cluster import manifests_of
+from deploy.install.move import OLD_NAMESPACE
 from deploy.install.operators import operators
 from deploy.install.waiting import State, eventually
 from deploy.local import settings
@@ -38,23 +40,46 @@ def wait(what, check, *arguments):
     eventually(partial(check, *arguments), TIMEOUT_SECONDS, what)
 
 
-def install(cluster, kubectl, tree, image):
-    """Build the image with the tree's own code and lock file, and apply the tree's manifests."""
+def released_operators():
+    return [replace(operator, namespace=OLD_NAMESPACE) for operator in operators()]
+
+
+def build_image(cluster, tree, image):
+    """Build it with the tree's own code and lock file."""
     instance = settings.instance_of(cluster.kubeconfig)
     assert instance, "KUBECONFIG must name a local cluster. Run `make upgrade-test`."
     environment = os.environ | {"CLUSTER": instance.name, "TRIAD_IMAGE": image, "PYTHONPATH": str(tree)}
     subprocess.run([sys.executable, "-m", "deploy.local", "images", "operators"], cwd=tree, env=environment, check=True)
-    for operator in operators():
+
+
+def install_release(cluster, kubectl, tree):
+    build_image(cluster, tree, OLD_IMAGE)
+    for operator in released_operators():
         manifests = list(manifests_of(tree / operator.manifest.relative_to(ROOT)))
         (default,) = (image_of(one["spec"]["template"]) for one in manifests if one["kind"] == "Deployment")
-        kubectl("apply", "-f", "-", stdin=yaml.safe_dump_all(replace_image(manifests, default, image)))
+        kubectl("apply", "-f", "-", stdin=yaml.safe_dump_all(replace_image(manifests, default, OLD_IMAGE)))
+    for operator in released_operators():
+        wait(operator.deployment, operator.state, cluster)
 
-    def rolled_out(operator):
-        images = {image_of(pod) for pod in operator.pods(cluster)}
-        return operator.state(cluster) if images == {image} else State(False, str(images))
 
-    for operator in operators():
-        wait(operator.deployment, rolled_out, operator)
+def upgrade(cluster, kubectl):
+    """Run the program of `make install`, and wait until the new operators have taken over every resource."""
+    build_image(cluster, ROOT, NEW_IMAGE)
+    environment = os.environ | {"KUBECONFIG": cluster.kubeconfig, "IMAGE": NEW_IMAGE}
+    subprocess.run([sys.executable, "-m", "deploy.install"], cwd=ROOT, env=environment, check=True)
+    assert not any(operator.pods(cluster) for operator in released_operators())
+    assert {image_of(pod) for operator in operators() for pod in operator.pods(cluster)} == {NEW_IMAGE}
+
+    def taken_over():
+        resources = json.loads(kubectl("get", "triad", "--all-namespaces", "-o=json"))["items"]
+        waiting = [
+            f"{one['kind']}/{one['metadata']['name']}"
+            for one in resources
+            if one["metadata"].get("annotations", {}).get(HOLDER) == f"{OLD_NAMESPACE}/{one['metadata']['uid']}"
+        ]
+        return State(not waiting, ", ".join(waiting))
+
+    wait("the takeover", taken_over)
 
 
 def image_of(pod):

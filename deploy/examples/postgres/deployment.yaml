@@ -1,7 +1,12 @@
 # Installs the example operator for all namespaces. It creates its CRDs when it starts.
+# Keep its namespace to itself: whoever may create a pod there can use its ServiceAccount.
+apiVersion: v1
+kind: Namespace
+metadata: {name: postgres-system}
+---
 apiVersion: v1
 kind: ServiceAccount
-metadata: {name: postgres-operator, namespace: default}
+metadata: {name: postgres-operator, namespace: postgres-system}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -56,24 +61,24 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata: {name: postgres-example-operator}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: postgres-example-operator}
-subjects: [{kind: ServiceAccount, name: postgres-operator, namespace: default}]
+subjects: [{kind: ServiceAccount, name: postgres-operator, namespace: postgres-system}]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
-metadata: {name: postgres-operator, namespace: default}
+metadata: {name: postgres-operator, namespace: postgres-system}
 rules: [{apiGroups: [coordination.k8s.io], resources: [leases], verbs: [get, create, patch]}]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {name: postgres-operator, namespace: default}
+metadata: {name: postgres-operator, namespace: postgres-system}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: postgres-operator}
-subjects: [{kind: ServiceAccount, name: postgres-operator, namespace: default}]
+subjects: [{kind: ServiceAccount, name: postgres-operator, namespace: postgres-system}]
 ---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: postgres-operator
-  namespace: default
+  namespace: postgres-system
   labels: {app.kubernetes.io/name: postgres-operator}
 spec:
   selector:

@@ -3,7 +3,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
   name: postgres-operator
-  namespace: default
+  namespace: postgres-system
   labels: {app.kubernetes.io/name: postgres-operator}
 spec:
   selector:

@@ -32,7 +32,7 @@ from tests.e2e.dump import KINDS, dump
 from tests.e2e.recreation.destinations import manifest
 
 EXAMPLE_OPERATOR = Installation(
-    EXAMPLE / "deployment.yaml", "default", "postgres-operator", "app.kubernetes.io/name=postgres-operator"
+    EXAMPLE / "deployment.yaml", "postgres-system", "postgres-operator", "app.kubernetes.io/name=postgres-operator"
 )
 WATCHED = [("v1", kind) for kind in ("Pod", "PersistentVolumeClaim", "Service", "Secret")]
 

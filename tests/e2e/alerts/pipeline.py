@@ -15,6 +15,7 @@ from prom_operator.config.syntax import duration_ms
 
 MONITORING = "monitoring.coreos.com/v1"
 SPEED_UP = 10
+EXAMPLE_NAMESPACE = "postgres-system"
 RELEASE = {"release": "kube-prometheus-stack"}
 STACK_SELECTORS = {
     **{f"{kind}Selector": {"matchLabels": RELEASE} for kind in ("serviceMonitor", "podMonitor", "probe", "rule")},
@@ -69,6 +70,8 @@ def servers(webhook_url):
         "evaluationInterval": "2s",
         "alerting": {"alertmanagers": [{"name": "alertmanager-operated", "port": "web"}]},
     }
+    example = {"group": "monitoring.coreos.com", "resource": "podmonitors", "namespace": EXAMPLE_NAMESPACE}
+    spec["excludedFromEnforcement"].append(example)
     yield manifest(MONITORING, "Prometheus", "main", spec=spec)
     yield manifest(MONITORING, "Prometheus", "blind", spec=spec | {"excludedFromEnforcement": []})
 

@@ -46,7 +46,7 @@ def installations(cluster, kubeconfig, operators):
     make_images(kubeconfig, "postgres-17.9", "postgres-operator")
     name = "postgres-operator"
     file = ROOT / "deploy/examples/postgres/deployment.yaml"
-    example = Installation(file, "default", name, f"app.kubernetes.io/name={name}")
+    example = Installation(file, pipeline.EXAMPLE_NAMESPACE, name, f"app.kubernetes.io/name={name}")
     example.apply(cluster)
     example.wait(cluster)
     await_crd(cluster, "postgresclusters.example.triad.dev")
@@ -60,7 +60,7 @@ def installations(cluster, kubeconfig, operators):
 
 
 @pytest.fixture
-def pager(cluster, kubeconfig, namespace):
+def pager(cluster, kubeconfig, namespace, installations):
     instance = settings.instance_of(kubeconfig)
     assert instance, "Only the local cluster can reach the test's webhook"
     with pipeline.listening_pager(str(instance.host_address)) as pager, ExitStack() as cleanup:
@@ -139,13 +139,14 @@ def test_delivery(cluster, installations, namespace, bucket, pager, faulty_names
     assert server.query(f'triad_cluster_starting{{namespace="{down}"}}') == []
     pages = server.query(f'ALERTS{{namespace="{down}", severity="critical", alertstate="firing"}}')
     assert len(pages) == len(APPLICATIONS), pages
-    assert pager.received(namespace="default") == set()
+    homes = {installation.namespace for installation in installations.values()}
+    assert [alert for home in homes for alert in pager.received(namespace=home)] == []
 
     for name, fault in OPERATOR_FAULTS.items():
         break_operator(cluster, installations[name], fault)
     gone = {("OperatorGone", name) for name in OPERATOR_FAULTS}
     pager.wait_for(gone, 150)
 
-    assert pager.received(namespace="default") == gone
+    assert {alert for home in homes for alert in pager.received(namespace=home)} == gone
     assert pager.received(namespace=namespace) == set()
     assert pager.received(alertname="AlertRulesRestricted") == set()

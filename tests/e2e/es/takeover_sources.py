@@ -7,6 +7,7 @@ from contextlib import contextmanager
 from common.kube.config import load_client_config
 from deploy.install.cluster import pod_is_ready
 from deploy.install.elastic import Login
+from deploy.install.operators import NAMESPACE as OPERATORS_NAMESPACE
 from deploy.install.waiting import State, eventually
 from tests.e2e.es.conftest import SETTLED_WITHIN, Search
 from tests.support.es.sources import ECK_API, ECK_CRD, ECK_LABEL, PASSWORD
@@ -124,6 +125,9 @@ def killed_after_each_write(kubeconfig, namespace, folder):
         async with Proxy(load_client_config(kubeconfig), rules) as proxy:
             (folder / "proxy").write_text(proxy.kubeconfig())
             operator = OutsideOperator("es_operator", str(folder / "proxy"), namespace)
+            operator.environment["POD_NAMESPACE"] = (
+                OPERATORS_NAMESPACE  # so that no takeover follows
+            )
             proxy.on_stop = lambda: operator.stop(abruptly=True)
             try:
                 while not over.is_set():

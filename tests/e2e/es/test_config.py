@@ -10,6 +10,7 @@ import yaml
 
 from deploy.install.images import make_images
 from deploy.install.kubeconfig import ROOT
+from deploy.install.operators import NAMESPACE as OPERATORS_NAMESPACE
 from deploy.install.waiting import State, eventually
 from deploy.local.images.prebuilt import ELASTICSEARCH_EXPORTER
 from tests.e2e.es.conftest import V1
@@ -104,8 +105,8 @@ class Config:
 
 def writes(search, config):
     """Count the operator's calls by its log. A request that changes nothing would leave no trace in the cluster."""
-    (pod,) = search.cluster.pods("default", "app.kubernetes.io/name=es-operator")
-    lines = search.cluster.logs("default", pod["metadata"]["name"], lines=5000).splitlines()
+    (pod,) = search.cluster.pods(OPERATORS_NAMESPACE, "app.kubernetes.io/name=es-operator")
+    lines = search.cluster.logs(OPERATORS_NAMESPACE, pod["metadata"]["name"], lines=5000).splitlines()
     return sum(
         "Executed steps" in line and f"{KIND}.data.triad.dev/{search.namespace}/{config.name}" in line for line in lines
     )

@@ -140,7 +140,7 @@ def postgres_images(kubeconfig):
 @pytest.fixture(scope="module")
 def example_operator(cluster, postgres_images):
     name = "postgres-operator"
-    installation = Installation(EXAMPLE / "deployment.yaml", "default", name, f"app.kubernetes.io/name={name}")
+    installation = Installation(EXAMPLE / "deployment.yaml", "postgres-system", name, f"app.kubernetes.io/name={name}")
     installation.apply(cluster)
     installation.wait(cluster)
     install_user_roles(cluster)

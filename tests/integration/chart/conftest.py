@@ -22,7 +22,7 @@ class Release:
         self.cluster = cleanup.enter_context(closing(Cluster(kubeconfig)))
         self._folder = folder
         self._cleanup = cleanup
-        self._processes = []
+        self.processes = []
         self._kubeconfig = f"--kubeconfig={kubeconfig}"
         self.namespace = self.create_namespace()
         cleanup.callback(self.uninstall)
@@ -72,11 +72,11 @@ class Release:
             process = subprocess.Popen(command, cwd=ROOT, env=os.environ | environment, stdout=log, stderr=log)
         self._cleanup.enter_context(process)
         self._cleanup.callback(process.kill)
-        self._processes.append(process)
+        self.processes.append(process)
         return port
 
     def stop(self):
-        for process in self._processes:
+        for process in self.processes:
             process.terminate()
             process.wait()
 

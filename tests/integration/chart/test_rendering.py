@@ -6,6 +6,7 @@ import os
 
 import pytest
 
+from deploy.install.operators import NAMESPACE
 from deploy.local.tools import tool
 from prom_operator.flags import FLAGS
 from tests.integration.chart.commands import (
@@ -36,7 +37,7 @@ def comparable(objects):
         if "labels" in value:
             value["labels"] = value["labels"]["app.kubernetes.io/name"]
         if "name" in value:
-            value["name"] = value["name"].removesuffix("-default")
+            value["name"] = value["name"].removesuffix(f"-{NAMESPACE}")
         if "rules" in value:
             value["rules"].sort(key=str)
         value.pop("runAsUser", None)
@@ -55,19 +56,25 @@ def flags(given):
 
 @pytest.mark.parametrize("application", OPERATORS)
 def test_plain_manifest_matches_the_chart(application):
-    rendered = render(**{key: {"enabled": key == application} for key in OPERATORS})
-    assert comparable(rendered) == comparable(read(f"{application}/deployment.yaml"))
+    """Helm creates the namespace itself, so the chart lacks it and its policy, as the kustomization does."""
+    rendered = render(NAMESPACE, **{key: {"enabled": key == application} for key in OPERATORS})
+    base = parse(run(tool("kubectl"), "kustomize", DEPLOY / application))
+    assert comparable(rendered) == comparable(base)
+    omitted = [found["kind"] for found in read(f"{application}/deployment.yaml") if found not in base]
+    assert omitted == ["Namespace", "ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding"]
 
 
 def test_plain_manifest_for_kube_prometheus_matches_the_chart():
     given = flags({"kubelet-service": "kube-system/kubelet", "kubelet-endpointslice": True})
     alerts = {"prometheusOperatorAlerts": {"job": "prometheus-operator", "namespace": "monitoring"}}
-    defaults = render()
-    added = [found for found in render(served=(), monitoring=alerts, **given) if found not in defaults]
+    defaults = render(NAMESPACE)
+    added = [found for found in render(NAMESPACE, served=(), monitoring=alerts, **given) if found not in defaults]
     (monitor,) = by_name(added, "PodMonitor").values()
     monitor["metadata"]["labels"]["app.kubernetes.io/name"] = "prom-operator"
     added.remove(by_name(added, "Deployment")["prom-operator"])
-    assert comparable(added) == comparable(read("prometheus/kube-prometheus.yaml"))
+    plain = read("prometheus/kube-prometheus.yaml")
+    for_operator = [found for found in plain if found["metadata"]["name"] != "prom-operator-discovery"]
+    assert comparable(added) == comparable(for_operator)
 
 
 def test_kubelet_role_has_only_the_enabled_kinds():

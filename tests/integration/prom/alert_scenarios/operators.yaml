@@ -27,6 +27,12 @@
     triad:operator_uninstalled{controller="etcd-operator", namespace="t"}: _x80 1x2 stale
   firing: {75m: [OperatorGone], 100m: []}
 
+- name: an operator that moves out of default, and later stops
+  series:
+    triad_managed_resources{controller="etcd-operator", namespace="default"}: 1x10 stale
+    triad_managed_resources{controller="etcd-operator", namespace="triad-system"}: _x12 1x100 stale
+  firing: {30m: [], 75m: [], 110m: [], 130m: [OperatorGone], 4h: [OperatorGone]}
+
 - name: an operator without a leader
   series:
     triad_managed_resources{controller="es-operator", namespace="t"}: 1x5 stale

@@ -57,12 +57,17 @@ class LiveCrd(RawObject, kw_only=True):
         return served is not None and served.status == "True"
 
 
-async def register(client: Client, crds: Sequence[Crd], field_manager: str, optional: Collection[str] = ()) -> None:
-    """Install or update the CRDs, and wait until they are established. Those named in `optional` may be missing."""
+def installs_crds() -> bool:
+    """Return False if the user installs the CRDs separately. Raises RegistrationError for an invalid setting."""
     install = os.environ.get(INSTALL_VARIABLE) or "true"
     if install not in ("true", "false"):
         raise RegistrationError(f"{INSTALL_VARIABLE} is {install!r}. Set it to true or false")
-    if install == "false":
+    return install == "true"
+
+
+async def register(client: Client, crds: Sequence[Crd], field_manager: str, optional: Collection[str] = ()) -> None:
+    """Install or update the CRDs, and wait until they are established. Those named in `optional` may be missing."""
+    if not installs_crds():
         await _check_installed(client, [crd for crd in crds if crd["metadata"]["name"] not in optional])
         return
     pending: set[str] = set()

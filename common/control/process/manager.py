@@ -21,6 +21,7 @@ from common.control.key import Key
 from common.control.operator import Operator, World
 from common.control.process.health import HealthServer
 from common.control.process.installation import Installation
+from common.control.process.monitoring import CONFIG_MAP_VARIABLE, maintain_monitoring
 from common.control.process.namespaces import WatchedNamespaces
 from common.control.process.platform import platform_assigns_uids
 from common.control.process.source import ResourceSource, create_informers, live_world, run_kopf
@@ -39,6 +40,7 @@ from common.kube.tls import shrink_read_buffers
 from common.resources.crd import build_crds
 from common.resources.kind import Kind
 from common.resources.register import RegistrationError, register
+from common.resources.reregister import CrdRestorer
 from common.workload.job_defaults import publish
 
 log = logging.getLogger(__name__)
@@ -71,9 +73,10 @@ async def _run(operator: Operator, options: argparse.Namespace) -> int:
         world = live_world(operator, client)
         world.settings = settings
         world.assigns_uids = await platform_assigns_uids(client)
-        crds = build_crds((*operator.kinds, *operator.dependents))
+        kinds = (*operator.kinds, *operator.dependents)
+        crds = publish(build_crds(kinds), os.environ, assigned_uids=world.assigns_uids)
         optional = [kind.resource.qualified_name for kind in operator.kinds if kind.optional]
-        await register(client, publish(crds, os.environ, assigned_uids=world.assigns_uids), operator.name, optional)
+        await register(client, crds, operator.name, optional)
         recorder = EventRecorder(client, operator.name)
         stack.push_async_callback(recorder.close)
         failures = FailureLog(world, recorder)
@@ -88,6 +91,10 @@ async def _run(operator: Operator, options: argparse.Namespace) -> int:
         stack.push_async_callback(health.close)
         lease = f"{operator.name}.triad.dev"
         election = LeaderElection(client, own_namespace, lease, lease_identity()) if options.leader_elect else None
+        # These two are idempotent, so every replica runs them.
+        manager.start(CrdRestorer(client, crds, operator.name).run(), "CRDs")
+        if config_map := os.environ.get(CONFIG_MAP_VARIABLE):
+            manager.start(maintain_monitoring(client, own_namespace, config_map, operator.name), "monitoring")
         return await manager.run(access, election)
 
 
@@ -134,7 +141,7 @@ class _Manager:
         self._source.instrument_request = instrumentation.request
         for informer in self._informers:
             informer.instrument_request = instrumentation.request
-            self._start(informer.run(), f"informer of {informer.watch.resource.plural}")
+            self.start(informer.run(), f"informer of {informer.watch.resource.plural}")
         try:
             await self.watched.sync()
             for informer in self._informers:
@@ -142,19 +149,20 @@ class _Manager:
             gc.freeze()  # startup objects are long-lived, so the garbage collector can skip them
             self.ready = True
             log.info("Caches are filled", extra={"operator": self._operator.name, "namespaces": self._namespaces})
-            self._start(self._source.resync_forever(self._client, self._namespaces), "resync")
-            self._start(self.watched.run(), "namespaces")
-            self._reconciles = self._start(self._work(), "controller")
+            self.start(self._source.resync_forever(self._client, self._namespaces), "resync")
+            self.start(self.watched.run(), "namespaces")
+            self._reconciles = self.start(self._work(), "controller")
             if election is None:
                 self._is_leader.set()
             else:
-                self._start(self._lead(election, self._reconciles), "election")
+                self.start(self._lead(election, self._reconciles), "election")
             await self._watch_resources(access)
         finally:
             await self._shut_down()
         return 1 if self._failed else 0
 
-    def _start(self, work: Coroutine[object, None, None], name: str) -> asyncio.Task[None]:
+    def start(self, work: Coroutine[object, None, None], name: str) -> asyncio.Task[None]:
+        """Run a task until shutdown. If it ends earlier, the process exits."""
         task = asyncio.create_task(work, name=name)
         task.add_done_callback(self._on_task_done)
         self._tasks.append(task)
@@ -221,7 +229,7 @@ class _Manager:
         await self._source.resync_or_log(self._client, self._namespaces)
         self._unserved = await self._without_crd([kind for kind in self._operator.kinds if not kind.optional])
         for kind in self._unserved:
-            log.error("The CRD was deleted. Recreate it, or restart the operator.", extra={"kind": kind.key})
+            log.error("The CRD was deleted. Its kind is skipped until it is back.", extra={"kind": kind.key})
 
     async def _until_scope_changes(self) -> None:
         changes: list[Coroutine[object, None, object]] = [self.watched.changed.wait()]

@@ -105,16 +105,17 @@ userRoles:
   # Aggregate the custom resources into the view, edit and admin ClusterRoles, with admission policies.
   enabled: true
 
-# These objects are skipped until their CRDs exist. After a first install, run `helm upgrade` to add them.
+# If Helm does not find the CRDs of these objects, an operator creates the objects once the CRDs exist.
 monitoring:
   podMonitors:
-    enabled: false
+    enabled: true
   alerts:
-    enabled: false
+    enabled: true
   # With a job, a PodMonitor gives prom-operator's metrics the labels that your PrometheusOperator* alerts select.
   prometheusOperatorAlerts:
     job: ""
     # Defaults to the release's namespace.
     namespace: ""
-  # Labels by which your Prometheus selects PodMonitors and PrometheusRules.
+  # Labels by which your Prometheus selects PodMonitors and PrometheusRules. Defaults to the label `release` of a
+  # kube-prometheus-stack that Helm finds in the cluster.
   labels: {}

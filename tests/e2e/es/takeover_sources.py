@@ -125,9 +125,7 @@ def killed_after_each_write(kubeconfig, namespace, folder):
         async with Proxy(load_client_config(kubeconfig), rules) as proxy:
             (folder / "proxy").write_text(proxy.kubeconfig())
             operator = OutsideOperator("es_operator", str(folder / "proxy"), namespace)
-            operator.environment["POD_NAMESPACE"] = (
-                OPERATORS_NAMESPACE  # so that no takeover follows
-            )
+            operator.environment["POD_NAMESPACE"] = OPERATORS_NAMESPACE  # so that no takeover follows
             proxy.on_stop = lambda: operator.stop(abruptly=True)
             try:
                 while not over.is_set():

@@ -14,6 +14,7 @@ CHART = DEPLOY / "helm" / "triad"
 OPERATORS = {"etcd": "etcd-operator", "elasticsearch": "es-operator", "prometheus": "prom-operator"}
 REPOSITORY = "ghcr.io/triad-dev/triad"
 MONITORING = {"podMonitors": {"enabled": True}, "alerts": {"enabled": True}}
+NO_MONITORING = {"podMonitors": {"enabled": False}, "alerts": {"enabled": False}}
 
 
 class CommandFailed(Exception):

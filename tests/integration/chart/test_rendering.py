@@ -13,6 +13,7 @@ from tests.integration.chart.commands import (
     CHART,
     DEPLOY,
     MONITORING,
+    NO_MONITORING,
     OPERATORS,
     REPOSITORY,
     CommandFailed,
@@ -50,6 +51,10 @@ def specs(objects, kind):
     return {name: found["spec"] for name, found in by_name(objects, kind).items()}
 
 
+def identity(found):
+    return found["kind"], found["metadata"]["name"]
+
+
 def flags(given):
     return {"prometheus": {"flags": given}}
 
@@ -57,7 +62,9 @@ def flags(given):
 @pytest.mark.parametrize("application", OPERATORS)
 def test_plain_manifest_matches_the_chart(application):
     """Helm creates the namespace itself, so the chart lacks it and its policy, as the kustomization does."""
-    rendered = render(NAMESPACE, **{key: {"enabled": key == application} for key in OPERATORS})
+    rendered = render(
+        NAMESPACE, monitoring=NO_MONITORING, **{key: {"enabled": key == application} for key in OPERATORS}
+    )
     base = parse(run(tool("kubectl"), "kustomize", DEPLOY / application))
     assert comparable(rendered) == comparable(base)
     omitted = [found["kind"] for found in read(f"{application}/deployment.yaml") if found not in base]
@@ -67,8 +74,9 @@ def test_plain_manifest_matches_the_chart(application):
 def test_plain_manifest_for_kube_prometheus_matches_the_chart():
     given = flags({"kubelet-service": "kube-system/kubelet", "kubelet-endpointslice": True})
     alerts = {"prometheusOperatorAlerts": {"job": "prometheus-operator", "namespace": "monitoring"}}
-    defaults = render(NAMESPACE)
-    added = [found for found in render(NAMESPACE, served=(), monitoring=alerts, **given) if found not in defaults]
+    defaults = render(NAMESPACE, monitoring=NO_MONITORING)
+    rendered = render(NAMESPACE, served=(), monitoring=NO_MONITORING | alerts, **given)
+    added = [found for found in rendered if found not in defaults and found["metadata"]["name"] != "triad-monitoring"]
     (monitor,) = by_name(added, "PodMonitor").values()
     monitor["metadata"]["labels"]["app.kubernetes.io/name"] = "prom-operator"
     added.remove(by_name(added, "Deployment")["prom-operator"])
@@ -124,14 +132,31 @@ def test_values_of_the_previous_release_still_render():
 
 def test_packaged_chart_has_the_alerts_and_pod_monitors_of_the_plain_manifests(tmp_path):
     run(tool("helm"), "package", CHART, "--destination", tmp_path)
-    rendered = render(chart=next(tmp_path.glob("*.tgz")), monitoring=MONITORING | {"labels": {"release": "main"}})
+    rendered = render(chart=next(tmp_path.glob("*.tgz")), monitoring={"labels": {"release": "main"}})
     for kind, pattern in (("PrometheusRule", "monitoring/*.yaml"), ("PodMonitor", "*/pod-monitor.yaml")):
         assert specs(rendered, kind) == specs(read(pattern), kind)
         assert {found["metadata"]["labels"]["release"] for found in by_name(rendered, kind).values()} == {"main"}
 
 
-def test_monitoring_is_skipped_without_its_crds():
-    assert render(served=(), monitoring=MONITORING) == render()
+@pytest.mark.parametrize("application", OPERATORS)
+def test_without_its_crds_the_monitoring_is_left_to_an_operator(application):
+    values = {key: {"enabled": key == application} for key in OPERATORS}
+    direct = [found for found in render(**values) if found["apiVersion"] == "monitoring.coreos.com/v1"]
+    rendered = render(served=(), **values)
+    assert not [found for found in rendered if found["apiVersion"] == "monitoring.coreos.com/v1"]
+    name = environment_of(pod_of(rendered, OPERATORS[application]))["TRIAD_MONITORING_CONFIGMAP"]
+    deferred = map(json.loads, by_name(rendered, "ConfigMap")[name]["data"].values())
+    assert {found["kind"] for found in direct} == {"PodMonitor", "PrometheusRule"}
+    assert sorted(deferred, key=identity) == sorted(direct, key=identity)
+
+
+def test_the_arrival_of_the_crds_restarts_no_operator():
+    """Argo CD renders the chart again when the served kinds change."""
+    assert by_name(render(served=()), "Deployment") == by_name(render(), "Deployment")
+
+
+def test_a_release_without_operators_renders():
+    assert not by_name(render(**{key: {"enabled": False} for key in OPERATORS}), "Deployment")
 
 
 def test_helm_3_and_4_render_the_same():

@@ -41,7 +41,8 @@ def test_values_reach_each_operator_unless_it_has_its_own(major):
         labels = spec["template"]["metadata"]["labels"]
         assert (labels["team"], labels.get("mesh")) == (("platform", "true") if shared else ("data", None))
         assert labels.items() >= spec["selector"]["matchLabels"].items()
-        assert container["env"][2:] == (VALUES["extraEnv"] if shared else [])
+        own_variables = [found for found in container["env"][2:] if found["name"] != "TRIAD_MONITORING_CONFIGMAP"]
+        assert own_variables == (VALUES["extraEnv"] if shared else [])
         defaults = {"allowPrivilegeEscalation": False, "capabilities": {"drop": ["ALL"]}}
         assert container["securityContext"] == defaults | VALUES["containerSecurityContext"]
         assert deployment["metadata"]["annotations"] == VALUES["deploymentAnnotations"]
@@ -51,7 +52,7 @@ def test_values_reach_each_operator_unless_it_has_its_own(major):
 
 
 def test_the_api_server_accepts_them(release):
-    manifests = "\n".join(map(json.dumps, render(release.namespace, **VALUES)))
+    manifests = "\n".join(map(json.dumps, render(release.namespace, served=(), **VALUES)))
     created = release.kubectl("apply", "--server-side", "--dry-run=server", "-o=name", "-f-", stdin=manifests)
     assert created.count("poddisruptionbudget") == len(OPERATORS)
 
@@ -63,7 +64,8 @@ def test_a_release_without_these_values_renders_as_before():
 
 def test_rbac_can_be_applied_separately():
     rendered = render(rbac={"create": False}, prometheus={"flags": {"kubelet-service": "a/b"}})
-    assert {found["kind"] for found in rendered} == {"ServiceAccount", "Deployment"}
+    monitoring = {"ConfigMap", "PodMonitor", "PrometheusRule"}
+    assert {found["kind"] for found in rendered} == {"ServiceAccount", "Deployment", *monitoring}
 
 
 @pytest.mark.parametrize(

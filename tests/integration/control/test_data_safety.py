@@ -160,6 +160,17 @@ def test_pvcs_are_protected_from_pruning_and_keep_the_users_own_setting(user, op
     eventually(lambda: user.get(PVC, "data-db-0")["metadata"]["annotations"].items() >= expected)
 
 
+def test_a_deleted_crd_is_registered_again_and_its_kind_is_served(user, operator):
+    user.create(VAULT.resource, "db", spec={})
+    user.await_replicas(VAULT, 1)
+    crd = ("apiextensions.k8s.io/v1", "CustomResourceDefinition", None, f"vaults.{GROUP}")
+    user.cluster.delete(*crd)
+    eventually(lambda: user.cluster.get(*crd) is None)
+    eventually(lambda: user.get(VAULT.resource, name=None), operator.log.read_text, seconds=90)  # the list
+    user.create(VAULT.resource, "again", spec={"size": 3})
+    eventually(lambda: user.get(STATEFUL_SET, "again"), operator.log.read_text, seconds=60)
+
+
 def test_a_deleted_crd_stops_no_other_kind_and_is_served_again_when_it_is_back(user, operator):
     user.create(VAULT.resource, "db", spec={})
     user.await_replicas(VAULT, 1)

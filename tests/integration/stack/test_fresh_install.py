@@ -60,10 +60,13 @@ def shell(request, kubeconfig, tmp_path):
 
 def check_result(release, shell):
     shell(RESULT)
-    secret = release.wait_for("v1", "Secret", "monitoring", "prometheus-stack")
-    config = gzip.decompress(base64.b64decode(secret["data"]["prometheus.yaml.gz"])).decode()
-    assert f"podMonitor/{release.namespace}/prom-operator/0" in config
-    assert "kube-prometheus-stack-operator" in config
+
+    def config():
+        secret = release.wait_for("v1", "Secret", "monitoring", "prometheus-stack")
+        return gzip.decompress(base64.b64decode(secret["data"]["prometheus.yaml.gz"])).decode()
+
+    release.eventually(lambda: f"podMonitor/{release.namespace}/prom-operator/0" in config())
+    assert "kube-prometheus-stack-operator" in config()
     shell("kubectl -n monitoring wait --for=condition=Configured alertmanager/stack")
     release.wait_for("v1", "Service", "kube-system", "kube-prometheus-stack-kubelet")
     assert "is forbidden: User" not in release.logs()
@@ -82,8 +85,9 @@ def test_in_a_cluster_without_triad(release, shell):
 
 
 def test_in_a_cluster_that_runs_triad(release, shell):
-    notes = shell(f"{TRIAD} -f deploy/helm/kube-prometheus-stack/triad-values.yaml --dry-run=server")
-    assert "WARNING: monitoring.prometheusOperatorAlerts was skipped" in notes
+    rendered = shell(f"{TRIAD} -f deploy/helm/kube-prometheus-stack/triad-values.yaml --dry-run=server")
+    assert "\nkind: PodMonitor" not in rendered
+    assert "PodMonitor.prom-operator: '{" in rendered
     shell(TRIAD)
     release.namespace = "triad-system"
     release.start("prom-operator")

@@ -56,14 +56,36 @@ subjects:
 {{- end }}
 {{- end }}
 
-{{/* Labels of PodMonitors and PrometheusRules. Takes the root context. */}}
+{{/*
+The labels by which Prometheus selects monitors and rules, as YAML. Takes the root context. The default is the label
+`release`, if the servers that select in all namespaces agree on one, as that of kube-prometheus-stack does. Whoever
+installs for some namespaces only may be unable to list the servers.
+*/}}
 {{- define "triad.monitoringLabels" -}}
-{{ merge (dict) (.Values.monitoring.labels | default dict) (include "triad.labels" . | fromYaml) | toYaml }}
+{{- $labels := .Values.monitoring.labels | default dict }}
+{{- $served := .Capabilities.APIVersions.Has "monitoring.coreos.com/v1/Prometheus" }}
+{{- if and $served (not $labels) (not .Values.watchNamespaces) .Values.monitoring.podMonitors.enabled }}
+{{- $releases := list }}
+{{- range get (lookup "monitoring.coreos.com/v1" "Prometheus" "" "") "items" | default list }}
+{{- if eq (toJson .spec.podMonitorNamespaceSelector) "{}" }}
+{{- $releases = append $releases ((.spec.podMonitorSelector).matchLabels).release | compact | uniq }}
+{{- end }}
+{{- end }}
+{{- if eq (len $releases) 1 }}
+{{- $labels = dict "release" (first $releases) }}
+{{- end }}
+{{- end }}
+{{- toYaml $labels }}
 {{- end }}
 
-{{/* Not empty if the cluster is known to lack the CRD. A plain `helm template` knows no kinds, not even Deployment. */}}
-{{- define "triad.lacksPodMonitors" -}}
-{{- with .Capabilities.APIVersions }}
-{{- if and (.Has "apps/v1/Deployment") (not (.Has "monitoring.coreos.com/v1/PodMonitor")) }}true{{ end }}
+{{/* The name of the ConfigMap of monitoring.yaml, and of its Role. */}}
+{{- define "triad.monitoringName" -}}
+{{ .Release.Name }}-monitoring
+{{- end }}
+
+{{/* The operator that reads this ConfigMap, if there is one. prom-operator is preferred, because it brings the CRDs. */}}
+{{- define "triad.monitoringOperator" -}}
+{{- if or (include "triad.alerts" .) (include "triad.podMonitors" .) }}
+{{- include "triad.operators" . | fromYaml | values | sortAlpha | last | default "" }}
 {{- end }}
 {{- end }}

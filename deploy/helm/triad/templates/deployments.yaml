@@ -84,13 +84,17 @@ spec:
                   fieldPath: metadata.namespace
             - name: TRIAD_IMAGE
               value: {{ include "triad.image" $ | quote }}
-            {{- with $.Values.monitoring.labels }}
+            {{- with include "triad.monitoringLabels" $ | fromYaml }}
             {{- $pairs := list }}
             {{- range $label, $value := . }}
             {{- $pairs = append $pairs (printf "%s=%v" $label $value) }}
             {{- end }}
             - name: TRIAD_MONITOR_LABELS
               value: {{ join "," $pairs | quote }}
+            {{- end }}
+            {{- if eq $operator (include "triad.monitoringOperator" $) }}
+            - name: TRIAD_MONITORING_CONFIGMAP
+              value: {{ include "triad.monitoringName" $ | quote }}
             {{- end }}
             {{- with $.Values.registryMirror }}
             - name: TRIAD_REGISTRY_MIRROR

@@ -1,15 +1,15 @@
-{{- $enabled := and .Values.monitoring.podMonitors.enabled (.Capabilities.APIVersions.Has "monitoring.coreos.com/v1/PodMonitor") }}
+{{/* The PodMonitors. Takes the root context. */}}
+{{- define "triad.podMonitors" }}
+{{- $enabled := .Values.monitoring.podMonitors.enabled }}
 {{- range $key, $operator := include "triad.operators" . | fromYaml }}
 {{- $alerts := eq $key "prometheus" | ternary $.Values.monitoring.prometheusOperatorAlerts dict | default dict }}
-{{- if or $enabled (and $alerts.job (not (include "triad.lacksPodMonitors" $))) }}
+{{- if or $enabled $alerts.job }}
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
   name: {{ $operator }}
   namespace: {{ $.Release.Namespace | quote }}
-  labels:
-    {{- include "triad.monitoringLabels" $ | nindent 4 }}
 spec:
   selector:
     matchLabels:
@@ -36,8 +36,6 @@ kind: PodMonitor
 metadata:
   name: {{ $application }}
   namespace: {{ $.Release.Namespace | quote }}
-  labels:
-    {{- include "triad.monitoringLabels" $ | nindent 4 }}
 spec:
   selector:
     matchLabels:
@@ -63,8 +61,6 @@ kind: PodMonitor
 metadata:
   name: elasticsearch-exporter
   namespace: {{ $.Release.Namespace | quote }}
-  labels:
-    {{- include "triad.monitoringLabels" $ | nindent 4 }}
 spec:
   selector:
     matchLabels:
@@ -80,4 +76,5 @@ spec:
       relabelings:
         - targetLabel: managed_by
           replacement: triad
+{{- end }}
 {{- end }}

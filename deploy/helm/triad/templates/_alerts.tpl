@@ -1,5 +1,6 @@
-{{- /* files/monitoring is a symbolic link to deploy/monitoring. `helm package` stores its content. */}}
-{{- if and .Values.monitoring.alerts.enabled (.Capabilities.APIVersions.Has "monitoring.coreos.com/v1/PrometheusRule") }}
+{{/* The PrometheusRules. files/monitoring is a symbolic link to deploy/monitoring. `helm package` stores its content. */}}
+{{- define "triad.alerts" }}
+{{- if .Values.monitoring.alerts.enabled }}
 {{- range concat (include "triad.operators" . | fromYaml | keys | sortAlpha) (list "operators" "resources") }}
 {{- $path := printf "files/monitoring/%s.yaml" . }}
 {{- $rule := $.Files.Get $path | required (printf "monitoring.alerts.enabled needs %s. Use a packaged chart, or a checkout with symbolic links" $path) | fromYaml }}
@@ -9,9 +10,8 @@ kind: PrometheusRule
 metadata:
   name: {{ $rule.metadata.name }}
   namespace: {{ $.Release.Namespace | quote }}
-  labels:
-    {{- include "triad.monitoringLabels" $ | nindent 4 }}
 spec:
   {{- toYaml $rule.spec | nindent 2 }}
+{{- end }}
 {{- end }}
 {{- end }}

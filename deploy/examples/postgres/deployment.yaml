@@ -33,6 +33,8 @@ rules:
       [configmaps, secrets, services, persistentvolumeclaims, statefulsets, jobs, cronjobs, poddisruptionbudgets]
     verbs: [get, list, watch, create, patch, delete]
   - {apiGroups: [""], resources: [persistentvolumes], verbs: [get]}
+  # Whether the node of a local volume is gone.
+  - {apiGroups: [""], resources: [nodes], verbs: [list]}
   # What could select the pods of a rehearsal's copy.
   - {apiGroups: [monitoring.coreos.com], resources: [podmonitors, servicemonitors], verbs: [list]}
   # Isolate the pods of rehearsals and restored copies.

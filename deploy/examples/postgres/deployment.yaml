@@ -1,7 +1,12 @@
 # Installs the example operator for all namespaces. It creates its CRDs when it starts.
+# Keep its namespace to itself: whoever may create a pod there can use its ServiceAccount.
+apiVersion: v1
+kind: Namespace
+metadata: {name: postgres-system}
+---
 apiVersion: v1
 kind: ServiceAccount
-metadata: {name: postgres-operator, namespace: default}
+metadata: {name: postgres-operator, namespace: postgres-system}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -28,11 +33,15 @@ rules:
       [configmaps, secrets, services, persistentvolumeclaims, statefulsets, jobs, cronjobs, poddisruptionbudgets]
     verbs: [get, list, watch, create, patch, delete]
   - {apiGroups: [""], resources: [persistentvolumes], verbs: [get]}
+  # Whether the node of a local volume is gone.
+  - {apiGroups: [""], resources: [nodes], verbs: [list]}
   # What could select the pods of a rehearsal's copy.
   - {apiGroups: [monitoring.coreos.com], resources: [podmonitors, servicemonitors], verbs: [list]}
   # Isolate the pods of rehearsals and restored copies.
   - {apiGroups: [networking.k8s.io], resources: [networkpolicies], verbs: [get, list, create, patch, delete]}
   - {apiGroups: [""], resources: [pods], verbs: [get, list, watch, patch, delete]}
+  # Used only for a dry run: would a rollout's new pod be admitted? RBAC cannot restrict a verb to dry runs.
+  - {apiGroups: [""], resources: [pods], verbs: [create]}
   # In-place resize, which also patches pods. Without these, new resources take a rolling restart.
   - {apiGroups: [""], resources: [pods/resize], verbs: [patch]}
   - {apiGroups: [apps], resources: [controllerrevisions], verbs: [get]}
@@ -54,24 +63,24 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata: {name: postgres-example-operator}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: postgres-example-operator}
-subjects: [{kind: ServiceAccount, name: postgres-operator, namespace: default}]
+subjects: [{kind: ServiceAccount, name: postgres-operator, namespace: postgres-system}]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
-metadata: {name: postgres-operator, namespace: default}
+metadata: {name: postgres-operator, namespace: postgres-system}
 rules: [{apiGroups: [coordination.k8s.io], resources: [leases], verbs: [get, create, patch]}]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {name: postgres-operator, namespace: default}
+metadata: {name: postgres-operator, namespace: postgres-system}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: postgres-operator}
-subjects: [{kind: ServiceAccount, name: postgres-operator, namespace: default}]
+subjects: [{kind: ServiceAccount, name: postgres-operator, namespace: postgres-system}]
 ---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: postgres-operator
-  namespace: default
+  namespace: postgres-system
   labels: {app.kubernetes.io/name: postgres-operator}
 spec:
   selector:

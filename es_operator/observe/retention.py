@@ -21,7 +21,11 @@ _ZONE_LABEL = "topology.kubernetes.io/zone"
 
 
 def retained(key: Key, resource: CustomResource, world: World) -> Retained:
-    """Return what a resource of any kind retains. The StatefulSet of a removed node set keeps its own policies."""
+    """Return what a resource of any kind retains.
+
+    A removed node set has no policies in the spec, and follows those that remain. Until it is drained, they need its
+    shards, so one node set that outlives the resource is enough to retain it too.
+    """
     if not resource.kind.is_cluster:
         return Retained()
     hub: ElasticsearchClusterSpec = resource.hub
@@ -29,10 +33,12 @@ def retained(key: Key, resource: CustomResource, world: World) -> Retained:
 
     def volumes(name: str) -> list[str]:
         group = layout.group(name) or _group_of_removed_zone(key, resource, world, name)
+        groups = [group] if group is not None else [other for other in layout.groups if not other.ephemeral]
+        storages = [one.node_set.storage for one in groups]
         policies = []
-        if group is not None and group.node_set.storage.when_deleted == "Retain":
+        if any(storage.when_deleted == "Retain" for storage in storages):
             policies.append(WHEN_DELETED)
-        if group is not None and group.node_set.storage.when_scaled_down == "Retain":
+        if {storage.when_scaled_down for storage in storages} == {"Retain"}:
             policies += (WHEN_SCALED, WHEN_SCALED_DOWN_ANNOTATION)
         return policies
 

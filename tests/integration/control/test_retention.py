@@ -239,15 +239,15 @@ def test_scale_down_outside_the_window_does_what_plan_predicts(site, protection,
     assert len(resource.kept(PVC)) == (2 if POLICY in protection else 0)
 
 
-def test_policies_reach_a_removed_zone_but_not_a_removed_node_set(site):
+def test_policies_reach_a_removed_zone_and_a_removed_node_set(site):
     zoned = NODE_SET | {"count": 2, "zones": ["a", "b"], "storage": {"whenDeleted": "Delete"}}
     other = {"name": "all-c", "count": 1, "storage": {"whenDeleted": "Delete"}}
     resource = Resource(*site, "ElasticsearchCluster", {"version": "8.19.0", "nodeSets": [zoned, other]})
     pvcs = resource.await_owned_pvcs(3)
     resource.edit(paused=True, nodeSets=[NODE_SET | {"zones": ["a"], "storage": {"whenScaledDown": "Retain"}}])
-    assert resource.kept(PVC) == pvcs[:2]
+    assert resource.kept(PVC) == pvcs
     annotations = (found["metadata"]["annotations"] for found in resource.objects("StatefulSet"))
-    assert [found["triad.dev/when-scaled-down"] for found in annotations] == ["Retain", "Retain", "Delete"]
+    assert [found["triad.dev/when-scaled-down"] for found in annotations] == ["Retain"] * 3
 
 
 @pytest.mark.parametrize("kind", CLUSTERS)

@@ -33,6 +33,8 @@
 - title: Elasticsearch rejected specs
   text: These are reasons of `Accepted=False`.
   entries:
+    UnmanagedPVC: A PVC with the name of a new cluster's PVC lacks the cluster's labels. | Delete it, rename the cluster,
+      or label it with the command in the message.
     VersionUnknown: The version is not a valid Elasticsearch or OpenSearch version. | Use a full version, such as
       `8.19.0`.
     VersionTooOld: The version is older than the oldest that the operator can run. | Use a newer version.

@@ -79,6 +79,7 @@ def network_policies(observed: Observation) -> Iterator[Manifest]:
         selector=selector(APPLICATION, observed.key.kind, observed.key.name),
         own_labels={INSTANCE: observed.key.name, MANAGED_BY: OPERATOR},
         operator=OPERATOR,
+        operator_namespace=observed.environment.operator_namespace,
         http=same_namespace if spec.http is None else [*spec.http, *companions],
         transport=spec.transport,
         http_port=observed.layout.http_port,

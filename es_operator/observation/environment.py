@@ -24,6 +24,8 @@ class Environment(Struct, frozen=True, kw_only=True):
     offline: bool = False
     """True under `plan`, where the environment is unknown."""
     registry: Registry = Registry()
+    operator_namespace: str = ""
+    """Empty outside a Kubernetes cluster, where the operator has no pod. Read only for a NetworkPolicy."""
     zones: frozenset[str] | None = frozenset()
     """The zones of the Kubernetes nodes. This and the next two are None if the operator may not list the kind."""
     csi_drivers: frozenset[str] | None = frozenset()
@@ -39,6 +41,8 @@ class Environment(Struct, frozen=True, kw_only=True):
     """A StatefulSet through which the legacy operator still runs this cluster."""
     has_retained_volumes: bool = False
     """Whether PVCs were retained from an earlier cluster with the same name."""
+    unmanaged_pvcs: tuple[tuple[str, str], ...] = ()
+    """The name and group of each PVC that someone else created, and that a new cluster's pods would mount."""
     service_closed: bool = False
     """Whether the existing client Service has the selector that matches no pod."""
     has_kibana_keys: bool = False

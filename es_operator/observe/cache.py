@@ -14,6 +14,7 @@ from common.control.reporting.operation_status import reported_running
 from common.control.spec.accepted_spec import spec_before_edit
 from common.kube import objects as kube
 from common.kube import resource as kinds
+from common.kube.config import operator_namespace
 from common.operations.observe import observe_operations
 from common.sdk import CustomResource, Destination, Key, World
 from common.snapshot.schedules.observe import observe_snapshot_jobs
@@ -239,6 +240,7 @@ def _observe_environment(
     secrets, nodes, drivers, classes = map(world.store, (kinds.SECRET, kinds.NODE, CSI_DRIVER, kinds.STORAGE_CLASS))
     return Environment(
         registry=world.registry,
+        operator_namespace=operator_namespace("") if hub.network_policy is not None else "",
         zones=None if nodes.unknown else frozenset(filter(None, map(zone_of, nodes))),
         secure_settings=_secret_versions(key, hub.secure_settings, world),
         csi_drivers=None if drivers.unknown else frozenset(d.metadata.name for d in drivers),

@@ -36,6 +36,7 @@ from es_operator.observe.metrics import HEALTH_METRICS
 from es_operator.observe.repositories import with_repositories
 from es_operator.observe.takeover import with_eck_pvcs, with_source, with_source_nodes
 from es_operator.observe.tls import observe_ca_rotation, observe_tls, with_handshake_errors
+from es_operator.observe.unmanaged_pvcs import with_unmanaged_pvcs
 from es_operator.observe.users import with_client_access, with_issued_credentials, with_loaded_revocations
 from es_operator.rules.bootstrap import masters_to_query_for_uuid
 from es_operator.rules.keystore import s3_keys_blocker, s3_plugin_is_bundled
@@ -50,7 +51,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> Observati
     resizes = await observe_resizes(RESIZE, workloads, world, partial(used_memory, observed, world))
     observed = replace(observed, resizes=resizes)
     observed = await with_imbalance(await with_cluster_state(observed, world), world)
-    observed = await with_helm_releases(observed, world)
+    observed = await with_unmanaged_pvcs(await with_helm_releases(observed, world), world)
     return await with_volume_expansion(await with_eck_pvcs(observed, resource, world), world)
 
 

@@ -14,7 +14,7 @@ from common.sdk import Refused, format_names
 from common.workload.names import MAX_NAME_LENGTH, check_name
 from es_operator.api.v1 import NodeSet
 from es_operator.api.versions import OLDEST_ELASTICSEARCH, OLDEST_OPENSEARCH, Version, product_name
-from es_operator.objects.names import duplicate_group_name, settings_file
+from es_operator.objects.names import GROUP_LABEL, cluster_labels, duplicate_group_name, settings_file
 from es_operator.objects.settings import cluster_security_settings, is_reserved_setting, uniform_settings
 from es_operator.observation.cluster import Observation
 from es_operator.observation.master_handover import MAX_HANDOVER_EXCLUSIONS, nodes_losing_master_role
@@ -171,6 +171,24 @@ def check_name_syntax(observed: Observation) -> None:
                 raise Refused("NameInvalid", f"{where} is {text[:80]!r}, which is not a valid name. Correct it.")
 
 
+def check_no_unmanaged_pvcs(observed: Observation) -> None:
+    """Refuse to start on someone else's PVC. A StatefulSet mounts any PVC of the right name, and may delete it."""
+    unmanaged = observed.environment.unmanaged_pvcs
+    if not unmanaged:
+        return
+    _, group = unmanaged[0]
+    names = [name for name, its_group in unmanaged if its_group == group]
+    labels = " ".join(f"{name}={value}" for name, value in cluster_labels(observed.key, observed.layout).items())
+    raise Refused(
+        "UnmanagedPVC",
+        f"PVC {format_names(names)} lacks the labels of this cluster. Delete it, give the cluster another name, or "
+        f"let the nodes use it: kubectl -n {observed.key.namespace} label --overwrite pvc {' '.join(names)} "
+        f"{GROUP_LABEL}={group}. If it already holds this cluster's data, add these labels in the same command: "
+        f"{labels}",
+        requeue_after=30.0,
+    )
+
+
 def check_no_legacy_operator(observed: Observation) -> None:
     """Refuse a cluster that the legacy operator runs. Its Services would be taken over, but its nodes cannot be."""
     if observed.environment.legacy_workload:
@@ -311,4 +329,5 @@ CHECKS: tuple[Callable[[Observation], None], ...] = (
     *SECURITY_CHECKS,
     check_security_plugin,
     check_node_attributes,
+    check_no_unmanaged_pvcs,
 )

@@ -46,6 +46,7 @@ from es_operator.observation.calls import SetSecretOwners, WriteUsers
 from es_operator.observation.layout import Layout
 from es_operator.observation.users import ACCOUNTS_ANNOTATION, LEDGER_KEY, Ledger, RealmAccount
 from es_operator.observe.auth import USERS_ANNOTATION, read_password, realm_digest
+from es_operator.observe.backup import source_cluster_name
 from es_operator.observe.cache import secrets_with_wrong_owner
 from es_operator.observe.users import parse_ledger
 from es_operator.rules.user_accounts import fitting_accounts, next_ledger, requested_accounts
@@ -150,11 +151,14 @@ class FileRealmWriter:
         await self._create(name, keys | await self._restored_kibana_key())
 
     async def _restored_kibana_key(self) -> dict[str, str]:
-        """Return the key of the cluster in spec.restoreFrom, which alone decrypts the restored rules and connectors."""
-        source = self._resource.hub.restore_from
-        if source is None or not source.cluster_name:
+        """Return the key of the snapshot's cluster, which alone decrypts the restored rules and connectors.
+
+        A copy has no Kibana, so it gets the key only once it is made a replacement.
+        """
+        name = kibana_keys_secret(source_cluster_name(self._resource, self._world))
+        if self._world.store(SECRET).get(self._key.namespace, name) is None:
             return {}
-        found = await read_secret(self._client, self._key.namespace, kibana_keys_secret(source.cluster_name))
+        found = await read_secret(self._client, self._key.namespace, name)
         key = found.data.get(SAVED_OBJECTS_KEY) if found is not None else None
         return {SAVED_OBJECTS_KEY: key.decode()} if key else {}
 

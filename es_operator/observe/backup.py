@@ -22,8 +22,8 @@ from common.snapshot.schedules.observe import (
     snapshot_outcome,
 )
 from common.workload import names
-from es_operator.api import v1, v1_restore
-from es_operator.api.snapshots import SnapshotSummary
+from es_operator.api import v1, v1_restore, v1_snapshot
+from es_operator.api.snapshots import RestoreSource, SnapshotSummary
 from es_operator.objects.backup import RESTORE_APPLICATION, SNAPSHOT_APPLICATION, job_pod_template, with_node_user
 from es_operator.objects.names import OPERATOR
 from es_operator.observation.backup import SnapshotEntry, SnapshotResult
@@ -131,6 +131,20 @@ def _initial_restore(cluster: ObjectMeta, world: World) -> CustomResource | None
         return own
     restores = world.runs(v1_restore.KIND, cluster.namespace, cluster.name)
     return next((one for one in restores if one.metadata.uid == cluster.annotations.get(CREATED_BY_RESTORE)), None)
+
+
+def source_cluster_name(cluster: CustomResource, world: World) -> str:
+    """Return the cluster in the same namespace whose snapshot this one was created for; empty if that is unknown."""
+    restore = _initial_restore(cluster.metadata, world)
+    spec: v1_restore.ElasticsearchRestoreSpec | None = None if restore is None else restore.spec
+    source: RestoreSource | None = cluster.hub.restore_from if spec is None else spec.source
+    if source is None:
+        return ""
+    if source.snapshot_name is not None:
+        snapshot = world.custom[v1_snapshot.KIND.key].get(cluster.metadata.namespace, source.snapshot_name)
+        if snapshot is not None and snapshot.spec is not None:
+            return str(snapshot.spec.cluster_name)
+    return source.cluster_name or (spec and spec.copy_of) or ""
 
 
 def initial_restore_phase(cluster: ObjectMeta, world: World) -> str:

@@ -15,6 +15,7 @@ from common.kube.errors import Forbidden
 from common.sdk import CustomResource, Destination, JobSettings, Key, format_names
 from common.workload import names
 from common.workload.assigned_uids import without_fixed_ids
+from common.workload.copies import original_of
 from es_operator.api import enterprises_v1, v1, v1_snapshot
 from es_operator.api.copy_spec import IDENTITY_SETTINGS, drop_settings
 from es_operator.api.snapshots import NO_FEATURE_STATES
@@ -110,8 +111,10 @@ class ElasticsearchBackups(Backup):
             safety = "NONE, because of --skip-safety-snapshot"
         elif schedules := self.hub_spec(request.subject.resource).snapshots:
             safety = f"of what is replaced, in the repository of schedule {schedules[0].name}"
+        elif original_of(request.subject.resource.metadata):
+            safety = "NONE, because the cluster is a copy"
         else:
-            safety = "NONE, because the cluster has no schedule"
+            safety = "of what is replaced, in the source's destination; NONE if that refuses it"
         downtime = "none, but a restored index is unavailable until its primary shards have recovered"
         if replaces_api_keys(features):
             downtime = "until the restore ends if the cluster has ever revoked a user or a password; otherwise none"

@@ -185,16 +185,16 @@ async def restore_from_path(snapshots: SnapshotClient, request: RestoreRequest, 
             # The new names follow from a Java regular expression, so any closed index may be a target.
             targets = live.closed if request.rename_pattern else live.closed.intersection(selection.indices)
             overwrites = overwrites or bool(targets)
-            if overwrites and request.require_safety_snapshot:
-                await safety.await_repository(snapshots, request.safety_repository, saved)
-            if overwrites and await safety.is_registered(snapshots, request.safety_repository):
-                await safety.take_safety_snapshot(snapshots, request.safety_repository, saved, targets)
+            if overwrites:
+                await safety.save(snapshots, request, base, targets)
             if request.is_new_cluster:
                 elsewhere += await _prepare_new_cluster(snapshots, request, chosen)
             selection = await start_restore(
                 snapshots, request, chosen, global_state=replaces_state and not state_follows
             )
-        saved = saved if await safety.exists(snapshots, request.safety_repository, saved) else ""
+        elif request.safety_in_source:
+            await safety.reopen_in_source(snapshots, request, base)
+        saved = saved if await safety.exists(snapshots, safety.repository_name(request), saved) else ""
         if state_follows:
             await start_restore(snapshots, request, chosen, (), global_state=True)
         if replaces_state:  # also when resuming: the earlier pod may have exited before this step
@@ -208,10 +208,14 @@ async def restore_from_path(snapshots: SnapshotClient, request: RestoreRequest, 
     finally:
         with contextlib.suppress(Failure):
             await snapshots.unregister(request.repository)
+        if request.safety_in_source:
+            with contextlib.suppress(Failure):
+                await snapshots.unregister(safety.repository_name(request))
     return RestoreResult(
         key=chosen.snapshot,
         indices=len(names),
         safety_snapshot=saved,
+        safety_prefix=safety.path_in_source(request, base) if saved and request.safety_in_source else "",
         unprotected=overwrites and not saved,
         feature_states=selection.features,
         skipped=_skipped_report(selection, *request.left_out, *elsewhere),

@@ -42,6 +42,8 @@ class RestoreRequest(Struct, frozen=True, kw_only=True):
     """Where the safety snapshot goes; empty to take none."""
     require_safety_snapshot: bool = False
     """Whether nothing may be overwritten while that repository is missing."""
+    safety_in_source: bool = False
+    """Whether the safety snapshot goes to a new repository in the source's destination instead."""
     earlier_paths: bool = False
     """If `base_path` has no such snapshot, try the paths that the cluster had under earlier UIDs."""
     drill: bool = False
@@ -130,6 +132,7 @@ def parser() -> argparse.ArgumentParser:
     add("--feature-state", dest="feature_states", action="append", default=[], metavar="NAME", help=features)
     add("--require-safety-snapshot", action="store_true", help="fail rather than overwrite data that was not saved")
     add("--safety-repository", default="", metavar="NAME", help="repository for a snapshot of the data to overwrite")
+    add("--safety-in-source", action="store_true", help="store that snapshot in the destination of the source")
     add("--earlier-paths", action="store_true", help="also search the paths of earlier resource UIDs")
     add("--drill", action="store_true", help="restore into a temporary node: no replicas, filters or lifecycle")
     _add_recovery_options(command)

@@ -3,22 +3,76 @@
 from __future__ import annotations
 
 import asyncio
+import logging
 from collections.abc import Collection
+from contextlib import suppress
 
 from common.sdk import Failure
+from common.snapshot.failure import PERMANENT_REASONS
+from es_operator.api.s3_support import DESTINATION_UNSUPPORTED
 from es_operator.client.snapshots import SnapshotClient
-from es_operator.jobs.repository import await_snapshot, retry_while_busy
+from es_operator.jobs.repository import await_snapshot, ensure_repository, repository_settings, retry_while_busy
+from es_operator.jobs.restore_request import RestoreRequest
+from es_operator.jobs.storage_errors import with_remedy
 
+log = logging.getLogger(__name__)
 PREFIX = "before-restore-"
 """These snapshots hold only part of a cluster, so a restore uses one only if it is named."""
 SAFETY_SNAPSHOT_FAILED = "SafetySnapshotFailed"
 REGISTRATION_POLLS = 60
 REGISTRATION_POLL_SECONDS = 5.0
+_REFUSALS = PERMANENT_REASONS | {DESTINATION_UNSUPPORTED}
+_READ_ONLY_VOLUME = "Read-only file system"
 
 
 def snapshot_name(restore_repository: str) -> str:
     """Return the safety snapshot's name, which is the same for every pod of one restore."""
     return PREFIX + restore_repository.removeprefix("restore-")
+
+
+def repository_name(request: RestoreRequest) -> str:
+    """Return the repository of the safety snapshot; empty to take none."""
+    return snapshot_name(request.repository) if request.safety_in_source else request.safety_repository
+
+
+def path_in_source(request: RestoreRequest, base: str) -> str:
+    """Return the path for a cluster without a schedule.
+
+    The source may have another writer, so this is a repository of its own. It is below the source, where the
+    credentials are valid, and too deep for a search for the newest backup to find it.
+    """
+    return f"{base}/before-restore/{request.repository.removeprefix('restore-')}".lstrip("/")
+
+
+async def save(snapshots: SnapshotClient, request: RestoreRequest, base: str, indices: Collection[str]) -> None:
+    """Take the safety snapshot, if the request has a place for it. Raises Failure."""
+    repository = repository_name(request)
+    name = snapshot_name(request.repository)
+    if request.safety_in_source:
+        await _register_in_source(snapshots, request, base)
+    elif request.require_safety_snapshot:
+        await await_repository(snapshots, repository, name)
+    if await is_registered(snapshots, repository):
+        await take_safety_snapshot(snapshots, repository, name, indices)
+
+
+async def _register_in_source(snapshots: SnapshotClient, request: RestoreRequest, base: str) -> None:
+    """A source may be read-only on purpose, so its refusal does not stop the restore. Any other error does."""
+    settings = repository_settings(request.place, path_in_source(request, base), request.client)
+    try:
+        await ensure_repository(snapshots, repository_name(request), settings, provider=request.place.provider)
+    except Failure as error:
+        failed = with_remedy(error)
+        if failed.reason not in _REFUSALS and _READ_ONLY_VOLUME not in failed.message:
+            raise _failure(snapshot_name(request.repository), f"{failed.reason}: {failed.message}") from None
+        log.warning("The source's destination refuses the safety snapshot", extra={"error": failed.message})
+
+
+async def reopen_in_source(snapshots: SnapshotClient, request: RestoreRequest, base: str) -> None:
+    """Register the repository that an earlier pod of this restore may have written, and unregistered as it exited."""
+    settings = repository_settings(request.place, path_in_source(request, base), request.client) | {"readonly": "true"}
+    with suppress(Failure):  # on a volume, a folder that does not exist fails the verification
+        await ensure_repository(snapshots, repository_name(request), settings, provider=request.place.provider)
 
 
 async def exists(snapshots: SnapshotClient, repository: str, name: str) -> bool:

@@ -76,6 +76,8 @@ def restore_task(
         "feature-state": list(spec.feature_states),
         "safety-repository": None if spec.skip_safety_snapshot else safety_repository or None,
         "require-safety-snapshot": bool(safety_repository) and not (spec.skip_safety_snapshot or new_cluster),
+        # A copy must not write to the storage of its original.
+        "safety-in-source": not (safety_repository or spec.skip_safety_snapshot or new_cluster or copy),
         "path-style": to.path_style,
         "global-state": spec.include_global_state,
         "no-global-state": spec.include_global_state is False,

@@ -35,6 +35,8 @@ class RestoreResult(BaseResult, frozen=True, kw_only=True):
     indices: int = 0
     safety_snapshot: str = ""
     """The snapshot of what the restore overwrote."""
+    safety_prefix: str = ""
+    """The path of its repository, if that is in the destination of the source."""
     unprotected: bool = False
     """Whether it may have overwritten data without taking a safety snapshot."""
     feature_states: tuple[str, ...] = ()

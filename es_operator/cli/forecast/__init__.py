@@ -11,6 +11,7 @@ from common.cli.features.forecast import Edit, Forecast, Restart
 from common.cli.preview.retention import retention_losses
 from common.sdk import CustomResource, Reason, Refused, Window
 from common.snapshot.recovery.search import OPTIONAL_RESTORE_NOTE, BackupSearch
+from common.workload.copies import is_copy
 from es_operator.api import v1_config, v1_restore, v1_user
 from es_operator.api.versions import parse_version
 from es_operator.cli.forecast.calls import KnownCall as KnownCall
@@ -54,7 +55,8 @@ async def forecast(edit: Edit) -> Forecast:
     effects = Forecast()
     if restores:
         closed = await closed_indices(*found, edit.before)
-        effects = predict_restore(spec, closed, scheduled=bool(found[1].hub.snapshots))
+        cluster = found[1]
+        effects = predict_restore(spec, closed, scheduled=bool(cluster.hub.snapshots), copy=is_copy(cluster.metadata))
     if edit.after.offline and not restores and spec.destination is not None:
         return Forecast(unknown=("Whether the nodes restart to reach the destination: its Secret cannot be read.",))
     return replace(effects, restarts=await _restarts_for_destination(dataclasses.replace(edit, key=found[0])))

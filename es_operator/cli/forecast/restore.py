@@ -30,7 +30,7 @@ async def closed_indices(key: Key, cluster: CustomResource, world: World) -> lis
 
 
 def predict_restore(
-    restore: ElasticsearchRestoreSpec, closed: Sequence[str] | None, *, scheduled: bool = True
+    restore: ElasticsearchRestoreSpec, closed: Sequence[str] | None, *, scheduled: bool = True, copy: bool = False
 ) -> Forecast:
     """Return what a restore replaces in a cluster that has these closed indices."""
     losses = tuple(
@@ -41,8 +41,10 @@ def predict_restore(
         safety = "spec.skipSafetySnapshot is set, so this cannot be undone."
     elif scheduled:
         safety = "A safety snapshot of the replaced data is taken first. If it fails, nothing is restored."
+    elif copy:
+        safety = "A copy takes no safety snapshot, so this cannot be undone."
     else:
-        safety = "The cluster has no snapshot schedule to store a safety snapshot, so this cannot be undone."
+        safety = "A safety snapshot is stored in the source's destination. If that refuses it, this cannot be undone."
     unknown = "Whether the restore replaces closed indices: the nodes could not be queried."
     return Forecast(
         data_loss=losses,

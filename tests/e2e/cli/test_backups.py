@@ -116,7 +116,7 @@ def test_elasticsearch(cluster, namespace, triad, flags):
     assert tour.application.count("old-tour") == tour.application.count("tour") - 1
     tour.application.call("POST", "/tour/_close")
     done = triad("restore", "search", "--from", taken["metadata"]["name"], "--indices", "to*", "--yes")
-    assert "NONE, because the cluster has no schedule" in done.stderr
+    assert "of what is replaced, in the source's destination" in done.stderr
     assert "the closed indices tour" in done.stderr
     tour.verify(tour.application)
 

@@ -11,6 +11,7 @@ from common.snapshot.formats.manifest import Owner
 from common.snapshot.one_time.restore import CREATED_BY_RESTORE
 from common.snapshot.programs.entrypoint import request_from
 from common.snapshot.schedules.observation import ObservedJob
+from common.workload.copies import COPY_OF
 from es_operator.api import v1, v1_restore, v1_snapshot
 from es_operator.api.versions import Version
 from es_operator.client.snapshots import SnapshotClient
@@ -19,6 +20,7 @@ from es_operator.jobs import restore as restore_job
 from es_operator.jobs import safety
 from es_operator.jobs.restore import RestoreRequest, parser
 from es_operator.observation.restore import RestoreResult
+from tests.support.es.snapshot_api import error
 from tests.unit.es_operator.controllers.test_restore import PLACE, FakeCaches
 from tests.unit.es_operator.jobs.test_restore import Bucket, holding, make_request
 
@@ -151,6 +153,54 @@ async def test_nothing_is_overwritten_without_a_repository_unless_exempt(exempti
     with nullcontext() if exemption else pytest.raises(Failure, match="skipSafetySnapshot"):
         await restore_job.restore_from_path(SnapshotClient(env, Version(8, 19, 0)), request, "ns/c/u-1")
     assert (RESTORE in env.log) == bool(exemption)
+
+
+async def request_without_schedule(**annotations):
+    objects = FakeCaches()
+    objects.cluster()
+    key = objects.restore(source={"destination": PLACE})
+    (target,) = objects.world.custom[v1.KIND.key].of(key.namespace)
+    target.metadata.annotations.update(annotations)
+    return await job_request(objects, key)
+
+
+async def restore_with(env, request):
+    return await restore_job.restore_from_path(SnapshotClient(env, Version(8, 19, 0)), request, "ns/c/u-1")
+
+
+async def test_cluster_without_a_schedule_saves_in_a_repository_of_its_own_below_the_source():
+    request = await request_without_schedule()
+    env = cluster("a")
+    result = await restore_with(env, request)
+    assert env.log.index(f"PUT _snapshot/{SAFETY}/{SAFETY}") < env.log.index(RESTORE)
+    settings = [body["settings"] for body in env.bodies if "settings" in body]
+    assert {one["base_path"] for one in settings if "readonly" not in one} == {"ns/c/u-1/before-restore/u"}
+    assert env.repositories.keys() == {"own"}
+    assert "prefix: ns/c/u-1/before-restore/u" in (await final_status(result))["undo"]
+
+    resumed = await restore_with(env, request)
+    assert (resumed.safety_snapshot, resumed.safety_prefix) == (SAFETY, result.safety_prefix)
+
+
+async def test_copy_writes_nothing_to_the_destination_of_its_original():
+    env = cluster("a")
+    result = await restore_with(env, await request_without_schedule(**{COPY_OF: "original"}))
+    assert result.unprotected
+    assert all(body["settings"]["readonly"] for body in env.bodies if "settings" in body)
+
+
+@pytest.mark.parametrize(
+    ("cause", "restored"),
+    [("Access Denied (Status Code: 403)", True), ("Read-only file system", True), ("Read timed out", False)],
+)
+async def test_only_a_source_that_refuses_writes_is_restored_from_without_a_safety_snapshot(cause, restored):
+    env = cluster("a")
+    verify = env._verify
+    failure = error(500, "repository_verification_exception", "path is not accessible on master node", cause)
+    env._verify = lambda name: failure if name.startswith(SAFETY) else verify(name)
+    with nullcontext() if restored else pytest.raises(Failure, match="skipSafetySnapshot"):
+        assert (await restore_with(env, await request_without_schedule())).unprotected
+    assert (RESTORE in env.log) == restored
 
 
 async def test_restore_waits_for_the_repository_of_a_cluster_that_has_just_started(monkeypatch):

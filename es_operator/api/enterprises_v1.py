@@ -232,7 +232,7 @@ KIND = Kind(
         without_rollout=_WITHOUT_ROLLOUT,
     ),
     doc="An Elasticsearch cluster with client, master and data nodes, in the legacy API.",
-    revision=8,
+    revision=9,
     container_resources={"StatefulSet": "spec.resources"},
     accepted_spec="status",
     live_status=("state", "message", "health", "nodes", "ready"),

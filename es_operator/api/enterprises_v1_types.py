@@ -149,7 +149,9 @@ class ClusterSpec(Struct, rename="kebab", kw_only=True):
     annotations: Annotated[dict[str, str], doc("Annotations of the pods.")] = {}
     kibana: Kibana | None = None
     cerebro: Cerebro | None = None
-    keep_secrets_on_delete: Annotated[bool, doc("Keep the certificate Secrets when the cluster is deleted.")] = False
+    keep_secrets_on_delete: Annotated[
+        bool | None, doc("Keep the certificates and passwords when the cluster is deleted. Defaults to true.")
+    ] = None
     use_ssl: Annotated[bool | None, doc("Enable TLS. If unset, new clusters use it where supported.")] = None
     service_account_name: Annotated[str, doc("ServiceAccount name.")] = field(default="", name="serviceAccountName")
 

@@ -143,7 +143,7 @@ def _legacy_layout(name: str, legacy: ClusterSpec, hub: ElasticsearchClusterSpec
         ),
         companions=tuple(_companions(name, legacy)),
         auxiliary_services=(f"kibana-{name}", f"cerebro-{name}"),
-        keep_secrets=legacy.keep_secrets_on_delete,
+        keep_secrets=legacy.keep_secrets_on_delete is not False,
         claim="es-data",
         data_path="/data",
         legacy_data_path="/data/data",

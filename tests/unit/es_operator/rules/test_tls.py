@@ -232,13 +232,14 @@ async def test_user_provided_legacy_secret_is_used() -> None:
         assert await fingerprint(play, "es-http-certs-c") == parse_certificate(pair.certificate).fingerprint
 
 
-async def test_secrets_outlive_the_cluster_if_requested() -> None:
+@pytest.mark.parametrize("keep", [True, None, False])
+async def test_secrets_outlive_the_cluster_unless_declined(keep) -> None:
     old = {
-        "master-node-replicas": 1, "data-node-replicas": 1, "keep-secrets-on-delete": True,
+        "master-node-replicas": 1, "data-node-replicas": 1,
+        **({} if keep is None else {"keep-secrets-on-delete": keep}),
         "elastic-search-image": "elasticsearch:8.19.0",
     }  # fmt: skip
     async with stage(old, "2017") as play:
         await play.turn()
         owners = [secret["metadata"].get("ownerReferences") for secret in play.api.objects["secrets"].values()]
-        assert owners
-        assert not any(owners)
+        assert {bool(owner) for owner in owners} == {keep is False}

@@ -27,5 +27,11 @@ def test_safety_snapshot_is_promised_only_with_a_schedule(scheduled):
     assert ("cannot be undone" in predicted.messages[-1]) != scheduled
 
 
+@pytest.mark.parametrize("copy", [True, False])
+def test_cluster_without_a_schedule_uses_the_source_unless_it_is_a_copy(copy):
+    predicted = predict_restore(ElasticsearchRestoreSpec(cluster_name="c"), ["users"], scheduled=False, copy=copy)
+    assert ("source's destination" in predicted.messages[-1]) != copy
+
+
 def test_closed_indices_are_unknown_without_the_nodes():
     assert predict_restore(ElasticsearchRestoreSpec(cluster_name="c"), None).unknown

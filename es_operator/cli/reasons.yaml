@@ -95,6 +95,8 @@
     TurnedOff: TLS is disabled by `spec.tls.mode`.
 - title: Elasticsearch faults and risks
   entries:
+    CertificateUnverifiable: The exporter can reach the nodes under no DNS name of the HTTP certificate. | Add the
+      Service's name to the certificate.
     Yellow: Some replica shards are not allocated. | If it lasts, check `_cluster/allocation/explain`.
     Red: Some shards have no started copy, so restarts and node removals are blocked. | Bring the missing nodes back, or
       restore the affected indices.

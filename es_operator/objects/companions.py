@@ -58,8 +58,11 @@ def _render(observed: Observation, companion: Companion) -> list[JsonDict]:
     values = {**_template_values(observed, companion), **_application_values(observed, companion)}
     objects = TEMPLATES.render_all(companion.kind, **values)
     (spec,) = (found["spec"] for found in objects if found["kind"] == "Deployment")
-    if observed.tls.public_host and observed.tls.service_address:  # a public certificate names no Service
-        alias = {"ip": observed.tls.service_address, "hostnames": [observed.tls.public_host]}
+    host = observed.tls.public_host  # a public certificate names no Service
+    if host is None and companion.kind == "exporter":
+        host = exporter.aliased_host(observed, companion.name)
+    if host and observed.tls.service_address:
+        alias = {"ip": observed.tls.service_address, "hostnames": [host]}
         spec["template"] = merge_pod_template(spec["template"], {"spec": {"hostAliases": [alias]}})
     if has_assigned_uids(observed.hub.node_sets[0].pod_template):
         spec["template"] = merge_pod_template(spec["template"], without_fixed_ids({}))
@@ -134,7 +137,7 @@ def _application_values(observed: Observation, companion: Companion) -> Mapping[
             "cluster": observed.key.name,
         }
     if companion.kind == "exporter":
-        return exporter.template_values(observed)
+        return exporter.template_values(observed, companion.name)
     version = parse_version(image_tag(companion.image))
     prefix = observed.hub.distribution.upper()
     single_url = prefix == "ELASTICSEARCH" and version and version < _KIBANA_HOSTS_SINCE

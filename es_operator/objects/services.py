@@ -68,10 +68,10 @@ def _has_http_port(service: ExtraService) -> bool:
     return any(port.get("port") == 9200 for port in as_mappings(service.spec.get("ports", [{"port": 9200}])))
 
 
-def client_url(observed: Observation) -> str:
+def client_url(observed: Observation, host: str | None = None) -> str:
     """Return the URL for a companion."""
     scheme = "https" if observed.tls.config.https else "http"
-    return f"{scheme}://{verifiable_host(observed) or observed.layout.http_service}:9200"
+    return f"{scheme}://{host or verifiable_host(observed) or observed.layout.http_service}:9200"
 
 
 def disruption_budgets(observed: Observation) -> list[Manifest]:

@@ -43,6 +43,8 @@ class Environment(Struct, frozen=True, kw_only=True):
     """Whether PVCs were retained from an earlier cluster with the same name."""
     unmanaged_pvcs: tuple[tuple[str, str], ...] = ()
     """The name and group of each PVC that someone else created, and that a new cluster's pods would mount."""
+    source_volume_bytes: dict[str, int] = field(default_factory=dict)
+    """During the initial restore, what the volumes of each node set have grown to in the snapshot's cluster."""
     service_closed: bool = False
     """Whether the existing client Service has the selector that matches no pod."""
     has_kibana_keys: bool = False
@@ -63,6 +65,8 @@ class AuxiliaryObject(Struct, frozen=True):
     """Those of a Deployment. So are the next two."""
     replicas: int = 1
     ready: int = 0
+    arguments: tuple[str, ...] = ()
+    """Those of a Deployment's containers."""
 
 
 class StorageClass(RawObject, kw_only=True):

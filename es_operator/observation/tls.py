@@ -63,6 +63,11 @@ class TlsObservation(ObservedCertificates, frozen=True, kw_only=True):
         """A DNS name in a publicly trusted HTTP certificate, whose CA alone proves nothing."""
         if HTTP not in self.leaves or not self.leaves[HTTP].trust.startswith(PUBLIC_TRUST_PREFIX):
             return None
+        return self.http_host
+
+    @property
+    def http_host(self) -> str | None:
+        """A DNS name that a user-provided HTTP certificate is valid for."""
         return next((name.replace("*", "any", 1).lower() for name in self.http_names if not is_ip_address(name)), None)
 
 

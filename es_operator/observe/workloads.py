@@ -122,8 +122,10 @@ def parse_companion(found: kube.Deployment) -> AuxiliaryObject:
     version = parse_version(meta.annotations.get(workloads.VERSION_ANNOTATION, ""))
     ready = status.ready_replicas if status.observed_generation >= meta.generation else 0
     replicas = parse_deployment(found).replicas
+    containers = decode_spec(found, _StartupSpec).template.spec.containers
+    arguments = tuple(argument for container in containers for argument in container.args)
     return AuxiliaryObject(
-        "apps/v1", "Deployment", meta.name, meta.uid, version, dict(meta.annotations), replicas, ready
+        "apps/v1", "Deployment", meta.name, meta.uid, version, dict(meta.annotations), replicas, ready, arguments
     )
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from common.sdk import Condition, Step
-from es_operator.objects import kibana
+from es_operator.objects import exporter, kibana
 from es_operator.observation.calls import CreateKibanaKeys
 from es_operator.observation.cluster import Observation
 
@@ -26,6 +26,12 @@ def companion_conditions(observed: Observation) -> Iterator[Condition]:
         if found is None:
             if companion.kind == "kibana" and observed.workloads and kibana.must_wait(observed, companion.name):
                 yield Condition(type_, "False", "AwaitingCluster", "Kibana starts after the restore or the takeover")
+        elif companion.kind == "exporter" and found.ready and exporter.cannot_verify(observed, companion.name):
+            message = (
+                "The exporter cannot verify the HTTP certificate, and reads no metrics. Add the DNS name "
+                f"{observed.layout.http_service} to it, or {exporter.SKIP_VERIFY_FLAG} to spec.exporter.args."
+            )
+            yield Condition(type_, "False", "CertificateUnverifiable", message)
         elif found.replicas and found.ready >= found.replicas:
             yield Condition(type_, "True", "PodsReady")
         else:

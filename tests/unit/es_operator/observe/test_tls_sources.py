@@ -13,13 +13,15 @@ from cryptography.hazmat.primitives.asymmetric import rsa
 
 from common.certificates.generate import generate_ca
 from common.certificates.spec import KeyPair
-from common.kube.objects import RawObject
+from common.kube.objects import Deployment, RawObject
 from common.sdk import SERVICE, Refused
 from es_operator.objects.companions import companion_objects
 from es_operator.observe.auth import read_credentials
+from es_operator.observe.workloads import parse_companion
+from es_operator.rules.companions import companion_conditions
 from es_operator.rules.validation_security import check_certificates
 from tests.support.certificates import ca, certificate
-from tests.support.es.observations import spec_of
+from tests.support.es.observations import replaced, spec_of
 from tests.support.es.security import DAY, stage
 from tests.support.tls_server import tls_server
 
@@ -85,6 +87,49 @@ async def test_companions_verify_the_name_of_a_public_certificate(search):
         assert "https://search.example.com:9200" in str(pod)
     assert {"name": "ELASTICSEARCH_SSL_VERIFICATIONMODE", "value": "full"} in kibana["containers"][0]["env"]
     assert "skip-verify" not in str(exporter)
+
+
+async def exporter_of_private_certificate(search, names, arguments=()):
+    """Return the exporter's pod and its condition, given the arguments of its existing Deployment."""
+    private = ca("private")
+    pair = certificate("search", private, names=names)
+    await search.put("mine", {"tls.crt": pair.certificate, "tls.key": pair.key, "ca.crt": private.certificate})
+    await search.start()
+    service = {"metadata": {"name": "c-es", "namespace": "ns"}, "spec": {"clusterIP": "10.0.0.7"}}
+    search.world.store(SERVICE).put(msgspec.json.decode(json.dumps(service), type=RawObject))
+    live = {
+        "metadata": {"name": "c-es-exporter"},
+        "spec": {"replicas": 1, "template": {"spec": {"containers": [{"name": "exporter", "args": arguments}]}}},
+        "status": {"readyReplicas": 1},
+    }
+    existing = parse_companion(msgspec.json.decode(json.dumps(live), type=Deployment))
+    observed = replaced(await search.see(), auxiliary_objects=(existing,))
+    *_, exporter = (found for found in companion_objects(observed) if found["kind"] == "Deployment")
+    *_, condition = companion_conditions(observed)
+    return exporter["spec"]["template"]["spec"], condition.reason
+
+
+@pytest.mark.parametrize("arguments", [[], ["--es.ca=/etc/exporter/tls/ca.crt", "--es.ssl-skip-verify"]])
+async def test_exporter_verifies_a_private_certificate_that_names_no_service(search, arguments):
+    pod, reason = await exporter_of_private_certificate(search, ["*.example.com"], arguments)
+    args = ["--es.uri=https://any.example.com:9200", "--es.all", "--es.ca=/etc/exporter/tls/ca.crt"]
+    assert (pod["containers"][0]["args"], reason) == (args, "PodsReady")
+    assert pod["hostAliases"] == [{"ip": "10.0.0.7", "hostnames": ["any.example.com"]}]
+    served = await mounted(search)
+    assert handshake(served, served["ca.crt"], "any.example.com")
+
+
+async def test_exporter_reports_a_certificate_without_a_dns_name(search):
+    pod, reason = await exporter_of_private_certificate(search, ["192.0.2.1"])
+    assert "skip-verify" not in str(pod)
+    assert reason == "CertificateUnverifiable"
+
+
+async def test_exporter_of_an_earlier_release_is_not_restarted(search):
+    args = ["--es.uri=https://c-es:9200", "--es.all", "--es.ssl-skip-verify"]
+    pod, reason = await exporter_of_private_certificate(search, ["search.example.com"], args)
+    assert (pod["containers"][0]["args"], reason) == (args, "PodsReady")
+    assert "hostAliases" not in pod
 
 
 @pytest.mark.parametrize(

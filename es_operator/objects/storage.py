@@ -135,7 +135,8 @@ def new_volume_size(observed: Observation, group: NodeGroup) -> str | int:
     """Return the size in a new claim template. A recovery gets volumes as large as the lost ones had grown."""
     storage = group.node_set.storage
     sources = observed.backup_search.decision.sources if is_closed(observed) else ()
-    recorded = dict(sources[0].newest.group_volume_bytes).get(group.node_set.name, 0) if sources else 0
+    grown = dict(sources[0].newest.group_volume_bytes) if sources else observed.environment.source_volume_bytes
+    recorded = grown.get(group.node_set.name, 0)
     if not recorded:
         return storage.size
     size = recovery_volume_bytes(volume_bytes(group), to_bytes(storage.max_size or 0), recorded)

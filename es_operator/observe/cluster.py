@@ -22,14 +22,16 @@ from es_operator.client.credentials import Credentials
 from es_operator.client.node_memory import committed_bytes
 from es_operator.objects.names import OPERATOR, layout_of
 from es_operator.objects.repository_needs import s3_destinations
-from es_operator.objects.storage import volume_bytes
+from es_operator.objects.storage import grown_volumes, volume_bytes
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState
+from es_operator.observation.initial_restore import is_closed
 from es_operator.observation.repositories import CLOUD_PLUGINS, S3_PLUGIN, parse_key_source
 from es_operator.observation.state import TLS_ANNOTATION, TLS_OFF, KeystoreState, TlsConfig, decode_keystore_state
 from es_operator.observation.workloads import Pod
 from es_operator.observe.auth import observe_auth, read_credentials, with_security_index
-from es_operator.observe.cache import node_pods, observe_cached
+from es_operator.observe.backup import source_cluster_name
+from es_operator.observe.cache import find_cluster, node_pods, observe_cached
 from es_operator.observe.elasticsearch import observe_elasticsearch, observe_full_disks
 from es_operator.observe.helm_release import with_helm_releases
 from es_operator.observe.metrics import HEALTH_METRICS
@@ -48,6 +50,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> Observati
     """Observe one cluster."""
     workloads = Workloads(world.owned(key, STATEFUL_SET), node_pods(key, world))
     observed = await with_source(await observe_security(key, resource, world), world)
+    observed = with_source_volumes(observed, resource, world)
     resizes = await observe_resizes(RESIZE, workloads, world, partial(used_memory, observed, world))
     observed = replace(observed, resizes=resizes)
     observed = await with_imbalance(await with_cluster_state(observed, world), world)
@@ -206,6 +209,16 @@ async def with_volume_expansion(observed: Observation, world: World) -> Observat
     unexpandable = frozenset([name for name in small if await allows_expansion(name, world.lookup) is False])
     environment = replace(observed.environment, unexpandable_classes=unexpandable)
     return replace(observed, environment=environment) if unexpandable else observed
+
+
+def with_source_volumes(observed: Observation, resource: CustomResource, world: World) -> Observation:
+    """Add the grown volumes of the cluster that an explicit source names. No search reads what its snapshots record."""
+    name = source_cluster_name(resource, world) if is_closed(observed) else ""
+    found = find_cluster(world, observed.key.namespace, name) if name else None
+    if found is None or found[1].spec is None:
+        return observed
+    sizes = grown_volumes(observe_cached(*found, world))
+    return replace(observed, environment=replace(observed.environment, source_volume_bytes=sizes))
 
 
 async def with_imbalance(observed: Observation, world: World) -> Observation:

@@ -33,6 +33,8 @@
 - title: Elasticsearch rejected specs
   text: These are reasons of `Accepted=False`.
   entries:
+    UnmanagedPVC: A PVC with the name of a new cluster's PVC lacks the cluster's labels. | Delete it, rename the cluster,
+      or label it with the command in the message.
     VersionUnknown: The version is not a valid Elasticsearch or OpenSearch version. | Use a full version, such as
       `8.19.0`.
     VersionTooOld: The version is older than the oldest that the operator can run. | Use a newer version.
@@ -93,6 +95,8 @@
     TurnedOff: TLS is disabled by `spec.tls.mode`.
 - title: Elasticsearch faults and risks
   entries:
+    CertificateUnverifiable: The exporter can reach the nodes under no DNS name of the HTTP certificate. | Add the
+      Service's name to the certificate.
     Yellow: Some replica shards are not allocated. | If it lasts, check `_cluster/allocation/explain`.
     Red: Some shards have no started copy, so restarts and node removals are blocked. | Bring the missing nodes back, or
       restore the affected indices.

@@ -89,13 +89,15 @@ class AuthExecutor:
         Likewise, every voter is recorded before a revocation, and those without a watch are dropped after it.
         """
         accounts, texts = await read_passwords(self._goal.accounts, self._world)
-        goal = replace(self._goal, accounts=accounts)
-        passwords = await self._passwords(goal.declared)
+        passwords, unreadable = await self._passwords(self._goal.declared)
+        goal = replace(self._goal, accounts=accounts, unreadable_passwords=unreadable)
         texts |= {user: text for user, (_, text) in passwords.items()}
         states = {user: secret_version(secret.metadata) for user, (secret, _) in passwords.items()}
         live = await read_auth_state(member)
+        if unreadable and not live.enabled:
+            raise Conflict(409, "Unmet", f"the password of {min(unreadable)} is no longer in its Secret")
         managed = await self._read_managed(live)
-        if logs_in and goal.auth is not None:
+        if logs_in and auth_state.ROOT in passwords:
             await self._remember_root_password(texts[auth_state.ROOT])
             if goal.enabled and live.enabled and auth_state.ROOT not in managed.passwords:
                 managed = await _adopted(member, managed, texts[auth_state.ROOT], states[auth_state.ROOT])
@@ -145,17 +147,20 @@ class AuthExecutor:
         manifest = self._secret(name, encode_password_history([password, *earlier]))
         await write_object(manifest, OPERATOR, self._world, self._client)
 
-    async def _passwords(self, desired: auth_state.DesiredAuth) -> dict[str, tuple[Secret, str]]:
+    async def _passwords(self, desired: auth_state.DesiredAuth) -> tuple[dict[str, tuple[Secret, str]], frozenset[str]]:
+        """Return the Secret and password of each user, and the users for which there is none."""
         found = {}
+        unreadable = set()
         for name, user in desired.users.items():
             if user.password is None:
                 continue
             secret = await read_secret(self._client, self._key.namespace, user.password.name)
             value = secret.data.get(user.password.key) if secret is not None else None
             if secret is None or not value:
-                raise Conflict(409, "Unmet", f"Secret {user.password.name} has no key {user.password.key}")
-            found[name] = (secret, password_text(value))
-        return found
+                unreadable.add(name)
+            else:
+                found[name] = (secret, password_text(value))
+        return found, frozenset(unreadable)
 
     async def _write(self, managed: auth_state.ManagedAuth, settled: str) -> None:
         manifest = auth_config_map(self._key, self._owner, managed, settled)

@@ -110,9 +110,9 @@
       with `etcdctl member remove`.
     OperatorDenied: etcd does not accept the operator as root. | Put root's current password in the Secret that
       `spec.auth.rootPasswordSecret` names, and set `passwordLogin`. See [Authentication](../etcd/authentication.md).
-    PasswordMissing: A password Secret was deleted, or lacks the key that `spec.auth` refers to. | Add it.
-    InvalidPermission: A role or EtcdUser has a permission without a valid key range. | Set `key`, and a `rangeEnd` that
-      sorts after it.
+    PasswordMissing: A password Secret does not exist, or lacks the key that `spec.auth` refers to. | Add it.
+    InvalidPermission: A user, role or permission is invalid, and grants nothing. | Correct the one that the message
+      names.
     SafetySnapshotBlocked: A restore waits because the current data cannot be saved first. | Fix the cause in the
       message, or annotate the EtcdRestore with `triad.dev/skip-safety-snapshot=true`.
     RestoreFailed: The snapshot that the cluster should start from cannot be selected or verified. | Fix the source that

@@ -166,6 +166,8 @@ class AuthObservation(Struct, frozen=True, kw_only=True):
     """Referenced Secrets that do not exist."""
     unusable: tuple[str, ...] = ()
     """Messages about Secrets that exist but cannot be used."""
+    unreadable_passwords: frozenset[str] = frozenset()
+    """The users whose password Secret is missing or unusable."""
     settled: bool = False
     """True if neither the spec nor etcd's auth state has changed since they last matched."""
     login: PasswordSource | None = None

@@ -113,6 +113,8 @@ class Observation(Struct, frozen=True, kw_only=True, metaclass=RenamedFields):
     imbalance: Imbalance | None = None
     followers: Mapping[str, FollowerReport] = {}
     """The reports of a standby's pods."""
+    spec_before_edit: EtcdClusterSpec | None = None
+    """The last accepted spec, until an edit of it is accepted."""
     storage_before_edit: Storage | None = None
     """Set in the first reconcile of any edit. Only that starts a volume move, never an upgrade of the operator."""
     shrinking_refused: bool = False

@@ -26,6 +26,7 @@ from etcd_operator.observation.login import (
     with_passwords,
 )
 from etcd_operator.observation.tls import Credentials, TlsObservation
+from etcd_operator.rules.security.auth_mistakes import without_mistakes
 
 
 def root_login(key: Key, spec: EtcdClusterSpec, tls: TlsObservation, world: World) -> PasswordSource | None:
@@ -80,8 +81,9 @@ async def observe_auth(
     managed, settled = read_auth_config_map(config_map)
     if spec.auth is None:
         return replace(await _read_live_auth(leader, credentials, None), managed=managed, accounts=accounts)
-    desired = auth_state.desired_auth(key.name, spec.auth)
+    desired = auth_state.desired_auth(key.name, without_mistakes(spec.auth))
     secrets, missing, unusable = await _password_versions(key, desired, managed, world)
+    with_password = {name for name, user in desired.users.items() if user.password is not None}
     current = auth_digest(desired, secrets, spec.auth.enabled, logs_in=login is not None)
     current += accounts_digest(accounts, managed)
     synced_revision = settled.removeprefix(f"{current} ") if settled.startswith(f"{current} ") else None
@@ -94,6 +96,7 @@ async def observe_auth(
         secrets=secrets,
         missing=missing,
         unusable=unusable,
+        unreadable_passwords=frozenset() if world.offline else frozenset(with_password.difference(secrets)),
         settled=found.live is not None and settled == f"{current} {found.live.revision}",
         login=login,
         accounts=accounts,
@@ -170,6 +173,7 @@ async def _password_versions(
         secret = await world.secrets.read(found.metadata)
         if secret is None or not secret.data.get(user.password.key):
             unusable.append(problem)
+            del states[name]
         else:
             states[name] = secret_version(secret.metadata)
     return states, tuple(missing), tuple(unusable)

@@ -158,6 +158,7 @@ def observe_objects(key: Key, resource: CustomResource, world: World, objects: O
     members = [p for p in objects.pods if pod_ordinal(key.name, p.metadata.name) >= 0]
     pods = tuple(observe_pod(p, stateful_set, world.now) for p in members)
     overdue = sum(pod.overdue for pod in pods)
+    before: EtcdClusterSpec | None = accepted_spec.spec_before_edit(resource) if resource.kind is v1.KIND else None
     observed = Observation(
         key=key,
         resource=resource.kind.resource,
@@ -187,7 +188,8 @@ def observe_objects(key: Key, resource: CustomResource, world: World, objects: O
         restores=observe_restores(key, resource, world, hub.spec, objects.stateful_set, overdue),
         monitored=world.store(CRD).get("", POD_MONITOR_CRD) is not None,
         operations=observe_operations(resource, filter(None, [objects.stateful_set]), world),
-        storage_before_edit=_storage_before_edit(resource),
+        spec_before_edit=before,
+        storage_before_edit=None if before is None else before.storage,
         shrinking_refused=_is_refused_for(resource, "StorageShrinks"),
         snapshot_requests=snapshot_requests(key, world),
         legacy_backups=tuple(legacy_backup_operations(key, world)),
@@ -304,11 +306,6 @@ def _unsettled_since(resource: CustomResource) -> float:
     """Return when Progressing or Degraded became True in the previous status, or 0 if neither is."""
     busy = map(resource.condition, ("Progressing", "Degraded"))
     return min((epoch(c.get("lastTransitionTime")) for c in busy if c.get("status") == "True"), default=0.0)
-
-
-def _storage_before_edit(resource: CustomResource) -> v1.Storage | None:
-    before: EtcdClusterSpec | None = accepted_spec.spec_before_edit(resource) if resource.kind is v1.KIND else None
-    return None if before is None else before.storage
 
 
 def _is_refused_for(resource: CustomResource, reason: str) -> bool:

@@ -15,9 +15,7 @@ from etcd_operator.observation.auth import (
     LiveAuth,
     ManagedAuth,
     root_secret_name,
-    to_grant,
 )
-from etcd_operator.observation.auth_record import RECORD_ROLE
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.login import (
     PasswordCredentials,
@@ -26,10 +24,10 @@ from etcd_operator.observation.login import (
     verifies_client_certificate,
 )
 from etcd_operator.rules.security.auth_diff import diff_auth as diff_auth
+from etcd_operator.rules.security.auth_mistakes import auth_mistakes
 from etcd_operator.rules.security.auth_ownership import resolve_ownership
 from etcd_operator.rules.security.auth_update import AuthUpdate, plan_update
 from etcd_operator.rules.security.revocation import revokes_reading
-from etcd_operator.rules.security.user_policy import permission_problem
 from etcd_operator.rules.security.users import auth_goal, outdated_accounts
 
 AUTH_STATUS_SINCE = Version(3, 5, 0)
@@ -37,64 +35,35 @@ AUTH_STATUS_SINCE = Version(3, 5, 0)
 
 
 def validate_auth(observed: Observation) -> None:
-    """Reject a spec that is inconsistent, would lock the operator out, or cannot work in a new cluster."""
+    """Reject a spec that would lock the operator out, or with which authentication cannot be enabled.
+
+    Once it is enabled, a mistake is only reported, because the same edit may revoke access.
+    """
     auth = observed.spec.auth
     if auth is None:
         return
-    roles = {role.name for role in auth.roles}
-    for role in auth.roles:
-        if role.name == ROOT:
-            raise Refused.at("InvalidSpec", "spec.auth.roles", "root is built in and has full access; remove it")
-        for permission in role.permissions:
-            if permission.prefix and permission.range_end:
-                raise Refused(
-                    "InvalidSpec",
-                    f"spec.auth.roles {role.name}: set rangeEnd or prefix, not both",
-                    field="spec.auth.roles",
-                )
-    for user in auth.users:
-        if user.name == ROOT:
-            raise Refused.at("InvalidSpec", "spec.auth.users", "root is built in; use spec.auth.rootPasswordSecret")
-        unknown = [role for role in user.roles if role not in roles | {ROOT}]
-        if unknown:
-            raise Refused(
-                "InvalidSpec",
-                f"spec.auth.users {user.name}: role {unknown[0]} is not in spec.auth.roles",
-                field="spec.auth.users",
-            )
-    _validate_allowed_namespaces(auth)
-    generated = None if auth.root_password_secret else root_secret_name(observed.key.name)
-    if missing := [name for name in observed.auth.missing if name not in (generated, *_deleted_passwords(observed))]:
-        raise Refused(
-            "SecretMissing",
-            f"spec.auth refers to Secret {missing[0]}, which does not exist; create it",
-            field="spec.auth",
-        )
-    if observed.is_new and observed.auth.unusable:  # it would start without authentication
-        raise Refused("PasswordMissing", f"spec.auth: {observed.auth.unusable[0]}; add it", field="spec.auth")
+    is_new_or_edited = observed.stateful_set is None or observed.spec_before_edit is not None
+    if is_new_or_edited and not observed.auth.managed.enabled:
+        _validate_declaration(observed, auth)
     needs_password = isinstance(observed.credentials, PasswordCredentials)
     locks_out = observed.auth.managed.enabled and (needs_password or not observed.tls.config.client_authentication)
     if (observed.stateful_set is None or locks_out) and (message := auth_blocker(observed)):
         raise Refused.at("AuthNotPossible", "spec.auth", message)
 
 
-def _deleted_passwords(observed: Observation) -> list[str]:
-    """Return the missing Secrets of users that have a password in etcd. No member needs them to run."""
-    auth = observed.spec.auth
-    if auth is None or observed.is_new:
-        return []
-    sources = {ROOT: auth.root_password_secret, **{user.name: user.password_secret for user in auth.users}}
-    applied = (source.name for user, source in sources.items() if source and user in observed.auth.managed.passwords)
-    return [name for name in applied if name in observed.auth.missing]
+def _validate_declaration(observed: Observation, auth: Auth) -> None:
+    if (mistake := next(auth_mistakes(auth), None)) is not None:
+        raise Refused("InvalidSpec", mistake.message, field=mistake.field)
+    if missing := _missing_secrets(observed, auth):
+        message = f"spec.auth refers to Secret {missing[0]}, which does not exist; create it"
+        raise Refused("SecretMissing", message, field="spec.auth")
+    if observed.is_new and observed.auth.unusable:  # it would start without authentication
+        raise Refused("PasswordMissing", f"spec.auth: {observed.auth.unusable[0]}; add it", field="spec.auth")
 
 
-def _validate_allowed_namespaces(auth: Auth) -> None:
-    for position, allowed in enumerate(auth.allowed_namespaces):
-        for index, permission in enumerate(allowed.permissions):
-            if problem := permission_problem(permission):
-                raise Refused.at(
-                    "InvalidSpec", f"spec.auth.allowedNamespaces[{position}].permissions[{index}]", problem
-                )
+def _missing_secrets(observed: Observation, auth: Auth) -> list[str]:
+    generated = None if auth.root_password_secret else root_secret_name(observed.key.name)
+    return [name for name in observed.auth.missing if name != generated]
 
 
 def auth_blocker(observed: Observation) -> str:
@@ -137,28 +106,33 @@ def sync_auth(observed: Observation) -> Plan | None:
     if stale := [pod.name for pod in observed.pods if pod.ignores_client_certificates]:
         message = f"Waiting to apply spec.auth until {join_names(stale)} has restarted to verify client certificates"
         return wait("Authenticating", message)
-    if (problem := declaration_problem(observed)) is not None:
-        return Plan(reasons=(problem,))
+    problem = declaration_problem(observed)
+    report = None if problem is None else Plan(reasons=(problem,))
+    if report is not None and not current.live.enabled:
+        return report  # enabling it now would lock out the clients that the problem concerns
     changes = _differences(observed, current.live)
     if not changes:
-        return None
+        return report
     message = f"Updating users and roles: {', '.join(changes)}"[:500]
     call = calls.ChangeAuth(changes, _revokes_reading(observed, current.live))
     plan = proceed("Authenticating", message, call)
+    if report is not None:
+        plan = replace(plan, reasons=(*report.reasons, *plan.reasons))
     revokes = current.live.enabled and outdated_accounts(observed)
     return replace(plan, steps=remediation_steps(plan)) if revokes else plan
 
 
 def declaration_problem(observed: Observation) -> Reason | None:
-    """Return why the users and roles in `spec.auth` cannot be applied."""
-    if deleted := _deleted_passwords(observed):
-        message = f"spec.auth: Secret {deleted[0]} does not exist; recreate it. Until then, no user or role is changed"
+    """Return why a part of `spec.auth` cannot be applied."""
+    auth = observed.spec.auth
+    if auth is None:
+        return None
+    if missing := _missing_secrets(observed, auth):
+        message = f"spec.auth: Secret {missing[0]} does not exist; create it. Until then, no password is set from it"
         return Reason("PasswordMissing", message)
     if observed.auth.unusable:
         return Reason("PasswordMissing", f"spec.auth: {observed.auth.unusable[0]}; add it")
-    if observed.spec.auth is not None and (message := _role_problem(observed.spec.auth)):
-        return Reason("InvalidPermission", message)
-    return None
+    return next(auth_mistakes(auth), None)
 
 
 def _differences(observed: Observation, live: LiveAuth) -> tuple[str, ...]:
@@ -212,17 +186,6 @@ def warn_operator_denied(observed: Observation) -> Reason | None:
         "access. The cluster may be serving but is not managed. Disable authentication (etcdctl --user root auth "
         f"disable), or set spec.auth.passwordLogin and name root's password in rootPasswordSecret{advice}",
     )
-
-
-def _role_problem(auth: Auth) -> str:
-    """Return why a role cannot be applied. etcd rejects an empty key range, which would block later changes."""
-    for role in auth.roles:
-        if role.name == RECORD_ROLE:
-            return f"spec.auth.roles {role.name}: its permissions are the operator's ownership record; rename the role"
-        for entry in map(to_grant, role.permissions):
-            if entry.is_empty:
-                return f"spec.auth.roles {role.name}: each permission needs a key, and rangeEnd must sort after it"
-    return ""
 
 
 def describe_change(change: calls.AuthChange) -> str:

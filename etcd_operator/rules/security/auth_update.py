@@ -13,6 +13,7 @@ from etcd_operator.observation import calls
 from etcd_operator.observation.auth import DesiredAuth, EtcdAccounts, LiveAuth, ManagedAuth, desired_auth
 from etcd_operator.observation.users import EtcdAccount, desired_accounts, grants_digest
 from etcd_operator.rules.security.auth_diff import diff_auth
+from etcd_operator.rules.security.auth_mistakes import without_mistakes
 
 MAX_ACCOUNTS_PER_CALL = 25
 """Limits how many accounts one reconcile creates or changes, so that more urgent rules can run in between."""
@@ -27,6 +28,8 @@ class AuthGoal(Struct, frozen=True, kw_only=True):
     accounts: EtcdAccounts
     guards_certificates: bool = False
     """True if authentication must stay enabled once the cluster has had accounts."""
+    unreadable_passwords: frozenset[str] = frozenset()
+    """The users in `spec.auth` whose password Secret or key is missing."""
 
     @property
     def enabled(self) -> bool:
@@ -36,7 +39,7 @@ class AuthGoal(Struct, frozen=True, kw_only=True):
     @property
     def declared(self) -> DesiredAuth:
         """The users and roles in `spec.auth`."""
-        return _NOTHING_DESIRED if self.auth is None else desired_auth(self.cluster, self.auth)
+        return _NOTHING_DESIRED if self.auth is None else desired_auth(self.cluster, without_mistakes(self.auth))
 
     @property
     def admitted(self) -> list[EtcdAccount]:
@@ -101,9 +104,22 @@ def _declared_changes(
 ) -> Iterator[calls.AuthChange]:
     if goal.auth is not None:
         others = _limited_to(managed, (managed.users | managed.roles) - goal.existing_accounts(managed))
-        yield from diff_auth(goal.declared, live, others, secrets, enabled=goal.enabled or live.enabled)
+        desired = _without_unreadable_passwords(goal, live, managed)
+        yield from diff_auth(desired, live, others, secrets, enabled=goal.enabled or live.enabled)
     if goal.disables(live, managed):
         yield calls.Disable()
+
+
+def _without_unreadable_passwords(goal: AuthGoal, live: LiveAuth, managed: ManagedAuth) -> DesiredAuth:
+    """A user whose password cannot be read is not created. One that exists keeps its login, and gets its roles."""
+    declared = goal.declared
+    users = dict(declared.users)
+    for name in goal.unreadable_passwords:
+        if name not in live.users:
+            del users[name]
+        elif name not in managed.passwords:
+            users[name] = replace(users[name], password=None)
+    return replace(declared, users=users)
 
 
 def _account_changes(account: EtcdAccount, live: LiveAuth, managed: ManagedAuth) -> tuple[calls.AuthChange, ...]:

@@ -28,6 +28,7 @@ def auth_goal(observed: Observation) -> AuthGoal:
         auth=observed.spec.auth,
         accounts=observed.auth.accounts,
         guards_certificates=issues_user_certificates(observed.tls.config) and not allows_full_access,
+        unreadable_passwords=observed.auth.unreadable_passwords,
     )
 
 

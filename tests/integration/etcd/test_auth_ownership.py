@@ -48,7 +48,7 @@ class Database:
     def __init__(self, etcd: Ensemble, release: str, kube: TlsHarness) -> None:
         self.etcd = etcd
         self._release = release
-        self._kube = kube
+        self.kube = kube
         self._address = ForwardedAddress(MEMBER, lambda _: (MEMBER, etcd.port))
         self._credentials = with_passwords(None, str(etcd.folder), [PASSWORD])
         self.spec: dict[str, Any] = {"version": ETCD_VERSION, "tls": {"mode": "Off"}}
@@ -59,7 +59,7 @@ class Database:
         roles = [{"name": name} for name in names]
         auth = {"rootPasswordSecret": SECRET, "passwordLogin": True, "users": users, "roles": roles, **fields}
         metadata = {"name": KEY.name, "namespace": KEY.namespace, "uid": "uid-of-db"}
-        kube = self._kube
+        kube = self.kube
         kube.resource = decode(v1.KIND, {"metadata": metadata, "spec": {**self.spec, "auth": auth}})
         executor = acting.AuthExecutor(KEY, kube.resource, kube.world, kube.client)
         for step in (sync_auth(await self.observe()) or Plan()).steps:
@@ -67,9 +67,9 @@ class Database:
         assert (await self.observe()).auth.settled
 
     async def observe(self) -> Observation:
-        spec = self._kube.resource.spec
+        spec = self.kube.resource.spec
         login = spec.auth.root_password_secret
-        auth = await observe_auth(KEY, spec, self._address, self._credentials, self._kube.world, login)
+        auth = await observe_auth(KEY, spec, self._address, self._credentials, self.kube.world, login)
         return replace(cluster("abc"), spec=spec, auth=auth)
 
     async def warning(self) -> str:
@@ -89,12 +89,12 @@ class Database:
 
     async def recreate_resource(self) -> None:
         """The garbage collector deletes the ConfigMap. A recovered cluster and a promoted standby have none either."""
-        await self._kube.api.remove("configmaps", KEY.namespace, "db-auth")
-        self._kube.world.store(CONFIG_MAP).discard(KEY.namespace, "db-auth")
+        await self.kube.api.remove("configmaps", KEY.namespace, "db-auth")
+        self.kube.world.store(CONFIG_MAP).discard(KEY.namespace, "db-auth")
 
     async def write_config_map(self, managed: ManagedAuth) -> None:
         manifest = auth_config_map(KEY, cluster("abc").owner, managed, "")
-        await write_object(manifest, OPERATOR, self._kube.world, self._kube.client)
+        await write_object(manifest, OPERATOR, self.kube.world, self.kube.client)
 
     def snapshot(self) -> None:
         self.etcd.ctl("snapshot", "save", str(self.etcd.folder / "snapshot"))
@@ -125,6 +125,19 @@ async def db(request: pytest.FixtureRequest, tmp_path: Path) -> AsyncIterator[Da
             yield Database(etcd, release, kube)
     finally:
         etcd.stop()
+
+
+@pytest.mark.parametrize("secret", [{"name": "absent"}, SECRET | {"key": "absent"}])
+async def test_revocation_needs_no_password_and_no_valid_role(db: Database, secret: dict[str, str]) -> None:
+    await db.apply("app", "leaver")
+    await db.kube.put("password", {"password": PASSWORD.encode(), "unused": b"a new version"})
+    users = [{"name": name, "roles": ["leaver"], "passwordSecret": secret} for name in ("app", "joiner")]
+    roles = [{"name": "app", "permissions": [{"key": "b", "rangeEnd": "a"}]}]
+    await db.apply(users=users, roles=roles, rootPasswordSecret=secret)
+    assert (await db.live()).users == {"root": {"root"}, "app": set()}
+    assert await db.logs_in("app")
+    await db.apply("app", "joiner")
+    assert await db.logs_in("joiner")
 
 
 @pytest.mark.parametrize("db", RELEASES, indirect=True)

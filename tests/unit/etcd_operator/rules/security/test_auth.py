@@ -32,6 +32,10 @@ def with_auth(auth: dict[str, Any], there: AuthObservation | None = None, **fiel
     return msgspec.structs.replace(observed, tls=tls, auth=there or AuthObservation(live=LiveAuth()))
 
 
+def edited(observed: Observation) -> Observation:
+    return msgspec.structs.replace(observed, spec_before_edit=cluster("abc").spec)
+
+
 def todo(observed: Observation) -> list[Any]:
     plan = sync_auth(observed)
     return [] if plan is None else [s.action for s in plan.steps]
@@ -121,7 +125,29 @@ def test_missing_password_is_reported() -> None:
 )
 def test_inconsistent_auth_spec_is_rejected(auth: dict[str, Any], message: str) -> None:
     with pytest.raises(Refused, match=message):
-        validate_auth(with_auth(auth))
+        validate_auth(edited(with_auth(auth)))
+
+
+@pytest.mark.parametrize(
+    "mistake",
+    [
+        {"users": [{"name": "root"}]},
+        {"roles": [{"name": "root"}]},
+        {"roles": [{"name": "triad.dev/managed"}]},
+        {"users": [{"name": "app", "roles": ["other"]}]},
+        {"roles": [{"name": "r", "permissions": [{"key": "b", "rangeEnd": "a"}]}]},
+        {"roles": [{"name": "r", "permissions": [{"key": "a", "rangeEnd": "b", "prefix": True}]}]},
+        {"allowedNamespaces": [{"name": "shop", "permissions": [{"key": ""}]}]},
+    ],
+)
+def test_mistake_grants_nothing_and_does_not_block_a_revocation(mistake: dict[str, Any]) -> None:
+    live = LiveAuth(enabled=True, users={"root": frozenset({"root"}), "leaver": frozenset()})
+    managed = ManagedAuth(enabled=True, users=frozenset(live.users), passwords={"root": "1"})
+    plan = analyze(edited(with_auth(mistake, AuthObservation(live=live, managed=managed))))
+    (call,) = (step.action for step in plan.steps if isinstance(step.action, ChangeAuth))
+    assert "DeleteUser leaver" in call.differences
+    assert not [change for change in call.differences if change.startswith(("Allow", "GiveRole"))]
+    assert "InvalidPermission" in [reason.code for reason in plan.reasons]
 
 
 @pytest.mark.parametrize(
@@ -135,9 +161,9 @@ def test_deleted_password_does_not_stop_remediation(auth: dict[str, Any]) -> Non
 
 
 def test_missing_secret_is_reported_unless_the_operator_generates_it() -> None:
-    validate_auth(with_auth({}, AuthObservation(missing=("db-root",))))
+    validate_auth(edited(with_auth({}, AuthObservation(missing=("db-root",)))))
     with pytest.raises(Refused, match=r"spec\.auth refers to Secret s,"):
-        validate_auth(with_auth({}, AuthObservation(missing=("s",))))
+        validate_auth(edited(with_auth({}, AuthObservation(missing=("s",)))))
 
 
 @pytest.mark.parametrize(

@@ -35,6 +35,7 @@ from es_operator.observation.environment import CSI_DRIVER, StorageClass
 from es_operator.observe import config as config_observe
 from es_operator.observe.cache import CLUSTER_KINDS
 from es_operator.observe.cluster import check_resources, observe
+from es_operator.observe.renewals import renewals
 from es_operator.observe.retention import retained
 from es_operator.rules import config as config_rules
 from es_operator.watches import affected_keys
@@ -79,5 +80,6 @@ _DECLARED = Operator(
     retained=retained,
     blocker=cached_blocker,
     check_edit=check_resources,
+    renewals=renewals,
 )
 OPERATOR = with_upgrade_hold(_DECLARED, UPGRADE_POLICY)

@@ -44,7 +44,7 @@ from etcd_operator.controllers import restore as restores
 from etcd_operator.controllers.rehearsal import REHEARSAL_APPLICATION
 from etcd_operator.controllers.user import USER_APPLICATION
 from etcd_operator.objects.names import OPERATOR as NAME
-from etcd_operator.observe.cluster import observe
+from etcd_operator.observe.cluster import observe, renewals
 from etcd_operator.observe.gate import blocker
 from etcd_operator.observe.resize import check_resources
 from etcd_operator.observe.resources import CLUSTER_KINDS, stateful_objects
@@ -105,5 +105,6 @@ _DECLARED = Operator(
     retained=retained,
     blocker=blocker,
     check_edit=check_resources,
+    renewals=renewals,
 )
 OPERATOR = with_upgrade_hold(_DECLARED, UPGRADE_POLICY)

@@ -8,6 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from msgspec.structs import replace
+
 from common.certificates import overlap, secret_annotations
 from common.certificates.calls import (
     Certify,
@@ -49,6 +51,20 @@ def certificate_steps(
     if observed.rotating and _pods_have_followed(desired, observed, ca, context):
         return (*leaf_steps, Step(CompleteRotation(desired.authority, ca.key_id), "Every pod trusts the new CA"))
     return leaf_steps
+
+
+def renewal_steps(desired: DesiredCertificates, observed: ObservedCertificates, now: float) -> tuple[Step, ...]:
+    """Return only the renewals, which are safe while nothing is known about the pods and the spec is not validated."""
+    ca = observed.authority
+    if ca is None or ca.lacks_schedule or ca.has_expired(now):
+        return ()
+    due = {
+        part: desired.secrets[part]
+        for part, leaf in observed.leaves.items()
+        if leaf.subject == desired.subjects[part].digest and now >= renewal_time(leaf.not_before, leaf.not_after)
+    }
+    context = RotationContext(now=now, all_trust=False, at_rest=False)
+    return _leaf_steps(replace(desired, secrets=due), observed, ca, context)
 
 
 def publication_steps(call: PublishAuthority, observed: ObservedCertificates) -> tuple[Step, ...]:

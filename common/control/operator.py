@@ -12,7 +12,7 @@ from typing_extensions import TypeVar
 from common.control.admission import Admission, Operation
 from common.control.key import Key, owner_key
 from common.control.metrics import Instrumentation
-from common.control.plan import Call, Plan
+from common.control.plan import Call, Plan, Step
 from common.control.spec import accepted_spec, legacy
 from common.control.spec.retained import Retained
 from common.control.spec.spec_hold import SpecHold
@@ -334,6 +334,8 @@ class Operator(Generic[SpecT, ObservationT, StatusT]):
     """Creates `World.hold`."""
     check_edit: Callable[[ObservationT, Plan, World], Awaitable[None]] | None = None
     """Raises Refused for an edit of a cluster that only its plan and further reads show to be harmful."""
+    renewals: Callable[[Key, CustomResource, World], Sequence[Step]] | None = None
+    """Returns the certificate renewals of a cluster from the caches alone. They run when its observation fails."""
 
     def __post_init__(self) -> None:
         declare((*(watch.resource for watch in self.watches), *self.unwatched, *(k.resource for k in self.kinds)))

@@ -10,12 +10,13 @@ from typing import NoReturn
 from common.certificates.calls import PublishAuthority, TlsCall
 from common.certificates.issuer import Issuer
 from common.certificates.publication import publish
+from common.certificates.renewal import due_renewals
 from common.control.admission import Admission, Operation
 from common.control.commands import cli
 from common.control.key import Key, owner_key
 from common.control.objects.storage import AnnotateClaim, GrowClaim
 from common.control.operator import Operator, Reconciler, Reconcilers, World, owned_state, watch_owned
-from common.control.plan import Call, Tolerated
+from common.control.plan import Call, Step, Tolerated
 from common.control.spec.retained import WHEN_DELETED, WHEN_SCALED, Retained
 from common.kube import resource as kinds
 from common.kube.client import Client
@@ -95,6 +96,7 @@ def build_operator(application: ReplicatedApplication[AppSpecT, FactsT]) -> Oper
         retained=_retained,
         blocker=partial(_blocker, app),
         check_edit=partial(check_resources, app),
+        renewals=partial(_renewals, app),
     )
     return with_upgrade_hold(declared, _upgrade_policy(app))
 
@@ -118,6 +120,10 @@ def _resource(key: Key, world: World) -> CustomResource:
 def _blocker(app: ReplicatedApplication, admission: Admission, world: World) -> Operation | None:
     key = admission.cluster
     return cached_blocker(observe_objects(app, key, _resource(key, world), world), admission.operation)
+
+
+def _renewals(app: ReplicatedApplication, key: Key, resource: CustomResource, world: World) -> tuple[Step, ...]:
+    return due_renewals(key, resource, objects.desired_certificates(key), objects.labels(app, key), world)
 
 
 def _retained(key: Key, resource: CustomResource, world: World) -> Retained:

@@ -30,6 +30,7 @@ from common.control.reporting.failure_log import RECONCILE, RECORD, STEP, Failur
 from common.control.reporting.pod_creation import PodCreation
 from common.control.reporting.resource_metrics import RESOURCE_METRICS
 from common.control.retention.act import Protector, with_outdated_pods
+from common.control.spec.accepted_spec import is_paused
 from common.kube.apply import Applier
 from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict, Forbidden, Invalid, NameTaken
@@ -131,6 +132,7 @@ class Controller:
                 self._failures.resolve(key, RECONCILE)
             else:
                 await self._report_error(key, failure, time.perf_counter() - started_at)
+                await self._renew_unobserved(key)
         finally:
             self._executor.live_checks.end(key)
             self.queue.done(key)
@@ -145,6 +147,19 @@ class Controller:
             await self._status.report_failures(key, stale=stale)
         except Exception as unreported:
             log.warning("Cannot report a failure", extra={"key": str(key), "error": str(unreported)})
+
+    async def _renew_unobserved(self, key: Key) -> None:
+        """Keep the certificates of a cluster that cannot be observed from expiring."""
+        if self._operator.renewals is None or key not in self._unobserved_since:
+            return
+        try:
+            resource = self._world.resource(key)
+            if resource is None or resource.problem or not resource.kind.is_cluster or is_paused(resource):
+                return
+            async with asyncio.timeout(RECONCILE_TIMEOUT_SECONDS):
+                await self._act(key, resource, self._operator.renewals(key, resource, self._world), AsyncExitStack())
+        except Exception as error:
+            log.warning("Cannot renew certificates", extra={"key": str(key), "error": failure_of(error).message})
 
     async def _reconcile(self, key: Key) -> str:
         resource = self._world.custom[key.kind].get(key.namespace, key.name)

@@ -31,7 +31,7 @@ from etcd_operator.rules.restore.safety import safety_snapshot_is_blocked
 from etcd_operator.rules.restore.stages import await_safety_snapshot, clean_up_old_data, restore
 from etcd_operator.rules.rollout import hibernation, repair, restarts, upgrade
 from etcd_operator.rules.rollout.rebalancing import rebalance
-from etcd_operator.rules.security import auth, opening, secrets, tls, tls_switch, users
+from etcd_operator.rules.security import auth, opening, risks, secrets, tls, tls_switch, users
 from etcd_operator.rules.standby import promotion
 from etcd_operator.rules.state import move_checks, recovery_progress, volume_space
 from etcd_operator.rules.state.history import record_history
@@ -144,6 +144,8 @@ def _rejection(observed: Observation) -> Refused | None:
     try:
         for check in (*validation.VALIDATIONS, *tls.TLS_VALIDATIONS, auth.validate_auth, stream.validate_streams):
             check(observed)
+        risks.validate_new_cluster(observed)
+        risks.validate_token_type(observed)
         validate_import(observed)
         promotion.validate_standby(observed)
         validation.requested_bytes(observed)

@@ -63,6 +63,8 @@
     Valid: The spec is accepted.
     InvalidSpec: A field has an invalid value, or the API server rejects the StatefulSet that results from the spec. |
       Correct the field that the message names.
+    OpenService: A new cluster would admit anonymous clients through a `LoadBalancer` or `NodePort` Service. | Turn TLS
+      on, or add the reason to the annotation `triad.dev/accept-risks`.
     ImplausibleValue: A value is valid, but probably not what was meant, such as `512m` of memory. | Use the value that
       the message suggests.
     NameTaken: An object that this resource needs belongs to another resource or was created by another tool. | Delete

@@ -106,6 +106,12 @@ ALLOW_FULL_ACCESS = setting(
     BOOLEAN,
     "Allows disabling authentication although EtcdUsers have certificates.",
 )
+ACCEPT_RISKS = setting(
+    "accept-risks",
+    [On.CLUSTERS],
+    ValueType.TEXT,
+    "Accepts these risks, separated by commas: `OpenService`, `PlaintextPassword`, `SharedIssuer`, `MixedTokens`.",
+)
 
 # Backups and recovery
 RESTORE_FROM = setting(

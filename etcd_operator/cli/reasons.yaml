@@ -110,6 +110,12 @@
       with `etcdctl member remove`.
     OperatorDenied: etcd does not accept the operator as root. | Put root's current password in the Secret that
       `spec.auth.rootPasswordSecret` names, and set `passwordLogin`. See [Authentication](../etcd/authentication.md).
+    PlaintextPassword: A new cluster has `passwordLogin` without TLS. | Turn TLS on, or add the reason to the annotation
+      `triad.dev/accept-risks`.
+    SharedIssuer: A new cluster would accept every certificate from a ClusterIssuer. | Use mode `Own` or an Issuer with
+      its own CA, or add the reason to the annotation `triad.dev/accept-risks`.
+    MixedTokens: An edit changes between simple and JWT tokens while the members run. | Make it during hibernation, or
+      add the reason to the annotation `triad.dev/accept-risks`.
     PasswordMissing: A password Secret does not exist, or lacks the key that `spec.auth` refers to. | Add it.
     InvalidPermission: A user, role or permission is invalid, and grants nothing. | Correct the one that the message
       names.

@@ -11,6 +11,7 @@ from etcd_operator.objects.flags import METRICS_URL, RESERVED_VARIABLES, etcd_en
 from etcd_operator.objects.names import CONTAINER
 
 METRICS_VARIABLE = "ETCD_LISTEN_METRICS_URLS"
+TOKEN_VARIABLE = "ETCD_AUTH_TOKEN"  # noqa: S105 - a name, not a token
 _PORT = re.compile(r":([0-9]+)/?\Z")
 
 
@@ -28,6 +29,11 @@ def variable_conflict(pod_template: JsonMapping) -> str:
         if _port(url) in (CLIENT_PORT, PEER_PORT) or (_port(url) == METRICS_PORT and not url.startswith("http://")):
             return f"Environment variable {METRICS_VARIABLE}: the operator needs port {_port(url)}; choose another"
     return ""
+
+
+def token_type(pod_template: JsonMapping) -> str:
+    """Return the type of the members' auth tokens, `simple` or `jwt`. A value from a Secret counts as `jwt`."""
+    return "simple" if etcd_env(pod_template).get(TOKEN_VARIABLE, "simple").startswith("simple") else "jwt"
 
 
 def with_metrics_listener(pod_template: JsonMapping) -> JsonMapping:

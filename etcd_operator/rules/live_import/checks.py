@@ -5,6 +5,7 @@ from __future__ import annotations
 from common.control.outcome import join_names
 from common.sdk import Refused
 from etcd_operator.api.versions import LEARNERS_SINCE, parse_version, safe_release
+from etcd_operator.objects.environment import TOKEN_VARIABLE, token_type
 from etcd_operator.objects.flags import etcd_env
 from etcd_operator.objects.live_import import snapshot_destination
 from etcd_operator.objects.quota import ETCD_QUOTA_BYTES, MAX_QUOTA_USE
@@ -16,7 +17,6 @@ from etcd_operator.rules.state.volume_space import quota_in_effect
 from etcd_operator.rules.validation import requested_bytes
 
 _AUTO_TLS_VARIABLE = "ETCD_PEER_AUTO_TLS"
-_TOKEN_VARIABLE = "ETCD_AUTH_TOKEN"  # noqa: S105 - a name, not a token
 
 
 def validate_import(observed: Observation) -> None:
@@ -174,12 +174,11 @@ def _token_problem(observed: Observation, theirs: str) -> str:
 
     Each kind of member also rejects the other's tokens. Verified with 3.5.21, 3.6.16 and 3.7.3.
     """
-    setting = etcd_env(observed.spec.pod_template).get(_TOKEN_VARIABLE, "simple")
-    if theirs in ("", "simple" if setting.startswith("simple") else "jwt"):
+    if theirs in ("", token_type(observed.spec.pod_template)):
         return ""
-    remedy = f"Remove {_TOKEN_VARIABLE} from the etcd container"
+    remedy = f"Remove {TOKEN_VARIABLE} from the etcd container"
     if theirs == "jwt":
-        remedy = f"Give the etcd container the source's {_TOKEN_VARIABLE}, and mount the same key"
+        remedy = f"Give the etcd container the source's {TOKEN_VARIABLE}, and mount the same key"
     return f"spec.podTemplate: the source issues {theirs} auth tokens, and a mix admits guessable tokens. {remedy}"
 
 

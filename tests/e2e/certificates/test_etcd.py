@@ -106,6 +106,9 @@ def test_self_signed_issuer_is_rejected_until_it_is_replaced(etcd: Etcd) -> None
     tls = {"mode": "CertManager", "issuerRef": {"name": "selfsigned", "kind": "ClusterIssuer"}}
     spec = {"size": 1, "version": VERSION, "storage": STORAGE, "tls": tls}
     cluster.apply(manifest(V1, etcd.kind, etcd.name, spec=spec), namespace)
+    await_reason(etcd, "Accepted", "SharedIssuer")
+    consent = {"metadata": {"annotations": {"triad.dev/accept-risks": "SharedIssuer"}}}
+    cluster.patch(V1, etcd.kind, namespace, etcd.name, consent)
     await_reason(etcd, "Progressing", "WaitingForCertificates")
     cluster.apply(issuer)
     message = await_reason(etcd, "Accepted", "CertificateUnusable")

@@ -43,6 +43,8 @@ class Etcd:
         metadata = {"name": self.name}
         if self.api_version == V1:
             spec.setdefault("tls", {"mode": "Off"})  # test_tls.py covers TLS
+            if spec.get("auth", {}).get("passwordLogin"):
+                metadata["annotations"] = {"triad.dev/accept-risks": "PlaintextPassword"}
         manifest = {"apiVersion": self.api_version, "kind": self.kind, "metadata": metadata, "spec": spec}
         self.cluster.apply(manifest, self.namespace)
 

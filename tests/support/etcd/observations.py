@@ -50,6 +50,11 @@ def new(**fields: Any) -> Observation:
     return Observation(key=KEY, resource=v1.KIND.resource, meta=META, spec=desired, tls=tls)
 
 
+def accepting(observed: Observation, risks: str) -> Observation:
+    meta = msgspec.structs.replace(observed.meta, annotations={"triad.dev/accept-risks": risks})
+    return msgspec.structs.replace(observed, meta=meta)
+
+
 def cluster(
     members: str = "abc", *, size: int | None = None, leader: str = "a", lost: str = "", down: str = "",
     learner: str = "", behind: str = "", unstarted: str = "", silent: str = "", outdated: str = "", unready: str = "",

@@ -49,6 +49,9 @@ class Etcd(Application):
             spec["standby"] = {"destination": primary, "promote": not desired.standby}
         return spec
 
+    def annotations(self, desired: Desired) -> dict[str, str]:
+        return super().annotations(desired) | {"triad.dev/accept-risks": "PlaintextPassword"}
+
     def backup_problem(self, desired: Desired) -> str:
         if not (self.recovers and desired.continuous):
             return ""

@@ -18,7 +18,7 @@ from etcd_operator.objects.tls import member_volumes
 from etcd_operator.observation.tls import TLS_OFF, TlsConfig, TlsSwitch
 from etcd_operator.observe.tls import peer_credentials
 from etcd_operator.rules.security.tls import await_certificates, validate_certificates
-from tests.support.etcd.observations import KEY, applied, new
+from tests.support.etcd.observations import KEY, accepting, applied, new
 from tests.support.etcd.tls import DAY, TlsHarness, tls_harness
 
 SECRETS = {"mode": "Secrets", "peerSecret": "peers", "serverSecret": "servers", "clientSecret": "mine"}
@@ -194,8 +194,9 @@ async def test_cert_manager_certificates_are_requested_and_awaited() -> None:
         with pytest.raises(Refused, match="install cert-manager"):
             validate_certificates(observed)
         observed = msgspec.structs.replace(
-            new(tls=ISSUER), tls=msgspec.structs.replace(observed.tls, cert_manager_installed=True)
-        )  # fmt: skip
+            accepting(new(tls=ISSUER), "SharedIssuer"),
+            tls=msgspec.structs.replace(observed.tls, cert_manager_installed=True),
+        )
         waits = await_certificates(observed)
         assert waits is not None
         assert waits.reasons[0].code == "WaitingForCertificates"

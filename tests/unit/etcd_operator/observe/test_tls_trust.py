@@ -12,7 +12,7 @@ from common.control.plan import Refused
 from etcd_operator.analyze import analyze
 from etcd_operator.rules.security.tls import validate_certificates, validate_tls_spec
 from tests.support.certificates import CLIENT, SERVER, ca, certificate, secret_data
-from tests.support.etcd.observations import applied, new, reasons
+from tests.support.etcd.observations import accepting, applied, new, reasons
 from tests.support.etcd.tls import TlsHarness, tls_harness
 
 NAMES = ("*.db.default.svc", "db-client.default.svc")
@@ -135,4 +135,4 @@ async def test_external_issuer_can_be_used():
     async with tls_harness(mode="CertManager", issuerRef=issuer) as play:
         tls = replace((await play.see()).tls, cert_manager_installed=True)
     observed = replace(new(tls={"mode": "CertManager", "issuerRef": issuer}), tls=tls)
-    assert applied(observed, "Certificate", [PEER])["spec"]["issuerRef"] == issuer
+    assert applied(accepting(observed, "SharedIssuer"), "Certificate", [PEER])["spec"]["issuerRef"] == issuer

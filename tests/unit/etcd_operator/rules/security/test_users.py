@@ -47,7 +47,7 @@ def test_revocation_goes_on_while_the_api_server_rejects_other_objects():
     assert [step.healing for step in plan_for().steps if hasattr(step.action, "differences")] == [True]
 
 
-@pytest.mark.parametrize("obstacle", [{"paused": True}, {"down": "abc"}, {"version": "latest"}, {"busy_seconds": 61}])
+@pytest.mark.parametrize("obstacle", [{"paused": True}, {"down": "abc"}, {"version": "3.0.0"}, {"busy_seconds": 61}])
 def test_revocation_that_cannot_be_carried_out_is_reported(obstacle):
     narrowed = replace(CART, spec=replace(SPEC, permissions=[Permission(key="/cart", access="Read")]))
     for admitted in ([], [narrowed], [replace(CART, password_version="2")]):

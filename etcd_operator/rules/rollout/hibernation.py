@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator
 
 from msgspec.structs import replace
 
+from common.kube.resource import DEPLOYMENT
 from common.operations.hibernation import hibernation_blocker, stopped_steps, with_hibernation, with_stop_blocker
 from common.sdk import STATEFUL_SET, Apply, Gate, OperationType, Plan, Step, admitted_steps
 from etcd_operator.objects.names import DATA_VOLUME
@@ -23,11 +24,16 @@ def keeps_stopped(observed: Observation) -> bool:
 
 
 def hibernation_steps(observed: Observation, gate: Gate, steps: Iterable[Step]) -> Iterator[Step]:
-    """Rewrite the steps that apply the objects. The one that stops the members confirms its admission."""
+    """Rewrite the steps that apply the objects. The one that stops the members confirms its admission.
+
+    A streamer stops after the members, so that it stores their last writes.
+    """
     operation = gate.find(OperationType.HIBERNATE)
     for step in stopped_steps(steps):
-        stops_members = isinstance(step.action, Apply) and step.action.object["kind"] == STATEFUL_SET.kind
-        if stops_members and operation is not None and not operation.started:
+        kind = step.action.object["kind"] if isinstance(step.action, Apply) else ""
+        if kind == DEPLOYMENT.kind and observed.pods:
+            continue
+        if kind == STATEFUL_SET.kind and operation is not None and not operation.started:
             yield from admitted_steps([replace(step, alone=True)], observed.key, operation)
         else:
             yield step

@@ -11,7 +11,8 @@ from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.recovery import RecoveryState
 from etcd_operator.observation.stream import ObservedStreams
 from etcd_operator.rules.backup.stream import stream_steps
-from tests.support.etcd.observations import new
+from tests.support.etcd.observations import applied, new
+from tests.support.etcd.operations import hibernated, hibernating
 from tests.support.etcd.streams import schedule, streaming
 
 APPLIED = "Applied Deployment/db-stream-hourly"
@@ -47,6 +48,12 @@ def test_turning_it_off_deletes_the_deployment(change):
 
 def test_a_renamed_schedule_gets_its_new_streamer_first():
     assert steps(streaming(schedule("new"), running=("hourly",))) == ["Applied Deployment/db-stream-new", DELETED]
+
+
+def test_hibernation_stops_the_streamer_after_the_members():
+    assert steps(hibernating(streaming())) == []
+    stopped = replace(hibernated(streaming()), pods=())
+    assert applied(stopped, "Deployment", ["db-stream-hourly"])["spec"]["replicas"] == 0
 
 
 def test_a_paused_cluster_keeps_its_streamer():

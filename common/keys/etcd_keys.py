@@ -19,6 +19,7 @@ DEFAULT_QUOTA = record(
 )
 TLS = record("etcd-tls", ["StatefulSet", "PVC"], ValueType.TEXT, "The TLS settings in effect.")
 TRUST = record("etcd-trust", ["Pod"], ValueType.TEXT, "The CAs that the member read at startup.")
+HAD_USERS = record("etcd-had-users", ["Secret"], ValueType.TEXT, "The CA has issued certificates for EtcdUsers.")
 HISTORY = record("etcd-history", ["PVC"], ValueType.JSON, "Where the data came from.")
 LEARNER_GUARD = record("etcd-learner-guard", ["Pod"], ValueType.TEXT, "The pod template keeps learners from clients.")
 TOLERATES_DEFRAGMENTATION = record(

@@ -8,6 +8,7 @@ from collections.abc import Mapping, Sequence
 from msgspec.structs import replace
 
 from common.control.objects.ownership import write_object
+from common.keys import etcd_keys
 from common.kube.ownership import require_owned
 from common.kube.secrets import read_secret, secret_version
 from common.sdk import CONFIG_MAP, SECRET, Client, Conflict, CustomResource, Key, Manifest, RawObject, Secret, World
@@ -23,7 +24,7 @@ from etcd_operator.objects.secrets import generated_secret
 from etcd_operator.observation import auth as auth_state
 from etcd_operator.observation import calls
 from etcd_operator.observation.login import decode_password_history, encode_password_history, password_text
-from etcd_operator.observation.tls import Credentials
+from etcd_operator.observation.tls import Credentials, ca_secret_name
 from etcd_operator.observation.users import desired_accounts
 from etcd_operator.observe.auth import accounts_digest, auth_digest, read_auth_config_map
 from etcd_operator.observe.watches import find_watched_pods
@@ -133,7 +134,20 @@ class AuthExecutor:
         cached, _ = read_auth_config_map(await self._client.get_as(CONFIG_MAP, self._key.namespace, name, RawObject))
         if self._goal.enabled and self._goal.admitted:
             cached = replace(cached, had_accounts=True)
+        cached = await self._share_history_with_ca(cached)
         return resolve_ownership(cached, live, self._goal.declared, imported=self._spec.import_from is not None)
+
+    async def _share_history_with_ca(self, managed: auth_state.ManagedAuth) -> auth_state.ManagedAuth:
+        """Record on the CA that there were accounts, or learn it there: their certificates outlast the data."""
+        name = ca_secret_name(self._key.name)
+        owned = (secret.metadata for secret in self._world.owned(self._key, SECRET))
+        ca = next((meta for meta in owned if meta.name == name), None)
+        if ca is not None and etcd_keys.HAD_USERS in ca.annotations:
+            return replace(managed, had_accounts=True)
+        if ca is not None and managed.had_accounts:
+            patch = {"metadata": {"uid": ca.uid, "annotations": {etcd_keys.HAD_USERS: "true"}}}
+            self._world.remember(SECRET, await self._client.merge_patch(SECRET, self._key.namespace, name, patch))
+        return managed
 
     async def _remember_root_password(self, password: str) -> None:
         """Store a password before etcd gets it. Only the previous password can set the next one."""

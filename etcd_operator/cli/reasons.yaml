@@ -116,6 +116,8 @@
       its own CA, or add the reason to the annotation `triad.dev/accept-risks`.
     MixedTokens: An edit changes between simple and JWT tokens while the members run. | Make it during hibernation, or
       add the reason to the annotation `triad.dev/accept-risks`.
+    EarlierUsersTrusted: A new cluster without `spec.auth` would trust the EtcdUsers of a deleted one. | Delete the Secret
+      `<name>-ca`, or set `spec.auth`.
     PasswordMissing: A password Secret does not exist, or lacks the key that `spec.auth` refers to. | Add it.
     InvalidPermission: A user, role or permission is invalid, and grants nothing. | Correct the one that the message
       names.

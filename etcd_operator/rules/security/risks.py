@@ -3,14 +3,17 @@
 from __future__ import annotations
 
 from common.control.checks.risks import has_predecessor, refuse_open_services, refuse_unless_accepted
-from common.sdk import Reason
+from common.keys import etcd_keys
+from common.sdk import Reason, Refused
 from etcd_operator.api import v1
 from etcd_operator.objects.environment import TOKEN_VARIABLE, token_type
 from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.tls import ca_secret_name
+from etcd_operator.observation.users import ALLOW_FULL_ACCESS
 
 
 def validate_new_cluster(observed: Observation) -> None:
-    """Reject an open Service, a password in plaintext and a shared issuer. A cluster with earlier data keeps them."""
+    """Reject an open Service, a password in plaintext, and a shared CA. A cluster with earlier data keeps them."""
     if not _starts_empty(observed):
         return
     spec = observed.spec
@@ -20,6 +23,8 @@ def validate_new_cluster(observed: Observation) -> None:
     if not has_users and not requires_certificate:
         remedy = "Require client certificates in spec.tls, or set spec.auth"
         refuse_open_services(observed.meta, {"spec.service.type": spec.service.type}, remedy)
+    if not has_users and tls.mode == "Own":
+        _validate_retained_ca(observed)
     if spec.auth is not None and spec.auth.password_login and not tls.server:
         message = "without TLS, root's password would cross the network unencrypted. Set spec.tls.mode to Own"
         refuse_unless_accepted(observed.meta, Reason("PlaintextPassword", message, "spec.auth.passwordLogin"))
@@ -30,6 +35,17 @@ def validate_new_cluster(observed: Observation) -> None:
             "Use mode Own, or an Issuer with its own CA"
         )
         refuse_unless_accepted(observed.meta, Reason("SharedIssuer", message, "spec.tls.issuerRef"))
+
+
+def _validate_retained_ca(observed: Observation) -> None:
+    name = ca_secret_name(observed.key.name)
+    had_users = any(secret.name == name and etcd_keys.HAD_USERS in secret.annotations for secret in observed.secrets)
+    if had_users and observed.meta.annotations.get(ALLOW_FULL_ACCESS) != "true":
+        raise Refused(
+            "EarlierUsersTrusted",
+            f"Secret {name} has the CA of an earlier cluster, whose EtcdUsers would get full access. Delete the "
+            f"Secret, set spec.auth, or annotate the cluster with {ALLOW_FULL_ACCESS}=true",
+        )
 
 
 def _starts_empty(observed: Observation) -> bool:

@@ -9,8 +9,9 @@ import requests
 from aetcd import rpc
 from msgspec.structs import replace
 
-from common.sdk import Conflict, Plan
+from common.sdk import SECRET, Conflict, Plan, Refused
 from etcd_operator.act import auth as acting
+from etcd_operator.analyze import analyze
 from etcd_operator.api import v1_user
 from etcd_operator.client.auth import apply_auth_change
 from etcd_operator.client.channel import is_denial
@@ -19,7 +20,7 @@ from etcd_operator.observe.watches import with_revoked_watches
 from etcd_operator.rules.security.auth_update import MAX_ACCOUNTS_PER_CALL
 from etcd_operator.rules.status import build_conditions
 from tests.support.certificates import write_secret
-from tests.support.etcd.observations import cluster
+from tests.support.etcd.observations import KEY, cluster, new
 from tests.support.etcd.users import POD_UID, database
 from tests.support.versions import ETCD_VERSION, etcd_versions
 
@@ -141,6 +142,20 @@ async def test_authentication_stays_on_until_the_owner_accepts_full_access(db, o
     await db.reconcile()
     assert client.can_write("/any")
     assert await messages(db, "FieldsNotActedOn") == ""
+
+
+async def test_empty_successor_does_not_give_earlier_users_full_access(db):
+    def successor(**fields):
+        secrets = tuple(secret.metadata for secret in db.world.owned(KEY, SECRET))
+        return analyze(replace(new(tls={"mode": "Own"}, **fields), secrets=secrets))
+
+    db.edit({})
+    await db.reconcile()
+    assert successor().steps
+    await db.provision("app")
+    with pytest.raises(Refused, match="Secret db-ca has the CA of an earlier cluster"):
+        successor()
+    assert successor(auth={}).steps
 
 
 @pytest.mark.parametrize("tls", [{"mode": "Off"}, {"clientAuthentication": False}])

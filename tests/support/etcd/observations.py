@@ -51,8 +51,8 @@ def new(**fields: Any) -> Observation:
 
 
 def accepting(observed: Observation, risks: str) -> Observation:
-    meta = msgspec.structs.replace(observed.meta, annotations={"triad.dev/accept-risks": risks})
-    return msgspec.structs.replace(observed, meta=meta)
+    meta = replace(observed.meta, annotations={"triad.dev/accept-risks": risks})
+    return replace(observed, meta=meta)
 
 
 def cluster(

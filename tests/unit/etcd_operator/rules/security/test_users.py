@@ -18,6 +18,7 @@ NAMES = frozenset({NAME})
 SPEC = EtcdUserSpec(cluster_name="db", permissions=[Permission(key="/cart")], login="Password")
 GRANTS = merged_grants(SPEC.permissions)
 CART = Account(key=Key(KIND.key, "shop", "cart"), username=NAME, spec=SPEC, secret="cart-etcd", password_version="1")
+INVALID = {"maintenance": {"defragmentation": {"mode": "Schedule"}}}
 
 
 def plan_for(*admitted, unreadable=(), enabled=True, busy_seconds=0, **fields):
@@ -47,7 +48,7 @@ def test_revocation_goes_on_while_the_api_server_rejects_other_objects():
     assert [step.healing for step in plan_for().steps if hasattr(step.action, "differences")] == [True]
 
 
-@pytest.mark.parametrize("obstacle", [{"paused": True}, {"down": "abc"}, {"version": "3.0.0"}, {"busy_seconds": 61}])
+@pytest.mark.parametrize("obstacle", [{"paused": True}, {"down": "abc"}, INVALID, {"busy_seconds": 61}])
 def test_revocation_that_cannot_be_carried_out_is_reported(obstacle):
     narrowed = replace(CART, spec=replace(SPEC, permissions=[Permission(key="/cart", access="Read")]))
     for admitted in ([], [narrowed], [replace(CART, password_version="2")]):

@@ -21,6 +21,7 @@ from es_operator.observation.master_handover import MAX_HANDOVER_EXCLUSIONS, nod
 from es_operator.observation.settings import flatten_settings
 from es_operator.rules.move_records import START_MOVE_ADVICE, desired_move
 from es_operator.rules.node_attributes import check_node_attributes
+from es_operator.rules.risks import check_open_services
 from es_operator.rules.validation_names import NAME_CHECKS
 from es_operator.rules.validation_security import SECURITY_CHECKS, check_security_plugin
 
@@ -328,6 +329,7 @@ CHECKS: tuple[Callable[[Observation], None], ...] = (
     check_hibernated_nodes,
     *SECURITY_CHECKS,
     check_security_plugin,
+    check_open_services,
     check_node_attributes,
     check_no_unmanaged_pvcs,
 )

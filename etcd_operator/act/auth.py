@@ -8,6 +8,7 @@ from collections.abc import Mapping, Sequence
 from msgspec.structs import replace
 
 from common.control.objects.ownership import write_object
+from common.keys import etcd_keys
 from common.kube.ownership import require_owned
 from common.kube.secrets import read_secret, secret_version
 from common.sdk import CONFIG_MAP, SECRET, Client, Conflict, CustomResource, Key, Manifest, RawObject, Secret, World
@@ -23,7 +24,7 @@ from etcd_operator.objects.secrets import generated_secret
 from etcd_operator.observation import auth as auth_state
 from etcd_operator.observation import calls
 from etcd_operator.observation.login import decode_password_history, encode_password_history, password_text
-from etcd_operator.observation.tls import Credentials
+from etcd_operator.observation.tls import Credentials, ca_secret_name
 from etcd_operator.observation.users import desired_accounts
 from etcd_operator.observe.auth import accounts_digest, auth_digest, read_auth_config_map
 from etcd_operator.observe.watches import find_watched_pods
@@ -89,13 +90,15 @@ class AuthExecutor:
         Likewise, every voter is recorded before a revocation, and those without a watch are dropped after it.
         """
         accounts, texts = await read_passwords(self._goal.accounts, self._world)
-        goal = replace(self._goal, accounts=accounts)
-        passwords = await self._passwords(goal.declared)
+        passwords, unreadable = await self._passwords(self._goal.declared)
+        goal = replace(self._goal, accounts=accounts, unreadable_passwords=unreadable)
         texts |= {user: text for user, (_, text) in passwords.items()}
         states = {user: secret_version(secret.metadata) for user, (secret, _) in passwords.items()}
         live = await read_auth_state(member)
+        if unreadable and not live.enabled:
+            raise Conflict(409, "Unmet", f"the password of {min(unreadable)} is no longer in its Secret")
         managed = await self._read_managed(live)
-        if logs_in and goal.auth is not None:
+        if logs_in and auth_state.ROOT in passwords:
             await self._remember_root_password(texts[auth_state.ROOT])
             if goal.enabled and live.enabled and auth_state.ROOT not in managed.passwords:
                 managed = await _adopted(member, managed, texts[auth_state.ROOT], states[auth_state.ROOT])
@@ -131,7 +134,20 @@ class AuthExecutor:
         cached, _ = read_auth_config_map(await self._client.get_as(CONFIG_MAP, self._key.namespace, name, RawObject))
         if self._goal.enabled and self._goal.admitted:
             cached = replace(cached, had_accounts=True)
+        cached = await self._share_history_with_ca(cached)
         return resolve_ownership(cached, live, self._goal.declared, imported=self._spec.import_from is not None)
+
+    async def _share_history_with_ca(self, managed: auth_state.ManagedAuth) -> auth_state.ManagedAuth:
+        """Record on the CA that there were accounts, or learn it there: their certificates outlast the data."""
+        name = ca_secret_name(self._key.name)
+        owned = (secret.metadata for secret in self._world.owned(self._key, SECRET))
+        ca = next((meta for meta in owned if meta.name == name), None)
+        if ca is not None and etcd_keys.HAD_USERS in ca.annotations:
+            return replace(managed, had_accounts=True)
+        if ca is not None and managed.had_accounts:
+            patch = {"metadata": {"uid": ca.uid, "annotations": {etcd_keys.HAD_USERS: "true"}}}
+            self._world.remember(SECRET, await self._client.merge_patch(SECRET, self._key.namespace, name, patch))
+        return managed
 
     async def _remember_root_password(self, password: str) -> None:
         """Store a password before etcd gets it. Only the previous password can set the next one."""
@@ -145,17 +161,20 @@ class AuthExecutor:
         manifest = self._secret(name, encode_password_history([password, *earlier]))
         await write_object(manifest, OPERATOR, self._world, self._client)
 
-    async def _passwords(self, desired: auth_state.DesiredAuth) -> dict[str, tuple[Secret, str]]:
+    async def _passwords(self, desired: auth_state.DesiredAuth) -> tuple[dict[str, tuple[Secret, str]], frozenset[str]]:
+        """Return the Secret and password of each user, and the users for which there is none."""
         found = {}
+        unreadable = set()
         for name, user in desired.users.items():
             if user.password is None:
                 continue
             secret = await read_secret(self._client, self._key.namespace, user.password.name)
             value = secret.data.get(user.password.key) if secret is not None else None
             if secret is None or not value:
-                raise Conflict(409, "Unmet", f"Secret {user.password.name} has no key {user.password.key}")
-            found[name] = (secret, password_text(value))
-        return found
+                unreadable.add(name)
+            else:
+                found[name] = (secret, password_text(value))
+        return found, frozenset(unreadable)
 
     async def _write(self, managed: auth_state.ManagedAuth, settled: str) -> None:
         manifest = auth_config_map(self._key, self._owner, managed, settled)

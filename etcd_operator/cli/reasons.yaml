@@ -110,9 +110,17 @@
       with `etcdctl member remove`.
     OperatorDenied: etcd does not accept the operator as root. | Put root's current password in the Secret that
       `spec.auth.rootPasswordSecret` names, and set `passwordLogin`. See [Authentication](../etcd/authentication.md).
-    PasswordMissing: A password Secret was deleted, or lacks the key that `spec.auth` refers to. | Add it.
-    InvalidPermission: A role or EtcdUser has a permission without a valid key range. | Set `key`, and a `rangeEnd` that
-      sorts after it.
+    PlaintextPassword: A new cluster has `passwordLogin` without TLS. | Turn TLS on, or add the reason to the annotation
+      `triad.dev/accept-risks`.
+    SharedIssuer: A new cluster would accept every certificate from a ClusterIssuer. | Use mode `Own` or an Issuer with
+      its own CA, or add the reason to the annotation `triad.dev/accept-risks`.
+    MixedTokens: An edit changes between simple and JWT tokens while the members run. | Make it during hibernation, or
+      add the reason to the annotation `triad.dev/accept-risks`.
+    EarlierUsersTrusted: A new cluster without `spec.auth` would trust the EtcdUsers of a deleted one. | Delete the Secret
+      `<name>-ca`, or set `spec.auth`.
+    PasswordMissing: A password Secret does not exist, or lacks the key that `spec.auth` refers to. | Add it.
+    InvalidPermission: A user, role or permission is invalid, and grants nothing. | Correct the one that the message
+      names.
     SafetySnapshotBlocked: A restore waits because the current data cannot be saved first. | Fix the cause in the
       message, or annotate the EtcdRestore with `triad.dev/skip-safety-snapshot=true`.
     RestoreFailed: The snapshot that the cluster should start from cannot be selected or verified. | Fix the source that

@@ -9,6 +9,7 @@ from functools import partial
 from msgspec import Struct
 from msgspec.structs import replace
 
+from common.certificates.renewal import due_renewals
 from common.control.condition import epoch
 from common.control.objects.closed_service import service_state
 from common.control.objects.ownership import find_unmanaged
@@ -35,6 +36,7 @@ from common.sdk import (
     Pod,
     RawObject,
     StatefulSet,
+    Step,
     World,
 )
 from common.snapshot.copies.observe import with_copies
@@ -49,8 +51,9 @@ from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.api.versions import AUTH_LOG_CHANGED_IN, parse_version
 from etcd_operator.client.cluster import MemberListEntry
 from etcd_operator.client.members import ClusterReport, query_cluster
-from etcd_operator.objects.names import APPLICATION, DATA_VOLUME
+from etcd_operator.objects.names import APPLICATION, DATA_VOLUME, object_labels
 from etcd_operator.objects.secrets import pod_template_secrets, snapshot_secrets
+from etcd_operator.objects.tls import desired_certificates
 from etcd_operator.observation import state
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import volume_is_empty
@@ -148,6 +151,15 @@ def observe_cached(resource: CustomResource, world: World) -> Observation:
     return observe_objects(key, resource, world, cached_objects(key, world))
 
 
+def renewals(key: Key, resource: CustomResource, world: World) -> tuple[Step, ...]:
+    """Return the due renewals of the certificates that the operator issues."""
+    observed = observe_cached(resource, world)
+    config = _effective_tls(key, observed.spec, observed.stateful_set, observed.record, observed.claims)
+    if config.target.mode != "Own":
+        return ()
+    return due_renewals(key, resource, desired_certificates(key, observed.spec), object_labels(key), world)
+
+
 def observe_objects(key: Key, resource: CustomResource, world: World, objects: OwnedObjects) -> Observation:
     """Return the part of the observation that takes no request."""
     hub = hub_of(resource)
@@ -158,6 +170,7 @@ def observe_objects(key: Key, resource: CustomResource, world: World, objects: O
     members = [p for p in objects.pods if pod_ordinal(key.name, p.metadata.name) >= 0]
     pods = tuple(observe_pod(p, stateful_set, world.now) for p in members)
     overdue = sum(pod.overdue for pod in pods)
+    before: EtcdClusterSpec | None = accepted_spec.spec_before_edit(resource) if resource.kind is v1.KIND else None
     observed = Observation(
         key=key,
         resource=resource.kind.resource,
@@ -187,7 +200,8 @@ def observe_objects(key: Key, resource: CustomResource, world: World, objects: O
         restores=observe_restores(key, resource, world, hub.spec, objects.stateful_set, overdue),
         monitored=world.store(CRD).get("", POD_MONITOR_CRD) is not None,
         operations=observe_operations(resource, filter(None, [objects.stateful_set]), world),
-        storage_before_edit=_storage_before_edit(resource),
+        spec_before_edit=before,
+        storage_before_edit=None if before is None else before.storage,
         shrinking_refused=_is_refused_for(resource, "StorageShrinks"),
         snapshot_requests=snapshot_requests(key, world),
         legacy_backups=tuple(legacy_backup_operations(key, world)),
@@ -304,11 +318,6 @@ def _unsettled_since(resource: CustomResource) -> float:
     """Return when Progressing or Degraded became True in the previous status, or 0 if neither is."""
     busy = map(resource.condition, ("Progressing", "Degraded"))
     return min((epoch(c.get("lastTransitionTime")) for c in busy if c.get("status") == "True"), default=0.0)
-
-
-def _storage_before_edit(resource: CustomResource) -> v1.Storage | None:
-    before: EtcdClusterSpec | None = accepted_spec.spec_before_edit(resource) if resource.kind is v1.KIND else None
-    return None if before is None else before.storage
 
 
 def _is_refused_for(resource: CustomResource, reason: str) -> bool:

@@ -33,7 +33,7 @@ BINDING_KEYS = _names("type provider host port uri uris endpoints")
 """The entries of a user's Secret that are ordinary words and addresses, which other text may contain."""
 
 ANNOTATIONS = re.compile(
-    r"triad\.dev/(allow-full-access|assigned-uids|default-memory|drained|es-tls|inherited|inventory"
+    r"triad\.dev/(accept-risks|allow-full-access|assigned-uids|default-memory|drained|es-tls|inherited|inventory"
     r"|etcd-(default-quota|image|kept-probe|learner-guard|release|tls|tolerates-defragmentation|trust|version)"
     r"|disruption-budget|hibernated(-replicas)?|maintenance-(until|windows)|rebalancing|storage-max-size"
     r"|(data|settled)-release|pending-move|static-volume-moves"

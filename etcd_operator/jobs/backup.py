@@ -54,7 +54,7 @@ from etcd_operator.jobs.backup_source import (
 )
 from etcd_operator.jobs.login import ETCD_REFUSED, add_login_options
 from etcd_operator.jobs.snapshot_file import STREAM_CUT, VerifiedStream, read_revision
-from etcd_operator.jobs.stream.retention import prune_segments, prune_stream_snapshots
+from etcd_operator.jobs.stream.retention import delete_partial_files, prune_segments, prune_stream_snapshots
 from etcd_operator.jobs.stream.store import StreamStore
 from etcd_operator.observation.auth import ROOT
 from etcd_operator.observation.backup_result import KeyStyle, SnapshotResult, encode_snapshot_result, summarize_manifest
@@ -185,6 +185,7 @@ def store_snapshot(
     if request.style in ("plain", "2017"):
         claim(bucket, request, owner)
         delete_incomplete_snapshots(bucket, request, existing, clock() - request.longest)
+        delete_partial_files(bucket, request.prefix, clock())
     moment = clock()
     name = f"{request.schedule}.{tag}" if tag else request.schedule
     key = snapshot_key(request.style, request.prefix, moment, member.revision, member.version, name) + key_suffix(

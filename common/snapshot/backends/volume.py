@@ -176,16 +176,17 @@ class Volume(Storage):
     def unfinished(self, prefix: str, before: float) -> list[tuple[str, str]]:
         """Return the key and ID of each temporary file that a killed process last wrote before a time."""
         found = []
-        for key in self._keys(prefix[: prefix.rfind("/") + 1], recursive=False):
+        for key in self._children(prefix[: prefix.rfind("/") + 1]):
             folder, slash, name = key.rpartition("/")
-            if (match := _TEMPORARY.fullmatch(name)) and (stat := self._stat(key)) and stat.st_mtime < before:
+            if not name and key.startswith(prefix):
+                found += self.unfinished(key, before)
+            elif (match := _TEMPORARY.fullmatch(name)) and (stat := self._stat(key)) and stat.st_mtime < before:
                 found.append((folder + slash + match[1], match[2]))
         return [(key, upload) for key, upload in found if key.startswith(prefix)]
 
     def abort(self, key: str, upload: str) -> None:
         """Delete a temporary file."""
-        with self._translate_errors(key):
-            _temporary_path(self._path(key), upload).unlink(missing_ok=True)
+        self.delete(str(_temporary_path(Path(key), upload)))
 
 
 def _temporary_path(path: Path, upload: str) -> Path:

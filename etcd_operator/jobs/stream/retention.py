@@ -8,8 +8,10 @@ from itertools import islice, takewhile
 from common.control.condition import epoch
 from common.snapshot.formats.manifest import Manifest, Owner
 from common.snapshot.programs.catalog import Catalog
+from common.snapshot.programs.cleanup import abort_uploads
 from common.snapshot.programs.entrypoint import BaseSnapshotRequest
 from common.snapshot.retention import expired
+from common.snapshot.transfer.storage import STREAM_FOLDER, Storage
 from etcd_operator.jobs.stream.store import Segment, StreamStore
 
 MAX_DELETIONS = 5000
@@ -59,6 +61,11 @@ def prune_stream_snapshots(
     found = expired_stream_snapshots(own, scheduled, request.count, request.max_age, now)
     catalog.delete([manifest for manifest in found if manifest.key not in keep], now)
     return keep
+
+
+def delete_partial_files(bucket: Storage, prefix: str, now: float) -> None:
+    """Delete what killed streamers had begun to write. The caller owns the prefix."""
+    abort_uploads(bucket, f"{prefix}/{STREAM_FOLDER}", now - ABANDONED_SECONDS)
 
 
 def prune_segments(store: StreamStore, now: float) -> None:

@@ -12,13 +12,12 @@ import msgspec
 from common.sdk import Failure, timestamp
 from common.snapshot.failure import OBJECT_LOCKED
 from common.snapshot.formats.manifest import Manifest
-from common.snapshot.programs.cleanup import abort_uploads
 from common.snapshot.programs.entrypoint import UploadRequest
 from common.snapshot.streams.encryption import encrypt, key_suffix
 from common.snapshot.transfer.storage import HashingStream, Storage, part_bytes_for
 from prom_operator.jobs.archive import CHUNK_BYTES
 from prom_operator.jobs.blocks.index import INDEX_SUFFIX, Block, BlockFile, BlockIndex, digest_of
-from prom_operator.jobs.blocks.store import BlockStore, blocks_prefix
+from prom_operator.jobs.blocks.store import BlockStore
 from prom_operator.jobs.tsdb import CHANGED, LOG_FILE, DataFile, Tsdb
 
 log = logging.getLogger(__name__)
@@ -48,8 +47,6 @@ class BlockUpload:
         bucket = self._bucket
         folder = self._request.prefix
         key = f"{folder}/{datetime.fromtimestamp(moment, UTC):%Y%m%dT%H%M%SZ}-{label}{INDEX_SUFFIX}"
-        # A volume lists its unfinished files one folder at a time.
-        abort_uploads(bucket, blocks_prefix(folder), moment - self._request.longest)
         index = self._describe(BlockStore(bucket, folder, online=True))
         body = msgspec.json.encode(index)
         if not bucket.write(key, body, only_new=True) and bucket.read(key) != body:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+import os
 import signal
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -39,6 +40,7 @@ from etcd_operator.jobs.backup_source import (
 from etcd_operator.jobs.restore_fetch import empty_snapshot
 from etcd_operator.jobs.snapshot_file import NOT_AN_ETCD_SNAPSHOT, STREAM_CUT, VerifiedStream, read_revision
 from etcd_operator.observation.backup_result import KeyStyle, SnapshotResult, encode_snapshot_result
+from tests.support.storages import volume
 
 AT = 1_795_575_251.0  # 2026-11-25T02:54:11Z
 
@@ -259,6 +261,22 @@ def test_nothing_is_deleted_under_the_prefix_of_another_cluster(monkeypatch: pyt
     with pytest.raises(Failure, match="another"):
         program.take_snapshot(request, clock=lambda: AT + 1e6)
     assert shelf.files == before
+
+
+def test_the_partial_files_of_a_killed_streamer_are_deleted_after_a_day(tmp_path, monkeypatch) -> None:
+    place = volume(tmp_path / "backups")
+    old, recent, foreign = (
+        tmp_path / "backups" / folder / ".segment.0123456789abcdef.part"
+        for folder in ("p/.stream/segments/1-a", "p/.stream/segments/2-b", "p/other/.stream/segments/1-a")
+    )
+    for path, age in ((old, 86_401), (recent, 86_000), (foreign, 86_401)):
+        path.parent.mkdir(parents=True)
+        path.touch()
+        os.utime(path, (AT - age, AT - age))
+    monkeypatch.setattr(program, "SnapshotClient", lambda *_: Idle())
+    with pytest.raises(Killed):
+        program.take_snapshot(SnapshotRequest(endpoints=(), place=place, prefix="p", owner=Owner(uid="u")), lambda: AT)
+    assert [old.parent.exists(), recent.exists(), foreign.exists()] == [False, True, True]
 
 
 def test_overwritten_backup_matches_its_manifest_even_if_the_run_is_killed(

@@ -307,6 +307,7 @@ class JobStatus(Struct, rename="camel", frozen=True):
     active: int = 0
     succeeded: int = 0
     failed: int = 0
+    terminating: int = 0
 
 
 class Job(RawObject, kw_only=True):

@@ -11,6 +11,8 @@ MANAGED_BY = "app.kubernetes.io/managed-by"
 INSTANCE = "app.kubernetes.io/instance"
 APPLICATION = "app.kubernetes.io/name"
 KIND = label_keys.KIND
+BACKUP_VOLUME_PREFIX = "backup-"
+"""Starts the name that a backup PVC has among the volumes of a pod."""
 
 MAX_NAME_LENGTH = 52
 """The pod label controller-revision-hash is the StatefulSet's name plus 11 characters, and is limited to 63. The API

@@ -31,8 +31,9 @@ def stateful_set_lacks_pods(found: StatefulSet, pods: Iterable[Pod]) -> bool:
 
 
 def job_lacks_pod(found: Job) -> bool:
-    """Whether it has started and not ended, but runs no pod. That includes the backoff after a failed pod."""
-    return bool(found.status.start_time) and not found.status.active and found.end is None
+    """Whether it has started and not ended, but has no pod. That includes the backoff after a failed pod."""
+    status = found.status
+    return bool(status.start_time) and not (status.active or status.terminating) and found.end is None
 
 
 def cron_job_lacks_job(found: CronJob, last: float, now: float) -> bool:

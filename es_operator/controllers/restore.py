@@ -224,8 +224,8 @@ def _start_in_turn(observed: RestoreObservation, cluster: ClusterAccess, place: 
         copy=observed.copy,
         recovery=recovery,
     )
-    step = Step(Apply(build_job(on_demand_job_name(meta, RESTORE_JOB_SUFFIX), desired)), "Starting the restore Job")
-    steps = admitted_steps([step], cluster.target.key, operation)
+    job = build_job(on_demand_job_name(meta, RESTORE_JOB_SUFFIX), replace(desired, exclusive=True))
+    steps = admitted_steps([Step(Apply(job), "Starting the restore Job")], cluster.target.key, operation)
     return _in_progress(observed, "Restoring", "Selecting the snapshot", steps)
 
 

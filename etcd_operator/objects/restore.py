@@ -158,9 +158,6 @@ def ensure_job(manifest: Manifest, run: ObservedRestoreJob | None, why: str) -> 
     """
     if run is None:
         return (Step(Apply(manifest), why),)
-    if run.stranded and run.part == "choose" and not (run.ended or run.terminating):  # it mounts no volume
-        stuck = Delete("batch/v1", "Job", manifest["metadata"]["namespace"], run.name, run.uid)
-        return (Step(stuck, f"Recreating Job {run.name}: its pod is stuck on a dead node"),)
     if run.ended or run.terminating or not run.complaint:
         return ()
     if run.applied in {"", with_applied_hash(manifest)["metadata"]["annotations"][APPLIED_HASH]}:

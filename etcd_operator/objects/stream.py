@@ -8,6 +8,7 @@ from common.kube.quantity import to_bytes
 from common.kube.resource import DEPLOYMENT
 from common.sdk import JobSettings, Key
 from common.snapshot.schedules.observation import SCHEDULE_LABEL
+from common.snapshot.workloads.job_pods import NODE_FAILURE_TAINTS, node_failure_toleration
 from common.snapshot.workloads.jobs import build_job_pod, stream_name
 from common.workload import names
 from common.workload.common_metadata import with_pod_metadata
@@ -25,8 +26,7 @@ from etcd_operator.observation.stream_report import STREAM_PORT
 STREAM_APPLICATION = "etcd-stream"
 """The application label, which keeps these pods out of the members' selectors."""
 NODE_FAILURE_SECONDS = 30
-"""How long the pod stays on a failed node. By default that is 300 seconds, and members may tolerate it forever."""
-_NODE_FAILURES = ("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable")
+"""How long the pod stays on a failed node. A Job's pod stays for up to 300 seconds."""
 
 
 def stream_deployment(observed: Observation, schedule: EtcdSchedule) -> Manifest:
@@ -75,11 +75,7 @@ def _selector(key: Key, schedule: EtcdSchedule) -> dict[str, str]:
 def _long_running(spec: Manifest, settings: JobSettings) -> Manifest:
     """Remove what only a Job's pod may have, and leave a failed node early unless `spec.jobs` says otherwise."""
     chosen = [t.get("key") for t in as_mappings(as_mapping(settings.pod_template.get("spec")).get("tolerations"))]
-    brief = [
-        {"key": key, "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": NODE_FAILURE_SECONDS}
-        for key in _NODE_FAILURES
-        if key not in chosen
-    ]
+    brief = [node_failure_toleration(key, NODE_FAILURE_SECONDS) for key in NODE_FAILURE_TAINTS if key not in chosen]
     kept = {field: value for field, value in spec.items() if field != "activeDeadlineSeconds"}
     # The first toleration that matches a taint decides.
     return {**kept, "restartPolicy": "Always", "tolerations": [*brief, *as_mappings(spec.get("tolerations"))]}

@@ -115,8 +115,6 @@ class ObservedRestoreJob(Struct, frozen=True, kw_only=True):
     ended_at: float = 0.0
     ended: bool = False
     terminating: bool = False
-    stranded: bool = False
-    """True if its pod is stuck on a dead node, so that Kubernetes does not replace it."""
     succeeded: bool = False
     outcome: RestoreResult = RestoreResult()
     complaint: str = ""

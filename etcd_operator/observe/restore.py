@@ -284,7 +284,6 @@ def _observe_job(job: Job, pods: Sequence[Pod], now: float) -> ObservedRestoreJo
         ended_at=epoch(job.status.completion_time or end.last_transition_time) if end is not None else 0.0,
         ended=end is not None,
         terminating=ending,
-        stranded=bool(stuck),
         succeeded=succeeded,
         outcome=outcome,
         complaint=""

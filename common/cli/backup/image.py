@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from common.cli.api import Api, Object
 from common.cli.features.application import Application
-from common.control.process.platform import OPENSHIFT_GROUP
+from common.kube.discovery import OPENSHIFT_GROUP
 from common.kube.errors import Forbidden, NotFound
 from common.kube.resource import CRON_JOB, JOB, Resource
 from common.workload.job_defaults import JobDefaults, published

@@ -5,10 +5,9 @@ from __future__ import annotations
 import os
 
 from common.kube.client import Client
+from common.kube.discovery import OPENSHIFT_GROUP
 from common.kube.kubeconfig import ConfigError
 from common.workload.assigned_uids import configured_value
-
-OPENSHIFT_GROUP = "security.openshift.io"
 
 
 async def platform_assigns_uids(client: Client) -> bool:

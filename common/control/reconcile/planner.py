@@ -29,11 +29,14 @@ from common.control.plan import (
     refused_plan,
     with_rejection,
 )
+from common.control.reconcile.selinux import with_shared_level
 from common.control.reporting import one_shot
 from common.control.reporting.copy_status import with_copy_condition
 from common.control.reporting.operation_status import with_operation_status
 from common.control.retention.observe import observe_retained, with_protection
 from common.control.spec import accepted_spec, legacy
+from common.control.stranded.observe import observe_terminating_pods
+from common.control.stranded.rules import with_stranded_pods
 from common.kube.resource import SERVICE, STATEFUL_SET
 from common.resources.kind import CustomResource, InvalidResource
 from common.workload.claim_templates import with_live_claim_templates
@@ -59,6 +62,7 @@ async def compute_plan(
     """
     plan = await _plan_with_fallback(operator, key, resource.submitted or resource, world, acquire_slot)
     plan = _with_expiry(plan, resource, world.now)
+    plan = with_stranded_pods(plan, observe_terminating_pods(key, resource, world), world.now)
     plan = with_annotation_findings(plan, resource)
     plan = with_copy_condition(plan, resource)
     plan = with_operation_status(world.hold.with_operations(key, plan), resource.kind)
@@ -133,6 +137,7 @@ async def _observe_and_analyze(
         plan = _with_registry(with_plain_status(operator.analyze(observed)), world.registry)
         await refuse_new_missing_mounts(key, resource, plan, world)
         plan = _with_manifests(plan, Labeler(resource, world).manifest)
+        plan = await with_shared_level(plan, world)
         plan = await with_network_policies(operator.name, key, resource, plan, world)
         plan = implausible.with_mistakes(plan, resource)
         plan = _with_claim_templates(plan, world)

@@ -15,6 +15,7 @@ from common.control.condition import epoch, timestamp
 from common.control.errors.failures import FAILED, FAILED_CREATE, Failure
 from common.control.errors.remedies import remedy_for, terminating_pvc_remedy
 from common.control.key import Key
+from common.control.managed import is_managed
 from common.control.operator import World
 from common.control.reporting.failure_log import POD as SOURCE
 from common.control.reporting.failure_log import FailureLog, Subject
@@ -22,8 +23,7 @@ from common.control.spec import accepted_spec
 from common.keys import core_keys
 from common.kube.client import Client
 from common.kube.errors import MAX_MESSAGE_LENGTH, ApiError, Forbidden
-from common.kube.objects import CronJob, Deployment, Job, Object, ObjectMeta, Pod, StatefulSet
-from common.kube.ownership import may_delete
+from common.kube.objects import CronJob, Deployment, Job, Object, Pod, StatefulSet
 from common.kube.resource import CRON_JOB, DEPLOYMENT, EVENT, JOB, POD, STATEFUL_SET, Resource
 from common.resources.kind import CustomResource
 from common.workload.shortage import (
@@ -41,7 +41,6 @@ RETRY_SECONDS = 20.0
 SCHEDULE_POLL_SECONDS = 45.0  # no watch reports that a CronJob has not created a Job
 RETRY_ANNOTATION = core_keys.RETRY_POD_CREATION
 """Any update of a workload ends the backoff of its controller, which otherwise grows to 1,000 s."""
-_MANUAL_JOB = "cronjob.kubernetes.io/instantiate"
 _DENIED = re.compile(r"is forbidden|is invalid|denied the request")
 
 
@@ -105,17 +104,8 @@ class PodCreation:
         pods = self._world.owned(key, POD)
         for kind in (STATEFUL_SET, DEPLOYMENT, JOB, CRON_JOB):
             for workload in self._world.owned(key, kind) if kind in stores else ():
-                if _lacks_pods(workload, pods, self._world.now) and self._is_managed(key, workload.metadata):
+                if _lacks_pods(workload, pods, self._world.now) and is_managed(key, workload.metadata, self._world):
                     yield kind, workload
-
-    def _is_managed(self, key: Key, meta: ObjectMeta) -> bool:
-        """Users copy labels to their own workloads, and create Jobs from the operator's CronJobs."""
-        if meta.deletion_timestamp is not None or _MANUAL_JOB in meta.annotations:
-            return False
-        if meta.controller is None or meta.controller.kind != CRON_JOB.kind or CRON_JOB not in self._world.stores:
-            return may_delete(meta)
-        schedules = (found.metadata for found in self._world.owned(key, CRON_JOB))
-        return any(schedule.uid == meta.controller.uid and may_delete(schedule) for schedule in schedules)
 
     def _inputs(self, resource: CustomResource) -> tuple[int, ...]:
         """The Job of a snapshot or restore also depends on a cluster in its namespace."""

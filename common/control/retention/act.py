@@ -205,7 +205,8 @@ def with_outdated_pods(plan: Plan, pods: list[str]) -> Plan:
         return plan
     message = (
         f"Pod {format_names(pods)} deletes backups under the previous retention until it is replaced. "
-        "If its replacement does not become ready, check the events of its Deployment"
+        "If its replacement does not become ready, check the events of its Deployment. "
+        "If it is stuck in Terminating, bring its node back, or mark that as out of service"
     )
     condition = Condition("RetentionApplied", "False", "RetentionPending", message)
     return replace(plan, conditions=(*plan.conditions, condition))

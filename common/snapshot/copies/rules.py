@@ -17,6 +17,7 @@ from common.snapshot.formats.report import CHECKS_SKIPPED
 from common.snapshot.schedules.copy_names import COPIES_CONDITION
 from common.snapshot.schedules.observation import ObservedSnapshots, T
 from common.snapshot.schedules.observed_copies import CopyRun, DesiredCopy, ObservedCopies
+from common.snapshot.schedules.reclaim import reclaim_finding, with_reclaim_findings
 from common.snapshot.schedules.rules import INVALID_SCHEDULE, STUCK_SECONDS, destination_problems
 from common.snapshot.schedules.schedule_metrics import ScheduledTask
 from common.workload.schedule import is_never_due, schedule_error
@@ -63,7 +64,8 @@ def with_copy_status(plan: Plan, snapshots: ObservedSnapshots[T], *, idle: bool 
     if not problems and not active:
         return plan
     condition = failing(COPIES_CONDITION, problems) if problems else _progress(copies, active)
-    metrics = {} if idle else _metrics(active, failed=bool(problems)) | _schedule_metrics(snapshots)
+    condition = with_reclaim_findings(condition, list(_reclaim_findings(snapshots)))
+    metrics = {} if idle else _metrics(active, failed=condition.status == "False") | _schedule_metrics(snapshots)
     return replace(plan, conditions=(*plan.conditions, condition), metrics={**plan.metrics, **metrics})
 
 
@@ -113,6 +115,13 @@ def _findings(snapshots: ObservedSnapshots[T], copy: DesiredCopy) -> Iterator[Sp
     if is_never_due(copy.spec.schedule):
         problem = f"{copy.spec.schedule!r} never runs, because the month has no such day. Correct it, or set suspend"
         yield SpecFinding(INVALID_SCHEDULE, f"{subject}: {problem}", f"{copy.field}.schedule", error=False)
+
+
+def _reclaim_findings(snapshots: ObservedSnapshots[T]) -> Iterator[SpecFinding]:
+    for copy in snapshots.copies.desired:
+        found = reclaim_finding(snapshots.reclaim_risks, copy.spec.destination, f"{copy.field}.destination")
+        if found is not None and not copy.spec.suspend:
+            yield found
 
 
 def _runs(copies: ObservedCopies, copy: DesiredCopy) -> list[CopyRun]:

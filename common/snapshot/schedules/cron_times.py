@@ -48,6 +48,11 @@ def cron_times(cron_job: RawObject) -> CronTimes:
     )
 
 
+def last_common_success(cron_jobs: Sequence[CronTimes]) -> float:
+    """Where each replica has a CronJob, one can succeed by leaving the snapshot to another, so all must have."""
+    return min((cron_job.succeeded for cron_job in cron_jobs), default=0.0)
+
+
 def success_deadline(schedule: str, time_zone: str | None, cron_jobs: Sequence[CronTimes], succeeded: float) -> float:
     """Return when a valid schedule becomes overdue. Without a CronJob or a success, it already is.
 

@@ -7,8 +7,9 @@ from typing import Any, Generic, Protocol, TypeVar
 
 from msgspec import Struct
 
-from common.control.condition import timestamp
+from common.control.condition import epoch, timestamp
 from common.control.key import Key
+from common.control.plan import SpecFinding
 from common.keys import label_keys
 from common.kube.json_types import JsonDict
 from common.kube.objects import ObjectMeta
@@ -134,9 +135,13 @@ class ObservedSnapshots(Struct, Generic[T], frozen=True, kw_only=True, metaclass
     """The keys of the destinations' Secrets, as far as they are known."""
     volumes: Mapping[str, ClaimState] = {}
     """The destinations' PVCs by name, as far as they are known."""
+    reclaim_risks: Mapping[str, SpecFinding] = {}
+    """The warnings about those whose backups may be deleted with them."""
     image: str = ""
     """The image that the Jobs run."""
     copies: ObservedCopies = ObservedCopies()
+    stranded_pod: str = ""
+    """Describes the pod of a snapshot Job that is stuck on a failed node, where it may hold a backup PVC."""
 
     def missing_secret(self, destination: Destination) -> str:
         """Return the name of a Secret of the destination that does not exist, or an empty string."""
@@ -164,6 +169,12 @@ class ObservedSnapshots(Struct, Generic[T], frozen=True, kw_only=True, metaclass
     def run(self, name: str) -> ObservedRun[T] | None:
         """Return the Job with this name."""
         return next((run for run in self.runs if run.name == name), None)
+
+    def last_success(self, schedule: str) -> float:
+        """Return when a schedule last stored a snapshot, according to the catalog and its Jobs; 0 for never."""
+        listed = (epoch(taken.time) for taken in self.catalogue if taken.schedule == schedule)
+        ended = (run.ended for run in self.runs if run.schedule == schedule and run.taken is not None)
+        return max((*listed, *ended), default=0.0)
 
     def last_finished_run(self, schedule: str) -> ObservedRun[T] | None:
         """Return the newest finished Job of a schedule."""

@@ -5,7 +5,6 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from contextlib import suppress
 from typing import Generic, Protocol, TypeVar
 
 import msgspec
@@ -14,10 +13,11 @@ from msgspec import Struct
 from common.control.condition import epoch
 from common.control.key import Key
 from common.control.operator import World
+from common.control.stranded.pods import stranded_pod_problem
 from common.kube.json_types import JsonDict
-from common.kube.lookup import Lookup, LookupForbidden
-from common.kube.objects import HIBERNATED_REPLICAS, Job, ObjectMeta, Pod
-from common.kube.resource import CRON_JOB, JOB, POD, PVC, STATEFUL_SET
+from common.kube.lookup import Lookup
+from common.kube.objects import HIBERNATED_REPLICAS, Job, Pod
+from common.kube.resource import CRON_JOB, JOB, POD, STATEFUL_SET
 from common.operations.gate import Gate
 from common.resources.kind import CustomResource, Kind
 from common.snapshot.api import StorageLocation
@@ -38,6 +38,7 @@ from common.snapshot.schedules.observation import (
     SnapshotOutcome,
     T,
 )
+from common.snapshot.schedules.observe_volumes import claim_states, reclaim_risks
 from common.snapshot.workloads.jobs import on_demand_job_name
 from common.workload import names
 from common.workload.payload import decode_spec
@@ -118,6 +119,7 @@ def observe_snapshot_jobs(
     """Observe the snapshots, snapshot Jobs and CronJobs of a resource."""
     runs = observe_runs(key, world, job_format)
     reported = _reported_snapshots(resource, job_format)
+    pods = (p for p in world.owned(key, POD) if p.metadata.labels.get(names.APPLICATION) == job_format.application)
     return ObservedSnapshots(
         catalogue=merge_catalog(reported, runs),
         runs=runs,
@@ -126,6 +128,7 @@ def observe_snapshot_jobs(
         reported_failures=_reported_failures(resource),
         missing_secrets=find_missing_secrets(key, world, secrets),
         image=job_image(),
+        stranded_pod=stranded_pod_problem(pods, world.now),
     )
 
 
@@ -143,34 +146,19 @@ async def with_destinations(
     secrets = {name for to in destinations for name in to.secret_names}
     found = {name: keys for name in secrets if (keys := await world.secret_keys(namespace, name)) is not None}
     volumes = await observe_volumes(namespace, (*destinations, *sources), world, lookup)
-    return msgspec.structs.replace(snapshots, secret_keys=found, volumes=volumes) if found or volumes else snapshots
-
-
-class _ClaimSpec(Struct, rename="camel"):
-    access_modes: tuple[str, ...] = ()
-
-
-class _Claim(Struct):
-    metadata: ObjectMeta
-    spec: _ClaimSpec
+    if not found and not volumes:
+        return snapshots
+    lookup = lookup or world.lookup
+    risks = {} if lookup is None else await reclaim_risks(namespace, destinations, lookup)
+    return msgspec.structs.replace(snapshots, secret_keys=found, volumes=volumes, reclaim_risks=risks)
 
 
 async def observe_volumes(
     namespace: str, destinations: Iterable[StorageLocation], world: World, lookup: Lookup | None = None
 ) -> dict[str, ClaimState]:
-    """Read the destinations' PVCs. They are not in the cache, which has only the operator's own."""
-    found: dict[str, ClaimState] = {}
+    """Return the state of the destinations' PVCs, as far as it is known."""
     lookup = lookup or world.lookup
-    if lookup is None:
-        return found
-    for name in {to.name for to in destinations if to.volume is not None}:
-        with suppress(LookupForbidden):
-            claim = await lookup.get(PVC, namespace, name, _Claim)
-            if claim is None or claim.metadata.deletion_timestamp:
-                found[name] = "missing"
-            else:
-                found[name] = "shared" if "ReadWriteMany" in claim.spec.access_modes else "exclusive"
-    return found
+    return {} if lookup is None else await claim_states(namespace, destinations, lookup)
 
 
 def observe_cron_jobs(key: Key, world: World, application: str) -> tuple[ObservedCronJob, ...]:

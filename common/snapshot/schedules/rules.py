@@ -18,6 +18,7 @@ from common.snapshot.coverage import COVERAGE_SHRANK, LOG_DAMAGED
 from common.snapshot.failure import OBJECT_ARCHIVED, OBJECT_LOCKED, VIRTUAL_HOST_UNUSABLE, stored_failure
 from common.snapshot.schedules.backup_volumes import volume_problem
 from common.snapshot.schedules.drill_failures import drill_failure, is_retrying
+from common.snapshot.schedules.missed_runs import missed_runs_finding, with_stranded_pod
 from common.snapshot.schedules.observation import (
     SNAPSHOTS_CONDITION,
     ObservedDrills,
@@ -25,6 +26,7 @@ from common.snapshot.schedules.observation import (
     ObservedSnapshots,
     T,
 )
+from common.snapshot.schedules.reclaim import reclaim_finding, with_reclaim_findings
 from common.snapshot.secret_keys import KEYS_PROBLEMS, encryption_keys_problem
 from common.snapshot.workloads.jobs import drill_name
 from common.workload.schedule import is_never_due, schedule_error, time_zone_error
@@ -54,16 +56,23 @@ def snapshot_condition(
 
     `path` gives the field of an index, and `sharers` names the pods that mount a schedule's PVC at the same time.
     """
+    problems = []
+    risks = []
+    for index, s in enumerate(schedules):
+        field = path.format(index)
+        unusable = schedule_finding(snapshots, s, field, sharers(s))
+        if problem := unusable or run_finding(snapshots, s, now) or missed_runs_finding(snapshots, s, now):
+            problems.append(problem)
+        if not s.suspend and (risk := reclaim_finding(snapshots.reclaim_risks, s.destination, f"{field}.destination")):
+            risks.append(risk)
     active = [s for s in schedules if not s.suspend]
-    problems = [
-        problem
-        for index, s in enumerate(schedules)
-        if (problem := schedule_finding(snapshots, s, path.format(index), sharers(s)) or run_finding(snapshots, s, now))
-    ]
-    if problems:
-        return failing(SNAPSHOTS_CONDITION, problems)
-    if not active:
+    if not problems and not active:
         return None
+    condition = failing(SNAPSHOTS_CONDITION, problems) if problems else _last_result(snapshots, active)
+    return with_reclaim_findings(condition, risks)
+
+
+def _last_result(snapshots: ObservedSnapshots[T], active: Sequence[SnapshotSchedule]) -> Condition:
     last = next((s for s in snapshots.catalogue if s.schedule), None)
     if last is None:
         return Condition(SNAPSHOTS_CONDITION, "Unknown", "NoneYet", "No scheduled snapshot has been taken yet")
@@ -148,7 +157,7 @@ def run_finding(snapshots: ObservedSnapshots[T], schedule: SnapshotSchedule, now
     finished = (run for run in snapshots.runs if run.schedule == schedule.name and not run.running)
     failed = ", ".join(run.name for run in takewhile(lambda run: not run.succeeded, finished))
     message = f"Schedule {schedule.name}: {newest.message} (failed since the last success: {failed})"
-    return SpecFinding(newest.reason, message, error=False)
+    return SpecFinding(newest.reason, with_stranded_pod(message, snapshots, schedule), error=False)
 
 
 def _is_stuck(run: ObservedRun[T], now: float) -> bool:

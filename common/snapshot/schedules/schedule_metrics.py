@@ -9,9 +9,8 @@ from collections.abc import Sequence
 
 from msgspec import Struct
 
-from common.control.condition import epoch
 from common.snapshot.api import ScheduleWithDrill, SnapshotSchedule
-from common.snapshot.schedules.cron_times import CronTimes, success_deadline
+from common.snapshot.schedules.cron_times import CronTimes, last_common_success, success_deadline
 from common.snapshot.schedules.observation import ObservedCronJob, ObservedSnapshots, T
 from common.snapshot.schedules.rules import run_finding, schedule_finding
 from common.workload.schedule import is_never_due, schedule_error
@@ -31,9 +30,7 @@ class ScheduledTask(Struct, frozen=True, kw_only=True):
 
     def metrics(self) -> dict[str, float]:
         """Return its entries of `Plan.metrics`."""
-        # Where each replica has a CronJob, one can succeed by leaving the snapshot to another.
-        all_succeeded = min((cron_job.succeeded for cron_job in self.cron_jobs), default=0.0)
-        succeeded = max(self.succeeded, all_succeeded)
+        succeeded = max(self.succeeded, last_common_success(self.cron_jobs))
         is_invalid = bool(schedule_error(self.schedule, self.time_zone))
         gauges = {
             "schedule_failing": float(self.failing or is_invalid),
@@ -53,8 +50,6 @@ def schedule_metrics(
     for schedule in schedules:
         if schedule.suspend:
             continue
-        listed = (epoch(taken.time) for taken in snapshots.catalogue if taken.schedule == schedule.name)
-        ended = (run.ended for run in snapshots.runs if run.schedule == schedule.name and run.taken is not None)
         metrics |= ScheduledTask(
             task="snapshot",
             name=schedule.name,
@@ -62,7 +57,7 @@ def schedule_metrics(
             time_zone=schedule.time_zone,
             cron_jobs=_times(snapshots.schedules, schedule.name),
             failing=bool(schedule_finding(snapshots, schedule, "") or run_finding(snapshots, schedule, now)),
-            succeeded=max((*listed, *ended), default=0.0),
+            succeeded=snapshots.last_success(schedule.name),
         ).metrics()
     return metrics
 

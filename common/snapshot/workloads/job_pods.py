@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Iterable, Mapping
+import math
+from collections.abc import Iterable, Mapping, Sequence
 
 from common.kube.json_types import JsonDict, JsonMapping
 from common.snapshot.api import BackupVolume, StorageLocation
 from common.snapshot.job_settings import JOB_CONTAINER, JobSettings
 from common.snapshot.lineage.model import ROOT_CA_DIRECTORY
+from common.workload.names import BACKUP_VOLUME_PREFIX
 from common.workload.pod_template import as_mapping, as_mappings, find_container, merge_pod_template
 
 Manifest = JsonDict
@@ -20,6 +22,9 @@ KEYS_DIRECTORY = "/var/run/triad/encryption-keys"
 _KEYS_VOLUME = "encryption-keys"
 AZURE_IDENTITY_LABEL = {"azure.workload.identity/use": "true"}
 """Makes the webhook of AKS inject the token and the variables of the ServiceAccount's identity."""
+NODE_FAILURE_TAINTS = ("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable")
+NODE_FAILURE_SECONDS = 300
+"""How long a Job's pod stays on a failed node at most. This is the default of Kubernetes."""
 _GROUP_READABLE = 0o440
 _WORLD_READABLE = 0o444
 
@@ -122,9 +127,35 @@ def inherited_patch(application: JsonMapping) -> Manifest:
     inherited = _without_empty({field: spec.get(field) for field in _INHERITED_FIELDS})
     if node_affinity := as_mapping(spec.get("affinity")).get("nodeAffinity"):
         inherited["affinity"] = {"nodeAffinity": node_affinity}
+    if tolerations := inherited.get("tolerations"):
+        inherited["tolerations"] = _leaving_failed_nodes(as_mappings(tolerations))
     inherited |= _pick(spec, ("securityContext",))
     selected = {field: _inherited_keys(as_mapping(metadata.get(field))) for field in ("labels", "annotations")}
     return {"metadata": _without_empty(selected), "spec": inherited}
+
+
+def _leaving_failed_nodes(tolerations: Sequence[JsonMapping]) -> list[JsonMapping]:
+    """A member may wait for its node forever, but a Job would then block others until its deadline."""
+    brief = [
+        node_failure_toleration(taint, NODE_FAILURE_SECONDS)
+        for taint in NODE_FAILURE_TAINTS
+        if toleration_seconds(tolerations, taint) > NODE_FAILURE_SECONDS
+    ]
+    return [*brief, *tolerations]
+
+
+def toleration_seconds(tolerations: Sequence[JsonMapping], taint: str) -> float:
+    """Return how long a pod stays on a node with one of NODE_FAILURE_TAINTS. The first matching toleration decides."""
+    for toleration in tolerations:
+        if (toleration.get("key") or taint) == taint and (toleration.get("effect") or "NoExecute") == "NoExecute":
+            seconds = toleration.get("tolerationSeconds")
+            return seconds if isinstance(seconds, int) else math.inf
+    return NODE_FAILURE_SECONDS
+
+
+def node_failure_toleration(taint: str, seconds: int) -> Manifest:
+    """Return the toleration with which a pod is evicted this long after its node has got the taint."""
+    return {"key": taint, "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": seconds}
 
 
 def with_container_user(application: JsonMapping, container: str) -> JsonMapping:
@@ -180,7 +211,7 @@ def access_patch(
 
 def backup_volume(volume: BackupVolume, *, read_only: bool = False) -> tuple[Manifest, Manifest]:
     """Return a PVC's volume and mount. The name follows from the PVC, which a pod must not list twice."""
-    name = f"backup-{hashlib.sha256(volume.claim_name.encode()).hexdigest()[:8]}"
+    name = f"{BACKUP_VOLUME_PREFIX}{hashlib.sha256(volume.claim_name.encode()).hexdigest()[:8]}"
     access = {"readOnly": True} if read_only else {}
     source = {"name": name, "persistentVolumeClaim": {"claimName": volume.claim_name, **access}}
     return source, {"name": name, "mountPath": volume.directory, **access}

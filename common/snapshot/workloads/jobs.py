@@ -7,6 +7,7 @@ from collections.abc import Mapping
 
 from msgspec import Struct
 
+from common.keys import core_keys
 from common.kube.json_types import JsonMapping
 from common.kube.objects import ObjectMeta
 from common.snapshot.api import StorageLocation
@@ -59,11 +60,14 @@ class JobTemplate(Struct, frozen=True, kw_only=True):
     settings: JobSettings = JobSettings()
     location: StorageLocation | None = None
     """The bucket that the Job accesses."""
+    exclusive: bool = False
+    """Set it if the Job changes an application's data other than on a volume. It is not replaced if its node fails."""
 
 
 def build_job(name: str, job_template: JobTemplate) -> Manifest:
     """Return the manifest of a Job."""
-    return _TEMPLATES.render("job", **_metadata(name, job_template), job=_spec(job_template))
+    annotations = {core_keys.EXCLUSIVE: "true"} if job_template.exclusive else {}
+    return _TEMPLATES.render("job", **_metadata(name, job_template), annotations=annotations, job=_spec(job_template))
 
 
 def build_cron_job(

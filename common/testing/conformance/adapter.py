@@ -15,6 +15,7 @@ from common.kube.quantity import to_bytes, to_millis
 from common.kube.resource import JOB, PVC, STATEFUL_SET
 from common.snapshot.schedules.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
 from common.testing.conformance.actions import SCHEDULE, members_of, standard_actions
+from common.testing.conformance.node_failures import node_failure_actions
 from common.testing.conformance.resize import RESIZE, cpu_request
 from common.testing.conformance.user import ANNOTATIONS, ManifestPath, User, UserAction
 from common.testing.conformance.violations import Check
@@ -81,7 +82,7 @@ class ConformanceAdapter(Processes):
         """Return the actions by name, or for one that the application lacks, the reason. Add `restore`."""
         snapshot = UserAction(self.request_snapshot, (OperationType.SNAPSHOT,))
         resize = {"resize": RESIZE} if "cpu" in self.fields else {}
-        return {**standard_actions(self.sizes, self.versions), **resize, "snapshot": snapshot}
+        return {**standard_actions(self.sizes, self.versions), **resize, **node_failure_actions(), "snapshot": snapshot}
 
     def request_snapshot(self, user: User) -> str:
         """Create a snapshot resource, and return its name."""

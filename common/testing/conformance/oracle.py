@@ -87,6 +87,8 @@ class Oracle:
         is_on_demand = check is Check.RUN_FAILED or (check is Check.SNAPSHOT_FAILED and not self._is_scheduled(subject))
         if is_on_demand and self._user.did("recreate"):
             return Caveat.INTERRUPTED_RUN
+        if check is Check.SNAPSHOT_FAILED and self._adapter.kubernetes.nodes.off and self._adapter.read() is None:
+            return Caveat.FAILED_NODE
         return self._adapter.tolerates(check, subject)
 
     def _is_scheduled(self, job: str) -> bool:

@@ -11,6 +11,7 @@ from common.testing.kubernetes.clock import VirtualLoop
 from common.testing.kubernetes.documents import at
 from common.testing.kubernetes.jobs import sync_jobs
 from common.testing.kubernetes.kubelet import Kubelet
+from common.testing.kubernetes.nodes import Nodes
 from common.testing.kubernetes.pods import FakePod
 from common.testing.kubernetes.volumes import Volumes
 from common.testing.kubernetes.workloads import sync_workloads
@@ -29,6 +30,7 @@ class FakeKubernetes:
         self.api = Api(self.loop.now)
         self.volumes = Volumes(self.api)
         self.kubelet = Kubelet(self.api, self.volumes)
+        self.nodes = Nodes(self.api, self.kubelet)
         self.pods = self.kubelet.pods
         """The scheduled pods that have not finished, by name."""
         self.trace: list[str] = []
@@ -45,7 +47,7 @@ class FakeKubernetes:
     @property
     def next_due(self) -> float:
         """When a controller next acts by itself."""
-        return min(self._jobs_due, self.kubelet.next_due, *self.volumes.expansions.values())
+        return min(self._jobs_due, self.kubelet.next_due, self.nodes.next_due, *self.volumes.expansions.values())
 
     def log(self, message: str) -> None:
         """Add a line to the trace that a failure prints."""
@@ -64,12 +66,14 @@ class FakeKubernetes:
         """Probe the pods, and run the controllers until they have nothing more to do now."""
         with self.api.acting_as("kubernetes"):
             self.kubelet.sync()
+            self.nodes.sync()
             if not self._is_dirty and self.now < self.next_due:
                 return
             version = 0
             while version != self.api.version:
                 version = self.api.version
                 self.api.collect_garbage()
+                self.nodes.sync()
                 sync_workloads(self.api)
                 self._jobs_due = sync_jobs(self.api)
                 self.volumes.sync()

@@ -1,4 +1,7 @@
-"""The fake Job and CronJob controllers. A failed pod is replaced without a backoff."""
+"""The fake Job and CronJob controllers. A failed pod is replaced without a backoff.
+
+A Job neither fails nor gets another pod while one is terminating, as with a podFailurePolicy since Kubernetes 1.31.
+"""
 
 from __future__ import annotations
 
@@ -43,16 +46,20 @@ def _sync_job(api: Api, job: JsonDict) -> float:
     now = timestamp(api.now())
     pods = api.owned(POD, job)
     failed = [pod for pod in pods if pod["status"]["phase"] == "Failed"]
-    active = [pod for pod in pods if pod["status"]["phase"] in ("Pending", "Running")]
+    unfinished = [pod for pod in pods if pod["status"]["phase"] in ("Pending", "Running")]
+    active = [pod for pod in unfinished if not is_terminating(pod)]
     status: JsonDict = {"startTime": at(job, "status", "startTime") or now, "failed": len(failed)}
     deadline: float = epoch(status["startTime"]) + spec.get("activeDeadlineSeconds", math.inf)
     ended = {"status": "True", "lastTransitionTime": now}
-    if len(pods) > len(failed) + len(active):
+    if len(pods) > len(failed) + len(unfinished):
         status |= {"succeeded": 1, "completionTime": now, "conditions": [{"type": "Complete", **ended}]}
+    elif len(active) < len(unfinished):
+        status["terminating"] = len(unfinished) - len(active)
+        deadline = math.inf
+    elif active and api.now() >= deadline:
+        api.delete(POD, name_of(active[0]))
     elif reason := "DeadlineExceeded" if api.now() >= deadline else _failure_reason(spec, failed):
         status["conditions"] = [{"type": "Failed", "reason": reason, "message": "The Job has failed", **ended}]
-        for pod in active:
-            api.delete(POD, name_of(pod))
     else:
         status["active"] = 1
         if not active:

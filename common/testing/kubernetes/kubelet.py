@@ -53,6 +53,7 @@ class Kubelet:
         self._volumes = volumes
         self._runs: dict[str, _Run] = {}
         self._address = _FIRST_ADDRESS
+        self._halted: set[str] = set()
         self.pods: dict[str, FakePod] = {}
         """The scheduled pods that have not finished, by name."""
         self.supports_resize = True
@@ -72,18 +73,32 @@ class Kubelet:
         """Whether a process is starting, working or stopping. One in a crash loop is not."""
         return any(run.due > self._api.now() and (run.stopping or not run.restarts) for run in self._runs.values())
 
+    def halt(self, node: str) -> None:
+        """Kill the processes of a node, and report nothing more about its pods."""
+        self._halted.add(node)
+        for run in self._runs.values():
+            if run.pod.manifest["spec"]["nodeName"] == node:
+                self._stop(run)
+                run.due = run.resize_due = 0.0
+
+    def remove(self, name: str) -> None:
+        """Complete the deletion of a pod."""
+        self._forget(self.pods[name])
+        self._api.finalize(POD, name, KUBELET_FINALIZER)
+
     def sync(self) -> None:
         """Take the next step for each pod."""
         for manifest in self._api.all(POD):
             run = self._runs.get(name_of(manifest))
             if run is not None:
                 run.pod.manifest = manifest
-                self._sync_run(run)
+                if manifest["spec"]["nodeName"] not in self._halted:
+                    self._sync_run(run)
             elif manifest["status"]["phase"] == "Pending":
                 self._schedule(manifest)
 
     def _schedule(self, manifest: JsonDict) -> None:
-        """Choose the node with the fewest pods. Affinities and resources are ignored."""
+        """Choose the node with the fewest pods, or that of a required neighbor. Resources are ignored."""
         name = name_of(manifest)
         spec = manifest["spec"]
         if spec.get("schedulingGates"):
@@ -95,6 +110,8 @@ class Kubelet:
                 return self._report_unscheduled(manifest, f'persistentvolumeclaim "{claim}" is not available')
             volumes[volume_name] = volume
         nodes = [name_of(node) for node in self._api.all(NODE) if _fits(spec, node)]
+        if neighbors := self._nodes_of_neighbors(spec):
+            nodes = [node for node in neighbors if not at(self._api.get(NODE, node), "spec", "taints")]
         if not nodes:
             return self._report_unscheduled(manifest, "No node is available")
         load = Counter(pod.manifest["spec"]["nodeName"] for pod in self.pods.values())
@@ -104,6 +121,12 @@ class Kubelet:
         self.pods[name] = pod
         self._runs[name] = _Run(pod, self._api.now() + self.processes.start_seconds(pod))
         return self._report(self._runs[name], "Pending", {"waiting": {"reason": "ContainerCreating"}})
+
+    def _nodes_of_neighbors(self, spec: JsonDict) -> list[str]:
+        term = at(spec, "affinity", "podAffinity", "requiredDuringSchedulingIgnoredDuringExecution", 0)
+        labels = at(term, "labelSelector", "matchLabels")
+        neighbors = (pod for pod in self.pods.values() if labels and labels.items() <= pod.labels.items())
+        return [pod.manifest["spec"]["nodeName"] for pod in neighbors]
 
     def _sync_run(self, run: _Run) -> None:
         pod = run.pod
@@ -164,18 +187,20 @@ class Kubelet:
         self._report(run, "Running", {"waiting": {"reason": "CrashLoopBackOff", "message": "back-off restarting"}})
 
     def _terminate(self, run: _Run) -> None:
-        pod = run.pod
         if not run.stopping:
             run.stopping = True
             run.due = self._api.now() + STOP_SECONDS
-            if run.program is not None:
-                run.program.close()
-            elif pod.running:
-                self.processes.stop(pod)
-            pod.running = pod.ready = False
+            self._stop(run)
         elif self._api.now() >= run.due:
-            self._forget(pod)
-            self._api.finalize(POD, pod.name, KUBELET_FINALIZER)
+            self.remove(run.pod.name)
+
+    def _stop(self, run: _Run) -> None:
+        pod = run.pod
+        if run.program is not None:
+            run.program.close()
+        elif pod.running:
+            self.processes.stop(pod)
+        pod.running = pod.ready = False
 
     def _forget(self, pod: FakePod) -> None:
         del self._runs[pod.name]
@@ -224,4 +249,4 @@ def _apply_resources(run: _Run) -> None:
 
 def _fits(spec: JsonDict, node: JsonDict) -> bool:
     selected = (spec.get("nodeSelector") or {}).items() <= node["metadata"]["labels"].items()
-    return selected and not at(node, "spec", "unschedulable")
+    return selected and not at(node, "spec", "unschedulable") and not at(node, "spec", "taints")

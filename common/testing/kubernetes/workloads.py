@@ -6,6 +6,7 @@ Source: kubernetes/kubernetes, pkg/controller/statefulset/stateful_set_control.g
 from __future__ import annotations
 
 import zlib
+from itertools import count, islice
 
 import msgspec
 
@@ -184,13 +185,15 @@ def _counts(owner: JsonDict, pods: list[JsonDict]) -> JsonDict:
 
 
 def _sync_deployment(api: Api, deployment: JsonDict) -> None:
-    """Every Deployment has the strategy Recreate, and owns its pods without a ReplicaSet."""
-    names = [f"{_revision_name(deployment)}-p{index}" for index in range(deployment["spec"]["replicas"])]
-    pods = api.owned(POD, deployment)
-    outdated = [name_of(pod) for pod in pods if name_of(pod) not in names]
+    """A Deployment owns its pods without a ReplicaSet, replaces all at once, and waits for none to terminate."""
+    prefix = f"{_revision_name(deployment)}-p"
+    replicas = deployment["spec"]["replicas"]
+    pods = [pod for pod in api.owned(POD, deployment) if not is_terminating(pod)]
+    kept = [pod for pod in pods if name_of(pod).startswith(prefix)][:replicas]
     api.set_status(DEPLOYMENT, name_of(deployment), _counts(deployment, pods))
-    for name in outdated:
-        api.delete(POD, name)
-    for name in names:
-        if not outdated and api.get(POD, name) is None:
-            create_pod(api, deployment, deployment["spec"]["template"], name, {})
+    for pod in pods:
+        if pod not in kept:
+            api.delete(POD, name_of(pod))
+    unused = (name for index in count() if api.get(POD, name := f"{prefix}{index}") is None)
+    for name in islice(unused, replicas - len(kept)):
+        create_pod(api, deployment, deployment["spec"]["template"], name, {})

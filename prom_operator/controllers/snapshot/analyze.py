@@ -240,7 +240,7 @@ def _cron_jobs(observed: SnapshotObservation, source: SnapshotSource) -> Iterato
     build = partial(build_cron_job, schedule=spec.schedule or "", time_zone=spec.time_zone)
     suspend = spec.suspend or _awaited(observed, source) is not None
     others = fallbacks(observed, source)
-    peers = [source, *(other for other in others.values() if other.mountable)]
+    peers = [source, *(other for other in others.values() if other.mountable and other is not source)]
     name = cron_job_name(observed.key.name, shard_name(source.replica.shard))
     yield build(name, snapshot_task(observed, source, peers), suspend=suspend)
     for name, other in others.items():

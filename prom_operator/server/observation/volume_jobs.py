@@ -26,6 +26,8 @@ class VolumeJobs(Struct, frozen=True, kw_only=True):
     jobs: tuple[VolumeJob, ...] = ()
     with_pods: frozenset[str] = frozenset()
     """The names of the Jobs, existing or not, that still have pods."""
+    stranded_pod: str = ""
+    """Describes one of those pods that is stuck on a failed node."""
     image: str = ""
 
     def get(self, name: str) -> ObservedJob[BaseResult] | None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 
 from common.control.condition import epoch
+from common.control.stranded.pods import stranded_pod_problem
 from common.sdk import JOB, POD, BaseResult, Key, Pod, World
 from common.snapshot.schedules.observe import JOB_NAME, job_image, observe_job
 from common.workload import names
@@ -28,4 +29,5 @@ def observe_jobs(key: Key, world: World, application: str, *, with_pods: bool) -
         for job in world.owned(key, JOB)
         if job.metadata.labels.get(names.APPLICATION) == application
     )
-    return VolumeJobs(jobs=tuple(jobs), with_pods=frozenset(pods), image=job_image())
+    stranded = stranded_pod_problem((pod for own in pods.values() for pod in own), world.now)
+    return VolumeJobs(jobs=tuple(jobs), with_pods=frozenset(pods), stranded_pod=stranded, image=job_image())

@@ -242,7 +242,7 @@ def _run(observed: Workload, move: ReplicaMove, task: Task) -> Plan | None:
     progress = _PROGRESS[task].format(move.record.pod)
     if (job := jobs.get(name)) is None:
         if jobs.jobs or jobs.with_pods:
-            return combine_plans(_moving(progress), _delete_jobs(observed))
+            return _await_no_jobs(observed, progress)
         stopped = () if task == "check" else (_confirm_stopped(move),)
         return _moving(progress, *stopped, Apply(objects.move_job(observed, move, task)))
     if job.start_error and task == "restore" and move.target is not None and not move.target.capacity:
@@ -342,7 +342,7 @@ def _confirm_stopped(move: ReplicaMove) -> Action:
 def _delete_current(observed: Workload, move: ReplicaMove, pvc: ObservedPVC, why: str) -> Plan:
     """The Jobs go first: the pod of one that has not finished would still use the PVC."""
     if observed.move_jobs.jobs or observed.move_jobs.with_pods:
-        return combine_plans(_moving(why), _delete_jobs(observed))
+        return _await_no_jobs(observed, why)
     copied = calls.ConfirmClaim(move.staging.name, move.staging.uid, move.record.encode())
     return _moving(why, _confirm_stopped(move), copied, _delete_pvc(observed, pvc))
 
@@ -355,6 +355,11 @@ def _delete_staging(observed: Workload, move: ReplicaMove, why: str, *checks: Ac
 
 def _delete_pvc(observed: Workload, pvc: ObservedPVC) -> Delete:
     return Delete(PVC.api_version, PVC.kind, observed.meta.namespace, pvc.name, pvc.uid, pvc.resource_version)
+
+
+def _await_no_jobs(observed: Workload, progress: str) -> Plan:
+    stranded = observed.move_jobs.stranded_pod
+    return combine_plans(_moving(f"{progress}: {stranded}" if stranded else progress), _delete_jobs(observed))
 
 
 def _delete_jobs(observed: Workload, *then: Step) -> Plan:

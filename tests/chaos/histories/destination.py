@@ -34,7 +34,9 @@ class Destination:
             self._bucket.create()
         else:
             spec = {"accessModes": ["ReadWriteMany"], "resources": {"requests": {"storage": "2Gi"}}}
-            self._cluster.apply(manifest("PersistentVolumeClaim", BACKUP_PVC, spec=spec), self._namespace)
+            claim = manifest("PersistentVolumeClaim", BACKUP_PVC, spec=spec)
+            claim["metadata"]["annotations"] = {"triad.dev/accept-reclaim-policy": "true"}
+            self._cluster.apply(claim, self._namespace)
         self.give_access()
 
     def give_access(self) -> None:

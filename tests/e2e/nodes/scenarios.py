@@ -15,12 +15,18 @@ from deploy.install.operators import Installation
 from deploy.install.operators import operators as all_operators
 from deploy.install.waiting import State, eventually
 from tests.chaos.writer import Writer
+from tests.e2e.bucket import Bucket
 from tests.e2e.es.conftest import WriterThread
+from tests.e2e.etcd.members import SHELL_IMAGE
 from tests.e2e.nodes.workers import Workers
 
 TIMEOUT_SECONDS = 240
 WRITES = 50  # acknowledged before a fault, during it and after it
 STATUS_SAMPLES = 10
+SLOW_JOBS = {
+    "podTemplate": {"spec": {"initContainers": [{"name": "slow", "image": SHELL_IMAGE, "command": ["sleep", "15"]}]}}
+}
+"""Gives a test the time to power off the worker of a Job."""
 
 
 @dataclass
@@ -77,6 +83,10 @@ def writing(writer: Writer) -> Iterator[Clients]:
         thread.join(TIMEOUT_SECONDS)
     clients.metrics |= thread.result
     assert thread.result["missing"] == 0, thread.result
+
+
+def _snapshots(bucket: Bucket) -> list[str]:
+    return [key for key in bucket.objects() if key.endswith(".json") and "/." not in key]
 
 
 class Scenarios:
@@ -149,6 +159,32 @@ class Scenarios:
             self.assert_status_keeps_reporting_failure()
             clients.metrics["down_s"] = round(time.monotonic() - started)
             self.workers.local("node", repair, victim)
+            self.workers.wait_for_ready_status(victim, "True")
+
+    def power_off_during_snapshot(self, namespace: str, bucket: Bucket) -> None:
+        """A schedule that runs each minute with SLOW_JOBS must go on, although the worker of its Job stays off."""
+        cluster = self.workers.cluster
+        caught: list[dict] = []
+
+        def job_is_starting() -> State:
+            for pod in cluster.pods(namespace, "triad.dev/schedule,job-name"):
+                is_slow = any("running" in one["state"] for one in pod["status"].get("initContainerStatuses", ()))
+                if is_slow and "fallback" not in pod["metadata"]["name"]:
+                    caught.append(pod)
+            return State(bool(caught), "no Job is running")
+
+        def job_is_deleted() -> State:
+            job = caught[0]["metadata"]["labels"]["job-name"]
+            return State(cluster.get("batch/v1", "Job", namespace, job) is None, f"Job {job} exists")
+
+        with self.under_load("power-off during a snapshot"):
+            eventually(job_is_starting, TIMEOUT_SECONDS, "a snapshot Job")
+            victim = caught[0]["spec"]["nodeName"]
+            self.workers.local("node", "power-off", victim)
+            eventually(job_is_deleted, TIMEOUT_SECONDS, "the deletion of the stranded Job")
+            stored = len(_snapshots(bucket))
+            eventually(lambda: State(len(_snapshots(bucket)) > stored, "no snapshot"), TIMEOUT_SECONDS, "a later run")
+            self.workers.local("node", "power-on", victim)
             self.workers.wait_for_ready_status(victim, "True")
 
     def drain_in_turn(self, while_cordoned: Callable[[str], None] = lambda name: None) -> Clients:

@@ -11,8 +11,9 @@ from kubernetes.client.exceptions import ApiException
 
 from deploy.install.cluster import Cluster, pod_is_ready
 from deploy.install.waiting import State, eventually
+from tests.e2e.bucket import Bucket
 from tests.e2e.etcd.conftest import Etcd
-from tests.e2e.nodes.scenarios import TIMEOUT_SECONDS, Application, Clients, Scenarios, installed
+from tests.e2e.nodes.scenarios import SLOW_JOBS, TIMEOUT_SECONDS, Application, Clients, Scenarios, installed
 from tests.e2e.nodes.workers import Workers
 from tests.support.clients.load import Mix
 
@@ -77,6 +78,16 @@ def test_a_partitioned_member_returns_with_its_data(scenarios: Scenarios, etcd: 
     members = etcd.member_ids()
     scenarios.partition_and_reconnect()
     assert etcd.member_ids() == members
+
+
+def test_snapshots_go_on_while_the_worker_of_a_job_is_off(
+    scenarios: Scenarios, etcd: EtcdMembers, bucket: Bucket
+) -> None:
+    etcd.edit(
+        snapshots=[{"name": "often", "schedule": "* * * * *", "destination": bucket.destination()}], jobs=SLOW_JOBS
+    )
+    scenarios.power_off_during_snapshot(etcd.namespace, bucket)
+    etcd.edit(snapshots=None, jobs=None)
 
 
 def test_drains_take_one_member_at_a_time(scenarios: Scenarios, etcd: EtcdMembers) -> None:

@@ -11,8 +11,9 @@ import pytest
 
 from deploy.install.cluster import Cluster
 from deploy.install.waiting import State, eventually
+from tests.e2e.bucket import Bucket
 from tests.e2e.nodes.remote_write import RemoteWriter
-from tests.e2e.nodes.scenarios import Application, Clients, Scenarios, installed, writing
+from tests.e2e.nodes.scenarios import SLOW_JOBS, Application, Clients, Scenarios, installed, writing
 from tests.e2e.nodes.workers import Workers
 from tests.e2e.prom.conftest import PORT, Server, account
 
@@ -66,6 +67,21 @@ def test_a_worker_is_powered_off_and_on(scenarios: Scenarios) -> None:
 
 def test_a_worker_is_partitioned(scenarios: Scenarios) -> None:
     scenarios.partition_and_reconnect()
+
+
+def test_snapshots_go_on_while_the_worker_of_the_chosen_replica_is_off(scenarios: Scenarios, bucket: Bucket) -> None:
+    server = scenarios.application
+    assert isinstance(server, PrometheusReplicas)
+    spec = {
+        "prometheusName": server.name,
+        "schedule": "* * * * *",
+        "destination": bucket.destination(),
+        "jobs": SLOW_JOBS,
+    }
+    schedule = {"apiVersion": "data.triad.dev/v1", "kind": "PrometheusSnapshot", "metadata": {"name": "often"}}
+    server.cluster.apply({**schedule, "spec": spec}, server.namespace)
+    scenarios.power_off_during_snapshot(server.namespace, bucket)
+    server.cluster.delete_manifest(schedule, server.namespace)
 
 
 def test_every_worker_is_drained(scenarios: Scenarios) -> None:

@@ -108,7 +108,9 @@ class Volume(Destination):
         super().give_access()
         if "volumeName" in self._spec:
             backup.release(self.cluster, self._spec["volumeName"])
-        self.cluster.apply(manifest("PersistentVolumeClaim", self.name, spec=self._spec), self.namespace)
+        claim = manifest("PersistentVolumeClaim", self.name, spec=self._spec)
+        claim["metadata"]["annotations"] = {"triad.dev/accept-reclaim-policy": "true"}
+        self.cluster.apply(claim, self.namespace)
 
     def keep(self):
         self._spec["volumeName"] = backup.bound_volumes(self.cluster, self.namespace)[self.name]

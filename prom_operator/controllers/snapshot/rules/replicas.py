@@ -60,6 +60,7 @@ def fallbacks(observed: SnapshotObservation, source: SnapshotSource) -> dict[str
     """Return the other replicas by the name of their CronJob. One that has never had a node has no data.
 
     The first replica takes the name of the chosen one, so that a new choice deletes no CronJob with its Jobs.
+    While a Job of a replica that is down blocks the main CronJob, the chosen replica keeps its fallback.
     """
     destination = observed.spec.destination
     if destination.volume is not None and observed.snapshots.volumes.get(destination.name) != "shared":
@@ -70,8 +71,15 @@ def fallbacks(observed: SnapshotObservation, source: SnapshotSource) -> dict[str
         slot = other.replica.number or source.replica.number
         name = cron_job_name(observed.key.name, f"{shard_name(source.replica.shard)}-fallback-{slot}")
         if other.has_node or name in existing:
-            found[name] = other
+            found[name] = source if other.down and not source.down and _blocks_main_cron_job(observed, other) else other
     return found
+
+
+def _blocks_main_cron_job(observed: SnapshotObservation, source: SnapshotSource) -> bool:
+    replica = source.replica
+    jobs = (observed.jobs[run.name] for run in observed.all_runs if run.running and run.schedule)
+    main = (job for job in jobs if not (job.fallback or job.follow_up))
+    return any((job.shard, job.replica) == (replica.shard, replica.number) for job in main)
 
 
 def counted_runs(runs: Sequence[SnapshotRun], jobs: Mapping[str, JobSource]) -> tuple[SnapshotRun, ...]:

@@ -20,6 +20,13 @@
     triad_schedule_deadline_timestamp_seconds{$postgres, task="copy", schedule="hourly"}: 1200x50
   firing: {25m: [], 26m: [BackupOverdue], 40m: [BackupOverdue, BackupOverdue], 45m: [BackupOverdue]}
 
+- name: a schedule that reports its missed runs
+  series:
+    triad_resource_condition{$etcd, type="SnapshotsSucceed", status="False", reason="RunsMissed", problem="true"}: 1x30
+    triad_schedule_failing{$etcd, task="snapshot", schedule="hourly"}: "0x30"
+    triad_schedule_deadline_timestamp_seconds{$etcd, task="snapshot", schedule="hourly"}: "0x30"
+  firing: {30m: [BackupOverdue]}
+
 - name: old backups after a resume, or with a weekly schedule
   series:
     triad_snapshot_age_seconds{$etcd}: 500000x30

@@ -25,6 +25,10 @@ PLACED = {
     "priorityClassName": "data",
     "affinity": {"nodeAffinity": NODE_AFFINITY},
 }
+LEAVE_FAILED_NODE = [
+    {"key": f"node.kubernetes.io/{taint}", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}
+    for taint in ("not-ready", "unreachable")
+]
 
 
 def schedules(destination, schedule):
@@ -89,10 +93,17 @@ def test_jobs_inherit_identity_placement_and_mesh_opt_outs_but_no_other_metadata
         spec = pod["spec"]
         metadata = pod["metadata"]
         assert spec["affinity"]["nodeAffinity"] == NODE_AFFINITY
-        assert all(spec[field] == PLACED[field] for field in PLACED.keys() - {"affinity"})
+        assert all(spec[field] == PLACED[field] for field in PLACED.keys() - {"affinity", "tolerations"})
+        assert spec["tolerations"] == [*LEAVE_FAILED_NODE, *PLACED["tolerations"]]
         assert spec["automountServiceAccountToken"] is False
         assert metadata["labels"].keys() & LABELS.keys() == {"sidecar.istio.io/inject"}
         assert metadata["annotations"].keys() & ANNOTATIONS.keys() == {"linkerd.io/inject"}
+
+
+def test_tolerations_that_keep_no_job_on_a_failed_node_are_inherited_as_they_are(jobs_of):
+    tolerations = [{"key": "pool", "operator": "Exists"}, {**LEAVE_FAILED_NODE[0], "tolerationSeconds": 20}]
+    for pod in pod_templates(jobs_of({"spec": {"tolerations": tolerations}})).values():
+        assert pod["spec"]["tolerations"] == tolerations
 
 
 def test_jobs_do_not_opt_into_a_mesh_and_ask_an_injected_proxy_to_exit_with_them(jobs_of):

@@ -5,8 +5,8 @@ import pytest
 from msgspec.structs import replace
 
 from common.control.plan import Delete
-from common.kube.objects import ObjectMeta, Pod, StatefulSet, StatefulSetStatus
-from common.kube.resource import POD
+from common.kube.objects import Job, ObjectMeta, Pod, StatefulSet, StatefulSetStatus
+from common.kube.resource import JOB, POD
 from common.snapshot.schedules.observation import ObservedRun, ObservedSnapshots
 from common.snapshot.schedules.observe import JOB_NAME
 from etcd_operator.act.preconditions import unmet_restore_precondition
@@ -262,7 +262,8 @@ async def test_job_that_verifies_the_snapshot_is_recreated_if_its_node_dies(owne
     there.add(v1.KIND, "db", CLUSTER)
     key = there.add(v1_restore.KIND, "back", {"clusterName": "db"})
     manifest = made(await there.plan(key), "Job")
-    there.ran(manifest, over="")
+    job = msgspec.json.encode({**manifest, "status": {"terminating": 1}})
+    there.world.store(JOB).put(msgspec.json.decode(job, type=Job))
     name = manifest["metadata"]["name"]
     metadata = {
         "name": f"{name}-x",
@@ -271,7 +272,7 @@ async def test_job_that_verifies_the_snapshot_is_recreated_if_its_node_dies(owne
         "ownerReferences": [{"apiVersion": "batch/v1", "kind": "Job", "name": name, "uid": owner}],
         "deletionTimestamp": "2026-11-25T09:00:00Z",
     }
-    there.world.store(POD).put(msgspec.convert({"metadata": metadata}, Pod))
+    there.world.store(POD).put(msgspec.convert({"metadata": metadata, "spec": {"nodeName": "off"}}, Pod))
     assert confirmations(await there.plan(key)) == [Delete("batch/v1", "Job", "default", name, "")] * recreated
 
 

@@ -60,6 +60,9 @@ def test_a_stuck_rollout_stops_no_backup(was_reachable):
         async def live(self, resource, namespace, name, type_):
             return world.pods[name]
 
+        async def get(self, resource, namespace, name, type_):
+            return None
+
     world = Deployed(listenLocal=not was_reachable)
     start_rollout(world, **RESTART, listenLocal=False)
     replace_pod(world, "prometheus-x-1")

@@ -154,6 +154,18 @@ def test_a_job_that_waits_for_a_lost_replica_does_not_block_its_cron_job(world):
     assert [gone.name for gone in actions(scheduled(world), DiscardJob)] == [MAIN]
 
 
+def test_the_live_replica_keeps_its_fallback_while_a_job_on_a_failed_node_blocks_the_main_cron_job(world):
+    started, pod = job({**applied(scheduled(world))[0], "kind": "Job"}, b"", ended=False)
+    world.put({**started, "status": {"startTime": timestamp(world.time), "active": 1}})
+    world.put({**pod, "status": {"phase": "Running"}})
+    crash(world)
+    plan = scheduled(world)
+    assert replicas(plan) == {MAIN: 1, FALLBACK: 1}
+    fallback = applied(plan)[1]
+    assert not fallback["spec"]["suspend"]
+    assert options(fallback).peer == []
+
+
 def test_a_skipped_job_releases_its_pvc(world):
     finish(world, applied(scheduled(world))[1], SKIPPED)
     world.time += 60

@@ -1,0 +1,1 @@
+"""Pods that never finish terminating because their node has failed, and the Jobs that wait for them."""

@@ -60,6 +60,9 @@ nav:
           - What is tested: compatibility.md
           - Benchmarks: benchmarks.md
           - Roadmap: roadmap.md
+  - Emergencies:
+      - etcd has lost its quorum: emergencies/etcd-quorum.md
+      - A red Elasticsearch cluster after a dead disk: emergencies/elasticsearch-red.md
   - etcd:
       - Create a cluster: etcd/clusters.md
       - Operate:

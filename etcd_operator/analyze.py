@@ -22,16 +22,16 @@ from etcd_operator.rules.backup.snapshots import with_backup_search
 from etcd_operator.rules.live_import.checks import validate_import
 from etcd_operator.rules.live_import.stages import plan_import
 from etcd_operator.rules.membership import remediation, scaling, serving
-from etcd_operator.rules.membership.bootstrap import await_garbage_collection, bootstrap, delete_stuck_pods
+from etcd_operator.rules.membership.bootstrap import await_garbage_collection, bootstrap
 from etcd_operator.rules.membership.rehearsal import report_damaged_copy
 from etcd_operator.rules.operations import full_gate, halted_gate
 from etcd_operator.rules.report import with_report
 from etcd_operator.rules.restore import new_cluster, quorum_loss
 from etcd_operator.rules.restore.safety import safety_snapshot_is_blocked
 from etcd_operator.rules.restore.stages import await_safety_snapshot, clean_up_old_data, restore
-from etcd_operator.rules.rollout import hibernation, restarts, upgrade
+from etcd_operator.rules.rollout import hibernation, repair, restarts, upgrade
 from etcd_operator.rules.rollout.rebalancing import rebalance
-from etcd_operator.rules.security import auth, secrets, tls, tls_switch, users
+from etcd_operator.rules.security import auth, opening, secrets, tls, tls_switch, users
 from etcd_operator.rules.standby import promotion
 from etcd_operator.rules.state import move_checks, recovery_progress, volume_space
 from etcd_operator.rules.state.history import record_history
@@ -69,7 +69,7 @@ of a member. PVC expansion is the very last: a storage quota can block it for mo
 """
 RULES = (
     promotion.replace_followers,
-    delete_stuck_pods,
+    repair.restart_stuck_pods,
     tls.await_certificates,
     pvcs.enlarge_pvc_template,
     new_cluster.provide_first_data,
@@ -176,11 +176,15 @@ def _with_objects(observed: Observation, gate: Gate, concurrent: Sequence[Plan],
         history = recovery_progress.without_retained_restore(observed, record.recovery, release.version)
         record = replace(record, version=str(release.version), image=release.image, recovery=history)
         record = with_pending_votes(record, [step.action for step in outcome.steps])
-    applies = _apply_steps(
+    objects = ClusterObjects(
         observed,
-        ClusterObjects(observed, record, desired_replicas(observed), release.version, release.image),
-        release.why,
+        record,
+        desired_replicas(observed),
+        release.version,
+        release.image,
+        awaits_revocation=opening.awaits_revocation(observed),
     )
+    applies = _apply_steps(observed, objects, release.why)
     late_steps = [step for entry in concurrent for step in entry.steps if isinstance(step.action, Call)]
     state_steps = [step for entry in concurrent for step in entry.steps if step not in late_steps]
     remediating = any(reason.code in REMEDIATION_REASONS for reason in outcome.reasons)

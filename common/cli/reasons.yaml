@@ -45,6 +45,8 @@
     Balanced: Set to `False` when losing one node would be an outage, although another node could take a pod. See
       [Rebalancing](../rebalancing.md).
     VolumesHaveRoom: Set to `False` when a nearly full volume cannot [grow](../volume-growth.md) any further.
+    VolumesReachable: Set to `False` while the local volume of a member is on a node that has been down for five minutes,
+      or was deleted.
     AnnotationsValid: Set to `False` when a [label or annotation](annotations.md) is unknown, misplaced or invalid.
     Isolated: Set to `True` while the cluster is a [copy](../copies.md). Other clusters do not have it.
     Standby: Set to `True` while all members of a [standby cluster](../etcd/standby.md) are current. Only standbys have it.
@@ -56,8 +58,8 @@
     Copy: The cluster is an isolated [copy](../copies.md) of another one.
     Scheduled: The snapshot schedule is in effect.
     PodsNotReady: The spec is applied, but some pods are not ready yet. | If it lasts, check their events and logs.
-    ServiceClosed: A new or restored cluster has started, but the operator has yet to open its client Service. | If this
-      lasts, unset `spec.paused`, or correct a rejected spec.
+    ServiceClosed: The members have started, but the operator has yet to record that, or to revoke outdated access. | If
+      this lasts, follow the message, unset `spec.paused`, or correct a rejected spec.
     Valid: The spec is accepted.
     InvalidSpec: A field has an invalid value, or the API server rejects the StatefulSet that results from the spec. |
       Correct the field that the message names.
@@ -95,6 +97,8 @@
       supports it, or restore the previous size.
     PVCTerminating: A PVC is being deleted, and its data can be lost as soon as its pod stops. | Take a snapshot at
       once, then follow [Data safety](../data-safety.md).
+    VolumeNodeLost: A pod can run only on the node that has its local volume, and that node is down or deleted. | Bring
+      the machine back. Only if it is gone for good, run the commands in the message, which give up that volume.
     RetentionRaised: An object was changed, or a snapshot Job stopped, to keep
       [what the spec retains](../data-safety.md#edits-that-protect-data).
     RetentionPending: The pod of a continuous backup or of a retained Prometheus shard uses the previous retention until
@@ -112,8 +116,8 @@
       The operator retries.
     Forbidden: RBAC, a quota or an admission policy denied a request. | Follow the remedy in the message. The operator
       retries.
-    FailedCreate: A StatefulSet, Deployment, Job or CronJob cannot create its pod, PVC or Job. | Follow the remedy in the
-      message, and see [Quotas and admission policies](../policies.md).
+    FailedCreate: A StatefulSet, Deployment, Job or CronJob cannot create its pod, PVC or Job, or the new pods of a
+      rollout would be rejected. | Follow the remedy in the message, and see [Quotas and admission policies](../policies.md).
     RequestFailed: The API server or an admission webhook answers with an error. | Check the one that the message names.
       The operator retries.
     StepFailed: A step keeps failing, or its precondition stays unmet. | Check the pods and their logs.
@@ -332,8 +336,8 @@
       both namespaces.
     ClusterStopped: The user's cluster is paused, hibernated or a standby, so the user cannot be applied or checked.
     ClusterUnreachable: The cluster does not respond. | Run `triad status {cluster}` for the cluster.
-    RevocationPending: A user that was deleted or restricted still has its previous access. | Resume the cluster, bring
-      its pods back, or correct its spec.
+    RevocationPending: A user that was deleted or restricted still has its previous access, or an open watch. | Follow
+      the message. It may ask you to resume the cluster, bring its pods back, correct its spec or restart it.
     UsersUnreadable: The operator cannot read the user resources of an allowed namespace, so their accounts stay as they
       are. | Let it watch that namespace, or remove the namespace from `spec.auth.allowedNamespaces`.
     WriteBinding: The step that writes a user's Secret.

@@ -11,7 +11,6 @@ from common.resources.fields import CertificatesExpire, EmbeddedList, Text
 from common.sdk import Conditions, Embedded, ObservedGeneration, doc, matching
 from common.snapshot.api import ENDPOINT_PATTERN, LastSnapshotTime
 from es_operator.api.snapshots import SnapshotSummary
-from es_operator.api.v1 import NewestVersion
 
 Amount = Annotated[
     int | Annotated[str, Meta(max_length=64)], Meta(extra_json_schema={"x-kubernetes-int-or-string": True})
@@ -150,7 +149,9 @@ class ClusterSpec(Struct, rename="kebab", kw_only=True):
     annotations: Annotated[dict[str, str], doc("Annotations of the pods.")] = {}
     kibana: Kibana | None = None
     cerebro: Cerebro | None = None
-    keep_secrets_on_delete: Annotated[bool, doc("Keep the certificate Secrets when the cluster is deleted.")] = False
+    keep_secrets_on_delete: Annotated[
+        bool | None, doc("Keep the certificates and passwords when the cluster is deleted. Defaults to true.")
+    ] = None
     use_ssl: Annotated[bool | None, doc("Enable TLS. If unset, new clusters use it where supported.")] = None
     service_account_name: Annotated[str, doc("ServiceAccount name.")] = field(default="", name="serviceAccountName")
 
@@ -170,4 +171,6 @@ class ClusterStatus(Struct, kw_only=True):
     snapshots: Annotated[list[SnapshotSummary], doc("Most recent successful snapshots.")] = []
     last_snapshot_time: LastSnapshotTime = field(default="", name="lastSnapshotTime")
     last_accepted_spec: LastAcceptedSpec = field(default="", name="lastAcceptedSpec")
-    newest_version: NewestVersion = field(default="", name="newestVersion")
+    newest_version: Annotated[str, doc("Highest version that a node has started on.")] = field(
+        default="", name="newestVersion"
+    )

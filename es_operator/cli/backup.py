@@ -15,6 +15,7 @@ from common.kube.errors import Forbidden
 from common.sdk import CustomResource, Destination, JobSettings, Key, format_names
 from common.workload import names
 from common.workload.assigned_uids import without_fixed_ids
+from common.workload.copies import original_of
 from es_operator.api import enterprises_v1, v1, v1_snapshot
 from es_operator.api.copy_spec import IDENTITY_SETTINGS, drop_settings
 from es_operator.api.snapshots import NO_FEATURE_STATES
@@ -22,6 +23,7 @@ from es_operator.api.versions import Version, parse_version
 from es_operator.objects import names as es_names
 from es_operator.objects.backup import SNAPSHOT_APPLICATION, job_pod_template, repository_for, with_node_user
 from es_operator.observation.restore import INTERNAL_PREFIXES, Inventory, SnapshotContents, data_stream_of
+from es_operator.observation.revocation import replaces_api_keys
 from es_operator.rules.restore_selection import select
 
 FIRST_WITH_HIDDEN_INDICES = Version(7, 7, 0)
@@ -74,7 +76,7 @@ class ElasticsearchBackups(Backup):
         subject = request.subject
         (snapshot,) = request.snapshots
         if snapshot.prefix:
-            return super().restore_fields(request)
+            return super().restore_fields(request) | _plain_template(request)
         if subject.live is None or not request.place.schedule:
             raise CommandError(
                 f"The repository is at the root of the bucket, where only the schedule of {subject} can select it. "
@@ -96,6 +98,8 @@ class ElasticsearchBackups(Backup):
         if rename := options.get("rename"):
             restores += f", renamed from {rename['pattern']} to {rename['replacement']}"
         rows.append(("Restores", restores))
+        if _plain_template(request):
+            rows.append(("Security", "NONE, as in the lost cluster; set spec.tls.mode to Own for TLS and users"))
         if request.template is not None or request.subject.resource is None:
             return rows
         replaced = [_replaced_indices(api, request)]
@@ -107,12 +111,17 @@ class ElasticsearchBackups(Backup):
             safety = "NONE, because of --skip-safety-snapshot"
         elif schedules := self.hub_spec(request.subject.resource).snapshots:
             safety = f"of what is replaced, in the repository of schedule {schedules[0].name}"
+        elif original_of(request.subject.resource.metadata):
+            safety = "NONE, because the cluster is a copy"
         else:
-            safety = "NONE, because the cluster has no schedule"
+            safety = "of what is replaced, in the source's destination; NONE if that refuses it"
+        downtime = "none, but a restored index is unavailable until its primary shards have recovered"
+        if replaces_api_keys(features):
+            downtime = "until the restore ends if the cluster has ever revoked a user or a password; otherwise none"
         return [
             *rows,
             ("Replaces", "; ".join(replaced)),
-            ("Downtime", "none, but a restored index is unavailable until its primary shards have recovered"),
+            ("Downtime", downtime),
             ("Safety snapshot", safety),
         ]
 
@@ -124,6 +133,17 @@ class ElasticsearchBackups(Backup):
 
 
 BACKUP = ElasticsearchBackups()
+
+
+def _plain_template(request: RestoreRequest) -> Object:
+    """Return the field `template` for a lost OpenSearch cluster whose clients use plain HTTP, or else no field."""
+    template = request.template
+    if template is None or request.target != request.subject.name or not request.snapshots[0].anonymous_access:
+        return {}
+    tls = template.get("tls") or {}
+    if template.get("distribution") != "opensearch" or "mode" in tls or "auth" in template:
+        return {}
+    return {"template": {**template, "tls": {**tls, "mode": "Disabled"}}}
 
 
 def _replaced_indices(api: Api, request: RestoreRequest) -> str:

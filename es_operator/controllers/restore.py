@@ -307,16 +307,25 @@ def _finished(observed: RestoreObservation, result: RestoreResult, *, succeeded:
     status |= without_empty({"parts": list(result.parts), "ancestry": ancestry if succeeded else ""})
     if result.safety_snapshot:
         status["safetySnapshot"] = result.safety_snapshot
-        status["undo"] = _undo_instructions(observed.spec, result.safety_snapshot)
+        status["undo"] = _undo_instructions(observed.spec, result)
     elif result.unprotected:
-        skipped = observed.spec.skip_safety_snapshot
-        why = "spec.skipSafetySnapshot is set" if skipped else "the cluster has no working schedule"
+        why = _why_unprotected(observed)
         status["undo"] = f"This restore cannot be undone. No safety snapshot was taken because {why}."
     return Plan(status=status, conditions=(_final_condition(status),))
 
 
-def _undo_instructions(spec: ElasticsearchRestoreSpec, snapshot: str) -> str:
-    fields = [f"clusterName: {spec.cluster_name}", f"source.key: {snapshot}"]
+def _why_unprotected(observed: RestoreObservation) -> str:
+    if observed.spec.skip_safety_snapshot:
+        return "spec.skipSafetySnapshot is set"
+    if observed.safety_repository or observed.new_cluster or observed.copy:
+        return "the cluster has no working schedule"
+    return "the cluster has no schedule, and the source's destination refused it"
+
+
+def _undo_instructions(spec: ElasticsearchRestoreSpec, result: RestoreResult) -> str:
+    fields = [f"clusterName: {spec.cluster_name}", f"source.key: {result.safety_snapshot}"]
+    if result.safety_prefix:
+        fields.append(f"source.destination: the one that was restored from, but with prefix: {result.safety_prefix}")
     if spec.include_global_state:
         fields.append("includeGlobalState: true")
     if spec.feature_states:

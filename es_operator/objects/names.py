@@ -89,7 +89,7 @@ def _v1_layout(name: str, hub: ElasticsearchClusterSpec) -> Layout:
             operator_user=f"{name}-es-operator-user",
             elastic_user=f"{name}-es-elastic-user",
             kibana_user=f"{name}-es-kibana-user" if kibana else "",
-            kibana_keys=f"{name}-es-kibana-keys" if kibana and hub.distribution == "elasticsearch" else "",
+            kibana_keys=kibana_keys_secret(name) if kibana and hub.distribution == "elasticsearch" else "",
             exporter_user=f"{name}-es-exporter-user" if exporter else "",
             admin=f"{name}-es-admin-tls" if hub.distribution == "opensearch" else "",
         ),
@@ -143,7 +143,7 @@ def _legacy_layout(name: str, legacy: ClusterSpec, hub: ElasticsearchClusterSpec
         ),
         companions=tuple(_companions(name, legacy)),
         auxiliary_services=(f"kibana-{name}", f"cerebro-{name}"),
-        keep_secrets=legacy.keep_secrets_on_delete,
+        keep_secrets=legacy.keep_secrets_on_delete is not False,
         claim="es-data",
         data_path="/data",
         legacy_data_path="/data/data",
@@ -198,3 +198,8 @@ def duplicate_group_name(layout: Layout) -> str | None:
     """Return a name that two groups would share, as with the zones `a.b` and `a-b`."""
     name, times = Counter(g.name for g in layout.groups).most_common(1)[0] if layout.groups else ("", 0)
     return name if times > 1 else None
+
+
+def kibana_keys_secret(cluster: str) -> str:
+    """Return the name of the Secret with the encryption keys of a cluster's Kibana."""
+    return f"{cluster}-es-kibana-keys"

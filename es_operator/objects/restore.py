@@ -36,6 +36,8 @@ from es_operator.observation.backup import ADMIN_MOUNT, JobTarget
 from es_operator.observation.cluster import Observation
 from es_operator.observation.layout import NodeGroup
 from es_operator.observation.restore import Recovery, SnapshotLocation
+from es_operator.observation.revocation import replaces_api_keys
+from es_operator.observation.state import KeystoreState
 from es_operator.observation.upgrade import Release
 
 RESTORE_JOB_SUFFIX = "esrestore"
@@ -74,6 +76,8 @@ def restore_task(
         "feature-state": list(spec.feature_states),
         "safety-repository": None if spec.skip_safety_snapshot else safety_repository or None,
         "require-safety-snapshot": bool(safety_repository) and not (spec.skip_safety_snapshot or new_cluster),
+        # A copy must not write to the storage of its original.
+        "safety-in-source": not (safety_repository or spec.skip_safety_snapshot or new_cluster or copy),
         "path-style": to.path_style,
         "global-state": spec.include_global_state,
         "no-global-state": spec.include_global_state is False,
@@ -81,10 +85,10 @@ def restore_task(
         "earlier-paths": place.earlier_paths,
         **_source_options(place.cluster_id, place.schedules),
     }
+    if recovery is not None or replaces_api_keys(spec.feature_states):  # the client Service may be closed
+        options |= {"host": target.discovery_host, "server-name": target.host}
     if recovery is not None:
         options |= {
-            "host": target.discovery_host,
-            "server-name": target.host,
             "closed-since": recovery.closed_since,
             "source": [msgspec.json.encode(source).decode() for source in recovery.sources],
             "ancestry": recovery.ancestry or None,
@@ -143,6 +147,7 @@ def _drill_node(observed: Observation, release: Release) -> dict[str, object]:
     first = data_groups[0]
     user = container_security(read_only_root=False) | node_user(observed.hub, first.node_set)
     grown = sum(max(0, c.requested - volume_bytes(group)) for group in data_groups for c in group_pvcs(observed, group))
+    secure_settings = (observed.keystore or KeystoreState()).settings
     pod = TEMPLATES.render(
         "drill_pod",
         image=release.image,
@@ -158,7 +163,7 @@ def _drill_node(observed: Observation, release: Release) -> dict[str, object]:
         ),
         data_path=observed.layout.data_path,
         keystore=observed.layout.keystore,
-        keystore_file=keystore_file_name(keystore_format(release.version)),
+        keystore_file=keystore_file_name(keystore_format(release.version), secure_settings.suffix),
         storage_class=storage_class_for(observed, first),
         storage_size=str(grown + sum(volume_bytes(group) * group.count for group in data_groups)),
     )

@@ -37,7 +37,7 @@ from es_operator.objects.names import (
 from es_operator.objects.node_attributes import with_label_affinity
 from es_operator.objects.repository_access import plugin_installer, with_repository_access
 from es_operator.objects.security_plugin import enable_security_plugin
-from es_operator.objects.settings import java_options, node_settings, settings_hash
+from es_operator.objects.settings import bootstrap_settings, java_options, node_settings, render_settings, settings_hash
 from es_operator.objects.storage import desired_volume, new_volume_size, storage_class_for
 from es_operator.objects.tls import mount_security_files
 from es_operator.observation.cluster import Observation
@@ -47,6 +47,7 @@ from es_operator.observation.master_handover import with_retained_master_role
 from es_operator.observation.state import (
     INITIAL_RESTORE_ANNOTATION,
     TLS_ANNOTATION,
+    KeystoreState,
     encode_initial_restore,
     encode_tls_config,
 )
@@ -83,6 +84,8 @@ def workload_manifest(observed: Observation, group: NodeGroup, release: Release,
         annotations[TEMPLATE_HASH_ANNOTATION] = defaults.template_hash
     if defaults.unsized_hash:
         annotations[es_keys.UNSIZED_TEMPLATE_HASH] = defaults.unsized_hash
+    if group.workload == "StatefulSet":
+        annotations[es_keys.SETTINGS] = _settings_copy(observed, defaults, effective.version)
     common = {
         "metadata": metadata(observed, group.name, annotations),
         "replicas": replicas,
@@ -92,6 +95,12 @@ def workload_manifest(observed: Observation, group: NodeGroup, release: Release,
     if group.workload == "Deployment":
         return TEMPLATES.render("deployment", **common)
     return TEMPLATES.render("stateful_set", **common, **_volume_values(observed, group))
+
+
+def _settings_copy(observed: Observation, defaults: PodDefaults, version: Version) -> str:
+    """Return the settings file for the time when the spec no longer has the group. It can never bootstrap a cluster."""
+    static = node_settings(observed, defaults.group, version, old_defaults=defaults.old)
+    return render_settings({**static, **bootstrap_settings(observed, defaults.group, version, ())})
 
 
 def _created_for(observed: Observation, group: NodeGroup) -> VolumeSpec | None:
@@ -153,12 +162,13 @@ def pod_template(
     version = release.version
     config = settings_hash(node_settings(observed, group, version, old_defaults=old_defaults))
     security = container_security(read_only_root=False)  # nodes write to their config directory
+    secure_settings = (observed.keystore or KeystoreState()).settings
     generated = TEMPLATES.render(
         "pod",
         labels=labels,
         config_hash=config,
         old_defaults=old_defaults,
-        secure_settings=observed.keystore.settings.digest if observed.keystore is not None else "",
+        secure_settings=secure_settings.revision,
         restarted_at=hub.restarted_at,
         plugins=plugin_installer(observed, group, release, security, old_defaults=old_defaults),
         pod_security=pod_security(RUN_AS_USER, RUN_AS_GROUP),
@@ -177,7 +187,7 @@ def pod_template(
         config_map=layout.config_map,
         config_key=settings_file(group.name, config),
         keystore=layout.keystore,
-        keystore_file=keystore_file_name(keystore_format(version)),
+        keystore_file=keystore_file_name(keystore_format(version), secure_settings.suffix),
         generated_keystore=supports_generated_keystore(version),
         data_volume=layout.claim_of(group),
         http_port=layout.http_port,
@@ -230,7 +240,8 @@ def _volume_values(observed: Observation, group: NodeGroup) -> dict[str, object]
 
 def _claim_annotations(observed: Observation, group: NodeGroup) -> dict[str, str]:
     restore = encode_initial_restore(initial_restore(observed), INITIAL_RESTORE_ANNOTATION)
-    return {**PRUNE_PROTECTION, **default_memory_annotation(group.node_set), **restore}
+    tls = encode_tls_config(observed.tls.config, TLS_ANNOTATION) if observed.hub.distribution == "opensearch" else {}
+    return {**PRUNE_PROTECTION, **default_memory_annotation(group.node_set), **restore, **tls}
 
 
 def pod_labels(observed: Observation, group: NodeGroup) -> dict[str, str]:

@@ -14,6 +14,7 @@ from common.control.reporting.operation_status import reported_running
 from common.control.spec.accepted_spec import spec_before_edit
 from common.kube import objects as kube
 from common.kube import resource as kinds
+from common.kube.config import operator_namespace
 from common.operations.observe import observe_operations
 from common.sdk import CustomResource, Destination, Key, World
 from common.snapshot.schedules.observe import observe_snapshot_jobs
@@ -91,7 +92,7 @@ def observe_cached(key: Key, resource: CustomResource, world: World) -> Observat
         claims=tuple(parse_pvc(c, layout.claim) for c in world.owned(key, kinds.PVC)),
         auxiliary_objects=tuple(_auxiliary_objects(key, hub, layout, world)),
         environment=_observe_environment(key, resource, hub, layout, world),
-        node_labels=observe_node_labels(hub, record, world),
+        node_labels=observe_node_labels(hub, record, workloads, world),
         legacy_options=observe_legacy_options(resource, layout, world.store(kinds.STORAGE_CLASS)),
         keystore=_keystore_state(world.store(kinds.SECRET).get(key.namespace, layout.keystore)),
         s3_secrets=key_source_versions(key, (schedule.destination for schedule in hub.snapshots), world),
@@ -239,6 +240,7 @@ def _observe_environment(
     secrets, nodes, drivers, classes = map(world.store, (kinds.SECRET, kinds.NODE, CSI_DRIVER, kinds.STORAGE_CLASS))
     return Environment(
         registry=world.registry,
+        operator_namespace=operator_namespace("") if hub.network_policy is not None else "",
         zones=None if nodes.unknown else frozenset(filter(None, map(zone_of, nodes))),
         secure_settings=_secret_versions(key, hub.secure_settings, world),
         csi_drivers=None if drivers.unknown else frozenset(d.metadata.name for d in drivers),

@@ -13,7 +13,7 @@ from common.kube.quantity import QuantityError, to_bytes
 from common.operations.observe import observe_imbalance
 from common.operations.resize.edits import refuse_unusable_resources
 from common.operations.resize.observe import Workloads, observe_resizes
-from common.sdk import SECRET, STATEFUL_SET, CustomResource, Key, Plan, Reason, World
+from common.sdk import PVC, SECRET, STATEFUL_SET, CustomResource, Key, Plan, Reason, World
 from common.workload.names import MANAGED_BY
 from common.workload.pvc_expansion import allows_expansion
 from es_operator.api.security import TLS
@@ -22,35 +22,39 @@ from es_operator.client.credentials import Credentials
 from es_operator.client.node_memory import committed_bytes
 from es_operator.objects.names import OPERATOR, layout_of
 from es_operator.objects.repository_needs import s3_destinations
-from es_operator.objects.storage import volume_bytes
+from es_operator.objects.storage import grown_volumes, volume_bytes
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState
+from es_operator.observation.initial_restore import is_closed
 from es_operator.observation.repositories import CLOUD_PLUGINS, S3_PLUGIN, parse_key_source
-from es_operator.observation.state import KeystoreState, TlsConfig, decode_keystore_state
+from es_operator.observation.state import TLS_ANNOTATION, TLS_OFF, KeystoreState, TlsConfig, decode_keystore_state
 from es_operator.observation.workloads import Pod
 from es_operator.observe.auth import observe_auth, read_credentials, with_security_index
-from es_operator.observe.cache import node_pods, observe_cached
+from es_operator.observe.backup import source_cluster_name
+from es_operator.observe.cache import find_cluster, node_pods, observe_cached
 from es_operator.observe.elasticsearch import observe_elasticsearch, observe_full_disks
 from es_operator.observe.helm_release import with_helm_releases
 from es_operator.observe.metrics import HEALTH_METRICS
 from es_operator.observe.repositories import with_repositories
 from es_operator.observe.takeover import with_eck_pvcs, with_source, with_source_nodes
 from es_operator.observe.tls import observe_ca_rotation, observe_tls, with_handshake_errors
-from es_operator.observe.users import with_issued_credentials
+from es_operator.observe.unmanaged_pvcs import with_unmanaged_pvcs
+from es_operator.observe.users import with_client_access, with_issued_credentials, with_loaded_revocations
 from es_operator.rules.bootstrap import masters_to_query_for_uuid
 from es_operator.rules.keystore import s3_keys_blocker, s3_plugin_is_bundled
 from es_operator.rules.resize import RESIZE
-from es_operator.rules.tls_mode import effective_tls_config
+from es_operator.rules.tls_mode import effective_tls_config, succeeds_plain_cluster
 
 
 async def observe(key: Key, resource: CustomResource, world: World) -> Observation:
     """Observe one cluster."""
     workloads = Workloads(world.owned(key, STATEFUL_SET), node_pods(key, world))
     observed = await with_source(await observe_security(key, resource, world), world)
+    observed = with_source_volumes(observed, resource, world)
     resizes = await observe_resizes(RESIZE, workloads, world, partial(used_memory, observed, world))
     observed = replace(observed, resizes=resizes)
     observed = await with_imbalance(await with_cluster_state(observed, world), world)
-    observed = await with_helm_releases(observed, world)
+    observed = await with_unmanaged_pvcs(await with_helm_releases(observed, world), world)
     return await with_volume_expansion(await with_eck_pvcs(observed, resource, world), world)
 
 
@@ -94,6 +98,8 @@ async def with_cluster_state(observed: Observation, world: World, *, needs_s3: b
                 full = await observe_full_disks(client, cluster or ClusterState(uuid=""), ready, known)
                 observed = replace(observed, full_disks=full)
             observed = with_handshake_errors(observed, client.handshake_errors)
+        if known is not None:
+            observed = await with_loaded_revocations(observed, addresses, known)
         if cluster is not None and not cluster.uuid:
             cluster = await _ask_initial_masters(observed, known, world)
     except Unauthorized:
@@ -188,7 +194,8 @@ async def with_security(observed: Observation, resource: CustomResource, world: 
     tls = await observe_tls(key, resource, layout, hub.tls, current, world, taking_over=observed.taking_over)
     addresses = {p.name: _address(observed, p, world) for p in observed.pods if not p.leaving}
     tls = await observe_ca_rotation(tls, layout, key.namespace, addresses, world)
-    return replace(observed, tls=tls, auth=await observe_auth(key, resource, layout, world))
+    auth = await observe_auth(key, resource, layout, world)
+    return with_client_access(replace(observed, tls=tls, auth=auth), world)
 
 
 async def with_volume_expansion(observed: Observation, world: World) -> Observation:
@@ -204,6 +211,16 @@ async def with_volume_expansion(observed: Observation, world: World) -> Observat
     return replace(observed, environment=environment) if unexpandable else observed
 
 
+def with_source_volumes(observed: Observation, resource: CustomResource, world: World) -> Observation:
+    """Add the grown volumes of the cluster that an explicit source names. No search reads what its snapshots record."""
+    name = source_cluster_name(resource, world) if is_closed(observed) else ""
+    found = find_cluster(world, observed.key.namespace, name) if name else None
+    if found is None or found[1].spec is None:
+        return observed
+    sizes = grown_volumes(observe_cached(*found, world))
+    return replace(observed, environment=replace(observed.environment, source_volume_bytes=sizes))
+
+
 async def with_imbalance(observed: Observation, world: World) -> Observation:
     """Add a Kubernetes node that runs too many masters. With fewer than three, no placement survives a loss."""
     masters = [pod for pod in node_pods(observed.key, world) if pod.metadata.name in observed.layout.masters]
@@ -216,11 +233,20 @@ async def with_imbalance(observed: Observation, world: World) -> Observation:
 def current_tls_config(observed: Observation, world: World) -> TlsConfig:
     """Return the effective TLS configuration, given the one that was recorded before the first node started."""
     existing = observed.record.terms if observed.record else next((w.terms for w in observed.workloads), None)
+    if existing is None and succeeds_plain_cluster(observed, has_tls_traces=_has_tls_traces(observed, world)):
+        return TLS_OFF
     tls = observed.hub.tls
     known = world.store(SECRET).get(observed.key.namespace, observed.layout.secrets.legacy_certificates)
     if known is not None and tls.mode != "Off" and known.metadata.labels.get(MANAGED_BY) != OPERATOR:
         tls = TLS(mode="Secrets", http_secret=known.metadata.name)  # the legacy name of user certificates
     return effective_tls_config(tls, observed.version, observed.hub.image, existing)
+
+
+def _has_tls_traces(observed: Observation, world: World) -> bool:
+    """Whether a PVC was created for a node with TLS. Those of 0.3.0 do not say, but Secrets are retained too."""
+    on_pvcs = any(TLS_ANNOTATION in pvc.metadata.annotations for pvc in world.owned(observed.key, PVC))
+    secrets = {secret.metadata.name for secret in world.owned(observed.key, SECRET)}
+    return on_pvcs or observed.layout.secrets.users in secrets
 
 
 def is_tls_enabled(key: Key, resource: CustomResource, world: World) -> bool:

@@ -3,7 +3,7 @@
   text: Each of these is present only while it is `True`, and has a reason of the same name.
   entries:
     QuorumLost: So many members have lost their data that the rest cannot form a quorum. | Restore a snapshot, or allow
-      a rebuild from a survivor. See [Failure modes](../etcd/failure-modes.md).
+      a rebuild from a survivor. See [etcd has lost its quorum](../emergencies/etcd-quorum.md).
     DataLost: The data of all members is gone. | [Restore a snapshot](../etcd/restore.md).
     SourceMatched: Set to `False` while the new members of a live import are not known to have all the source's settings.
     Superseded: Set to `True` when a [standby](../etcd/standby.md) of the cluster was promoted.
@@ -122,6 +122,8 @@
     DataRolledBack: A restore or rebuild may have discarded writes (event). The message gives the revisions.
     EphemeralStorage: The data is in emptyDir volumes, and is lost if a majority of the pods is deleted at once. | Use
       persistent storage for data that you need.
+    DefragmentationSkipped: A large member is not defragmented, because the liveness probe from an earlier operator
+      release could restart it meanwhile. | Run `triad restart`, or wait for the next rollout.
     PlaintextAllowed: TLS is being turned on, or the client port still accepts connections without TLS. | Wait until the
       message allows https, move all clients to it, and set `spec.tls.plaintextClients` to `Deny`.
     QuotaExceedsVolume: The volumes can fill up before the database reaches its quota. | Raise `spec.storage.size` or

@@ -35,9 +35,10 @@ from etcd_operator.rules.live_import.status import ignored_import_fields, import
 from etcd_operator.rules.restore.report import recovery_status
 from etcd_operator.rules.security.auth import auth_blocker
 from etcd_operator.rules.security.auth_ownership import ownership_risks
+from etcd_operator.rules.security.opening import awaits_revocation
 from etcd_operator.rules.security.tls import handshake_failure
 from etcd_operator.rules.security.tls_switch import ignored_tls_change, plaintext_risks
-from etcd_operator.rules.security.users import account_risks, ignored_disabling
+from etcd_operator.rules.security.users import account_risks, ignored_disabling, watch_risks
 from etcd_operator.rules.state.first_data import awaits_restore
 from etcd_operator.rules.state.links import describe_down
 from etcd_operator.rules.state.member_changes import (
@@ -45,6 +46,7 @@ from etcd_operator.rules.state.member_changes import (
 )
 from etcd_operator.rules.state.volume_space import warn_quota_exceeds_volume, warn_volume_full
 from etcd_operator.rules.storage.growth import volume_usages
+from etcd_operator.rules.storage.maintenance import defragmentation_risks
 
 NEWEST_KNOWN_MINOR = (3, 7)
 _RISKS_WITHOUT_ALERT = frozenset(
@@ -102,6 +104,10 @@ def build_conditions(observed: Observation, plan: Plan) -> tuple[Condition, ...]
 
 
 def _available(observed: Observation, plan: Plan) -> Condition:
+    responds = observed.leader is not None or bool(observed.denying)
+    if responds and observed.client_service is ServiceState.CLOSED and awaits_revocation(observed):
+        cause = f". {plan.reasons[0].message}" if plan.reasons else ""
+        return closed_condition(f"{observed.key.name}-client", f"its users have no more access than declared{cause}")
     if observed.leader is not None and (not observed.importing or any(m.alive for m in observed.own_voters)):
         if observed.client_service is ServiceState.CLOSED:
             return closed_condition(f"{observed.key.name}-client")
@@ -196,8 +202,10 @@ def _risks(observed: Observation, plan: Plan) -> list[tuple[str, str]]:
         risks.append((terminating.reason, terminating.message))
     risks += leftover_risks(observed)
     risks += account_risks(observed, plan)
+    risks += watch_risks(observed)
     risks += plaintext_risks(observed)
     risks += ownership_risks(observed)
+    risks += defragmentation_risks(observed)
     if (small := warn_quota_exceeds_volume(observed)) is not None:
         risks.append((small.code, small.message))
     if observed.ephemeral:

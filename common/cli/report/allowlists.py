@@ -34,7 +34,7 @@ BINDING_KEYS = _names("type provider host port uri uris endpoints")
 
 ANNOTATIONS = re.compile(
     r"triad\.dev/(allow-full-access|assigned-uids|default-memory|drained|es-tls|inherited|inventory"
-    r"|etcd-(default-quota|image|learner-guard|release|tls|trust|version)"
+    r"|etcd-(default-quota|image|kept-probe|learner-guard|release|tls|tolerates-defragmentation|trust|version)"
     r"|disruption-budget|hibernated(-replicas)?|maintenance-(until|windows)|rebalancing|storage-max-size"
     r"|(data|settled)-release|pending-move|static-volume-moves"
     r"|created-for-volume|es-volume-move|ignore-promotion|moved-from|move|rebalanced|volume-moves"

@@ -32,6 +32,7 @@ from common.control.plan import (
 from common.control.reconcile.selinux import with_shared_level
 from common.control.reporting import one_shot
 from common.control.reporting.copy_status import with_copy_condition
+from common.control.reporting.local_volumes import with_lost_volumes
 from common.control.reporting.operation_status import with_operation_status
 from common.control.retention.observe import observe_retained, with_protection
 from common.control.spec import accepted_spec, legacy
@@ -66,6 +67,8 @@ async def compute_plan(
     plan = with_annotation_findings(plan, resource)
     plan = with_copy_condition(plan, resource)
     plan = with_operation_status(world.hold.with_operations(key, plan), resource.kind)
+    if resource.kind.is_cluster:
+        plan = await with_lost_volumes(plan, key, world)
     retained = observe_retained(operator, key, resource, world)
     return plan if retained is None else with_protection(plan, retained, world)
 

@@ -126,11 +126,11 @@ def _exemptions(observed: Observation) -> Iterator[Exemption]:
     unready = (pod for pod in observed.pods if pod.outdated and not pod.ready)
     if any(pod.complaint or pod.unready_seconds >= STALL_TIMEOUT_SECONDS for pod in unready):
         yield Exemption.ROLLBACK
-    if any(pod.ignores_client_certificates for pod in observed.pods):
+    if any(pod.ignores_client_certificates or pod.restarts_for_watches for pod in observed.pods):
         yield Exemption.AUTHENTICATION
     # A CA is rotated only once no restart is pending.
-    if (rotation := ca_operation(observed)) is not None and Exemption.CERTIFICATE_EXPIRES in rotation.exemptions:
-        yield Exemption.CERTIFICATE_EXPIRES
+    if (rotation := ca_operation(observed)) is not None:
+        yield from (exemption for exemption in rotation.exemptions if exemption is not Exemption.NO_RESTART)
 
 
 def _needs_raised_quota(observed: Observation) -> bool:
@@ -181,6 +181,8 @@ def _restart_message(observed: Observation, pod: ObservedPod, member: Member) ->
     if deployed is None or member.version in (None, deployed):
         if _enables_tls(observed):
             return f"{describe_stage(observed.tls.config)}; restarting {pod.name}"
+        if pod.restarts_for_watches:
+            return f"Restarting {pod.name} to end the watches that were opened before access was revoked"
         return f"Restarting {pod.name} to apply the new pod template"
     done = sum(m.version == deployed for m in observed.members)
     return f"Updating {pod.name} from {member.version} to {deployed} (member {done + 1} of {len(observed.members)})"

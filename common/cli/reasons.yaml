@@ -18,6 +18,7 @@
       which.
     Degraded: For etcd and Elasticsearch, `True` when there is a fault, even if the cluster is still available.
     AtRisk: Set to `True` when a PVC is being deleted. etcd also reports risky configurations here.
+    PodsTerminate: Set to `False` while a member or a Job waits for a pod that is stuck on a [failed node](../jobs.md#when-a-node-fails).
     RetentionApplied: Set to `False` while a pod still deletes backups or samples under a previous retention.
     FieldsNotActedOn: Set to `True` when the spec has fields that have no effect. The message lists them.
     ValuesPlausible: Set to `False` when the spec has an [implausible value](../cli/input.md#implausible-values).
@@ -120,6 +121,11 @@
       retries.
     FailedCreate: A StatefulSet, Deployment, Job or CronJob cannot create its pod, PVC or Job, or the new pods of a
       rollout would be rejected. | Follow the remedy in the message, and see [Quotas and admission policies](../policies.md).
+    PodStranded: The pod of a member stays in Terminating, because its node does not respond. | Bring the node back, or apply the
+      out-of-service taint from the message once it is powered off.
+    JobStranded: The pod of a Job stays in Terminating, because its node does not respond. As an event, the Job was deleted so that
+      another can run. | If a condition reports it, bring the node back, or apply the out-of-service taint from the message once it is
+      powered off.
     RequestFailed: The API server or an admission webhook answers with an error. | Check the one that the message names.
       The operator retries.
     StepFailed: A step keeps failing, or its precondition stays unmet. | Check the pods and their logs.
@@ -233,6 +239,12 @@
       Add [the key](../encryption.md).
     EncryptionKeyInvalid: The Secret in `clientEncryption` has a malformed key. | Use the output of `age-keygen`.
     VolumeMissing: The PVC of the destination does not exist or is being deleted. | Create it.
+    VolumeNotRetained: The backups on the PVC of the destination would be deleted with it or its namespace. | Run one of the
+      commands in the message.
+    VolumeNotChecked: The reclaim policy of the destination's PersistentVolume cannot be read. | Make sure that it is `Retain`, and
+      annotate the PVC as the message says.
+    RunsMissed: A schedule has stored no snapshot in time, although none of its Jobs has failed. | Check the Job that the message
+      names, or else the events of the CronJob.
     VolumeNotShared: Several pods need the PVC of the destination at once, but it is not `ReadWriteMany`. | See
       [volumes](../backup-volumes.md).
     InvalidCopy: A scheduled copy cannot work as specified. An existing CronJob keeps its earlier settings. | Change the

@@ -38,6 +38,7 @@ SCHEMA_REVISION = record(
 # Generated objects
 APPLIED_HASH = record("applied-hash", [On.GENERATED], ValueType.DIGEST, "The manifest that was last applied.")
 BUILT_HASH = record("built-hash", ["Job"], ValueType.DIGEST, "The manifest without the common metadata.")
+EXCLUSIVE = record("exclusive", ["Job"], ValueType.TEXT, "No other Job replaces it while its pod may still run.")
 COMMON_METADATA_KEYS = record(
     "common-metadata-keys",
     [On.GENERATED],

@@ -50,6 +50,9 @@ SKIP_POD_DRY_RUN = setting(
     BOOLEAN,
     "Restarts pods without a dry run of their replacements, for a policy that rejects the operator's request itself.",
 )
+ACCEPT_RECLAIM_POLICY = setting(
+    "accept-reclaim-policy", ["PVC"], BOOLEAN, "Lets a backup PVC count even if its volume would be deleted with it."
+)
 STATIC_VOLUME_MOVES = setting(
     "static-volume-moves", [On.SERVERS], BOOLEAN, "Allows a volume move to existing PersistentVolumes."
 )

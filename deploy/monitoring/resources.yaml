@@ -89,7 +89,7 @@ spec:
               triad:schedule_failing{task="snapshot"} == 1
               or on (kind, namespace, name) (
                 group by (kind, namespace, name, task) (triad:schedule_failing{task="snapshot"})
-                and on (kind, namespace, name) triad:condition{type="SnapshotsSucceed", status="False", reason!="CoverageShrank"}
+                and on (kind, namespace, name) triad:condition{type="SnapshotsSucceed", status="False", reason!~"CoverageShrank|RunsMissed"}
               )
             )
             unless on (kind, namespace, name) (triad:starting or triad:outage)

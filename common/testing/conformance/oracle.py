@@ -90,6 +90,8 @@ class Oracle:
         is_on_demand = check is Check.RUN_FAILED or (check is Check.SNAPSHOT_FAILED and not self._is_scheduled(subject))
         if is_on_demand and self._user.did("recreate"):
             return Caveat.INTERRUPTED_RUN
+        if check is Check.SNAPSHOT_FAILED and self._adapter.kubernetes.nodes.off and self._adapter.read() is None:
+            return Caveat.FAILED_NODE
         if check in (Check.RUN_FAILED, Check.SNAPSHOT_FAILED) and self._user.did(*OUTAGES):
             return Caveat.OUTAGE
         if check is Check.CLOSED_WINDOW and at(self._user.manifest, *ANNOTATIONS, REMOVE_PREVIOUS_CA):

@@ -101,10 +101,8 @@ class Api:
         return [found for found in self._of(resource).values() for one in owners_of(found) if one["uid"] == uid]
 
     def create(self, manifest: JsonDict, resource: Resource | None = None, *, dry_run: bool = False) -> JsonDict:
-        """Create an object. Raises Conflict if it exists."""
+        """Create an object. Raises Conflict if it exists, but only after admission."""
         resource = resource or resource_of(manifest)
-        if self.get(resource, name_of(manifest)) is not None:
-            raise Conflict(409, "AlreadyExists", f'{resource.plural} "{name_of(manifest)}" already exists')
         metadata = {
             "namespace": NAMESPACE if resource.namespaced else None,
             "uid": str(uuid.UUID(int=self._random.getrandbits(128))),
@@ -119,6 +117,8 @@ class Api:
             new["status"] = {"phase": "Pending"}
         for policy in self.policies:
             new = policy(new)
+        if self.get(resource, name_of(manifest)) is not None:
+            raise Conflict(409, "AlreadyExists", f'{resource.plural} "{name_of(manifest)}" already exists')
         return self._write(resource, None, new, dry_run)
 
     def apply(

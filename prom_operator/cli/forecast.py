@@ -69,7 +69,7 @@ KnownCall = (
     calls.ReadReferences | calls.CreateConfiguration | calls.TellVerdicts | calls.RefreshPods | calls.KeepPods
     | calls.RetainShard | calls.DropKeys | calls.RemoveFinalizer | calls.ConfirmClaims | calls.PauseRollout
     | calls.ResumeRollout | calls.CreateRestore | calls.ScaleShard | calls.MoveCall | CreateClaim | GrowClaim
-    | calls.ConfirmReplicas | AnnotateClaim | DiscardJob
+    | calls.ConfirmReplicas | AnnotateClaim | DiscardJob | calls.HoldRollout
 )  # fmt: skip
 """The effects of these follow from the desired objects and the observation."""
 

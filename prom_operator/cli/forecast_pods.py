@@ -15,6 +15,7 @@ from msgspec.structs import replace
 from common.cli.features.forecast import HIBERNATION_NOTE, DataLoss, Forecast, Restart
 from common.cli.units import duration
 from common.operations.gate import CLOSED_WINDOW
+from common.operations.report import OPERATION_WAITS
 from common.sdk import POD, PVC, JsonDict, JsonMapping, Manifest, PersistentVolumeClaim, Pod, Reason, StatefulSet
 from common.workload.pod_template import as_mapping
 from prom_operator.cli.forecast_desired import Desired, keeps_adopted_pods
@@ -22,7 +23,9 @@ from prom_operator.server import names
 from prom_operator.server.objects.moves import MAX_SHARE
 from prom_operator.server.observation.shards import Shard, is_on_delete
 from prom_operator.server.observation.workload import Workload, data_volume_name
+from prom_operator.server.rules.admission import scale_down
 from prom_operator.server.rules.full_rollouts import full_stateful_sets, must_keep_pods, rollout_blocker
+from prom_operator.server.rules.last_replica import last_replica_obstacle, lost_node_obstacle
 from prom_operator.server.rules.moves import move_operation, replicas_to_move
 from prom_operator.server.rules.rebalancing import requested_rebalancing
 from prom_operator.server.rules.rollout import has_desired_volume, immutable_changes, rollout_order
@@ -75,7 +78,7 @@ def predict_pods(running: Running, before: Desired | None, after: Desired) -> Fo
     blocked = ", ".join(sorted(observed.blocked_stateful_sets))
     message = f"StatefulSet {blocked} is not changed while one of its PVCs is being deleted"
     full = full_stateful_sets(observed) & {restart.pod.rpartition("-")[0] for restart in prediction.restarts}
-    waiting = rollout_blocker(full) if full else None
+    waiting = rollout_blocker(full) if full else next(iter(prediction.waits), None)
     return Forecast(
         restarts=tuple(prediction.restarts),
         added=tuple(added),
@@ -147,6 +150,7 @@ class _Prediction:
     removed: list[str] = field(default_factory=list)
     losses: list[DataLoss] = field(default_factory=list)
     messages: list[str] = field(default_factory=list)
+    waits: list[Reason] = field(default_factory=list)
 
     def update(self, shard: Shard, desired: Manifest) -> None:
         """Add the effects of applying, and perhaps first recreating, the StatefulSet of a shard."""
@@ -159,6 +163,7 @@ class _Prediction:
         if new_volume:
             waves = [list(kept.values())] if kept else []
             why = "The pods need a new volume, and restart together"
+            self._wait(f"The rollout of {shard.name}", lost_node_obstacle(shard))
         else:
             waves = self._rolling_update(shard, desired, kept, changed=bool(why))
             if immutable:
@@ -170,6 +175,8 @@ class _Prediction:
             self.restarts += (Restart(pod.metadata.name, why or "The rollout continues", wave) for pod in together)
         surplus = [pod for ordinal, pod in pods.items() if ordinal not in kept]
         self.removed += (pod.metadata.name for pod in surplus)
+        if surplus:
+            self._wait("The removal of replicas", scale_down(observed).obstacle)
         # Alertmanagers copy their state from each other, as long as one keeps running or keeps its PVC.
         persistent = bool(kept) and observed.pvc_template is not None and not new_volume
         survives = persistent or len(kept) > max(map(len, waves), default=0)
@@ -203,6 +210,10 @@ class _Prediction:
             self.losses += self._temporary_volume(shard, pod, False, when)
         self._release_pvcs(shard, pods, "whenDeleted", deleted=shard.deletes_pvcs, when=when)
 
+    def _wait(self, what: str, obstacle: str) -> None:
+        if obstacle:
+            self.waits.append(Reason(OPERATION_WAITS, f"{what} waits for {obstacle}"))
+
     def _template_change(self, shard: Shard, desired: Manifest) -> str:
         """Say why the StatefulSet gets another pod template, or return an empty string."""
         if shard.adoption is not None:
@@ -228,7 +239,7 @@ class _Prediction:
         """Return the pods that the StatefulSet controller replaces, in waves."""
         strategy = desired["spec"]["updateStrategy"]
         rolling = as_mapping(strategy.get("rollingUpdate"))
-        partition = _number(rolling.get("partition"))
+        partition = self.after.observed.partition
         latest = self.running.stateful_set(shard.name).status.update_revision
         held_below = shard.own_partition if must_keep_pods(self.after.observed, shard) else shard.partition
         pinned = [n for n in pods if is_on_delete(shard.update_strategy) or n < held_below]
@@ -238,12 +249,23 @@ class _Prediction:
             self.messages.append(
                 f"Because of spec.updateStrategy, {', '.join(waiting)} keep the old template until deleted."
             )
-        if replaced and (unready := [pod.metadata.name for pod in pods.values() if not pod.ready]):
+        if replaced and (obstacle := self._last_replica_obstacle(shard, pods)):
+            self._wait(f"The rollout of {shard.name}", obstacle)
+            replaced.sort(key=lambda ordinal: pods[ordinal].ready)
+        elif replaced and (unready := [pod.metadata.name for pod in pods.values() if not pod.ready]):
             self.messages.append(f"The rollout can stall while {', '.join(unready)} is not ready.")
         if len(replaced) > 1 and rolling.get("maxUnavailable", 1) != 1:
             self.messages.append("Several pods restart at once if Kubernetes honors maxUnavailable.")
             return [[pods[n] for n in replaced]]
         return [[pods[n]] for n in replaced]
+
+    def _last_replica_obstacle(self, shard: Shard, pods: Mapping[int, Pod]) -> str:
+        """A replica that is ready, but not yet available, delays the rollout only briefly."""
+        observed = self.after.observed
+        if sum(pod.ready for pod in pods.values()) > 1:
+            return ""
+        replicas = observed.spec.replicas
+        return last_replica_obstacle(observed, shard.name, replicas) or lost_node_obstacle(shard)
 
     def _spec(self, shard: Shard) -> JsonDict:
         raw = self.running.stateful_set(shard.name).spec
@@ -278,10 +300,6 @@ class _Prediction:
             self.losses += (DataLoss(PVC.kind, name, why, replicated) for name in pvcs)
         elif pvcs:
             self.messages.append(f"These PVCs are kept: {', '.join(pvcs)}.")
-
-
-def _number(value: object) -> int:
-    return value if isinstance(value, int) else 0
 
 
 def _changed_parts(before: Manifest, after: Manifest) -> Iterator[str]:

@@ -200,6 +200,7 @@
     ConfirmClaims: Checks with the API server that no PVC is being deleted.
     ConfirmReplicas: Checks that no further write has failed in the pods, and that the other replicas are ready.
     PauseRollout: Raises the partition of a StatefulSet so that no pod is replaced.
+    HoldRollout: Sets the update strategy of a StatefulSet to `OnDelete`, so that its last live replica keeps running.
     ResumeRollout: Sets the partition of a StatefulSet so that a paused or stuck rollout continues.
     KeepPods: Records that an adopted StatefulSet keeps its pod template.
     DropKeys: Removes keys that another operator left in a ConfigMap or Secret.

@@ -18,6 +18,7 @@ from prom_operator.server.rules.config_gaps import rollout_gaps, with_gap_first
 from prom_operator.server.rules.full_rollouts import pause_full_rollouts
 from prom_operator.server.rules.growth import grow_full_volumes
 from prom_operator.server.rules.hibernation import admit_hibernation, hibernate
+from prom_operator.server.rules.last_replica import protect_last_replicas, stalled_rollouts
 from prom_operator.server.rules.moves import move_volumes, refuse_interrupting_move
 from prom_operator.server.rules.operations import with_routine_status
 from prom_operator.server.rules.reports import report_conditions
@@ -144,7 +145,8 @@ def _reconcile(observed: Workload, submitted: Workload, apply: Callable[[Any], P
 
 def _protect(observed: Workload, plan: Plan) -> Plan:
     """Keep the pods running that would lose data if they stopped."""
-    return pause_full_rollouts(observed, admit_resumes(observed, protect_terminating_pvcs(observed, plan)))
+    plan = protect_terminating_pvcs(observed, protect_last_replicas(observed, plan))
+    return pause_full_rollouts(observed, admit_resumes(observed, plan))
 
 
 def _leave_to_move(observed: Workload, plan: Plan) -> Plan:
@@ -159,7 +161,8 @@ def _apply_or_recreate(observed: Observed, apply: Callable[[Observed], Plan]) ->
     plan = _with_successors(observed, (None if stopping else recreate(observed)) or full, apply)
     plan, operations = admit_changes(observed, admit_hibernation(observed, plan), full, apply)
     if not any(reason.code == RECREATING for reason in plan.reasons):
-        plan = replace(plan, reasons=(*plan.reasons, *rollout_gaps(observed, plan, full, apply)))
+        waits = (*stalled_rollouts(observed), *rollout_gaps(observed, plan, full, apply))
+        plan = replace(plan, reasons=(*plan.reasons, *waits))
     return Decision(plan, operations)
 
 

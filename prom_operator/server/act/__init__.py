@@ -75,7 +75,7 @@ async def act(call: Call, key: Key, world: World, client: Client, cache: Referen
             await _remove_finalizer(finalizer, key, world, client)
         case calls.ConfirmClaims() | calls.ConfirmReplicas():
             await confirm_restart(call, key.namespace, client)
-        case calls.KeepPods() | calls.RetainShard() | calls.ScaleShard() | calls.PauseRollout() | calls.ResumeRollout():
+        case _ if isinstance(call, calls.StatefulSetCall):
             await _patch(STATEFUL_SET, call.stateful_set, _stateful_set_patch(call), key, world, client)
         case _ if isinstance(call, calls.MoveCall):
             await act_on_move(call, key.namespace, world, client)
@@ -103,9 +103,7 @@ async def _remove_finalizer(finalizer: str, key: Key, world: World, client: Clie
             raise Tolerated from error
 
 
-def _stateful_set_patch(
-    call: calls.KeepPods | calls.RetainShard | calls.ScaleShard | calls.PauseRollout | calls.ResumeRollout,
-) -> dict[str, object]:
+def _stateful_set_patch(call: calls.StatefulSetCall) -> dict[str, object]:
     match call:
         case calls.KeepPods(uid=uid, resource_version=version, note=value, replicas=replicas):
             metadata = {"uid": uid, "resourceVersion": version, "annotations": {ADOPTION_ANNOTATION: value}}
@@ -118,6 +116,8 @@ def _stateful_set_patch(
             return {"metadata": {"uid": uid, "annotations": record}, "spec": {"replicas": replicas, **policy}}
         case calls.PauseRollout(partition=partition, previous=previous):
             return _rollout_patch(call, partition, str(previous))
+        case calls.HoldRollout(uid=uid):
+            return {"metadata": {"uid": uid}, "spec": {"updateStrategy": {"type": "OnDelete", "rollingUpdate": None}}}
         case calls.ResumeRollout(partition=partition):
             return _rollout_patch(call, partition, None)
 

@@ -130,6 +130,13 @@ class PauseRollout(Call, frozen=True):
     """The partition to restore later; it is stored in an annotation."""
 
 
+class HoldRollout(Call, frozen=True):
+    """Give a StatefulSet the strategy OnDelete. An apply would keep a partition, which that strategy does not allow."""
+
+    stateful_set: str
+    uid: str
+
+
 class ResumeRollout(Call, frozen=True):
     """Set the partition of a StatefulSet so that its rollout continues. This undoes PauseRollout."""
 
@@ -189,4 +196,5 @@ class ReleaseClaim(Call, frozen=True):
     claim: str
 
 
+StatefulSetCall = KeepPods | RetainShard | ScaleShard | PauseRollout | HoldRollout | ResumeRollout
 MoveCall = CreateMoveClaim | RecordMove | ConfirmClaim | ConfirmUnused | ReleaseClaim

@@ -23,6 +23,8 @@ class ShardPod(Struct, frozen=True, kw_only=True, order=True):
     """It is new and not ready, and nothing suggests that it will not be."""
     stopping: bool = False
     """It is terminating, and not overdue."""
+    node_lost: bool = False
+    """Its node has stopped responding."""
     version: str = ""
 
 
@@ -117,6 +119,11 @@ class Shard(Struct, frozen=True, kw_only=True):
     def has_starting_pod(self) -> bool:
         """Whether a desired pod is not ready, and has not failed to start either."""
         return sum(pod.ready or pod.failing for pod in self.pods) < self.desired
+
+    @property
+    def is_down(self) -> bool:
+        """Whether no pod is ready, and one cannot start."""
+        return any(pod.failing for pod in self.pods) and not any(pod.ready for pod in self.pods)
 
     @property
     def replaced(self) -> bool:

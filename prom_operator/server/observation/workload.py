@@ -27,6 +27,7 @@ from common.sdk import (
     Reason,
     Version,
 )
+from common.workload.pod_template import as_mapping
 from common.workload.registry import Registry
 from common.workload.volume_refresh import VolumeRefresh
 from prom_operator.api.alertmanager import AlertmanagerSpec, AlertmanagerWeb
@@ -47,7 +48,7 @@ from prom_operator.server.observation.operations import (
 )
 from prom_operator.server.observation.owned import GoverningService, OwnedFile
 from prom_operator.server.observation.reloads import PodReload
-from prom_operator.server.observation.shards import Shard
+from prom_operator.server.observation.shards import Shard, is_on_delete
 from prom_operator.server.observation.silences import SilenceWrites
 from prom_operator.server.observation.volume_jobs import VolumeJobs
 from prom_operator.server.observation.writes import PodWrites, reports_full_volume
@@ -298,6 +299,17 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
         return self.spec.pod_management_policy or "Parallel"
 
     @property
+    def partition(self) -> int:
+        """The spec keeps rollouts from the pods with a lower ordinal."""
+        configured = as_mapping(as_mapping(self.spec.update_strategy).get("rollingUpdate")).get("partition")
+        return configured if isinstance(configured, int) else 0
+
+    @property
+    def min_ready_seconds(self) -> int:
+        """For how long a new pod must be ready before a rollout continues."""
+        return self.spec.min_ready_seconds or 0
+
+    @property
     def pvc_template(self) -> Manifest | None:
         """The desired PVC template; None without persistent storage."""
         return pvc_template(self.spec.storage, self.names.database_volume(self.name))
@@ -314,6 +326,14 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     def shard(self, number: int) -> Shard | None:
         """The StatefulSet of a shard."""
         return next((s for s in self.shards if s.number == number), None)
+
+    def shard_named(self, name: str) -> Shard | None:
+        """The StatefulSet with this name."""
+        return next((s for s in self.shards if s.name == name), None)
+
+    def holds_rollout(self, shard: Shard) -> bool:
+        """Whether a StatefulSet has the strategy OnDelete against the spec. rules/last_replica.py says why."""
+        return is_on_delete(shard.update_strategy) and not is_on_delete(self.spec.update_strategy)
 
     def awaits_adoption(self, shard: Shard) -> bool:
         """Whether a recreated StatefulSet has yet to adopt its pods, so that it is unknown which are outdated."""

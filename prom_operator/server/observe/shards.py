@@ -114,6 +114,11 @@ def _missing_mounts(template: JsonDict, pods: Iterable[Pod], world: World) -> fr
     )
 
 
+def _is_unreachable(pod: Pod) -> bool:
+    """If a node stops responding, Kubernetes changes only the Ready condition of its pods."""
+    return pod.condition("Ready", "False") is not None and pod.condition("ContainersReady", "True") is not None
+
+
 def _shard_pods(pods: Iterable[Pod], revision: str, now: float, *, unmountable: bool) -> Iterator[ShardPod]:
     for pod in pods:
         meta = pod.metadata
@@ -124,6 +129,7 @@ def _shard_pods(pods: Iterable[Pod], revision: str, now: float, *, unmountable: 
             scheduling = new and pod.condition("PodScheduled", "False") is not None
             failing = stuck or (bool(pod_start_error([pod])) and not scheduling)
             terminating = meta.deletion_timestamp is not None
+            stopping = terminating and now < epoch(meta.deletion_timestamp) + STOP_MARGIN_SECONDS
             yield ShardPod(
                 ordinal=int(ordinal),
                 uid=meta.uid,
@@ -133,6 +139,7 @@ def _shard_pods(pods: Iterable[Pod], revision: str, now: float, *, unmountable: 
                 outdated=bool(revision) and pod.revision != revision,
                 failing=failing,
                 starting=not (pod.ready or failing or terminating) and age < START_TIMEOUT_SECONDS,
-                stopping=now < epoch(meta.deletion_timestamp) + STOP_MARGIN_SECONDS and terminating,
+                stopping=stopping,
+                node_lost=_is_unreachable(pod) or (terminating and not stopping),
                 version=workload.pod_version(meta.labels),
             )

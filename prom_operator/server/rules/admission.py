@@ -24,8 +24,9 @@ from prom_operator.server.observation.pod_inputs import mounted_objects
 from prom_operator.server.observation.shards import Shard
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.config_needs import need_for_rollout, stateful_sets
+from prom_operator.server.rules.last_replica import lost_node_obstacle
 from prom_operator.server.rules.resumes import resumed_rollout
-from prom_operator.server.rules.rollout import ROLLING_SHARDS, immutable_changes
+from prom_operator.server.rules.rollout import ROLLING_SHARDS, immutable_changes, restarts_pods_together
 from prom_operator.server.rules.storage import stateful_set_of, without_stateful_sets
 
 CONFIGURATION_WAITS = "ConfigurationWaits"
@@ -62,9 +63,8 @@ def is_repair(shard: Shard, desired: Manifest) -> bool:
     """
     failing = [pod for pod in shard.pods if pod.failing]
     stuck = any(pod.outdated for pod in shard.pods) and any(not pod.outdated for pod in failing)
-    down = bool(failing) and not any(pod.ready for pod in shard.pods)
     unmounted = shard.missing_mounts - mounted_objects(desired["spec"]["template"], only_required=True)
-    return stuck or down or bool(unmounted)
+    return stuck or shard.is_down or bool(unmounted)
 
 
 def admit_changes(observed: Workload, plan: Plan, full: Plan, apply: Callable[[Any], Plan]) -> Decision:
@@ -108,6 +108,14 @@ def shrinking_shards(observed: Workload) -> list[Shard]:
     return [*(shard for shard in observed.active_shards if shard.desired > observed.spec.replicas), *surplus]
 
 
+def scale_down(observed: Workload) -> Operation:
+    """Return the requested scale-down. It does not remove the last live replica while the node of another is off."""
+    replicas = observed.spec.replicas
+    shrinking = (shard for shard in observed.active_shards if shard.desired > replicas > 0)
+    obstacles = (lost_node_obstacle(shard, replicas) for shard in shrinking)
+    return replace(SCALE_DOWN, obstacle=next(filter(None, obstacles), ""))
+
+
 def _changes(observed: Workload, plans: Iterable[Plan], apply: Callable[[Any], Plan]) -> dict[str, list[Operation]]:
     """Return the operations that these plans would start, by StatefulSet."""
     manifests = {manifest["metadata"]["name"]: manifest for plan in plans for manifest in stateful_sets(plan)}
@@ -118,7 +126,7 @@ def _changes(observed: Workload, plans: Iterable[Plan], apply: Callable[[Any], P
         elif (resumed := resumed_rollout(observed, shard)) is not None:
             found[shard.name] = [resumed]
     for shard in shrinking_shards(observed):
-        found.setdefault(shard.name, []).append(SCALE_DOWN)
+        found.setdefault(shard.name, []).append(scale_down(observed))
     return found
 
 
@@ -132,6 +140,8 @@ def _rollout(observed: Workload, shard: Shard, desired: Manifest, apply: Callabl
     needed = not observed.gate.admits(RESTARTING_EDIT) and need_for_rollout(observed, shard, desired, apply)
     repairs = is_repair(shard, desired)
     operation = rollout_operation(observed, f"a restart of {shard.name}", repairs=repairs, needed=needed)
+    if restarts_pods_together(observed, shard) and (obstacle := lost_node_obstacle(shard)):
+        return replace(operation, obstacle=obstacle)
     return operation if repairs else replace(operation, obstacle=_restarting_pod(observed, shard))
 
 
@@ -150,7 +160,7 @@ def _next_ordinals(observed: Workload, shard: Shard) -> set[int]:
     if is_rejected or not all(pod.ready for pod in shard.pods):
         return set()
     missing = set(range(shard.desired)) - {pod.ordinal for pod in shard.pods}
-    if missing or observed.spec.min_ready_seconds:
+    if missing or observed.min_ready_seconds:
         return missing
     return {pod.ordinal for pod in shard.pods if pod.outdated}
 
@@ -164,6 +174,6 @@ def _scale(observed: Workload, held: Collection[str]) -> Iterator[Step]:
     """Scaling does not wait for a rollout."""
     replicas = observed.spec.replicas
     for shard in observed.active_shards:
-        shrinks = replicas < shard.desired and observed.gate.admits(SCALE_DOWN)
+        shrinks = replicas < shard.desired and observed.gate.admits(scale_down(observed))
         if shard.name in held and (shrinks or replicas > shard.desired):
             yield Step(ScaleShard(shard.name, shard.uid, replicas), f"Scaling {shard.name} to {replicas} replicas")

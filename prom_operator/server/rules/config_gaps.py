@@ -20,6 +20,7 @@ from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.admission import CONFIGURATION_WAITS
 from prom_operator.server.rules.config_needs import missing_input, stateful_sets
 from prom_operator.server.rules.full_rollouts import must_keep_pods
+from prom_operator.server.rules.last_replica import resume_obstacle
 from prom_operator.server.rules.status import PODS_KEPT
 
 NEEDS_RESTART = "ConfigurationNeedsRestart"
@@ -82,6 +83,8 @@ def _pins(shard: Shard, desired: Manifest) -> bool:
 def _remedy(observed: Workload, shard: Shard, desired: Manifest | None) -> str:
     if must_keep_pods(observed, shard):
         return "Do not delete them; repair the volume, or revert the edit and what uses it"
+    if observed.holds_rollout(shard) and resume_obstacle(observed, shard):
+        return "Do not delete the last live replica; repair the others"
     if is_on_delete(shard.update_strategy if desired is None else desired["spec"]["updateStrategy"]):
         return "Delete the outdated pods one at a time: spec.updateStrategy is OnDelete"
     if desired is not None and _pins(shard, desired):

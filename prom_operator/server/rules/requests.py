@@ -8,9 +8,9 @@ from msgspec.structs import replace
 
 from common.operations.moves import DATA_DOES_NOT_FIT
 from common.sdk import Gate, Operation, OperationType, Plan, format_names
-from prom_operator.server.observation.operations import SCALE_DOWN, WAL_REPAIR, shard_rollout, volume_move
+from prom_operator.server.observation.operations import WAL_REPAIR, shard_rollout, volume_move
 from prom_operator.server.observation.workload import Workload, requested_bytes
-from prom_operator.server.rules.admission import shrinking_shards
+from prom_operator.server.rules.admission import scale_down, shrinking_shards
 from prom_operator.server.rules.moves import MOVE_FAILED, move_operation, replicas_to_move
 from prom_operator.server.rules.storage import replaced_pvcs
 from prom_operator.server.rules.stuck_pods import REPLACING_STUCK_POD
@@ -84,7 +84,7 @@ def _unobserved_writes(observed: Workload) -> Iterator[Operation]:
 
 def _scaling(observed: Workload) -> Iterator[Operation]:
     if shrinking_shards(observed) and observed.gate.find(OperationType.SCALE_DOWN) is None:
-        yield SCALE_DOWN
+        yield scale_down(observed)
     existing = {shard.name for shard in observed.shards} | {pod.name.rpartition("-")[0] for pod in observed.pods}
     new_shards = existing and observed.move is None and not existing.issuperset(observed.stateful_sets)
     if new_shards or any((s.resumed_replicas or s.desired) < observed.spec.replicas for s in observed.active_shards):

@@ -1,4 +1,4 @@
-"""Admit the rest of a rollout that the operator has paused. It restarts pods, so it waits like a new one."""
+"""Admit the rest of a rollout that the operator has paused or held. It restarts pods, so it waits like a new one."""
 
 from __future__ import annotations
 
@@ -12,22 +12,26 @@ from prom_operator.server.observation.pod_inputs import added_input
 from prom_operator.server.observation.shards import PodVariant, Shard, is_on_delete
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.full_rollouts import must_keep_pods
+from prom_operator.server.rules.last_replica import resume_obstacle
 
 
 def resumed_rollout(observed: Workload, shard: Shard) -> Operation | None:
     """Return the rollout that the end of a shard's pause would start now."""
-    if shard.partition_before_pause is None or is_on_delete(shard.update_strategy):
+    paused = shard.partition_before_pause is not None and not is_on_delete(shard.update_strategy)
+    if not paused and not observed.holds_rollout(shard):
         return None
     if observed.hibernates or must_keep_pods(observed, shard):
         return None
-    released = (pod for pod in shard.pods if shard.own_partition <= pod.ordinal < shard.desired)
+    partition = max(shard.own_partition, observed.partition)
+    released = (pod for pod in shard.pods if partition <= pod.ordinal < shard.desired)
     outdated = any(pod.outdated or not shard.generation_observed for pod in released)
     if not outdated and not observed.awaits_adoption(shard):
         return None
     exemptions = [Exemption.ROLLBACK] if any(pod.failing for pod in shard.pods) else []
     if any(_may_lack_input(observed, shard, old) for old in shard.pinned_pods):
         exemptions.append(Exemption.NEW_MOUNT)
-    return replace(shard_rollout(shard.name, OperationType.RESTART), started=False, exemptions=tuple(exemptions))
+    rollout = shard_rollout(shard.name, OperationType.RESTART)
+    return replace(rollout, started=False, exemptions=tuple(exemptions), obstacle=resume_obstacle(observed, shard))
 
 
 def admit_resumes(observed: Workload, plan: Plan) -> Plan:

@@ -26,6 +26,7 @@ def one_shard_at_a_time(observed: Workload, desired: Sequence[Manifest]) -> tupl
 
     StatefulSets roll independently, so applying all would restart every shard at once (prometheus-operator #2967). The
     next shard waits until the updated ones are stable. An unhealthy shard goes first: the change may fix it.
+    One that is down does not wait at all.
     """
     if is_on_delete(observed.spec.update_strategy):  # an apply restarts no pod
         return list(desired), None
@@ -35,7 +36,8 @@ def one_shard_at_a_time(observed: Workload, desired: Sequence[Manifest]) -> tupl
     changing |= _names(desired) & {s.name for s in live.values() if is_on_delete(s.update_strategy) and not s.replaced}
     rolling = [s.name for s in live.values() if not _is_settled(s) and s.name not in changing]
     first = min(changing, key=lambda name: rollout_order(live[name]), default="")
-    waiting = changing - (set() if rolling else {first})
+    down = {name for name in changing if live[name].is_down}
+    waiting = changing - down - (set() if rolling else {first})
     if not waiting:
         return list(desired), None
     ahead = rolling[0] if rolling else first
@@ -119,6 +121,11 @@ def _relabel(observed: Workload, shard: Shard) -> Plan:
     why = f"Recreating StatefulSet {shard.name} and its pods with other labels; the PVCs stay"
     delete = orphan_stateful_set(observed.meta.namespace, shard.name, shard.uid)
     return proceed(RECREATING, why, replace(delete, propagation="Foreground"))
+
+
+def restarts_pods_together(observed: Workload, shard: Shard) -> bool:
+    """Whether a StatefulSet is recreated with its pods."""
+    return _has_other_application(observed, shard) or not has_desired_volume(observed, shard)
 
 
 def has_desired_volume(observed: Workload, shard: Shard) -> bool:

@@ -15,7 +15,7 @@ from common.sdk import POD, STATEFUL_SET, Apply, Delete, Manifest, Plan, Reason,
 from common.workload.manifests import json_digest
 from prom_operator.server.names import TEMPLATE_ANNOTATION
 from prom_operator.server.observation.calls import ConfirmClaims, KeepPods, PauseRollout, ResumeRollout, ScaleShard
-from prom_operator.server.observation.shards import Shard, is_on_delete
+from prom_operator.server.observation.shards import is_on_delete
 from prom_operator.server.observation.workload import STORAGE_SHRINKS, Workload, requested_bytes
 from prom_operator.server.rules.full_rollouts import confirm_writes, full_stateful_sets
 
@@ -107,7 +107,7 @@ def _deployed_volume(observed: Workload, name: str, accepted: Manifest) -> Volum
 
     A replica's move deletes the StatefulSet too. Its new PVC must not move again if a policy has changed the class.
     """
-    shard = _shard(observed, name)
+    shard = observed.shard_named(name)
     if shard is None:
         moves_replica = observed.move is not None and observed.move.record.stateful_set == name
         return _volume(accepted) if moves_replica else None
@@ -193,7 +193,7 @@ def stateful_set_of(step: Step) -> str:
 
 
 def _may_stop_pods(observed: Workload, name: str, step: Step) -> bool:
-    shard = _shard(observed, name)
+    shard = observed.shard_named(name)
     if shard is None:  # a new StatefulSet adopts orphaned pods, and may replace them
         return any(pod.name.rpartition("-")[0] == name for pod in observed.pods)
     match step.action:
@@ -208,13 +208,9 @@ def _may_stop_pods(observed: Workload, name: str, step: Step) -> bool:
 
 def _pvc_names(observed: Workload, name: str) -> tuple[str, ...]:
     """Return the names of the PVCs that the pods of a StatefulSet use."""
-    shard = _shard(observed, name)
+    shard = observed.shard_named(name)
     templates = shard.claim_templates if shard is not None else [observed.pvc_template] if observed.pvc_template else []
     pods = {pod.name for pod in observed.pods if pod.name.rpartition("-")[0] == name}
     if shard is not None:
         pods.update(f"{name}-{ordinal}" for ordinal in range(shard.replicas))
     return tuple(f"{template['metadata']['name']}-{pod}" for template in templates for pod in sorted(pods))
-
-
-def _shard(observed: Workload, name: str) -> Shard | None:
-    return next((shard for shard in observed.shards if shard.name == name), None)

@@ -2,6 +2,7 @@
 
 The StatefulSet controller waits for that pod forever with the policy OrderedReady. Before Kubernetes 1.37 it also does
 so with Parallel, if the feature MaxUnavailableStatefulSet is on. Source: kubernetes/kubernetes #67250 and #137409.
+While last_replica.py holds a rollout, the controller replaces no pod at all.
 """
 
 from __future__ import annotations
@@ -21,12 +22,13 @@ def replace_stuck_pods(observed: Workload) -> Plan:
     reasons = []
     full = full_stateful_sets(observed)
     for shard in observed.shards:
-        if shard.number >= observed.shard_count or shard.name in full or (pod := _stuck_pod(shard)) is None:
+        pod = _pod_to_replace(observed, shard)
+        if shard.number >= observed.shard_count or shard.name in full or pod is None:
             continue
         name = f"{shard.name}-{pod.ordinal}"
         why = f"Deleting pod {name}: it has an outdated template and is not ready, which blocks the rollout"
         reasons.append(Reason(REPLACING_STUCK_POD, why))
-        if "rollingUpdate" not in shard.update_strategy and pod.ordinal < shard.previous:
+        if not shard.pinned and "rollingUpdate" not in shard.update_strategy and pod.ordinal < shard.previous:
             # Without a partition, the controller would recreate this pod with the previous template.
             call = ResumeRollout(shard.name, shard.uid, shard.resource_version, 0)
             steps.append(Step(call, f"Setting the partition of StatefulSet {shard.name} to 0"))
@@ -34,6 +36,20 @@ def replace_stuck_pods(observed: Workload) -> Plan:
             delete = Delete(POD.api_version, POD.kind, observed.meta.namespace, name, pod.uid, pod.resource_version)
             steps.append(Step(delete, why))
     return Plan(tuple(steps), reasons=tuple(reasons))
+
+
+def _pod_to_replace(observed: Workload, shard: Shard) -> ShardPod | None:
+    return _down_pod(observed, shard) if observed.holds_rollout(shard) else _stuck_pod(shard)
+
+
+def _down_pod(observed: Workload, shard: Shard) -> ShardPod | None:
+    """Return a pod for which a held rollout waits, and which the new template may repair."""
+    if shard.deleting or shard.adoption is not None or not shard.generation_observed or observed.hibernates:
+        return None
+    down = (pod for pod in shard.pods if not (pod.ready or pod.terminating or pod.node_lost))
+    return max(
+        (pod for pod in down if pod.outdated and observed.partition <= pod.ordinal < shard.desired), default=None
+    )
 
 
 def _stuck_pod(shard: Shard) -> ShardPod | None:

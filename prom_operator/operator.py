@@ -64,6 +64,7 @@ from prom_operator.server.observe.references import ReferenceCache
 from prom_operator.server.observe.reports import with_reports
 from prom_operator.server.observe.retention import retained
 from prom_operator.server.observe.rule_validation import validating_rules
+from prom_operator.server.observe.safe_defaults import with_safe_defaults
 from prom_operator.server.observe.versions import with_versions
 from prom_operator.server.observe.workload import Observe
 from prom_operator.server.rules.status import shape_status
@@ -127,7 +128,7 @@ def operator(cache: ReferenceCache | None = None) -> Operator:
     cache = ReferenceCache() if cache is None else cache
 
     def server(kinds_: tuple[Kind, ...], observe_: Observe, analyze_: Callable[[Observed], Plan]) -> Reconciler:
-        observe_ = with_routine_operations(with_versions(with_reports(observe_)))
+        observe_ = with_routine_operations(with_versions(with_reports(with_safe_defaults(observe_))))
         return Reconciler(kinds_, observe_, analyze_, partial(act, cache=cache))
 
     observe_prometheus = partial(observe, cache=cache)

@@ -13,6 +13,7 @@ from common.workload.names import APPLICATION, INSTANCE
 from prom_operator.api import alertmanager, v1, v1_snapshot
 from prom_operator.api.alertmanager import AlertmanagerSpec
 from prom_operator.api.alertmanager_config import V1ALPHA1
+from prom_operator.api.safe_defaults import recorded_defaults
 from prom_operator.server.names import ALL_SERVERS, COPY, RESTORED_COPY
 from prom_operator.server.observation.budgets import BUDGET_ANNOTATION
 from prom_operator.server.observation.selectors import (
@@ -106,7 +107,7 @@ def _keys_with_base_config(meta: ObjectMeta, world: World) -> Iterator[Key]:
 
 
 def _keys_with_budget(old: RawObject | None, new: RawObject | None, world: World) -> Iterator[Key]:
-    """Yield the owner of a PodDisruptionBudget, and the servers next to it that ask for one. Its status is ignored."""
+    """Yield the owner of a PodDisruptionBudget, and the servers next to it that may get one. Its status is ignored."""
     states = [state for state in (old, new) if state is not None]
     if old and new and (old.spec, old.metadata.labels) == (new.spec, new.metadata.labels):
         return
@@ -114,7 +115,8 @@ def _keys_with_budget(old: RawObject | None, new: RawObject | None, world: World
     namespace = states[0].metadata.namespace
     for kind in ALL_SERVERS:
         for item in world.custom[kind].unsorted(namespace):
-            if BUDGET_ANNOTATION in item.metadata.annotations:
+            annotations = item.metadata.annotations
+            if BUDGET_ANNOTATION in annotations or recorded_defaults(annotations).availability:
                 yield Key(kind, namespace, item.metadata.name)
 
 

@@ -72,15 +72,30 @@ def decode(kind: Kind, raw: bytes | msgspec.Raw | JsonMapping) -> CustomResource
 
 
 def with_isolation(resource: CustomResource, raw: JsonMapping) -> CustomResource:
-    """Give a copy its isolated spec in place of the one that was decoded from `raw`, so that no reader can miss it."""
-    if resource.kind.isolate_copy is None or resource.spec is None or not resource.metadata.annotations.get(COPY_OF):
+    """Replace the spec that was decoded from `raw` with the one in effect, so that no reader can miss it.
+
+    That has the recorded defaults, and for a copy it is isolated.
+    """
+    if resource.spec is None:
+        return resource
+    kind = resource.kind
+    fields = with_recorded_fields(kind, resource.metadata, raw)
+    is_copy = kind.isolate_copy is not None and bool(resource.metadata.annotations.get(COPY_OF))
+    if not is_copy and fields is raw:
         return resource
     try:
-        spec, problem = decode_spec(resource.kind, isolated_spec(resource.kind, resource.metadata, raw))
+        spec, problem = decode_spec(kind, isolated_spec(kind, resource.metadata, fields) if is_copy else fields)
     except (AttributeError, TypeError):  # an embedded object, such as a pod template, has no schema
         spec = None
         problem = Problem("InvalidSpec", "spec: A pod field has the wrong type; correct the last edit", "spec")
     return msgspec.structs.replace(resource, spec=spec, problem=problem)
+
+
+def with_recorded_fields(kind: Kind, meta: ObjectMeta, raw: JsonMapping) -> JsonMapping:
+    """Return a spec with the defaults that are recorded on its resource, or `raw` itself if it needs none."""
+    recorded = {} if kind.recorded_fields is None else kind.recorded_fields(meta)
+    missing = {name: value for name, value in recorded.items() if raw.get(name) is None}
+    return {**raw, **missing} if missing else raw
 
 
 def isolated_spec(kind: Kind, copy: ObjectMeta, raw: JsonMapping) -> JsonDict:

@@ -201,6 +201,8 @@ class Kind(Generic[SpecT]):
     """The application's own labels and annotations, which are checked along with triad's."""
     isolate_copy: Callable[[JsonDict, ObjectMeta], None] | None = None
     """For a kind that a restore can create: changes a valid spec, in place, into the one in effect for a copy."""
+    recorded_fields: Callable[[ObjectMeta], JsonDict] | None = None
+    """Returns the defaults that the operator has recorded on a resource, for top-level fields that its spec omits."""
 
     def __post_init__(self) -> None:
         if len(self.key) > MAX_LABEL_LENGTH:

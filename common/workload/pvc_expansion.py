@@ -16,6 +16,8 @@ from common.kube.resource import PVC, STORAGE_CLASS
 from common.kube.store import Store
 from common.workload.pvc import ObservedPVC
 
+NO_PROVISIONER = "kubernetes.io/no-provisioner"
+
 
 class StorageClass(Object, rename="camel", kw_only=True):
     """The part of a StorageClass that the operators read."""

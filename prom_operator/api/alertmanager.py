@@ -232,6 +232,7 @@ KIND = server_kind(
     AlertmanagerStatus,
     "am",
     revision=3,
+    volume_size="1Gi",
     family="alertmanager",
     scale=Scale(".spec.replicas", ".status.replicas", ".status.selector"),
 )

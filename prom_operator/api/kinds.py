@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import replace
+from functools import partial
 from typing import TypeVar
 
 from msgspec import Struct
 
 from common.sdk import Column, JsonDict, Kind, ObjectMeta, Resource, Scale
 from prom_operator.api.descriptions import DESCRIPTIONS
+from prom_operator.api.safe_defaults import recorded_fields
 from prom_operator.api.shared import CONTAINER_RESOURCES
 
 STATUS_COLUMNS = (
@@ -48,6 +50,7 @@ def server_kind(
     short_name: str,
     *,
     revision: int,
+    volume_size: str = "10Gi",
     family: str = "cluster",
     scale: Scale | None = None,
     replicas_column: str = "Replicas",
@@ -68,4 +71,5 @@ def server_kind(
         accepted_spec="annotation",
         live_status=LIVE_STATUS,
         isolate_copy=isolate_copy,
+        recorded_fields=partial(recorded_fields, volume_size),
     )

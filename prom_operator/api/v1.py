@@ -41,7 +41,7 @@ Count = Annotated[int, Meta(ge=0, le=2**63 - 1)]
 
 
 class Storage(SpecStruct, frozen=True):
-    """Storage for the data. Defaults to an emptyDir."""
+    """Storage for the data. A new server without it gets PVCs of the default StorageClass."""
 
     volume_claim_template: Annotated[Embedded | None, doc("Template for the PVC of each replica.")] = None
     empty_dir: Embedded | None = None

@@ -34,10 +34,17 @@ from common.sdk import (
 )
 from common.snapshot.recovery.search import OPTIONAL_RESTORE_NOTE
 from prom_operator.api import v1_snapshot
-from prom_operator.cli.forecast_desired import BUILDERS, Desired, build_desired, without_pending_templates
+from prom_operator.cli.forecast_desired import (
+    BUILDERS,
+    Desired,
+    build_desired,
+    with_final_size_limit,
+    without_pending_templates,
+)
 from prom_operator.cli.forecast_messages import (
     budget_messages,
     configuration_messages,
+    defaults_messages,
     growth_messages,
     shortened_retention,
     storage_messages,
@@ -128,6 +135,7 @@ async def forecast(edit: Edit) -> Forecast:
     if observed.previous is not None and restarting is not None and restarting.blocker == CLOSED_WINDOW:
         observed = observed.previous
     before = await _baseline(edit)
+    observed = with_final_size_limit(observed)
     after = build_desired(observed)
     running = Running(*(edit.before.owned(key, kind) for kind in (STATEFUL_SET, POD, PVC)))
     result = _predict_effects(running, before, after)
@@ -137,6 +145,7 @@ async def forecast(edit: Edit) -> Forecast:
     messages = [*result.messages, *storage_messages(before, after)]
     losses = list(result.data_loss)
     messages += configuration_messages(before, after, restarts=bool(result.restarts))
+    messages += defaults_messages(before, after)
     messages += (*growth_messages(before, after), *budget_messages(observed), *_window_messages(outside_window))
     if isinstance(observed, Observation) and data_origin(observed) == "optional":
         messages.append(OPTIONAL_RESTORE_NOTE)

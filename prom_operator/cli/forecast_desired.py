@@ -21,7 +21,9 @@ from prom_operator.controllers.thanos_ruler.objects import pod as ruler
 from prom_operator.controllers.thanos_ruler.rules import apply as apply_ruler
 from prom_operator.server import names
 from prom_operator.server.observation.calls import KeepPods
-from prom_operator.server.observation.workload import Workload
+from prom_operator.server.observation.size_limit import size_limit
+from prom_operator.server.observation.workload import Workload, requested_bytes
+from prom_operator.server.rules.storage import replaced_pvcs
 
 
 class Builder(NamedTuple):
@@ -62,6 +64,15 @@ def build_desired(observed: Workload) -> Desired:
     files = builder.files(observed)
     stateful_sets = {m["metadata"]["name"]: m for m in builder.stateful_sets(observed, files)}
     return Desired(observed, stateful_sets, files.digest, files.skipped, getattr(files, "findings", ()))
+
+
+def with_final_size_limit(observed: Workload) -> Workload:
+    """Return the observation with the size limit that applies once the PVCs are expanded or replaced."""
+    requested = requested_bytes(observed.pvc_template) or 0
+    replaced = replaced_pvcs(observed)
+    expanded = 0 if observed.expandable is False else requested
+    sizes = [requested if pvc.uid in replaced else max(pvc.requested, expanded) for pvc in observed.claims]
+    return replace(observed, size_limit=size_limit(observed, sizes))
 
 
 def without_pending_templates(applied: Desired) -> Desired:

@@ -5,12 +5,14 @@ from __future__ import annotations
 import math
 from collections.abc import Iterator
 
+from msgspec.structs import replace
+
 from common.cli.features.forecast import DataLoss
 from common.cli.units import size
 from common.sdk import Apply, Delete, JsonMapping
 from prom_operator.api.thanos_ruler import ThanosRulerSpec
 from prom_operator.cli.forecast_desired import Desired
-from prom_operator.config.prometheus.retention import DEFAULT_RETENTION
+from prom_operator.config.prometheus.retention import BINARY_DEFAULT_RETENTION, DEFAULT_RETENTION
 from prom_operator.config.syntax import duration_ms, size_bytes
 from prom_operator.controllers.prometheus.observation import Observation
 from prom_operator.server import names
@@ -19,8 +21,6 @@ from prom_operator.server.rules.budgets import reconcile_budgets
 from prom_operator.server.rules.growth import NEARLY_FULL
 from prom_operator.server.rules.reports import listed
 from prom_operator.server.rules.storage import expand_pvcs, replaced_pvcs
-
-_BINARY_DEFAULT_RETENTION = "15d"  # of Prometheus itself, if no limit is above zero
 
 
 def configuration_messages(before: Desired | None, after: Desired, *, restarts: bool) -> Iterator[str]:
@@ -73,9 +73,21 @@ def growth_messages(before: Desired | None, after: Desired) -> Iterator[str]:
         yield f"A PVC that is over {NEARLY_FULL:.0%} full is expanded, up to {size(limit)}."
 
 
+def defaults_messages(before: Desired | None, after: Desired) -> Iterator[str]:
+    """Yield what a new server gets without asking, and a size limit that changes."""
+    observed = after.observed
+    is_new = before is None and not observed.shards
+    if is_new and observed.defaults.volume and not observed.claims:
+        requested = size(requested_bytes(observed.pvc_template) or 0)
+        yield f"Each pod gets a PVC of {requested} from the default StorageClass, or an emptyDir if there is none."
+    if observed.size_limit and (is_new or (before is not None and before.observed.size_limit != observed.size_limit)):
+        yield f"The oldest samples are deleted beyond {size(observed.size_limit)}, so that the volume does not fill up."
+
+
 def budget_messages(observed: Workload) -> Iterator[str]:
     """Yield the PodDisruptionBudgets that are created or deleted."""
-    for step in reconcile_budgets(observed).steps:
+    scaled = tuple(replace(shard, desired=observed.spec.replicas) for shard in observed.shards)
+    for step in reconcile_budgets(replace(observed, shards=scaled)).steps:
         match step.action:
             case Apply(object={"metadata": {"name": name}}) if name not in observed.budgets.own:
                 yield f"PodDisruptionBudget {name} is created."
@@ -96,7 +108,7 @@ def _limits(observed: Workload) -> dict[str, tuple[float, str]]:
     if isinstance(observed.spec, ThanosRulerSpec):
         section: JsonMapping = {"time": observed.spec.retention or DEFAULT_RETENTION}
     elif isinstance(observed, Observation) and not observed.is_agent:
-        spec = observed.spec
+        spec = observed.limited_spec
         time = spec.retention or ("" if spec.retention_size else DEFAULT_RETENTION)
         section = observed.retention or {"time": time, "size": spec.retention_size}
     else:
@@ -105,7 +117,7 @@ def _limits(observed: Workload) -> dict[str, tuple[float, str]]:
     space = section.get("size", "")
     percentage = section.get("percentage", 0)
     if not (duration_ms(time) or size_bytes(space) or percentage or observed.names is names.RULER):
-        time = _BINARY_DEFAULT_RETENTION
+        time = BINARY_DEFAULT_RETENTION
     limits: dict[str, tuple[float, str]] = {
         "time": (duration_ms(time) or 0, f"older than {time}"),
         "size": (size_bytes(space) or 0, f"beyond {space}"),

@@ -15,6 +15,8 @@
       [Full volumes](../prometheus/failure-modes.md#full-volumes).
     DisruptionBudgetApplied: Whether the operator maintains the PodDisruptionBudgets that the annotation
       `triad.dev/disruption-budget` asks for. See [Disruption budgets](../prometheus/disruption-budgets.md).
+    StoragePersistent: Set to `False` when a server without `spec.storage` could not get the default PVC.
+    RetentionFits: Set to `False` when a Prometheus keeps less than its retention, because its volume is too small.
     SpecRecorded: Holds a digest of the last accepted spec, which is stored in the annotation
       `triad.dev/last-accepted-spec`.
     Possible: Whether a PrometheusSnapshot can be taken from its Prometheus.
@@ -78,6 +80,10 @@
       the pod once its volume has room, if its data is on a PVC.
     WALRepairPending: A pod writes again after a failure, and has yet to restart to repair its write-ahead log. | Wait,
       or follow the message. See [Full volumes](../prometheus/failure-modes.md#full-volumes).
+    NoDefaultVolume: The server has no `spec.storage` and got no default PVC, so its data is lost with each pod. | Set
+      `spec.storage.volumeClaimTemplate`, or `spec.storage.emptyDir` to accept that.
+    RetentionShortened: Prometheus has deleted its oldest samples early to fit its volume. | Raise the size in
+      `spec.storage`, or lower `spec.retention`. The condition stays until the history is complete again.
     BudgetApplied: Each StatefulSet has a PodDisruptionBudget.
     OtherBudgetExists: Another PodDisruptionBudget selects the pods or has the same name, so the operator creates none. |
       Delete that budget, or remove the annotation `triad.dev/disruption-budget`.

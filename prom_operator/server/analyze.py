@@ -24,6 +24,7 @@ from prom_operator.server.rules.operations import with_routine_status
 from prom_operator.server.rules.reports import report_conditions
 from prom_operator.server.rules.resumes import admit_resumes
 from prom_operator.server.rules.rollout import RECREATING, recreate
+from prom_operator.server.rules.safe_defaults import defaults_annotations
 from prom_operator.server.rules.static_volumes import refuse_static_volumes
 from prom_operator.server.rules.status import at_risk_conditions, available_condition, combine_plans, with_status
 from prom_operator.server.rules.storage import (
@@ -130,7 +131,11 @@ def _reconcile(observed: Workload, submitted: Workload, apply: Callable[[Any], P
     move = None
     if plan is None:
         plan, operations = _apply_or_recreate(observed, apply)
-        annotations = {VERSIONS_ANNOTATION: observed.versions_record, **moves_annotation(desired_moves(observed))}
+        annotations = {
+            VERSIONS_ANNOTATION: observed.versions_record,
+            **defaults_annotations(observed),
+            **moves_annotation(desired_moves(observed)),
+        }
         plan = replace(plan, annotations=annotations)
         if not any(reason.code == RECREATING for reason in plan.reasons):
             deletions = combine_plans(replace_stuck_pods(observed), repair_wals(observed))

@@ -49,6 +49,7 @@ class ServerNames(Struct, frozen=True, kw_only=True):
     rules_label: str = RULES_LABEL
     config_suffix: str = ""
     volume_suffix: str = "-db"
+    data_directory: str = "/prometheus"
 
     @property
     def resource(self) -> Resource:
@@ -150,6 +151,7 @@ ALERTMANAGER = ServerNames(
     governing_service="alertmanager-operated",
     own_label=("alertmanager",),
     config_suffix="-generated",
+    data_directory="/alertmanager",
 )
 RULER = ServerNames(
     kind=thanos_ruler.KIND,
@@ -160,6 +162,7 @@ RULER = ServerNames(
     rules_label="thanos-ruler-name",
     config_suffix="-config",
     volume_suffix="-data",
+    data_directory="/thanos/data",
 )
 BY_KIND = {names.kind.key: names for names in (SERVER, AGENT)}
 ALL_SERVERS = {names.kind.key: names for names in (SERVER, AGENT, ALERTMANAGER, RULER)}

@@ -17,13 +17,13 @@ from prom_operator.server.observe.references import ReferencedData
 from tests.parity.cases import Case, Manifest
 from tests.parity.credentials import credentials
 from tests.parity.outputs import Output
-from tests.support.prom.observations import Cluster, applied, config_text
+from tests.support.prom.observations import Cluster, applied, config_text, without_safe_defaults
 
 At = tuple[str, str, str]
 
 
 def written(case: Case) -> dict[str, Output]:
-    """Return the output of each Prometheus."""
+    """Return the output of each Prometheus, as after a migration: a new one would also get a size limit."""
     places = {item["metadata"]["name"]: item["metadata"].get("labels", {}) for item in case.namespaces}
     cluster = Cluster(namespaces=places)
     stored: dict[At, Mapping[str, str]] = {}
@@ -33,7 +33,7 @@ def written(case: Case) -> dict[str, Output]:
             stored[at] = _data(manifest)
             cluster.secret_there(at[2], namespace=at[1], kind=at[0])
         else:
-            cluster.put(_stored(manifest))
+            cluster.put(without_safe_defaults(_stored(manifest)))
     found = {}
     for kind, name in case.prometheuses:
         plan = _settled(cluster, kind, name, case.namespace, stored)

@@ -21,6 +21,7 @@ from deploy.local.releases import NEWEST, OLDEST
 from tests.parity.cases import Case, Manifest
 from tests.parity.live import Server, prometheus_operator
 from tests.parity.pod_differences import differences
+from tests.support.prom.observations import without_safe_defaults
 from tests.support.prom.pod_checks import planned, stateful_sets
 from tests.support.prom.pod_variants import Variant, variants
 from tests.support.waiting import eventually
@@ -38,7 +39,8 @@ COMPARED = [variant for variant in variants() if str(variant) not in EXPLAINED["
 
 
 def resource(variant: Variant, versions: tuple[str, str]) -> Manifest:
-    manifest = variant.resource(*versions)
+    """Return a resource as after a migration. A new one would also get a PVC, an anti-affinity and a size limit."""
+    manifest = without_safe_defaults(variant.resource(*versions))
     return {**manifest, "spec": {**manifest["spec"], "replicas": 0}}
 
 

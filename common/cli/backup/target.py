@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-import msgspec
-
 from common.cli.api import Api, Object
 from common.cli.backup.subject import manifest_of
 from common.cli.editing import require_active
@@ -13,7 +11,7 @@ from common.cli.errors import USAGE, CommandError
 from common.cli.features.backup import Row, Subject
 from common.cli.features.cluster import Cluster
 from common.control.outcome import format_names
-from common.control.spec.accepted_spec import json_in_effect
+from common.control.spec.accepted_spec import fields_in_effect
 from common.kube.resource import PVC
 from common.resources.kind import CustomResource, InvalidResource
 from common.snapshot.one_time.on_demand import FINAL_PHASES
@@ -91,7 +89,7 @@ def copy_advice(subject: Subject, target: Target) -> list[str]:
 def v1_spec(subject: Subject, resource: CustomResource) -> Object:
     """Return the spec as it was written, or that of a legacy cluster in its v1 form."""
     if resource.kind is subject.feature.CLUSTER_KINDS[0]:
-        return msgspec.json.decode(json_in_effect(resource), type=Object)
+        return fields_in_effect(resource)
     spec: Object = without_nulls(to_unstructured(subject.feature.hub_spec(resource)))
     return spec
 

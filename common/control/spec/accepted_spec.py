@@ -21,7 +21,7 @@ from common.control.plan import Condition, Reason
 from common.keys import core_keys
 from common.kube.json_types import JsonDict
 from common.limits.compression import decompress
-from common.resources.decode import decode_spec, with_isolation
+from common.resources.decode import decode_spec, with_isolation, with_recorded_fields
 from common.resources.fields import doc
 from common.resources.kind import CustomResource, Kind, SpecT
 from common.workload.manifests import decode_or_none
@@ -92,6 +92,12 @@ def fallback(resource: CustomResource) -> CustomResource | None:
 def json_in_effect(resource: CustomResource) -> bytes:
     """Return the JSON that `resource.spec` was decoded from."""
     return resource.spec_json if resource.submitted is None else accepted_json(resource)
+
+
+def fields_in_effect(resource: CustomResource) -> JsonDict:
+    """Return that JSON as values, with the defaults that are recorded on the resource."""
+    written = msgspec.json.decode(json_in_effect(resource) or b"{}")
+    return dict(with_recorded_fields(resource.kind, resource.metadata, written))
 
 
 def accepted_json(resource: CustomResource) -> bytes:

@@ -22,6 +22,8 @@ from prom_operator.config.version import parse
 from prom_operator.server.names import AGENT, COPY, RESTORED_COPY, SERVER, PrometheusNames
 from prom_operator.server.observation.bindings import BindingState
 from prom_operator.server.observation.restored_volumes import STATE_ANNOTATION
+from prom_operator.server.observation.selectors import is_config_unmanaged
+from prom_operator.server.observation.size_limit import limited_spec
 from prom_operator.server.observation.workload import Workload
 
 MAX_SHARDS = 1000  # each shard is a StatefulSet that every reconcile renders
@@ -128,7 +130,18 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True, metaclass=Rena
         """The retention section of the configuration file."""
         running = [version for item in self.running if (version := parse(item.version)) is not None]
         needed = self.version_without_retention_flags is not None
-        return retention_section(self.spec, self.context.version, running, needed)
+        return retention_section(self.limited_spec, self.context.version, running, needed)
+
+    @property
+    def limited_spec(self) -> PrometheusSpec:
+        """The spec with the operator's size limit."""
+        return limited_spec(self.spec, self.valid_version, self.size_limit)
+
+    @property
+    def spec_for_flags(self) -> PrometheusSpec:
+        """Where the generated file can have the size limit, it is no flag, so that a larger volume restarts no pod."""
+        in_file = self.valid_version >= RETENTION_IN_FILE_SINCE and not is_config_unmanaged(self.spec)
+        return self.spec if in_file else self.limited_spec
 
     @property
     def retains_shards(self) -> bool:

@@ -11,7 +11,7 @@ import json
 from common.keys import prom_keys, user_keys
 from common.rehearsal.isolation import CopySpec, Isolation
 from common.rehearsal.values import CheckAccess
-from common.resources.decode import decode_spec
+from common.resources.decode import decode_spec, with_recorded_fields
 from common.sdk import JsonDict, JsonMapping, ObjectMeta, Refused
 from common.workload.pod_template import as_mapping
 from prom_operator.api import v1
@@ -53,6 +53,7 @@ _CONTAINER_FIELDS = {
 def isolate(spec: JsonDict, source: Source, isolation: Isolation) -> CopySpec:
     """Return the copy for the current or the edited spec. Raises Refused."""
     name = isolation.copy_name
+    spec = dict(with_recorded_fields(v1.KIND, isolation.original.metadata, spec))
     spec["version"] = spec.get("version") or isolation.current["version"]
     _limit_selection(spec, isolation)
     typed = _decoded(spec)

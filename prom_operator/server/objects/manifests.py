@@ -11,10 +11,11 @@ from common.sdk import JsonDict, JsonMapping, Manifest, Resource
 from common.workload.assigned_uids import without_fixed_ids
 from common.workload.manifests import encode_data, json_digest, object_metadata, owner_reference, secret_object
 from common.workload.pod_template import merge_pod_template
+from common.workload.spreading import preferred_anti_affinity
 from common.workload.templates import Templates
 from prom_operator.server import names
 from prom_operator.server.objects.web import WEB_CONFIG_FILE, WebConfig
-from prom_operator.server.observation.workload import Workload
+from prom_operator.server.observation.workload import ServerSpec, Workload
 
 TEMPLATES = Templates("prom_operator.server.objects")
 
@@ -47,6 +48,9 @@ def render_stateful_set(observed: Workload, pod: JsonMapping, shard: int = 0, **
         configured = {"securityContext": observed.spec.security_context or {}}
         pod = merge_pod_template(pod, without_fixed_ids({"spec": configured}))
     spec = observed.spec
+    selector = observed.names.pod_selector(observed.name, shard)
+    if observed.defaults.availability and not _places_replicas(spec):
+        pod = merge_pod_template(pod, {"spec": {"affinity": {"podAntiAffinity": preferred_anti_affinity(selector)}}})
     template = observed.registry.pod_template(pod)
     owned = owned_metadata(observed)
     annotations = {k: v for k, v in observed.meta.annotations.items() if not k.startswith(UNPROPAGATED_PREFIXES)}
@@ -56,6 +60,7 @@ def render_stateful_set(observed: Workload, pod: JsonMapping, shard: int = 0, **
         names.TEMPLATE_ANNOTATION: digest,
         names.CORRECTED_ANNOTATION: digest,
         names.PVC_ANNOTATION: json_digest(observed.pvc_template or {}),
+        **observed.defaults.annotations,
     }
     return TEMPLATES.render(
         "stateful_set",
@@ -68,12 +73,26 @@ def render_stateful_set(observed: Workload, pod: JsonMapping, shard: int = 0, **
         service_name=observed.governing_service,
         pod_management=observed.pod_management,
         update_strategy=spec.update_strategy or {"type": "RollingUpdate"},
-        min_ready_seconds=spec.min_ready_seconds or 0,
-        selector=observed.names.pod_selector(observed.name, shard),
+        min_ready_seconds=observed.min_ready_seconds,
+        selector=selector,
         template=template,
-        claim=observed.pvc_template,
+        claim=claim_template(observed),
         claim_retention=getattr(spec, "persistent_volume_claim_retention_policy", None),
     )
+
+
+def _places_replicas(spec: ServerSpec) -> bool:
+    """Whether the user has said where the replicas run in relation to other pods."""
+    return bool(spec.topology_spread_constraints or {"podAffinity", "podAntiAffinity"} & set(spec.affinity or ()))
+
+
+def claim_template(observed: Workload) -> Manifest | None:
+    """Return the PVC template with the record of the defaults, which a recreated resource finds on its PVCs."""
+    template = observed.pvc_template
+    if template is None or not observed.defaults.annotations:
+        return template
+    annotations = {**template["metadata"].get("annotations", {}), **observed.defaults.annotations}
+    return {**template, "metadata": {**template["metadata"], "annotations": annotations}}
 
 
 def pvc_from_template(

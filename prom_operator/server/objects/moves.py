@@ -47,6 +47,7 @@ def target_pvc(observed: Workload, move: ReplicaMove) -> Manifest:
 
 
 def _pvc(observed: Workload, name: str, labels: Mapping[str, str], annotations: Mapping[str, str]) -> Manifest:
+    annotations = {**annotations, **observed.defaults.annotations}
     pvc = pvc_from_template(_template(observed), observed.meta.namespace, name, labels, annotations)
     return {**pvc, "spec": {k: v for k, v in pvc["spec"].items() if k not in ("dataSource", "dataSourceRef")}}
 

@@ -31,10 +31,12 @@ from common.workload.pod_template import as_mapping
 from common.workload.registry import Registry
 from common.workload.volume_refresh import VolumeRefresh
 from prom_operator.api.alertmanager import AlertmanagerSpec, AlertmanagerWeb
+from prom_operator.api.safe_defaults import SafeDefaults
 from prom_operator.api.thanos_ruler import RulerWeb, ThanosRulerSpec
 from prom_operator.api.v1 import CommonSpec, Storage, Web
 from prom_operator.config.errors import ConfigError, ResourceRef, Selected
 from prom_operator.config.references import Reference, Value
+from prom_operator.config.syntax import duration_ms
 from prom_operator.config.version import parse
 from prom_operator.server.names import SERVER, ServerNames
 from prom_operator.server.observation.budgets import Budgets
@@ -59,6 +61,11 @@ ADOPTION_ANNOTATION = prom_keys.INHERITED
 """Our annotation: the same digest, followed by `AdoptedTemplate.valid_for`."""
 STORAGE_SHRINKS = "StorageShrinks"
 VERSION_LABEL = "app.kubernetes.io/version"
+ALERT_RESEND_SECONDS = 60
+"""Alertmanagers do not copy alerts from each other. Prometheus sends them again after this time."""
+DISCOVERY_SECONDS = 10
+"""Prometheus applies discovered targets every five seconds."""
+MAX_WARM_UP_SECONDS = 300
 
 ServerSpec = CommonSpec | AlertmanagerSpec | ThanosRulerSpec
 WebSpec = Web | AlertmanagerWeb | RulerWeb
@@ -146,6 +153,9 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     room_jobs: VolumeJobs = VolumeJobs()
     versions_record: str | None = None
     """The desired value of VERSIONS_ANNOTATION; None if the submitted spec names all versions."""
+    defaults: SafeDefaults = SafeDefaults()
+    size_limit: int = 0
+    """The bytes to which the operator limits the data of a Prometheus; 0 for none."""
     status_of_0_1_0: bool = False
     """Release 0.1.0 was the last to apply the spec."""
     operations: Operations = Operations()
@@ -307,7 +317,9 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     @property
     def min_ready_seconds(self) -> int:
         """For how long a new pod must be ready before a rollout continues."""
-        return self.spec.min_ready_seconds or 0
+        if self.spec.min_ready_seconds is not None:
+            return self.spec.min_ready_seconds
+        return warm_up_seconds(self.spec) if self.defaults.availability and self.spec.replicas > 1 else 0
 
     @property
     def pvc_template(self) -> Manifest | None:
@@ -346,6 +358,23 @@ Observed = TypeVar("Observed", bound=Workload)
 def pod_version(labels: Mapping[str, str]) -> str:
     """Return the application version in the labels of a pod."""
     return str(labels.get(VERSION_LABEL, ""))
+
+
+def warm_up_seconds(spec: ServerSpec) -> int:
+    """Return how long a ready replica needs until it has scraped each target, evaluated each rule or got each alert."""
+    if isinstance(spec, AlertmanagerSpec):
+        return ALERT_RESEND_SECONDS
+    interval = spec.evaluation_interval if isinstance(spec, ThanosRulerSpec) else spec.scrape_interval
+    return min(DISCOVERY_SECONDS + (duration_ms(interval or "30s") or 0) // 1000, MAX_WARM_UP_SECONDS)
+
+
+def has_own_data_volume(spec: ServerSpec, names: ServerNames, name: str) -> bool:
+    """Whether the pod fields of the spec replace the data volume, or mount another in its place."""
+    patched = (item.get("volumeMounts") for item in spec.containers if item.get("name") == names.container)
+    mounts = [*spec.volume_mounts, *(mount for own in patched if isinstance(own, list) for mount in own)]
+    paths = {str(as_mapping(mount).get("mountPath")).rstrip("/") for mount in mounts}
+    volume = names.database_volume(name)
+    return names.data_directory in paths or any(item.get("name") == volume for item in spec.volumes)
 
 
 def data_volume_name(storage: Storage | None, default: str) -> str:

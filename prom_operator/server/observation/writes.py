@@ -24,6 +24,8 @@ WAL_COUNTERS = ("prometheus_tsdb_wal_writes_failed_total", "prometheus_tsdb_wal_
 WAL_SIZE = "prometheus_tsdb_wal_storage_size_bytes"
 DATA_METRICS = ("prometheus_tsdb_storage_blocks_bytes", "prometheus_tsdb_head_chunks_storage_size_bytes", WAL_SIZE)
 """The sizes that count towards `retentionSize`. An agent has only the last."""
+SIZE_DELETIONS = "prometheus_tsdb_size_retentions_total"
+OLDEST_SAMPLE = "prometheus_tsdb_lowest_timestamp_seconds"
 
 
 class MetricsEndpoint(NamedTuple):
@@ -44,6 +46,10 @@ class WriteCounters(NamedTuple):
     attempted: float
     used: int | None = None
     """The bytes of its blocks, head chunks and WAL; None if it does not report the last."""
+    size_deletions: float = 0
+    """How often it has deleted blocks because of the size limit."""
+    oldest_sample: float = 0
+    """In seconds since the epoch."""
 
 
 class PodWrites(Struct, frozen=True):

@@ -22,13 +22,13 @@ class _BudgetSpec(Struct):
 
 
 def observe_budgets(observed: Workload, world: World) -> Budgets:
-    """Return the budgets of a server. Those of others are compared with its pods only if it asks for its own."""
+    """Return the budgets of a server. Those of others are compared with its pods only if it may get its own."""
     store = world.store(DISRUPTION_BUDGET)
     namespace = observed.key.namespace
     found: list[RawObject] = store.of(namespace)
     own = {b.metadata.name: b.metadata.uid for b in found if owner_key(b) == observed.key and may_delete(b.metadata)}
     foreign = {}
-    if BUDGET_ANNOTATION in observed.meta.annotations:
+    if observed.defaults.availability or BUDGET_ANNOTATION in observed.meta.annotations:
         others = {b.metadata.name: decode_spec(b, _BudgetSpec).selector for b in found if b.metadata.name not in own}
         for stateful_set, labels in _pod_labels(observed, world):
             for name, selector in others.items():

@@ -12,7 +12,7 @@ from common.kube.resource import STORAGE_CLASS
 from common.operations.moves import recorded_moves
 from common.sdk import POD, PVC, CustomResource, Key, PersistentVolumeClaim, World
 from common.workload.pvc import observe_pvc
-from common.workload.pvc_expansion import StorageClass
+from common.workload.pvc_expansion import NO_PROVISIONER, StorageClass
 from prom_operator.server.observation import moves
 from prom_operator.server.observation.moves import MoveRecord, ReplicaMove
 from prom_operator.server.observation.workload import STORAGE_SHRINKS, Workload, pvc_template
@@ -54,7 +54,7 @@ async def has_static_class(observed: Workload, resource: CustomResource, world: 
         found = await world.lookup.get(STORAGE_CLASS, None, str(name), StorageClass)
     except LookupForbidden:
         return False
-    return found is None or found.provisioner == "kubernetes.io/no-provisioner"
+    return found is None or found.provisioner == NO_PROVISIONER
 
 
 def observe_move(key: Key, world: World) -> ReplicaMove | None:

@@ -16,6 +16,8 @@ from prom_operator.server.observation.silences import SILENCE_COUNTERS, SILENCE_
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.observation.writes import (
     DATA_METRICS,
+    OLDEST_SAMPLE,
+    SIZE_DELETIONS,
     WAL_COUNTERS,
     WAL_SIZE,
     MetricsEndpoint,
@@ -28,7 +30,7 @@ from prom_operator.server.observe.reloader import Listener, Unreachable, read_me
 INTERVAL_SECONDS = 20.0
 FAILING_INTERVAL_SECONDS = 2.0
 """The samples that a pod accepts between the end of a failure and its restart are lost."""
-_METRICS = (*WAL_COUNTERS, *SILENCE_COUNTERS, *DATA_METRICS)
+_METRICS = (*WAL_COUNTERS, *SILENCE_COUNTERS, *DATA_METRICS, SIZE_DELETIONS, OLDEST_SAMPLE)
 _FILTER = urlencode([("name[]", name) for name in _METRICS])  # older releases ignore it
 _SAMPLE = re.compile(rf"^({'|'.join(_METRICS)}) ([0-9]+(?:\.[0-9]+)?(?:e\+[0-9]+)?)$".encode(), re.MULTILINE)
 USAGE_STEP = 1.01
@@ -126,12 +128,19 @@ async def read_counters(endpoint: MetricsEndpoint) -> WriteCounters:
         raise Unreachable(f"no metric {endpoint.counters[0]} on port {endpoint.port}")
     failed, attempted = (values[name] for name in endpoint.counters)
     used = sum(values.get(name, 0) for name in DATA_METRICS)
-    return WriteCounters(failed, attempted, int(used) if WAL_SIZE in values and math.isfinite(used) else None)
+    return WriteCounters(
+        failed=failed,
+        attempted=attempted,
+        used=int(used) if WAL_SIZE in values and math.isfinite(used) else None,
+        size_deletions=values.get(SIZE_DELETIONS, 0),
+        oldest_sample=values.get(OLDEST_SAMPLE, 0),
+    )
 
 
-def _verdict(writes: PodWrites) -> tuple[bool | None, bool, str, int | None]:
+def _verdict(writes: PodWrites) -> tuple[object, ...]:
     used = writes.counters and int(math.log(max(writes.counters.used or 0, MIN_USAGE_BYTES), USAGE_STEP))
-    return writes.failing, writes.has_failed, writes.problem, used
+    deletions = writes.counters and writes.counters.size_deletions
+    return writes.failing, writes.has_failed, writes.problem, used, deletions
 
 
 def _server(key: Key, pod: Pod) -> ContainerStatus:

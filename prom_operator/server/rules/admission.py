@@ -160,7 +160,7 @@ def _next_ordinals(observed: Workload, shard: Shard) -> set[int]:
     if is_rejected or not all(pod.ready for pod in shard.pods):
         return set()
     missing = set(range(shard.desired)) - {pod.ordinal for pod in shard.pods}
-    if missing or observed.min_ready_seconds:
+    if missing or (observed.min_ready_seconds and shard.available < shard.desired):
         return missing
     return {pod.ordinal for pod in shard.pods if pod.outdated}
 

@@ -1,4 +1,4 @@
-"""One optional PodDisruptionBudget for each shard.
+"""One PodDisruptionBudget for each shard.
 
 The API server refuses to evict a pod that two budgets select, so the operator's budget gives way to any other.
 """
@@ -19,7 +19,9 @@ BUDGETED = "DisruptionBudgetApplied"
 
 def reconcile_budgets(observed: Workload) -> Plan:
     """Apply or delete the budgets. After an invalid value, the existing ones are still maintained."""
-    value = observed.meta.annotations.get(BUDGET_ANNOTATION, "false")
+    replicas = max([observed.spec.replicas, *(shard.desired for shard in observed.active_shards)])
+    by_default = observed.defaults.availability and replicas > 1
+    value = observed.meta.annotations.get(BUDGET_ANNOTATION, "true" if by_default else "false")
     budgets = observed.budgets
     if budgets.forbidden:
         return Plan(conditions=tuple(filter(None, [_condition(observed, value)])))
@@ -59,6 +61,8 @@ def _condition(observed: Workload, value: str) -> Condition | None:
     if observed.budgets.forbidden:
         message = "The operator may not list PodDisruptionBudgets. Apply the RBAC rules of this release"
         return Condition(BUDGETED, "False", "BudgetsForbidden", message)
+    if BUDGET_ANNOTATION not in observed.meta.annotations:  # the default gives way to another budget without a warning
+        return None
     if foreign := {name: other for name, other in observed.budgets.foreign.items() if name in observed.stateful_sets}:
         message = (
             f"StatefulSet {format_names(sorted(foreign))} gets no budget from the operator, because "

@@ -18,11 +18,14 @@ from prom_operator.server.rules.hibernation import with_hibernation_status
 from prom_operator.server.rules.moves import MOVE_FAILED
 from prom_operator.server.rules.rebalancing import BALANCED, with_rebalancing
 from prom_operator.server.rules.requests import reported_gate
+from prom_operator.server.rules.safe_defaults import PERSISTENT, RETENTION_FITS, defaults_conditions
 from prom_operator.server.rules.status import combine_plans
 
 REQUEUE_UNWATCHED_SECONDS = 60.0
 """No event says that a snapshot request is gone, or that a Pending pod has become a case for a repair."""
-_CONDITIONS = frozenset({BALANCED, BUDGETED, HIBERNATED, MAINTENANCE_PENDING, OPERATIONS, ROOM, "Degraded"})
+_CONDITIONS = frozenset(
+    {BALANCED, BUDGETED, HIBERNATED, MAINTENANCE_PENDING, OPERATIONS, ROOM, PERSISTENT, RETENTION_FITS, "Degraded"}
+)
 
 
 def with_routine_status(observed: Workload, plan: Plan, decided: Sequence[Operation] = ()) -> Plan:
@@ -34,6 +37,7 @@ def with_routine_status(observed: Workload, plan: Plan, decided: Sequence[Operat
         *(c for c in plan.conditions if c.type not in _CONDITIONS),
         *budgets.conditions,
         *room_conditions(observed),
+        *defaults_conditions(observed),
     )
     metrics = {**plan.metrics, **volume_metrics(observed), **certificate_metrics(observed)}
     plan = replace(combine_plans(plan, budgets), conditions=conditions, metrics=metrics)

@@ -12,6 +12,7 @@ from tests.support.prom.observations import NAMESPACE, Cluster, applied, resourc
 STORAGE = {"volumeClaimTemplate": {"spec": {"resources": {"requests": {"storage": "1Gi"}}}}}
 CLOSED = {"triad.dev/maintenance-windows": '[{schedule: "0 2 * * sat", duration: 4h}]'}
 """The clock of a `Cluster` starts on Friday, 2027-01-15, at 08:00 UTC."""
+NO_BUDGET = {"triad.dev/disruption-budget": "false"}
 UNTIL_OPEN_SECONDS = 18 * 3600
 SPECS = {
     "Prometheus": {"serviceMonitorSelector": {}},
@@ -24,11 +25,11 @@ SPECS = {
 class Deployed(Cluster):
     """The resource `x` with two ready replicas, each on a PVC."""
 
-    def __init__(self, kind="Prometheus", **spec):
+    def __init__(self, kind="Prometheus", *, annotations=(), **spec):
         super().__init__()
         self.kind, self.key = kind, Key(self._kinds[kind].key, NAMESPACE, "x")
         self.spec = {**SPECS[kind], "replicas": 2, "storage": STORAGE, **spec}
-        self.annotations = {}
+        self.annotations = dict(annotations)
         self.status = {}
         self.generation = 0
         self.stateful_sets = {}
@@ -115,6 +116,9 @@ class Deployed(Cluster):
             self.put(self.pods[pod])
             pvc = f"{spec['volumeClaimTemplates'][0]['metadata']['name']}-{pod}"
             self.pvcs[pod] = _object("PersistentVolumeClaim", pvc, spec["selector"]["matchLabels"])
+            self.pvcs[pod]["metadata"]["annotations"] = spec["volumeClaimTemplates"][0]["metadata"].get(
+                "annotations", {}
+            )
             claim = spec["volumeClaimTemplates"][0]["spec"]
             self.pvcs[pod]["spec"] = {"storageClassName": "standard", **claim, "volumeName": f"pv-{pod}"}
             self.pvcs[pod]["status"] = {"phase": "Bound", "capacity": claim["resources"]["requests"]}

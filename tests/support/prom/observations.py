@@ -25,6 +25,7 @@ from prom_operator.server.observe.views import REFERENCED_CONFIG_MAP, REFERENCED
 
 NAMESPACE = "default"
 API = "monitoring.coreos.com/v1"
+NO_SAFE_DEFAULTS = {"triad.dev/safe-defaults": "none"}
 _versions = itertools.count(1)
 
 Manifest = dict[str, Any]
@@ -37,6 +38,12 @@ def resource(kind: str, name: str, spec: Any, namespace: str = NAMESPACE, **labe
         "generation": 1, "creationTimestamp": "2026-01-01T00:00:00Z",
     }  # fmt: skip
     return {"apiVersion": API, "kind": kind, "metadata": metadata, "spec": spec}
+
+
+def without_safe_defaults(manifest: Manifest) -> Manifest:
+    """Return a server like one that an earlier release or prometheus-operator has run."""
+    annotations = {**manifest["metadata"].get("annotations", {}), **NO_SAFE_DEFAULTS}
+    return {**manifest, "metadata": {**manifest["metadata"], "annotations": annotations}}
 
 
 def prometheus(name: str = "p", namespace: str = NAMESPACE, **spec: Any) -> Manifest:

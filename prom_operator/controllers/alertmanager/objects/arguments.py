@@ -14,7 +14,7 @@ from prom_operator.server.objects.pod import Arguments, command_line, log_flags,
 from prom_operator.server.objects.web import WEB_CONFIG_FILE
 
 CONFIG_FILE = "/etc/alertmanager/config_out/alertmanager.env.yaml"
-DATA_DIR = "/alertmanager"
+DATA_DIR = ALERTMANAGER.data_directory
 WEB_DIR = "/etc/alertmanager/web_config"
 CLUSTER_TLS_DIR = "/etc/alertmanager/cluster_tls_config"
 CLUSTER_TLS_FILE = "cluster-tls-config.yaml"

@@ -10,12 +10,13 @@ from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.config.prometheus.remote import PROTOBUF_MESSAGES
 from prom_operator.config.prometheus.retention import DEFAULT_RETENTION, RETENTION_IN_FILE_SINCE
 from prom_operator.config.version import parse
+from prom_operator.server.names import SERVER
 from prom_operator.server.objects.pod import FEATURE_FLAG, Arguments, command_line, log_flags, route_prefix
 from prom_operator.server.objects.web import WEB_CONFIG_FILE
-from prom_operator.server.observation.selectors import is_config_unmanaged
+from prom_operator.server.observation.size_limit import has_retention_in_users_file
 
 CONFIG_FILE = "/etc/prometheus/config_out/prometheus.env.yaml"
-DATA_DIR = "/prometheus"
+DATA_DIR = SERVER.data_directory
 WEB_DIR = "/etc/prometheus/web_config"
 METADATA_FEATURE = "metadata-wal-records"
 """Without this feature flag, remote write 2.0 sends no metadata, and releases before 3.4 reject it."""
@@ -97,8 +98,7 @@ def _otlp_enabled(spec: PrometheusSpec) -> bool:
 
 def _storage(spec: PrometheusSpec, version: Version) -> Arguments:
     yield "storage.tsdb.path", DATA_DIR
-    # The retention of a user-managed file is left to that file, as by prometheus-operator.
-    in_users_file = version >= RETENTION_IN_FILE_SINCE and is_config_unmanaged(spec)
+    in_users_file = has_retention_in_users_file(spec, version)
     if retention := spec.retention or ("" if spec.retention_size or in_users_file else DEFAULT_RETENTION):
         yield "storage.tsdb.retention.time" if version >= (2, 7) else "storage.tsdb.retention", retention
     if spec.retention_size:

@@ -69,7 +69,7 @@ def pod_template(
         reloader=reloader.container(),
         image=shared.image(spec, spec.version or DEFAULT_VERSION, REPOSITORY),
         arguments=arguments.container_args(
-            spec, version, agent=observed.is_agent, web_config_file=bool(web_config.content)
+            observed.spec_for_flags, version, agent=observed.is_agent, web_config_file=bool(web_config.content)
         ),
         environment=list(_environment(spec, version)),
         port=spec.port_name or "web",

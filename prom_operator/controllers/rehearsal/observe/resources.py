@@ -23,7 +23,7 @@ from prom_operator.settings import settings_of
 def current_spec(original: CustomResource, world: World) -> JsonDict:
     """Return the spec in effect with its version, because a new server would get the default one."""
     version = original.spec.version or kept_version(SERVER.container, resource_key(original), original, world)
-    return {**msgspec.json.decode(accepted_spec.json_in_effect(original) or b"{}"), "version": version}
+    return {**accepted_spec.fields_in_effect(original), "version": version}
 
 
 async def find_source(original: CustomResource, world: World) -> Source | Reason:

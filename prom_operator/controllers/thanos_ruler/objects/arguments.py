@@ -10,11 +10,12 @@ from typing import NamedTuple
 from common.sdk import Version
 from prom_operator.api.shared import SecretKey
 from prom_operator.api.thanos_ruler import ThanosRulerSpec
+from prom_operator.server.names import RULER
 from prom_operator.server.objects.pod import Arguments, command_line
 from prom_operator.server.objects.thanos import GRPC_TLS_OPTIONS, go_duration, grpc_flags
 from prom_operator.server.objects.web import WEB_CONFIG_FILE
 
-DATA_DIR = "/thanos/data"
+DATA_DIR = RULER.data_directory
 RULES_DIR = "/etc/thanos/rules"
 CONFIG_DIR = "/etc/thanos/config"
 WEB_DIR = "/etc/thanos/web_config"

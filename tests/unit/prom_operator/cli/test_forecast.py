@@ -11,7 +11,7 @@ from common.kube.resource import NAMESPACE as NAMESPACES
 from prom_operator.api import v1_snapshot
 from prom_operator.cli.forecast import forecast
 from prom_operator.server.names import TEMPLATE_ANNOTATION
-from tests.support.prom.deployed import CLOSED, SPECS, Deployed
+from tests.support.prom.deployed import CLOSED, NO_BUDGET, SPECS, Deployed
 from tests.support.prom.handover import AdoptedCluster
 from tests.support.prom.observations import NAMESPACE, Cluster, resource, rules, service_monitor
 
@@ -63,7 +63,7 @@ def test_more_cpu_restarts_the_pods(kind):
 
 
 def test_a_new_disruption_budget_restarts_nothing():
-    result = predict({}, annotate={"triad.dev/disruption-budget": "true"})
+    result = predict({}, annotate={"triad.dev/disruption-budget": "true"}, annotations=NO_BUDGET)
     assert (result.restarts, result.messages) == ((), ("PodDisruptionBudget prometheus-x is created.",))
 
 
@@ -90,7 +90,8 @@ def test_a_limit_of_growth_is_noted():
 def test_a_smaller_size_moves_one_replica_at_a_time():
     result = predict({"storage": claim("512Mi")}, prepare=Deployed.accept)
     assert waves(result) == [(1, "1"), (2, "0")]
-    assert losses(result) == [("PersistentVolumeClaim", f"prometheus-x-db-prometheus-x-{n}", True) for n in (1, 0)]
+    assert losses(result)[:2] == [("PersistentVolumeClaim", f"prometheus-x-db-prometheus-x-{n}", True) for n in (1, 0)]
+    assert [loss.why for loss in result.data_loss[2:]] == ["The retention shrinks: samples beyond 409MB are deleted"]
 
 
 def test_configuration_is_reloaded():
@@ -134,7 +135,10 @@ def test_scale_down_deletes_pvcs_only_by_policy():
     kept = predict({"replicas": 1})
     deleted = predict({"replicas": 1, **DELETE})
     assert (kept.removed, kept.data_loss) == (("prometheus-x-1",), ())
-    assert kept.messages == ("These PVCs are kept: prometheus-x-db-prometheus-x-1.",)
+    assert kept.messages == (
+        "These PVCs are kept: prometheus-x-db-prometheus-x-1.",
+        "PodDisruptionBudget prometheus-x is deleted.",
+    )
     assert losses(deleted) == [("PersistentVolumeClaim", "prometheus-x-db-prometheus-x-1", False)]
 
 
@@ -159,7 +163,9 @@ def test_retained_shard_loses_its_data_only_after_a_period():
     ("before", "after", "lost"),
     [
         ({"retention": "30d"}, {"retention": None}, "older than 24h"),
-        ({"retention": "30d"}, {"retentionSize": "10GB"}, "beyond 10GB"),
+        ({"retention": "30d"}, {"retentionSize": "10MB"}, "beyond 10MB"),
+        ({"retention": "30d"}, {"retentionSize": "10GB"}, None),
+        ({"retentionSize": "10GB", "retention": "1d"}, {"retentionSize": None}, "beyond 819MB"),
         ({"retentionSize": "10GB"}, {"retention": "30d"}, "older than 30d"),
         ({"retention": "30d"}, {"retention": "0"}, "older than 15d"),
         ({"retention": "1d"}, {"retention": "24h"}, None),

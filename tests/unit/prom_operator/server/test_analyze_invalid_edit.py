@@ -9,7 +9,14 @@ from common.kube.resource import SERVICE_MONITOR
 from prom_operator.server.observation.calls import KeepPods, ReadReferences
 from prom_operator.server.observation.workload import ADOPTION_ANNOTATION, INPUT_HASH
 from tests.support.prom.deployed import SPECS, STORAGE, Deployed, actions, condition
-from tests.support.prom.observations import applied, find_applied, parsed_config, resource, service_monitor
+from tests.support.prom.observations import (
+    NO_SAFE_DEFAULTS,
+    applied,
+    find_applied,
+    parsed_config,
+    resource,
+    service_monitor,
+)
 
 every_kind = pytest.mark.parametrize("kind", SPECS)
 INVALID = {"version": "nonsense", "replicas": 5}
@@ -48,6 +55,7 @@ def test_snapshots_follow_the_last_accepted_spec():
 @every_kind
 def test_the_status_is_current_without_an_accepted_spec(kind):
     world = Deployed(kind)
+    world.crash(f"{world.name}-0")
     world.change_stateful_set(status={"availableReplicas": 1})
     plan = world.edit(**INVALID)
     assert plan.refused
@@ -58,6 +66,8 @@ def test_the_status_is_current_without_an_accepted_spec(kind):
 def test_while_secrets_are_read_the_status_is_current_and_the_edit_is_not_accepted_yet():
     world = Deployed()
     world.status = {"conditions": [{"type": "Available", "status": "True", "reason": "AllPodsReady"}]}
+    for pod in world.pods:
+        world.crash(pod)
     world.change_stateful_set(status={"availableReplicas": 0})
     world.secret_there("more")
     plan = world.edit(additionalScrapeConfigs={"name": "more", "key": "jobs"})
@@ -87,7 +97,7 @@ def test_secrets_of_both_specs_stay_cached():
 
 @pytest.mark.parametrize("note", ["", "7 9", "7 -"], ids=["not noted", "applied by it", "outdated"])
 def test_a_spec_from_before_prometheus_operator_ran_is_not_used(note):
-    world = Deployed(retention="1d")
+    world = Deployed(retention="1d", annotations=NO_SAFE_DEFAULTS)
     world.accept()
     live = world.stateful_sets[world.name]
     del live["spec"]["template"]["metadata"]["labels"]["triad.dev/kind"]

@@ -22,6 +22,8 @@ from tests.unit.prom_operator.server.rules.test_rollout import Running, sets
 
 NEW = "v3.14.0"
 OLD = "v3.5.0"
+LIMIT = {"size": "8192MB"}
+"""That of the default volume."""
 VERSION_LABEL = "app.kubernetes.io/version"
 RETAIN = {"shardRetentionPolicy": {"whenScaled": "Retain"}}
 
@@ -58,12 +60,12 @@ def test_adopted_pods_keep_their_retention(version):
 @pytest.mark.parametrize(
     ("spec", "expected"),
     [
-        ({}, {"time": "24h"}),
+        ({}, {"time": "24h", **LIMIT}),
         ({"retentionSize": "1GB"}, {"size": "1GB"}),
         ({"retentionPercentage": 80}, {"percentage": 80}),
         ({"retentionPercentage": "80500m", "retention": "1y"}, {"time": "1y", "percentage": 80.5}),
         ({"retentionPercentage": "0"}, {"time": "24h"}),
-        ({"version": "v3.11.0", "retention": "1y"}, {"time": "1y"}),
+        ({"version": "v3.11.0", "retention": "1y"}, {"time": "1y", **LIMIT}),
         ({"version": "v3.10.0", "retention": "1y", "retentionPercentage": 80}, None),
     ],
 )
@@ -73,7 +75,7 @@ def test_the_file_sets_the_retention_from_3_11_on(spec, expected):
 
 def test_other_tsdb_settings_stay():
     tsdb = configured(version=NEW, tsdb={"outOfOrderTimeWindow": "1h"})["storage"]["tsdb"]
-    assert tsdb == {"out_of_order_time_window": "1h", "retention": {"time": "24h"}}
+    assert tsdb == {"out_of_order_time_window": "1h", "retention": {"time": "24h", **LIMIT}}
 
 
 @pytest.mark.parametrize(
@@ -106,7 +108,7 @@ def test_retention_section_waits_until_older_pods_are_gone():
     plan = world.edit(version=NEW, **EVERYTHING)
     assert retention(parsed_config(plan)) is None
     world.reports("prometheus-p", plan=plan)
-    assert retention(parsed_config(world.plan())) == {"time": "24h"}
+    assert retention(parsed_config(world.plan())) == {"time": "24h", **LIMIT}
 
 
 def test_retention_percentage_is_written_immediately():

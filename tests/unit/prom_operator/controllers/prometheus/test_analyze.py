@@ -114,12 +114,12 @@ def test_zero_replicas_are_available_immediately() -> None:
     assert condition(Cluster(prometheus(replicas=0)).plan(), "Available").status == "True"
 
 
-def test_resize_changes_replicas_and_nothing_else() -> None:
+def test_resize_changes_no_pod() -> None:
     cluster = Cluster(prometheus(replicas=1))
     before = find_applied(cluster.settle(), "StatefulSet", "prometheus-p")
     cluster.put(prometheus(replicas=3))
     after = find_applied(cluster.plan(), "StatefulSet", "prometheus-p")
-    assert after["spec"] == {**before["spec"], "replicas": 3}
+    assert after["spec"] == {**before["spec"], "replicas": 3, "minReadySeconds": 40}
 
 
 def test_running_pods_are_refreshed_once_for_a_new_configuration() -> None:
@@ -226,7 +226,7 @@ def test_the_service_is_shared() -> None:
     first = find_applied(cluster.settle("a"), "Service", "prometheus-operated")
     assert [o["name"] for o in first["metadata"]["ownerReferences"]] == ["a", "b"]
     assert not any(o.get("controller") for o in first["metadata"]["ownerReferences"])
-    new = prometheus("c")
+    new = prometheus("c", storage={"emptyDir": {}})
     new["metadata"]["creationTimestamp"] = "2027-01-15T08:00:00Z"
     cluster.put(new)
     assert find_applied(cluster.plan("a"), "Service", "prometheus-operated") == first, (

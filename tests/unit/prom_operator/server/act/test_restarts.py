@@ -31,7 +31,8 @@ async def test_rollout_does_not_start_if_a_write_has_failed_since_the_last_readi
     async with RawTestServer(metrics, host="127.0.0.1") as server:
         endpoint = MetricsEndpoint("127.0.0.1", server.port, False, "/metrics")
         writes = PodWrites("prometheus-x-0", endpoint=endpoint).answered(WriteCounters(0, 5))
-        (call,) = actions(await asyncio.to_thread(world.plan_with, writes=(writes,)), ConfirmReplicas)
+        plan = await asyncio.to_thread(world.plan_with, writes=(writes,))
+        (call,) = (call for call in actions(plan, ConfirmReplicas) if call.writes)
         await confirm_restart(call, "default", world)
         failed = 1
         with pytest.raises(Conflict, match="Writes have failed in pod prometheus-x-0"):

@@ -138,7 +138,7 @@ def test_interrupted_upgrade_continues_while_its_first_shard_is_recreated():
     del world.spec["version"]
     world.edit()
     record(world)
-    assert world.annotations == {VERSIONS_ANNOTATION: "prometheus=v3.4.0"}
+    assert world.annotations[VERSIONS_ANNOTATION] == "prometheus=v3.4.0"
     world.orphan_pods()  # none of which has restarted yet
     assert tags(world.next_plan()) == {"v3.4.0"}
 

@@ -118,6 +118,7 @@ def test_a_second_edit_waits_for_the_pod_that_is_about_to_be_deleted():
 
 def test_a_second_edit_does_not_wait_for_min_ready_seconds():
     world = half_restarted(minReadySeconds=600)
+    world.change_stateful_set(status={"availableReplicas": 1})
     assert disrupted(world, world.edit(logFormat="json")) == [world.name]
 
 

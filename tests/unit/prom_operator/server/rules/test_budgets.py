@@ -1,4 +1,4 @@
-"""Optional PodDisruptionBudgets, which give way to those of others."""
+"""PodDisruptionBudgets, which give way to those of others."""
 
 import pytest
 
@@ -6,8 +6,8 @@ from common.control.plan import Delete
 from common.kube.compare import with_applied_hash
 from common.kube.resource import DISRUPTION_BUDGET
 from prom_operator.server.observation.budgets import BUDGET_ANNOTATION
-from tests.support.prom.deployed import SPECS, Deployed, actions, condition
-from tests.support.prom.observations import NAMESPACE, applied
+from tests.support.prom.deployed import NO_BUDGET, SPECS, Deployed, actions, condition
+from tests.support.prom.observations import NAMESPACE, NO_SAFE_DEFAULTS, applied
 
 TYPE = "DisruptionBudgetApplied"
 
@@ -21,7 +21,7 @@ def deleted(plan):
 
 
 def budgeted(kind="Prometheus", **spec):
-    world = Deployed(kind, **spec)
+    world = Deployed(kind, annotations=NO_SAFE_DEFAULTS, **spec)
     for manifest in budgets(world.annotate({BUDGET_ANNOTATION: "true"})).values():
         world.put(with_applied_hash(manifest))
     return world
@@ -37,9 +37,24 @@ def foreign(selector, name="theirs", **labels):
     }
 
 
-def test_there_is_no_budget_by_default():
-    plan = Deployed().next_plan()
+@pytest.mark.parametrize("server", [{"annotations": NO_SAFE_DEFAULTS}, {"annotations": NO_BUDGET}, {"replicas": 1}])
+def test_an_earlier_server_and_a_single_replica_get_no_budget(server):
+    plan = Deployed(**server).next_plan()
     assert not budgets(plan)
+    assert TYPE not in [c.type for c in plan.conditions]
+
+
+@pytest.mark.parametrize("kind", SPECS)
+def test_the_default_budget_gives_way_to_a_later_one_without_a_warning(kind):
+    world = Deployed(kind)
+    plan = world.next_plan()
+    assert budgets(plan)[world.name]["spec"]["maxUnavailable"] == 1
+    world.annotate(dict(plan.annotations))
+    world.put(foreign({}))
+    theirs = world.world.store(DISRUPTION_BUDGET).get(NAMESPACE, "theirs")
+    assert world.key in world.operator.affected(DISRUPTION_BUDGET, None, theirs, world.world)
+    plan = world.next_plan()
+    assert (budgets(plan), deleted(plan)) == ({}, [world.name])
     assert TYPE not in [c.type for c in plan.conditions]
 
 
@@ -86,7 +101,7 @@ def test_a_budget_for_other_pods_is_ignored(selector):
 
 @pytest.mark.parametrize("value", ["true", "false"])
 def test_a_foreign_budget_with_our_name_and_labels_is_neither_changed_nor_deleted(value):
-    world = Deployed()
+    world = Deployed(annotations=NO_BUDGET)
     world.put(foreign(None, world.name, **world.stateful_sets[world.name]["metadata"]["labels"]))
     plan = world.annotate({BUDGET_ANNOTATION: value})
     assert (budgets(plan), deleted(plan)) == ({}, [])

@@ -11,7 +11,15 @@ from common.workload.manifests import json_digest
 from prom_operator.server.names import CORRECTED_ANNOTATION, TEMPLATE_ANNOTATION
 from prom_operator.server.observation.workload import ADOPTION_ANNOTATION
 from tests.support.prom.handover import AdoptedCluster
-from tests.support.prom.observations import Cluster, Manifest, applied, config_text, resource, service_monitor
+from tests.support.prom.observations import (
+    Cluster,
+    Manifest,
+    applied,
+    config_text,
+    resource,
+    service_monitor,
+    without_safe_defaults,
+)
 
 TLS = {"certFile": "/tls/c", "keyFile": "/tls/k"}
 SERVER = {"version": "v3.14.0", "serviceMonitorSelector": {}}
@@ -56,7 +64,7 @@ def digest(plan: Plan) -> str:
 
 def upgraded(kind: str, spec: dict[str, Any], released: str) -> Cluster:
     """Return a cluster whose StatefulSet has the annotations of 0.1.0."""
-    cluster = Cluster(resource(kind, "p", spec), service_monitor())
+    cluster = Cluster(without_safe_defaults(resource(kind, "p", spec)), service_monitor())
     live = stateful_set(cluster.plan(kind=kind))
     live["metadata"]["annotations"][TEMPLATE_ANNOTATION] = released
     del live["metadata"]["annotations"][CORRECTED_ANNOTATION]
@@ -75,7 +83,7 @@ def test_a_correction_waits_for_an_edit_of_the_pods(kind: str, spec: dict[str, A
 
     edited = resource(kind, "p", {**spec, "priorityClassName": "high"})
     cluster.put(edited)
-    assert digest(cluster.settle(kind=kind)) == digest(Cluster(edited).plan(kind=kind))
+    assert digest(cluster.settle(kind=kind)) == digest(Cluster(without_safe_defaults(edited)).plan(kind=kind))
 
 
 def test_a_field_that_is_added_after_the_upgrade_takes_effect() -> None:

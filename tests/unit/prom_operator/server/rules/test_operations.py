@@ -5,7 +5,7 @@ import pytest
 from common.control.objects import inventory
 from prom_operator.server.observation.budgets import BUDGET_ANNOTATION
 from prom_operator.server.observation.writes import PodWrites, WriteCounters
-from tests.support.prom.deployed import SPECS, Deployed, condition
+from tests.support.prom.deployed import NO_BUDGET, SPECS, Deployed, condition
 from tests.support.prom.observations import Cluster, find_applied, prometheus
 from tests.support.prom.operations import HIBERNATE, accepted, disrupted, operations, recreate_stateful_set
 from tests.support.prom.simulated import storage
@@ -29,7 +29,7 @@ def test_a_hibernated_server_stays_hibernated(state):
 
 @pytest.mark.parametrize("state", STATES)
 def test_hibernation_says_why_it_does_not_start(state):
-    world = Deployed()
+    world = Deployed(annotations=NO_BUDGET)
     world.edit(**state)
     plan = world.annotate(HIBERNATE)
     assert plan.steps == ()

@@ -176,7 +176,8 @@ def test_changed_pvc_template_recreates_stateful_sets_one_at_a_time() -> None:
 
 def test_pods_without_the_volume_are_deleted_with_their_stateful_set() -> None:
     """A new StatefulSet cannot add a volume to existing pods, and would never restart them."""
-    (deleted,) = [s.action for s in Running().edit(storage=storage_of("1Gi")).steps if isinstance(s.action, Delete)]
+    plan = Running(storage={"emptyDir": {}}).edit(storage=storage_of("1Gi"))
+    (deleted,) = [s.action for s in plan.steps if isinstance(s.action, Delete)]
     assert deleted.propagation == "Foreground"
 
 

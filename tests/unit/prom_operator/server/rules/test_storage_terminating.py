@@ -15,7 +15,7 @@ from prom_operator.server.observation.calls import (
     PauseRollout,
     ResumeRollout,
 )
-from tests.support.prom.deployed import SPECS, STORAGE, Deployed, actions, condition
+from tests.support.prom.deployed import NO_BUDGET, SPECS, STORAGE, Deployed, actions, condition
 from tests.support.prom.handover import AdoptedCluster
 from tests.support.prom.observations import applied
 from tests.unit.prom_operator.server.rules.test_rollout import sets
@@ -41,7 +41,7 @@ def test_stateful_set_with_a_terminating_pvc_is_not_changed(kind, edit):
 
 
 def test_surplus_shard_with_a_terminating_pvc_is_not_deleted():
-    world = Deployed(shards=3)
+    world = Deployed(shards=3, annotations=NO_BUDGET)
     world.delete_pvc("prometheus-x-shard-1-0")
     assert [item.name for item in actions(world.edit(shards=1), Delete)] == ["prometheus-x-shard-2"]
 
@@ -77,7 +77,7 @@ def test_on_delete_stateful_set_gets_no_partition():
 
 @pytest.mark.parametrize(("edit", "pauses"), [({"version": "nonsense"}, 1), ({"paused": True}, 0)])
 def test_the_risk_is_reported_while_the_spec_is_invalid_or_paused(edit, pauses):
-    world = Deployed()
+    world = Deployed(annotations=NO_BUDGET)
     world.delete_pvc()
     plan = world.edit(**edit)
     assert condition(plan, "AtRisk").status == "True"
@@ -127,7 +127,8 @@ async def test_live_read_stops_the_plan_at_a_terminating_pvc():
 
 @pytest.mark.parametrize("kind", ["Prometheus", "PrometheusAgent", "Alertmanager"])
 def test_renaming_the_volume_does_not_delete_the_old_pvcs(kind):
-    plan = Deployed(kind, persistentVolumeClaimRetentionPolicy={"whenDeleted": "Delete"}).edit(storage=RENAMED)
+    world = Deployed(kind, persistentVolumeClaimRetentionPolicy={"whenDeleted": "Delete"}, annotations=NO_BUDGET)
+    plan = world.edit(storage=RENAMED)
     assert (plan.reasons[0].code, plan.steps) == ("WouldDeleteVolumes", ())
     assert [item.propagation for item in actions(Deployed(kind).edit(storage=RENAMED), Delete)] == ["Foreground"]
 

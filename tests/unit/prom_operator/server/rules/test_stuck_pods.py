@@ -8,6 +8,7 @@ import pytest
 
 from common.control.plan import Delete, Plan
 from prom_operator.server.observation.calls import ConfirmClaims, ResumeRollout
+from tests.support.prom.deployed import NO_BUDGET
 from tests.support.prom.observations import Cluster, applied, resource
 from tests.unit.prom_operator.server.rules.test_rollout import storage_of
 
@@ -22,6 +23,7 @@ def rolling(pods: str, kind: str = "Prometheus", status: Any = None, **spec: Any
     A pod is missing for `-`, and terminating for `x`.
     """
     manifest = resource(kind, "p", {"replicas": len(pods), **spec})
+    manifest["metadata"]["annotations"] = NO_BUDGET
     cluster = Cluster(manifest | {"apiVersion": "monitoring.coreos.com/v1alpha1"} if "Agent" in kind else manifest)
     (live,) = (item for item in applied(cluster.plan(kind=kind)) if item["kind"] == "StatefulSet")
     name = live["metadata"]["name"]

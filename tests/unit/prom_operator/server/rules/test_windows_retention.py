@@ -9,7 +9,7 @@ from common.cli.features.forecast import Edit
 from common.cli.preview.effects import predict
 from common.control.plan import Delete
 from prom_operator.server.names import RETAINED_ANNOTATION
-from tests.support.prom.deployed import CLOSED, STORAGE, Deployed, actions, condition
+from tests.support.prom.deployed import CLOSED, NO_BUDGET, STORAGE, Deployed, actions, condition
 from tests.support.prom.observations import find_applied
 
 POLICY = "persistentVolumeClaimRetentionPolicy"
@@ -20,7 +20,7 @@ SURPLUS = "prometheus-x-shard-1"
 
 
 def outside_window(kind="Prometheus", policy=DELETE, **spec):
-    cluster = Deployed(kind, **{POLICY: policy}, **spec)
+    cluster = Deployed(kind, annotations=NO_BUDGET, **{POLICY: policy}, **spec)
     cluster.annotate(CLOSED)
     cluster.accept()
     return cluster

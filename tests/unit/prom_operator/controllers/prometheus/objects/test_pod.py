@@ -177,11 +177,13 @@ def test_security_context_is_restricted_unless_overridden() -> None:
     pod = template()["spec"]
     assert pod["securityContext"]["runAsNonRoot"] is True
     assert all(c["securityContext"]["readOnlyRootFilesystem"] for c in pod["containers"] + pod["initContainers"])
-    assert template(securityContext={"runAsUser": 5})["spec"]["securityContext"] == {"runAsUser": 5}
+    assert template(securityContext={"runAsUser": 5}, storage={"emptyDir": {}})["spec"]["securityContext"] == {
+        "runAsUser": 5
+    }
 
 
 def test_storage() -> None:
-    assert {"name": "prometheus-p-db", "emptyDir": {}} in template()["spec"]["volumes"]
+    assert {"name": "prometheus-p-db", "emptyDir": {}} in template(storage={"emptyDir": {}})["spec"]["volumes"]
     sized = template(storage={"emptyDir": {"sizeLimit": "1Gi"}})["spec"]["volumes"]
     assert {"name": "prometheus-p-db", "emptyDir": {"sizeLimit": "1Gi"}} in sized
     claim = {"metadata": {"name": "mine"}, "spec": {"resources": {"requests": {"storage": "1Gi"}}}}
@@ -189,7 +191,7 @@ def test_storage() -> None:
         Cluster(prometheus(storage={"volumeClaimTemplate": claim})).plan(), "StatefulSet", "prometheus-p"
     )
     (made,) = stateful_set["spec"]["volumeClaimTemplates"]
-    assert made["metadata"] == {"name": "mine"}
+    assert made["metadata"] == {"name": "mine", "annotations": {"triad.dev/safe-defaults": "availability,retention"}}
     assert made["spec"] == {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
     mounts = stateful_set["spec"]["template"]["spec"]["containers"][0]["volumeMounts"]
     assert {"name": "mine", "mountPath": "/prometheus", "subPath": "prometheus-db"} in mounts

@@ -58,7 +58,7 @@ class Recovery(Cluster):
 
     def search(self, backups=(BACKUP,)):
         result = NewestBackup(summary=pack(Inventory(backups=backups))[0])
-        for manifest in applied(self.reconcile()):
+        for manifest in (item for item in applied(self.reconcile()) if item["kind"] == "Job"):
             finished, pod = job(manifest, msgspec.json.encode(result))
             owner = {"apiVersion": "batch/v1", "kind": "Job", "name": "search", "uid": "j"}
             pod["metadata"] |= {**manifest["spec"]["template"]["metadata"], "ownerReferences": [owner]}

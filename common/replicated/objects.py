@@ -43,6 +43,7 @@ from common.workload.client_service import ClientService, with_service_settings
 from common.workload.common_metadata import entries_of, with_pod_metadata
 from common.workload.pod_template import merge_pod_template
 from common.workload.registry import image_tag
+from common.workload.spreading import preferred_anti_affinity
 from common.workload.templates import Templates
 
 DIGEST = core_keys.TEMPLATE_DIGEST
@@ -236,6 +237,7 @@ def stateful_set(app: ReplicatedApplication, observed: ClusterObservation, repli
         name=key.name,
         replicas=replicas,
         selector=observed.selector,
+        anti_affinity=preferred_anti_affinity(observed.selector),
         labels=labels(app, key),
         annotations=annotations,
         claim=claim_template(app, observed),

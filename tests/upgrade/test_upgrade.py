@@ -60,6 +60,12 @@ def test_a_snapshot_of_the_release_restores_with_its_data(upgraded, name):
     assert tour.has_data(tour.copy).ready
 
 
+@pytest.mark.parametrize("name", ["prometheus", "alertmanager"])
+def test_a_server_of_the_release_gets_no_new_defaults(upgraded, name):
+    upgraded.await_reconcile(name)
+    assert upgraded.applications[name].resource()["metadata"]["annotations"]["triad.dev/safe-defaults"] == "none"
+
+
 def test_a_prometheus_that_is_applied_without_its_version_keeps_it(upgraded):
     prometheus = upgraded.applications["prometheus"]
     prometheus.edit({"version": None})

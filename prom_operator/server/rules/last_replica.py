@@ -63,14 +63,17 @@ def stalled_rollouts(observed: Workload) -> Iterator[Reason]:
 
 def protect_last_replicas(observed: Workload, plan: Plan) -> Plan:
     """Hold the rollouts that the plan would start at a last live replica, and confirm the others with a live read."""
-    steps = [_hold(shard) for shard in observed.active_shards if _is_paused_in_vain(observed, shard)]
+    holds = [_hold(shard) for shard in observed.active_shards if _is_paused_in_vain(observed, shard)]
+    steps: list[Step] = []
     for step in plan.steps:
         match step.action:
             case Apply(object={"kind": STATEFUL_SET.kind}) as apply if _restarts_first_pod(observed, apply.object):
                 steps += _protected(observed, step, apply)
             case _:
                 steps.append(step)
-    return replace(plan, steps=tuple(steps))
+    # The dry run that accepts an edit would fail until the partition is gone, so the next plan applies the edit.
+    postponed = any(isinstance(step.action, HoldRollout) for step in steps)
+    return replace(plan, steps=(*holds, *steps), provisional=plan.provisional or postponed)
 
 
 def _protected(observed: Workload, step: Step, apply: Apply) -> Iterator[Step]:
@@ -86,6 +89,7 @@ def _protected(observed: Workload, step: Step, apply: Apply) -> Iterator[Step]:
     shard = observed.shard_named(name)
     if shard is not None and "rollingUpdate" in shard.update_strategy:
         yield _hold(shard)
+        return
     held = {**apply.object, "spec": {**spec, "updateStrategy": {"type": "OnDelete"}}}
     yield replace(step, action=replace(apply, object=held))
 

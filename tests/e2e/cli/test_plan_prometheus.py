@@ -30,7 +30,13 @@ def predictions(triad, cluster, kubectl, namespace):
 
 
 def test_prometheus(predictions):
-    spec = {"replicas": 2, "ruleSelector": {}, "podMonitorSelector": {}, "storage": storage("1Gi")}
+    spec = {
+        "replicas": 2,
+        "minReadySeconds": 0,
+        "ruleSelector": {},
+        "podMonitorSelector": {},
+        "storage": storage("1Gi"),
+    }
 
     def edit(*others, **changes):
         spec.update(changes)
@@ -58,7 +64,7 @@ def test_prometheus(predictions):
 
 
 def test_alertmanager(predictions):
-    spec = {"replicas": 2, "configSecret": "config"}
+    spec = {"replicas": 2, "configSecret": "config", "storage": {"emptyDir": {}}, "minReadySeconds": 0}
     predictions.apply(manifest("Alertmanager", spec))
 
     spec |= {"logLevel": "debug", "updateStrategy": {"type": "OnDelete"}}

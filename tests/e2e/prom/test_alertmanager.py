@@ -94,20 +94,37 @@ def test_a_firing_rule_reaches_its_team(cluster: Cluster, server: Server) -> Non
     eventually(alerted, 90)
 
 
+def test_the_shortest_manifest_keeps_its_silences_without_a_peer(cluster: Cluster, namespace: str) -> None:
+    alertmanager = Alertmanager(cluster, namespace)
+    alertmanager.apply()
+    alertmanager.wait(1)
+    alertmanager.add_silence("night")
+    (before,) = (pod["metadata"]["uid"] for pod in alertmanager.pods())
+    alertmanager.apply(logLevel="debug")
+
+    def replaced() -> State:
+        return State(before not in [pod["metadata"]["uid"] for pod in alertmanager.pods()], "the same pod")
+
+    eventually(replaced, READY_WITHIN)
+    alertmanager.wait(1)
+    assert alertmanager.silences(0) == ["night"]
+
+
 def test_silences_outlive_every_pod(cluster: Cluster, namespace: str) -> None:
     alertmanager = Alertmanager(cluster, namespace)
-    alertmanager.apply(replicas=2)
+    volatile = {"storage": {"emptyDir": {}}, "minReadySeconds": 0}
+    alertmanager.apply(replicas=2, **volatile)
     alertmanager.wait(2)
     alertmanager.add_silence("night")
     eventually(lambda: State(alertmanager.silences(1) == ["night"], "the silence is not replicated yet"), 30)
 
     first = {p["metadata"]["uid"] for p in alertmanager.pods()}
-    alertmanager.apply(replicas=3)
+    alertmanager.apply(replicas=3, **volatile)
     alertmanager.wait(3)
     assert first < {p["metadata"]["uid"] for p in alertmanager.pods()}, "scaling up must not restart any pod"
 
     # There are no volumes, so a restarted member can only get the silence from its peers.
-    alertmanager.apply(replicas=3, podMetadata={"labels": {"changed": "yes"}})
+    alertmanager.apply(replicas=3, podMetadata={"labels": {"changed": "yes"}}, **volatile)
 
     def recreated() -> State:
         left = first & {p["metadata"]["uid"] for p in alertmanager.pods()}

@@ -139,8 +139,14 @@ def test_resize_up_and_down(server: Server) -> None:
     assert server.pods()[0]["metadata"]["uid"] == first, "the first replica must not restart"
 
 
+def test_a_new_server_limits_its_data_to_its_default_volume(server: Server) -> None:
+    server.create()
+    server.wait()
+    assert server.ask("/api/v1/status/runtimeinfo")["storageRetention"] == "1d or 8GiB"
+
+
 def test_data_outlives_its_pod(server: Server, cluster: Cluster) -> None:
-    server.create(storage=STORAGE)
+    server.create()
     server.apply("PrometheusRule", "r", rule("a:one"))
     server.wait()
     eventually(lambda: State(bool(server.query("a:one")), "no sample yet"), 60)

@@ -39,7 +39,7 @@ def settle(space: Space, kind: str, *images: str) -> None:
 
 def create(space: Space, kind: str, **spec: object) -> None:
     more = {"queryEndpoints": ["query:9090"]} if kind == "ThanosRuler" else {}
-    space.create(kind, "p", {"replicas": 2, **more, **spec})
+    space.create(kind, "p", {"replicas": 2, "minReadySeconds": 0, **more, **spec})
 
 
 def uids(space: Space) -> list[str]:

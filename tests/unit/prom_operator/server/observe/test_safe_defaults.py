@@ -7,10 +7,11 @@ from common.control.spec import accepted_spec
 from common.kube.errors import Forbidden
 from common.kube.lookup import Lookup
 from common.kube.resource import PVC, STATEFUL_SET
-from prom_operator.api.safe_defaults import ANNOTATION
+from prom_operator.api.safe_defaults import ANNOTATION, default_storage
 from tests.support.prom.deployed import SPECS, STORAGE, Deployed, condition
 from tests.support.prom.handover import AdoptedCluster
 from tests.support.prom.observations import NAMESPACE, Cluster, applied, prometheus, resource
+from tests.support.prom.operations import request_snapshot
 
 ALL = "availability,volume,retention"
 every_kind = pytest.mark.parametrize("kind", SPECS)
@@ -171,3 +172,12 @@ def test_a_server_that_is_recreated_finds_its_default_volumes(kind):
 def test_removing_storage_does_not_shrink_the_volumes_to_the_default():
     world = Deployed(storage=STORAGE)
     assert world.edit(storage=None).annotations[ANNOTATION] == "availability,retention"
+
+
+def test_other_readers_of_the_spec_see_the_default_volume():
+    world = Deployed(storage=None)
+    world.annotate(dict(world.next_plan().annotations))
+    server = world.world.resource(world.key)
+    assert accepted_spec.fields_in_effect(server)["storage"] == default_storage("10Gi")
+    (job,) = applied(request_snapshot(world))
+    assert "prometheus-x-db-prometheus-x-" in str(job["spec"]["template"]["spec"]["volumes"])

@@ -244,3 +244,16 @@ def test_a_running_server_is_never_held():
         world.put(pvc)
     world.annotate(OPTIONAL)
     assert starts(world.reconcile())
+
+
+def test_a_server_without_storage_is_restored_to_default_volumes_without_a_size_limit():
+    world = Recovery()
+    del world.server["spec"]["storage"]
+    world.annotate(OPTIONAL)
+    world.annotate(OPTIONAL | {name: value for name, value in world.plan().annotations.items() if value})
+    world.start_restore().finish(RESTORED, RESTORED)
+    assert [pvc["spec"]["resources"]["requests"]["storage"] for pvc in world.pvcs] == ["10Gi"] * 2
+    plan = world.reconcile()
+    assert starts(plan)
+    assert plan.annotations["triad.dev/safe-defaults"] == "availability,volume"
+    assert plan.annotations["triad.dev/size-limit"] is None

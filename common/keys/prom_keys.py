@@ -3,6 +3,13 @@
 from common.keys.declaration import On, ValueType, record
 
 RUNNING_VERSIONS = record("running-versions", [On.SERVERS], ValueType.TEXT, "The versions that the spec does not set.")
+SAFE_DEFAULTS = record(
+    "safe-defaults",
+    [On.SERVERS, "StatefulSet", "PVC"],
+    ValueType.TEXT,
+    "The defaults that the server got when it was created.",
+)
+SIZE_LIMIT = record("size-limit", [On.SERVERS], ValueType.NUMBER, "The bytes to which a Prometheus limits its data.")
 REHEARSAL_SNAPSHOT = record(
     "rehearsal-snapshot", [On.SERVERS], ValueType.TEXT, "The PrometheusSnapshot that a rehearsal's copy restores."
 )

@@ -60,7 +60,7 @@ DISRUPTION_BUDGET = setting(
     "disruption-budget",
     [On.SERVERS],
     BOOLEAN,
-    "Creates a PodDisruptionBudget for each StatefulSet.",
+    "Whether each StatefulSet gets a PodDisruptionBudget.",
     fields=("podDisruptionBudget",),
 )
 COMMON_METADATA = setting(

@@ -18,6 +18,7 @@ from common.sdk import JsonDict, Manifest
 from common.workload.common_metadata import with_pod_metadata
 from common.workload.manifests import container_security, json_digest, pod_security
 from common.workload.pod_template import merge_pod_template
+from common.workload.spreading import preferred_anti_affinity
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.v1 import DefaultRoles
 from es_operator.api.versions import Version, parse_version
@@ -176,7 +177,7 @@ def pod_template(
         service_account=hub.service_account_name,
         pull_secrets=[{"name": name} for name in hub.image_pull_secrets],
         pull_policy=hub.image_pull_policy,
-        cluster_selector=selector(observed),
+        anti_affinity=preferred_anti_affinity(selector(observed)),
         node_attributes=bool(node_set.node_attributes),
         zone=group.zone,
         zone_required=node_set.zone_placement == "Required",

@@ -18,11 +18,13 @@ from prom_operator.server.rules.config_gaps import rollout_gaps, with_gap_first
 from prom_operator.server.rules.full_rollouts import pause_full_rollouts
 from prom_operator.server.rules.growth import grow_full_volumes
 from prom_operator.server.rules.hibernation import admit_hibernation, hibernate
+from prom_operator.server.rules.last_replica import protect_last_replicas, stalled_rollouts
 from prom_operator.server.rules.moves import move_volumes, refuse_interrupting_move
 from prom_operator.server.rules.operations import with_routine_status
 from prom_operator.server.rules.reports import report_conditions
 from prom_operator.server.rules.resumes import admit_resumes
 from prom_operator.server.rules.rollout import RECREATING, recreate
+from prom_operator.server.rules.safe_defaults import defaults_annotations
 from prom_operator.server.rules.static_volumes import refuse_static_volumes
 from prom_operator.server.rules.status import at_risk_conditions, available_condition, combine_plans, with_status
 from prom_operator.server.rules.storage import (
@@ -129,7 +131,11 @@ def _reconcile(observed: Workload, submitted: Workload, apply: Callable[[Any], P
     move = None
     if plan is None:
         plan, operations = _apply_or_recreate(observed, apply)
-        annotations = {VERSIONS_ANNOTATION: observed.versions_record, **moves_annotation(desired_moves(observed))}
+        annotations = {
+            VERSIONS_ANNOTATION: observed.versions_record,
+            **defaults_annotations(observed),
+            **moves_annotation(desired_moves(observed)),
+        }
         plan = replace(plan, annotations=annotations)
         if not any(reason.code == RECREATING for reason in plan.reasons):
             deletions = combine_plans(replace_stuck_pods(observed), repair_wals(observed))
@@ -144,7 +150,8 @@ def _reconcile(observed: Workload, submitted: Workload, apply: Callable[[Any], P
 
 def _protect(observed: Workload, plan: Plan) -> Plan:
     """Keep the pods running that would lose data if they stopped."""
-    return pause_full_rollouts(observed, admit_resumes(observed, protect_terminating_pvcs(observed, plan)))
+    plan = protect_terminating_pvcs(observed, protect_last_replicas(observed, plan))
+    return pause_full_rollouts(observed, admit_resumes(observed, plan))
 
 
 def _leave_to_move(observed: Workload, plan: Plan) -> Plan:
@@ -159,7 +166,8 @@ def _apply_or_recreate(observed: Observed, apply: Callable[[Observed], Plan]) ->
     plan = _with_successors(observed, (None if stopping else recreate(observed)) or full, apply)
     plan, operations = admit_changes(observed, admit_hibernation(observed, plan), full, apply)
     if not any(reason.code == RECREATING for reason in plan.reasons):
-        plan = replace(plan, reasons=(*plan.reasons, *rollout_gaps(observed, plan, full, apply)))
+        waits = (*stalled_rollouts(observed), *rollout_gaps(observed, plan, full, apply))
+        plan = replace(plan, reasons=(*plan.reasons, *waits))
     return Decision(plan, operations)
 
 

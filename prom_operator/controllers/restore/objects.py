@@ -10,6 +10,7 @@ from common.snapshot.workloads.arguments import bucket_options, format_args, s3_
 from common.snapshot.workloads.jobs import JobTemplate
 from common.workload import names as common_names
 from common.workload.manifests import owner_reference
+from common.workload.spreading import preferred_anti_affinity
 from prom_operator.api.v1_restore import KIND, Recovery, RecoverySource
 from prom_operator.controllers.prometheus.objects.arguments import DATA_DIR
 from prom_operator.controllers.prometheus.objects.replica import Replica
@@ -89,6 +90,4 @@ def restore_task(replica: Replica, location: SnapshotLocation, observed: Restore
 
 def _anti_affinity(affinity: dict[str, object] | None, labels: dict[str, str]) -> dict[str, object]:
     """Spread the Jobs over nodes, because a volume may stay bound to the node where its Job ran."""
-    term = {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": labels}}
-    preferred = {"preferredDuringSchedulingIgnoredDuringExecution": [{"weight": 100, "podAffinityTerm": term}]}
-    return {**(affinity or {}), "podAntiAffinity": preferred}
+    return {**(affinity or {}), "podAntiAffinity": preferred_anti_affinity(labels)}

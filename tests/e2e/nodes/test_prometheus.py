@@ -23,10 +23,9 @@ CLAIM = {"storageClassName": "network", "resources": {"requests": {"storage": "1
 
 class PrometheusReplicas(Server, Application):
     def deploy(self) -> None:
-        """Create the server with a disruption budget, and the Service that its users add."""
+        """Create the server, and the Service that its users add."""
         account(self.cluster, self.namespace)
         self.create(replicas=REPLICAS, enableRemoteWriteReceiver=True, storage={"volumeClaimTemplate": {"spec": CLAIM}})
-        self.annotate({"triad.dev/disruption-budget": "true"})
         spec = {"selector": {"prometheus": self.name}, "ports": [{"port": PORT}]}
         service = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "receiver"}, "spec": spec}
         self.cluster.apply(service, self.namespace)
@@ -63,6 +62,33 @@ def scenarios(cluster: Cluster, workers: Workers, namespace: str) -> Iterator[Sc
 
 def test_a_worker_is_powered_off_and_on(scenarios: Scenarios) -> None:
     scenarios.power_off_and_on()
+
+
+def test_an_edit_waits_while_the_worker_of_the_other_replica_is_off(scenarios: Scenarios) -> None:
+    server = scenarios.application
+    workers = scenarios.workers
+    assert isinstance(server, PrometheusReplicas)
+    first, second = server.pods()
+    victim = first["spec"]["nodeName"]
+    assert victim != second["spec"]["nodeName"]
+
+    def waits() -> State:
+        reconciled = next(one for one in server.resource()["status"]["conditions"] if one["type"] == "Reconciled")
+        return State(reconciled["reason"] == "OperationWaits", str(reconciled))
+
+    def edited() -> State:
+        flags = [pod["spec"]["containers"][0]["args"] for pod in server.pods()]
+        return State(sum("--log.level=debug" in own for own in flags) == REPLICAS, str(flags))
+
+    workers.local("node", "power-off", victim)
+    scenarios.wait_until_status_reports_failure()
+    server.edit(logLevel="debug")
+    eventually(waits, 120, "the edit to wait")
+    assert server.pods()[-1]["metadata"]["uid"] == second["metadata"]["uid"]
+    assert server.query("vector(1)", second["metadata"]["name"])
+    workers.local("node", "power-on", victim)
+    eventually(edited, 600, "the rollout")
+    server.wait_until_healthy()
 
 
 def test_a_worker_is_partitioned(scenarios: Scenarios) -> None:

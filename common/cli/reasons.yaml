@@ -121,6 +121,8 @@
       retries.
     FailedCreate: A StatefulSet, Deployment, Job or CronJob cannot create its pod, PVC or Job, or the new pods of a
       rollout would be rejected. | Follow the remedy in the message, and see [Quotas and admission policies](../policies.md).
+    PodNotChecked: A rollout restarts pods without a dry run of their replacements (event). | Allow the operator's
+      ServiceAccount to create pods.
     PodStranded: The pod of a member stays in Terminating, because its node does not respond. | Bring the node back, or apply the
       out-of-service taint from the message once it is powered off.
     JobStranded: The pod of a Job stays in Terminating, because its node does not respond. As an event, the Job was deleted so that

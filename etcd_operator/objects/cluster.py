@@ -16,6 +16,7 @@ from common.workload.client_service import with_service_settings
 from common.workload.common_metadata import with_pod_metadata
 from common.workload.manifests import container_security, disruption_budget, object_metadata, pod_security
 from common.workload.pod_template import merge_pod_template
+from common.workload.spreading import preferred_anti_affinity
 from etcd_operator.api.ports import METRICS_PORT
 from etcd_operator.api.v1 import pvc_spec
 from etcd_operator.api.v1_stream import streaming_schedules
@@ -167,7 +168,7 @@ class ClusterObjects:
         digest = liveness.template_digest(template)
         kept_digest = liveness.kept_probe_digest(observed, digest)
         if kept_digest == digest:
-            template = with_pod_metadata(self._pod_template(earlier_probe=True), observed.spec)
+            template = with_pod_metadata(self._pod_template(earlier_defaults=True), observed.spec)
         annotations = {
             names.VERSION_ANNOTATION: str(self._version),
             names.IMAGE_ANNOTATION: self._image,
@@ -222,7 +223,8 @@ class ClusterObjects:
             return desired
         return stateful_set.claim_spec
 
-    def _pod_template(self, *, earlier_probe: bool = False) -> names.Manifest:
+    def _pod_template(self, *, earlier_defaults: bool = False) -> names.Manifest:
+        """With `earlier_defaults`, it has the liveness probe and the placement of 0.3.0."""
         observed = self._observed
         user = with_metrics_listener(observed.spec.pod_template)
         derived = self._record.default_quota
@@ -245,7 +247,8 @@ class ClusterObjects:
             annotations=tls_objects.member_annotations(observed.tls),
             mounts=tls_objects.member_mounts(observed.tls),
             volumes=[*tls_objects.member_volumes(observed.tls), *([_EMPTY_DIR] if observed.ephemeral else [])],
-            health=flags.health_endpoints(self._version, secured=bool(tls.server), earlier_probe=earlier_probe),
+            health=flags.health_endpoints(self._version, secured=bool(tls.server), earlier_probe=earlier_defaults),
+            anti_affinity=None if earlier_defaults else preferred_anti_affinity(self._selector),
             readiness=learner_guard.probe_timing(observed, self._guard, self._version),
             resources=spec_resources(observed.spec),
             pod_security=pod_security(names.RUN_AS_USER),

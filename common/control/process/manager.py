@@ -92,7 +92,7 @@ async def _run(operator: Operator, options: argparse.Namespace) -> int:
         lease = f"{operator.name}.triad.dev"
         election = LeaderElection(client, own_namespace, lease, lease_identity()) if options.leader_elect else None
         # These two are idempotent, so every replica runs them.
-        manager.start(CrdRestorer(client, crds, operator.name).run(), "CRDs")
+        manager.start(CrdRestorer(client, crds, operator.name).run(), "CRD restorer")
         if config_map := os.environ.get(CONFIG_MAP_VARIABLE):
             manager.start(maintain_monitoring(client, own_namespace, config_map, operator.name), "monitoring")
         return await manager.run(access, election)

@@ -237,6 +237,7 @@ def _lists_waiting_work(cluster: JsonDict) -> bool:
         any(operation["state"] == "Waiting" for operation in at(cluster, "status", "operations") or ())
         or condition_of(cluster, "OperationsInProgress").get("reason") == "Waiting"
         or condition_of(cluster, "MaintenancePending").get("status") == "True"
+        or condition_of(cluster, "PodsTerminate").get("status") == "False"
     )
 
 

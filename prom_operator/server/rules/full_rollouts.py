@@ -24,8 +24,13 @@ def full_stateful_sets(observed: Workload) -> set[str]:
     """
     names = {pod.rpartition("-")[0] for pod in observed.pods_needing_room}
     if reports_full_volume(observed.reported):
-        names.update(s.name for s in observed.shards if s.partition_before_pause is not None and s.has_starting_pod)
+        names.update(s.name for s in observed.shards if s.partition_before_pause is not None and _awaits_a_pod(s))
     return names
+
+
+def _awaits_a_pod(shard: Shard) -> bool:
+    """A pod that has been down for long may need the rollout in order to come back."""
+    return len(shard.pods) < shard.desired or any(pod.starting or pod.stopping for pod in shard.pods)
 
 
 def must_keep_pods(observed: Workload, shard: Shard) -> bool:

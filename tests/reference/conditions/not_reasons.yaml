@@ -7,7 +7,7 @@ internal API errors: [Changed, Gone, Unauthorized, Unmet]
 Kubernetes: [
   ConfigMap, CronJob, Deployment, Job, List, Node, PersistentVolumeClaim, Pod, Secret, StatefulSet, All, Always, Background,
   ContainerCannotRun, Equal, Foreground, IfNotPresent, In, Never, Opaque, Orphan, Parallel, StartError,
-  PodDisruptionBudget, PodScheduled, Service, ServiceAccount, DaemonSet, NetworkPolicy, Namespace, Recursive,
+  PodDisruptionBudget, PodScheduled, ContainersReady, Service, ServiceAccount, DaemonSet, NetworkPolicy, Namespace, Recursive,
 ]
 waiting containers: [
   CreateContainerConfigError, CreateContainerError, ErrImageNeverPull, ErrImagePull, ImagePullBackOff, InvalidImageName,

@@ -56,5 +56,12 @@ def test_recreated_stateful_set_has_the_probe_of_its_pods():
     assert (probe(orphaned), probe(restarted(orphaned))) == (EARLIER, TOLERANT)
 
 
+def test_members_that_get_the_probe_also_avoid_each_other_on_nodes_without_zones():
+    def avoids_members(observed):
+        return "affinity" in applied(observed, "StatefulSet")["spec"]["template"]["spec"]
+
+    assert (avoids_members(new()), avoids_members(cluster())) == (True, False)
+
+
 def test_hibernation_brings_the_probe():
     assert probe(hibernated(reconciled(cluster()))) == TOLERANT

@@ -211,6 +211,7 @@ RELEASE = (
     ),
     _nodes("nodes", "cluster etcd rebalancing prometheus"),
     _nodes("es-nodes", "elasticsearch local_volumes"),
+    _nodes("node-defaults", "defaults"),
     _nodes("es-detection", "fast_detection"),
     Stage("parity", "make parity", ("tests/parity",), ("configurations: 0 differ",), UPSTREAM_BUILDS),
     Stage("verdicts", ".venv/bin/python -m pytest -s tests/integration/verdicts", ("tests/integration/verdicts",)),

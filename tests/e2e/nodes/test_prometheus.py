@@ -23,9 +23,12 @@ CLAIM = {"storageClassName": "network", "resources": {"requests": {"storage": "1
 
 class PrometheusReplicas(Server, Application):
     def deploy(self) -> None:
-        """Create the server, and the Service that its users add."""
         account(self.cluster, self.namespace)
         self.create(replicas=REPLICAS, enableRemoteWriteReceiver=True, storage={"volumeClaimTemplate": {"spec": CLAIM}})
+        self.expose()
+
+    def expose(self) -> None:
+        """Create the Service that the server's users add, and wait for the replicas."""
         spec = {"selector": {"prometheus": self.name}, "ports": [{"port": PORT}]}
         service = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "receiver"}, "spec": spec}
         self.cluster.apply(service, self.namespace)

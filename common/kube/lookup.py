@@ -83,7 +83,7 @@ class Lookup:
         only_metadata: bool = False,
     ) -> list[T]:
         """Return the objects without the cache. Raises Forbidden."""
-        return (await self._client.list_(resource, namespace, type_, label_selector, only_metadata))[0]
+        return (await self._client.list_(resource, namespace or None, type_, label_selector, only_metadata))[0]
 
     async def dry_run(self, manifest: JsonMapping, field_manager: str) -> JsonDict:
         """Return the object that an apply would store. Raises Forbidden or Invalid."""

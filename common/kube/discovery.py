@@ -27,10 +27,6 @@ class _ServerVersion(Struct, rename="camel"):
     git_version: str
 
 
-class _Group(Struct):
-    name: str = ""
-
-
 async def kubernetes_version(lookup: Lookup) -> tuple[int, ...]:
     """Return the major and the minor version, or an empty tuple if they are unknown."""
     with suppress(LookupForbidden):
@@ -42,5 +38,5 @@ async def kubernetes_version(lookup: Lookup) -> tuple[int, ...]:
 async def serves_group(lookup: Lookup, group: str) -> bool:
     """Whether an API group is known to be registered."""
     with suppress(LookupForbidden):
-        return await lookup.get(_ROOT, None, f"apis/{group}", _Group) is not None
+        return await lookup.serves_group(group)
     return False

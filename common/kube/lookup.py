@@ -65,6 +65,10 @@ class Lookup:
         key = resource, namespace, name
         return await self._cached(key, lambda: self._client.get_as(*key, type_))
 
+    async def serves_group(self, group: str) -> bool:
+        """Whether an API group is registered. Raises LookupForbidden."""
+        return await self._cached((Resource(group, "", "", ""), None, ""), lambda: self._client.serves_group(group))
+
     async def derived(self, resource: Resource, namespace: str, key: str, read: Callable[[], Awaitable[X]]) -> X:
         """Return the result of several live reads, cached under `key`. Raises LookupForbidden."""
         return await self._cached((resource, namespace, key), read)

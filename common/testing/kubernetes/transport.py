@@ -10,7 +10,7 @@ import msgspec
 
 from common.kube.client import APPLY_PATCH, STRATEGIC_PATCH, Client
 from common.kube.config import ClientConfig
-from common.kube.errors import Invalid, NotFound
+from common.kube.errors import NotFound
 from common.kube.json_types import JsonDict
 from common.kube.resource import Resource
 from common.kube.transport import JSON, Transport
@@ -52,8 +52,7 @@ class _FakeTransport(Transport):
         accept: str | None = None,
     ) -> bytes:
         await asyncio.sleep(0)  # concurrent reconciles interleave at each request
-        if "" in (namespace, name):
-            raise Invalid(422, "Invalid", "'' is not a valid object name")
+        self._url(resource, namespace, name, subresource, query)  # rejects an invalid name
         if not resource.plural or (resource.namespaced and namespace not in (None, NAMESPACE)):
             raise NotFound(404, "NotFound", f"The fake does not serve {resource.path(namespace, name)}")
         api = self._api

@@ -22,7 +22,11 @@ class Discovery:
     """An API server that serves only these paths."""
 
     def __init__(self, version, *groups):
-        self._bodies = {"/version": {"gitVersion": version}} | {f"/apis/{group}": {"name": group} for group in groups}
+        self._bodies = {"/version": {"gitVersion": version}}
+        self._groups = groups
+
+    async def serves_group(self, group):
+        return group in self._groups
 
     async def get_as(self, resource, namespace, name, type_):
         body = self._bodies.get(resource.path(namespace, name))

@@ -174,6 +174,7 @@ from common.kube.objects import StatefulSetStatus as StatefulSetStatus
 from common.kube.store import HasMeta as HasMeta
 from common.kube.store import Store as Store
 from common.operations.hibernation import Hibernation as Hibernation
+from common.operations.repair import Outage as Outage
 from common.operations.settings import Operations as Operations
 from common.operations.window import Window as Window
 from common.rehearsal.api import RehearsalCheck as RehearsalCheck

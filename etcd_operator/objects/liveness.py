@@ -5,6 +5,7 @@ from __future__ import annotations
 from common.keys import etcd_keys
 from common.sdk import JsonMapping
 from common.workload.manifests import json_digest
+from common.workload.pod_template import as_mappings
 from etcd_operator.objects.names import Manifest
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.learner_guard import without_guard
@@ -20,7 +21,7 @@ def template_digest(template: JsonMapping) -> str:
     unguarded = without_guard(template)
     spec = dict(unguarded["spec"])
     for field in ("containers", "initContainers"):
-        spec[field] = [{**container, "resources": None} for container in spec.get(field) or ()]
+        spec[field] = [{**container, "resources": None} for container in as_mappings(spec.get(field))]
     return json_digest({**unguarded, "spec": spec})
 
 

@@ -7,6 +7,7 @@ from msgspec import Struct
 from common.keys import etcd_keys, label_keys
 from common.sdk import JsonDict, JsonMapping
 from common.workload.manifests import json_digest
+from common.workload.pod_template import as_mappings
 
 GUARD_ANNOTATION = etcd_keys.LEARNER_GUARD
 """Marks a pod template that has the guard. The pods inherit it, so it outlasts a deleted StatefulSet."""
@@ -44,13 +45,13 @@ def without_guard(template: JsonMapping) -> JsonDict:
     labels = {k: v for k, v in (metadata.get("labels") or {}).items() if k != SERVING_LABEL}
     annotations = {k: v for k, v in (metadata.get("annotations") or {}).items() if k != GUARD_ANNOTATION}
     spec = template.get("spec", {})
-    containers = [_with_plain_probe(container) for container in spec.get("containers") or ()]
+    containers = [_with_plain_probe(container) for container in as_mappings(spec.get("containers"))]
     return {"metadata": {"labels": labels, "annotations": annotations}, "spec": {**spec, "containers": containers}}
 
 
 def _with_plain_probe(container: JsonMapping) -> JsonMapping:
     probe = container.get("readinessProbe")
-    if container.get("name") != "etcd" or not probe:
+    if container.get("name") != "etcd" or not probe or not isinstance(probe, dict):
         return container
     others = {field: value for field, value in probe.items() if GUARDED_PROBE.get(field) != value}
     return {**container, "readinessProbe": PLAIN_PROBE | others}

@@ -12,6 +12,7 @@ import yaml
 
 from common.control.commands.cli import main
 from common.kube.objects import ObjectMeta
+from common.testing.kubernetes.documents import at, merged
 from es_operator.objects.keystore import secure_settings_entries
 from tests.upgrade.baseline import (
     ANNOTATION_PREFIX,
@@ -41,6 +42,13 @@ def extends(new, old):
     return new == (NEW_IMAGE if old == RELEASED_IMAGE else old)
 
 
+def with_consent(manifest):
+    """Only a new cluster needs it. The plans for the running one are made without."""
+    if at(manifest, "spec", "service", "type") != "LoadBalancer":
+        return manifest
+    return merged(manifest, {"metadata": {"annotations": {"triad.dev/accept-risks": "OpenService"}}})
+
+
 def existing_workloads(plan, released):
     """The released workloads as live objects. The baseline has no labels or owners, so those come from `plan`."""
     for manifest in (step["object"] for step in plan["steps"] if step["action"] == "apply"):
@@ -66,7 +74,7 @@ def test_an_upgrade_leaves_the_workloads_unchanged(path, case, manifests, tmp_pa
         return json.loads(capsys.readouterr().out)
 
     released = {key: value for name, key, value in read_lines(path.with_suffix(".jsonl")) if name == case}
-    fresh = plan(manifests)
+    fresh = plan(map(with_consent, manifests))
     upgraded = plan([*manifests, *existing_workloads(fresh, released)])
     assert not [step for step in upgraded["steps"] if step["action"] == "delete"]
     today = workloads(upgraded)

@@ -47,7 +47,8 @@ def planned(case: Case) -> Outputs:
             world.put(manifest)
     found = {}
     for name in case.names:
-        objects = {item["metadata"]["name"]: item for item in applied(world.plan(name, kind="Alertmanager"))}
+        manifests = applied(world.plan(name, kind="Alertmanager"))
+        objects = {item["metadata"]["name"]: item for item in manifests if item["kind"] in ("Secret", "StatefulSet")}
         prefix = f"alertmanager-{name}"
         found[name] = output(objects.get(f"{prefix}-generated"), objects.get(prefix), NAMESPACE)
     return found

@@ -20,6 +20,13 @@ class FakePodLookup:
         assert resource.kind == "Pod"
         return self.pods.get(name)
 
+    async def serves_group(self, group):
+        return False
+
+    async def get(self, resource, namespace, name, type_):
+        assert resource.path(namespace, name) == "/version"
+        return type_("v1.34.3")
+
 
 def accepted(**spec):
     world = Deployed(enableAdminAPI=True, **spec)

@@ -35,6 +35,7 @@ from es_operator.rules import (
     maintenance,
     node_shutdown,
     remediation,
+    repair,
     rollout,
     rollout_predicates,
     scaling,
@@ -87,6 +88,7 @@ def ask_all_nodes_in_turn(stack: ExitStack) -> None:
 @mutation
 def leave_a_node_that_is_shut_out(stack: ExitStack) -> None:
     instead_of(stack, remediation.replace_rejected_nodes, None)
+    instead_of(stack, repair.restart_stuck_nodes, None)
 
 
 @mutation
@@ -113,6 +115,7 @@ def trust_the_late_caches(stack: ExitStack) -> None:
 @mutation
 def leave_a_pod_that_cannot_start(stack: ExitStack) -> None:
     instead_of(stack, remediation.replace_broken_pods, None)
+    instead_of(stack, repair.restart_stuck_nodes, None)
 
 
 @mutation

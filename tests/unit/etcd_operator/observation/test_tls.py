@@ -85,7 +85,8 @@ def test_peers_and_clients_use_only_tls() -> None:
 
 def test_pod_has_no_tls_settings_when_tls_is_off() -> None:
     template = applied(new(), "StatefulSet")["spec"]["template"]
-    assert template["metadata"]["annotations"] == {"triad.dev/etcd-learner-guard": "true"}
+    annotations = template["metadata"]["annotations"]
+    assert annotations.keys() == {"triad.dev/etcd-learner-guard", "triad.dev/etcd-tolerates-defragmentation"}
     assert "volumes" not in template["spec"]
     assert "tls" not in str(template)
     (claim,) = applied(new(), "StatefulSet")["spec"]["volumeClaimTemplates"]

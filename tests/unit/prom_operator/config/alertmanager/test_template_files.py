@@ -117,6 +117,9 @@ def test_live_plan_follows_the_configuration_to_a_binary_template():
             content = secret if resource.kind == "Secret" else {"binaryData": {"x.tmpl": b"caf\xe9"}}
             return msgspec.json.decode(msgspec.json.encode({"metadata": metadata, **content}), type=type_)
 
+        async def live(self, resource, namespace, name, type_):
+            assert resource.kind == "PersistentVolumeClaim"
+
     world.world.lookup = Lookup()
     world.operator = asyncio.run(prepare(world.world, [Key(KIND.key, "default", "a")]))
     assert loaded(world.reconcile()) == [b"caf\xe9"]

@@ -29,7 +29,7 @@ class VersionEndpoint:
 )
 def test_zone_is_read_from_pods_where_kubernetes_labels_them(kubernetes: str, labeled: str) -> None:
     """Node metadata needs permission to watch nodes, which prometheus-operator does not require from 1.35 on."""
-    cluster = Cluster(prometheus(**EVERYTHING, **BY_ZONE, shards=2), pod_monitor())
+    cluster = Cluster(prometheus(**EVERYTHING, **BY_ZONE, shards=2, storage={"emptyDir": {}}), pod_monitor())
     cluster.world.lookup = Lookup(cast("Client", VersionEndpoint(kubernetes)))
     (job,) = parsed_config(cluster.plan())["scrape_configs"]
     sources = [name for step in job["relabel_configs"] for name in step.get("source_labels", ())]

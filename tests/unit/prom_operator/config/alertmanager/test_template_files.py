@@ -120,6 +120,10 @@ def test_live_plan_follows_the_configuration_to_a_binary_template():
         async def live(self, resource, namespace, name, type_):
             assert resource.kind == "PersistentVolumeClaim"
 
+        async def derived(self, resource, namespace, key, read):
+            """There is no default StorageClass."""
+            return ""
+
     world.world.lookup = Lookup()
     world.operator = asyncio.run(prepare(world.world, [Key(KIND.key, "default", "a")]))
     assert loaded(world.reconcile()) == [b"caf\xe9"]

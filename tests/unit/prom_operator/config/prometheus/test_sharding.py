@@ -20,7 +20,8 @@ class VersionEndpoint:
         self.version = version
 
     async def get_as(self, resource: Resource, namespace: str | None, name: str, type_: Any) -> Any:
-        assert resource.path(namespace, name) == "/version"
+        if resource.path(namespace, name) != "/version":
+            return None
         return msgspec.convert({"major": "1", "gitVersion": self.version}, type_)
 
 

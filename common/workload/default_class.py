@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from contextlib import suppress
 
-from common.kube.errors import Invalid
+from common.kube.errors import Invalid, NotFound
 from common.kube.lookup import Lookup, LookupForbidden
 from common.kube.resource import PVC, STORAGE_CLASS
 from common.workload.pvc_expansion import NO_PROVISIONER, StorageClass
@@ -23,7 +23,7 @@ async def provisions_by_default(namespace: str, size: str, lookup: Lookup | None
         name = await lookup.derived(
             PVC, namespace, f"class for {size}", lambda: _default_class(namespace, size, lookup)
         )
-    except LookupForbidden:
+    except (LookupForbidden, NotFound):  # `triad plan` may run before the namespace exists
         return is_preview
     if not name:
         return False

@@ -184,9 +184,7 @@ def test_make_install_leaves_other_deployments_of_that_name_alone(old, change):
 def test_make_install_adds_the_alerts_or_keeps_them_where_they_are(old, namespace):
     cluster = old.cluster
     crds = run(sys.executable, "-m", "prom_operator", "crds")
-    old.kubectl(
-        "apply", "--server-side", "--force-conflicts", "-f-", stdin=crds
-    )  # an operator may have registered them
+    old.kubectl("apply", "--server-side", "--force-conflicts", "-f-", stdin=crds)
     old.kubectl("wait", "--for=condition=Established", "crds", "-l=app.kubernetes.io/managed-by=triad")
     make_install(cluster)
     if namespace == OLD_NAMESPACE:

@@ -99,7 +99,9 @@ def create_prometheus_pod(cluster, prometheus):
 @pytest.mark.parametrize(("command", "spec"), [("restart", {}), ("resume", {"paused": True})])
 def test_a_confirmation_covers_only_the_spec_that_was_shown(triad, cluster, namespace, apply, stored, command, spec):
     resource = KINDS["prometheus"].resource
-    create_prometheus_pod(cluster, apply("prometheus"))
+    volatile = {"storage": {"emptyDir": {}}}
+    spec = spec | volatile
+    create_prometheus_pod(cluster, apply("prometheus", **volatile))
     generation = apply("prometheus", **spec)["metadata"]["generation"]
 
     def edit():

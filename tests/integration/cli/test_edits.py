@@ -142,7 +142,7 @@ def test_hibernation_survives_an_apply_and_resume_undoes_it(namespace, triad, ap
 
 
 def test_a_cluster_that_would_lose_its_data_is_not_hibernated(triad, cluster, apply, stored):
-    create_prometheus_pod(cluster, apply("prometheus"))
+    create_prometheus_pod(cluster, apply("prometheus", storage={"emptyDir": {}}))
     assert "no PVCs" in triad("hibernate", "prometheus/db", code=1).stderr
     assert "triad.dev/hibernated" not in stored("prometheus")["metadata"]["annotations"]
     apply("etcd-v1beta2")

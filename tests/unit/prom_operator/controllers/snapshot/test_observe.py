@@ -7,6 +7,7 @@ from tests.support.prom.deployed import Deployed, condition
 from tests.support.prom.observations import applied
 from tests.support.prom.operations import (
     HIBERNATE,
+    FakePodLookup,
     accepted,
     finish_jobs,
     finish_rollout,
@@ -56,18 +57,11 @@ def test_a_write_that_the_stateful_set_controller_has_not_seen_stops_the_job():
 
 @pytest.mark.parametrize("was_reachable", [True, False])
 def test_a_stuck_rollout_stops_no_backup(was_reachable):
-    class FakeLookup:
-        async def live(self, resource, namespace, name, type_):
-            return world.pods[name]
-
-        async def get(self, resource, namespace, name, type_):
-            return None
-
     world = Deployed(listenLocal=not was_reachable)
     start_rollout(world, **RESTART, listenLocal=False)
     replace_pod(world, "prometheus-x-1")
     world.crash("prometheus-x-1")
-    world.world.lookup = FakeLookup()
+    world.world.lookup = FakePodLookup(world)
     assert schedule(world) == ([False], "True")
     assert bool(request_snapshot(world).steps) == was_reachable
 

@@ -25,9 +25,14 @@ class Nodes:
         return [msgspec.convert({"metadata": {"name": name}}, type_) for name in self._names]
 
     async def get(self, resource, namespace, name, type_):
+        if name == "version":
+            return type_("v1.34.3")
         claim = f"{name[:-2]}-{'data' if name.startswith('thanos') else 'db'}-{name}"
         spec = {"volumes": [{"persistentVolumeClaim": {"claimName": claim}}]} if resource == POD else {}
         return msgspec.convert({"metadata": {"name": name, "namespace": namespace or ""}, "spec": spec}, type_)
+
+    async def serves_group(self, group):
+        return False
 
 
 def placed(nodes="aa", kind="Prometheus", free="b", **spec):

@@ -23,8 +23,13 @@ class Classes:
         self._provisioner = provisioner
 
     async def get(self, resource, namespace, name, type_):
+        if name == "version":
+            return type_("v1.34.3")
         found = {"metadata": {"name": name}, "provisioner": self._provisioner}
         return self._provisioner and msgspec.convert(found, type_)
+
+    async def serves_group(self, group):
+        return False
 
 
 def assert_refused(world, field):

@@ -10,7 +10,9 @@ import threading
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from dataclasses import astuple
+from pathlib import Path
 
+import psycopg
 import pytest
 
 from deploy.install.cluster import Cluster, pod_is_ready
@@ -21,6 +23,8 @@ from tests.e2e.es.conftest import KIND, V1, Search
 from tests.e2e.es.rest_client import RequestError, RestClient
 from tests.e2e.es.test_opensearch import BEFORE, AnonymousLogin
 from tests.e2e.etcd.test_tls import has_access
+from tests.e2e.examples.conftest import Postgres, example_operator, postgres_images
+from tests.e2e.examples.test_postgres import await_more
 from tests.e2e.nodes.scenarios import TIMEOUT_SECONDS, Scenarios, installed
 from tests.e2e.nodes.test_elasticsearch import ElasticsearchNodes
 from tests.e2e.nodes.test_etcd import EtcdMembers
@@ -28,6 +32,8 @@ from tests.e2e.nodes.test_prometheus import PrometheusReplicas
 from tests.e2e.nodes.workers import Workers
 from tests.e2e.prom.conftest import GROUP
 from tests.e2e.prom.test_alertmanager import Alertmanager
+
+__all__ = ["example_operator", "postgres_images"]
 
 pytestmark = pytest.mark.timeout(1800)
 
@@ -146,3 +152,24 @@ def test_alertmanager_agent_and_ruler(cluster: Cluster, workers: Workers, namesp
             eventually(all_ready, TIMEOUT_SECONDS)
         assert (volumes(), len(before)) == (before, 6)
         assert alertmanager.silences(0) == alertmanager.silences(1) == ["night"]
+
+
+@pytest.mark.usefixtures("example_operator")
+def test_sdk_example(cluster: Cluster, workers: Workers, namespace: str, tmp_path: Path) -> None:
+    """The example has no failover, so its writes pause while the primary is down. A replica is always ready."""
+    db = Postgres(cluster, namespace, tmp_path)
+    db.create()
+    assert len({pod["spec"]["nodeName"] for pod in db.pods().values()}) == 2
+    with pytest.raises(psycopg.OperationalError, match="certificate"):
+        psycopg.connect(**db.options() | {"sslcert": "", "sslkey": ""})
+    selector = "app.kubernetes.io/name=postgrescluster"
+    with with_ready_pods(cluster, namespace, selector, fewest=1), db.writing() as committed:
+        before = {pod["metadata"]["uid"] for pod in db.pods().values()}
+        db.edit(podTemplate={"metadata": {"annotations": {"rollout": "1"}}})
+        assert before.isdisjoint(pod["metadata"]["uid"] for pod in db.pods().values())
+        for worker in workers.names():
+            workers.drain(worker)
+            workers.kubectl("uncordon", worker)
+        db.wait()
+        await_more(committed)
+    assert set(committed) <= db.rows()

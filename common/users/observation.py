@@ -25,7 +25,7 @@ class Account(Struct, Generic[UserSpecT], frozen=True, kw_only=True):
     secret: str
     """The name of its Secret, in the namespace of `key`."""
     password_version: str = ""
-    """Changes with the password. Empty if there is none, or none can be read; an existing one then stays."""
+    """Changes with the password. Empty if there is none, or none can be read."""
 
 
 class Accounts(Struct, Generic[UserSpecT], frozen=True, kw_only=True):

@@ -11,7 +11,7 @@ from etcd_operator.observation.auth import ROOT, managed_auth_after_restore
 from etcd_operator.observation.auth_reset import AuthReset
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.login import certificate_is_root
-from etcd_operator.rules.security.auth import auth_blocker, declaration_problem, sync_auth
+from etcd_operator.rules.security.auth import auth_blocker, sync_auth
 from etcd_operator.rules.security.users import auth_goal
 
 
@@ -28,7 +28,7 @@ def auth_reset(observed: Observation) -> AuthReset | None:
     reset = AuthReset(enable=certificate_is_root(observed.tls), unrecorded=tuple(created))
     if goal.auth is None:
         return replace(reset, keep=tuple(sorted(managed.users.intersection(created) | {ROOT})))
-    if not certificate_is_root(observed.tls) or declaration_problem(observed) is not None:
+    if not certificate_is_root(observed.tls):
         return replace(reset, keep=tuple(sorted(goal.declared.users)))
     return reset
 

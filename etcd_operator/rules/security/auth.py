@@ -107,7 +107,7 @@ def sync_auth(observed: Observation) -> Plan | None:
     if stale := [pod.name for pod in observed.pods if pod.ignores_client_certificates]:
         message = f"Waiting to apply spec.auth until {join_names(stale)} has restarted to verify client certificates"
         return wait("Authenticating", message)
-    problem = declaration_problem(observed)
+    problem = _declaration_problem(observed)
     report = None if problem is None else Plan(reasons=(problem,))
     if report is not None and not current.live.enabled:
         return report  # enabling it now would lock out the clients that the problem concerns
@@ -123,7 +123,7 @@ def sync_auth(observed: Observation) -> Plan | None:
     return replace(plan, steps=remediation_steps(plan)) if revokes else plan
 
 
-def declaration_problem(observed: Observation) -> Reason | None:
+def _declaration_problem(observed: Observation) -> Reason | None:
     """Return why a part of `spec.auth` cannot be applied."""
     auth = observed.spec.auth
     if auth is None:

@@ -10,7 +10,15 @@ from msgspec.structs import replace
 from common.users.identity import is_generated
 from etcd_operator.api.v1_security import Auth
 from etcd_operator.observation import calls
-from etcd_operator.observation.auth import DesiredAuth, EtcdAccounts, LiveAuth, ManagedAuth, desired_auth
+from etcd_operator.observation.auth import (
+    RESTORED_PASSWORD_VERSION,
+    ROOT,
+    DesiredAuth,
+    EtcdAccounts,
+    LiveAuth,
+    ManagedAuth,
+    desired_auth,
+)
 from etcd_operator.observation.users import EtcdAccount, desired_accounts, grants_digest
 from etcd_operator.rules.security.auth_diff import diff_auth
 from etcd_operator.rules.security.auth_mistakes import without_mistakes
@@ -30,6 +38,8 @@ class AuthGoal(Struct, frozen=True, kw_only=True):
     """True if authentication must stay enabled once the cluster has had accounts."""
     unreadable_passwords: frozenset[str] = frozenset()
     """The users in `spec.auth` whose password Secret or key is missing."""
+    closed_to_clients: bool = False
+    """True until the client Service opens, while the data may have passwords that were revoked since."""
 
     @property
     def enabled(self) -> bool:
@@ -80,11 +90,8 @@ def plan_update(
     """Revoke accounts, apply `spec.auth`, and then apply the other accounts, which thus cannot hold up the rest."""
     changes = [*_revocations(live, managed, revoked), *_declared_changes(goal, live, managed, secrets)]
     grants = {name: live.roles.get(name, frozenset()) for name in goal.existing_accounts(managed).difference(revoked)}
-    outdated = [
-        (account, found)
-        for account in goal.admitted
-        if (goal.enabled or account.username in grants) and (found := _account_changes(account, live, managed))
-    ]
+    applied = (account for account in goal.admitted if goal.enabled or account.username in grants)
+    outdated = [(account, found) for account in applied if (found := _account_changes(goal, account, live, managed))]
     for account, found in outdated[:MAX_ACCOUNTS_PER_CALL]:
         changes += found
         grants |= desired_accounts([account]).roles
@@ -111,23 +118,33 @@ def _declared_changes(
 
 
 def _without_unreadable_passwords(goal: AuthGoal, live: LiveAuth, managed: ManagedAuth) -> DesiredAuth:
-    """A user whose password cannot be read is not created. One that exists keeps its login, and gets its roles."""
+    """A user whose password cannot be read is not created. One that exists keeps its login, and gets its roles.
+
+    If its password came with recovered data, it may be a revoked one, so the user is deleted until its Secret is back.
+    """
     declared = goal.declared
     users = dict(declared.users)
     for name in goal.unreadable_passwords:
-        if name not in live.users:
+        is_recovered = goal.closed_to_clients and managed.passwords.get(name) == RESTORED_PASSWORD_VERSION
+        if name not in live.users or (is_recovered and name != ROOT):
             del users[name]
         elif name not in managed.passwords:
             users[name] = replace(users[name], password=None)
     return replace(declared, users=users)
 
 
-def _account_changes(account: EtcdAccount, live: LiveAuth, managed: ManagedAuth) -> tuple[calls.AuthChange, ...]:
+def _account_changes(
+    goal: AuthGoal, account: EtcdAccount, live: LiveAuth, managed: ManagedAuth
+) -> tuple[calls.AuthChange, ...]:
+    """An account whose password cannot be read keeps its login only in a running cluster.
+
+    Before the cluster opens, the user is deleted until its Secret is back, so that the other users need not wait.
+    """
     name = account.username
     desired = desired_accounts([account])
     if account.spec.has_password and not account.password_version:
-        desired = replace(desired, users={})
-        return diff_auth(desired, live, ManagedAuth(), {}, enabled=live.enabled)
+        deletable = _limited_to(managed, [name] if goal.closed_to_clients else [])
+        return diff_auth(replace(desired, users={}), live, deletable, {}, enabled=live.enabled)
     return diff_auth(
         desired, live, _limited_to(managed, [name]), {name: account.password_version}, enabled=live.enabled
     )

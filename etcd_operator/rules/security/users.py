@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from common.control.objects.closed_service import ServiceState
 from common.sdk import Apply, Plan, Step, format_names
 from etcd_operator.objects.users import user_certificate
 from etcd_operator.observation.auth import merged_grants
@@ -29,6 +30,7 @@ def auth_goal(observed: Observation) -> AuthGoal:
         accounts=observed.auth.accounts,
         guards_certificates=issues_user_certificates(observed.tls.config) and not allows_full_access,
         unreadable_passwords=observed.auth.unreadable_passwords,
+        closed_to_clients=observed.client_service is ServiceState.CLOSED,
     )
 
 

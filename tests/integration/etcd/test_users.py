@@ -9,6 +9,7 @@ import requests
 from aetcd import rpc
 from msgspec.structs import replace
 
+from common.control.objects.closed_service import ServiceState
 from common.sdk import SECRET, Conflict, Plan, Refused
 from etcd_operator.act import auth as acting
 from etcd_operator.analyze import analyze
@@ -18,6 +19,7 @@ from etcd_operator.client.channel import is_denial
 from etcd_operator.observation.calls import DeleteUser
 from etcd_operator.observe.watches import with_revoked_watches
 from etcd_operator.rules.security.auth_update import MAX_ACCOUNTS_PER_CALL
+from etcd_operator.rules.security.opening import awaits_revocation
 from etcd_operator.rules.status import build_conditions
 from tests.support.certificates import write_secret
 from tests.support.etcd.observations import KEY, cluster, new
@@ -98,6 +100,42 @@ async def test_restored_member_never_accepts_revoked_credentials(db):
         assert root.call(rpc.KVStub, "Range", rpc.RangeRequest(key=b"/data")).count == 1
         users = root.call(rpc.AuthStub, "UserList", rpc.AuthUserListRequest()).users
         assert ("manual" in users) == (snapshot is with_users)
+
+
+async def test_cluster_opens_without_the_password_of_a_user_whose_secret_is_missing(db):
+    stayer = await db.provision("stayer", login="Password")
+    revoked = await db.provision("app", login="Password")
+    db.client_service = ServiceState.CLOSED
+    await db.kube.lose("app-etcd")
+    assert awaits_revocation(await db.observe())
+    await db.reconcile()
+    assert not awaits_revocation(await db.observe())
+    assert not db.client(revoked).can_write("/app/key")
+    assert db.client(stayer).can_write("/stayer/key")
+
+    db.client_service = ServiceState.OPEN
+    assert db.client(await db.provision("app", login="Password")).can_write("/app/key")
+
+
+async def test_restored_passwords_stay_invalid_until_their_secret_is_back(db):
+    await db.kube.put("shared", {"password": b"leaked"})
+    source = {"name": "shared"}
+    role = {"name": "app", "permissions": [{"key": "/key"}]}
+    users = [{"name": "app", "roles": ["app"], "passwordSecret": source}]
+    db.edit({"rootPasswordSecret": source, "roles": [role], "users": users})
+    binding = await db.provision("other", login="Password")
+
+    def admitted(password):
+        logins = [binding | {"username": name, "password": password} for name in (b"root", b"app")]
+        return [db.client(login).can_write("/key") for login in logins]
+
+    assert admitted(b"leaked") == [True, True]
+    await db.kube.lose("shared")
+    await db.restore(await db.snapshot())
+    assert admitted(b"leaked") == [False, False]
+    await db.kube.put("shared", {"password": b"current"})
+    await db.reconcile()
+    assert admitted(b"current") == [True, True]
 
 
 async def test_authentication_that_a_restore_enabled_can_be_disabled(db):

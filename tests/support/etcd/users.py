@@ -13,6 +13,7 @@ import msgspec
 from aetcd import rpc
 from msgspec.structs import replace
 
+from common.control.objects.closed_service import ServiceState
 from common.control.reconcile.bookkeeping import resource_key
 from common.kube.address import pod_address
 from common.kube.secrets import read_secret
@@ -85,6 +86,7 @@ class Database:
         self.port = free_port()
         self.metrics_port = free_port()
         self.process = None
+        self.client_service = ServiceState.OPEN
         self._release = f"etcd-{version}"
         self._spec = {"version": version, "tls": tls}
         self._peer_url = f"http://{LOOPBACK}:{free_port()}"
@@ -136,7 +138,7 @@ class Database:
         credentials = await observe_credentials(KEY, str(self.folder), login, observed.credentials, self.world)
         accounts = await observe_accounts(USER_POLICY, self.kube.resource, self.world)
         auth = await observe_auth(KEY, observed.spec, self._address, credentials, self.world, login, accounts)
-        return replace(observed, auth=auth, credentials=credentials)
+        return replace(observed, auth=auth, credentials=credentials, client_service=self.client_service)
 
     async def reconcile(self):
         """Reconcile the cluster until it plans nothing."""

@@ -33,7 +33,10 @@ def test_recorded_reset_reaches_the_pods_as_it_is():
 def test_declared_users_stay_if_the_operator_may_be_unable_to_recreate_them():
     logs_in = with_auth(APP | {"rootPasswordSecret": {"name": "root"}, "passwordLogin": True}, tls={"mode": "Off"})
     assert auth_reset(logs_in) == AuthReset(keep=("app", "root"))
-    assert auth_reset(with_auth(APP, AuthObservation(unusable=("no key",)))).keep == ("app", "root")
+
+
+def test_missing_secret_keeps_no_password_of_the_snapshot():
+    assert auth_reset(with_auth(APP, AuthObservation(unusable=("no key",)))).keep == ()
 
 
 def test_data_is_left_alone_without_managed_authentication():

@@ -5,8 +5,10 @@ from msgspec.structs import replace
 
 from common.control.objects.closed_service import ServiceState
 from etcd_operator.analyze import analyze
-from etcd_operator.observation.auth import AuthObservation, Grant, LiveAuth, ManagedAuth
+from etcd_operator.observation.auth import RESTORED_PASSWORD_VERSION, AuthObservation, Grant, LiveAuth, ManagedAuth
+from etcd_operator.observation.calls import DeleteUser
 from etcd_operator.observation.recovery import ActiveRebuild
+from etcd_operator.rules.security.auth import pending_update
 from tests.support.etcd.observations import cluster
 from tests.support.etcd.operations import conditions, hibernated, recovering
 from tests.unit.etcd_operator.observation.test_first_start import assert_applied_before, is_closed
@@ -72,6 +74,22 @@ def test_service_stays_closed_while_a_revocation_is_pending(change):
 @pytest.mark.parametrize("users", [[APP], [APP, {"name": "new", "roles": ["app"]}]])
 def test_service_opens_once_nothing_is_left_to_revoke(users):
     assert not is_closed(secured(ServiceState.CLOSED, users=users))
+
+
+@pytest.mark.parametrize(
+    ("service", "version", "changes"),
+    [
+        (ServiceState.CLOSED, RESTORED_PASSWORD_VERSION, (DeleteUser("app"),)),
+        (ServiceState.CLOSED, "1", ()),
+        (ServiceState.OPEN, RESTORED_PASSWORD_VERSION, ()),
+    ],
+)
+def test_user_without_its_secret_loses_only_a_recovered_password(service, version, changes):
+    observed = secured(service, secrets={})
+    managed = replace(MANAGED, passwords=dict.fromkeys(NAMES, version))
+    observed = replace(observed, auth=replace(observed.auth, managed=managed, unreadable_passwords=NAMES))
+    assert pending_update(observed, LIVE).changes == changes
+    assert is_closed(observed) == bool(changes)
 
 
 def test_service_stays_closed_while_the_users_cannot_be_read():

@@ -20,6 +20,9 @@ DEFAULT_QUOTA = record(
 TLS = record("etcd-tls", ["StatefulSet", "PVC"], ValueType.TEXT, "The TLS settings in effect.")
 TRUST = record("etcd-trust", ["Pod"], ValueType.TEXT, "The CAs that the member read at startup.")
 HAD_USERS = record("etcd-had-users", ["Secret"], ValueType.TEXT, "The CA has issued certificates for EtcdUsers.")
+RENEWAL_REQUESTED = record(
+    "etcd-renewal-requested", ["Certificate"], ValueType.TEXT, "When cert-manager was last asked to renew it early."
+)
 HISTORY = record("etcd-history", ["PVC"], ValueType.JSON, "Where the data came from.")
 LEARNER_GUARD = record("etcd-learner-guard", ["Pod"], ValueType.TEXT, "The pod template keeps learners from clients.")
 TOLERATES_DEFRAGMENTATION = record(

@@ -162,6 +162,10 @@ rules:
   - apiGroups: [cert-manager.io]
     resources: [certificates]
     verbs: [get, create, patch, delete]
+  # Renew a cluster's Certificates after their issuer has changed its CA.
+  - apiGroups: [cert-manager.io]
+    resources: [certificates/status]
+    verbs: [patch]
   # Run rehearsals: create one before an upgrade, and delete its copy. Without these permissions, everything else works.
   - apiGroups: [data.triad.dev]
     resources: [etcdrehearsals]

@@ -9,9 +9,10 @@ from common.control.objects.ownership import set_secret_owner
 from common.control.objects.storage import AnnotateClaim, GrowClaim
 from common.operations.resize.act import act_on_resize
 from common.operations.resize.observation import ResizeCall
-from common.sdk import POD, PVC, Call, Client, Key, PersistentVolumeClaim, Pod, World
+from common.sdk import POD, PVC, Call, Client, CustomResource, Key, PersistentVolumeClaim, Pod, World
 from common.workload.pvc_annotations import annotate_pvc
 from etcd_operator.act.auth import AuthExecutor
+from etcd_operator.act.cert_manager import renew_certificates
 from etcd_operator.act.maintenance import act_maintenance
 from etcd_operator.act.preconditions import PreconditionError, is_done, unmet_precondition, unmet_restore_precondition
 from etcd_operator.act.tls import act_tls, act_tls_switch, publish_ca
@@ -47,6 +48,9 @@ async def act(call: Call, key: Key, world: World, client: Client) -> None:
     if isinstance(call, PublishAuthority):
         await publish_ca(call, key, resource, world, client)
         return
+    if isinstance(call, calls.RenewCertificates):
+        await renew_certificates(call, resource, world.now, client)
+        return
     if isinstance(call, calls.SetSecretOwner):
         await set_secret_owner(call.secret, call.resource_version, resource, world, client, owned=call.owned)
         return
@@ -59,6 +63,10 @@ async def act(call: Call, key: Key, world: World, client: Client) -> None:
     if isinstance(call, AnnotateClaim):
         await _annotate_unless_deleted(call, key, world, client)
         return
+    await _act_on_live_cluster(call, key, resource, world, client)
+
+
+async def _act_on_live_cluster(call: Call, key: Key, resource: CustomResource, world: World, client: Client) -> None:
     observed = await observe_live(key, resource, world, client)
     if isinstance(call, calls.RestoreCall):
         if blocker := unmet_restore_precondition(call, observed):

@@ -87,6 +87,12 @@ class SetSecretOwner(Call, frozen=True):
     owned: bool
 
 
+class RenewCertificates(Call, frozen=True):
+    """Ask cert-manager to issue these Certificates again."""
+
+    names: tuple[str, ...]
+
+
 class SetServing(Call, frozen=True):
     """Set the label by which the client Service tells voters from learners."""
 

@@ -188,6 +188,10 @@ class TlsObservation(ObservedCertificates, frozen=True, kw_only=True):
     """Why `spec.tls.issuerSecret` is unusable. The members do not depend on it."""
     pending: tuple[str, ...] = ()
     """Secrets that cert-manager has not issued yet, or must issue again for the current spec."""
+    outdated: tuple[str, ...] = ()
+    """Secrets that cert-manager issued with a previous CA, which conflict with the newer ones."""
+    outdated_for_users: tuple[str, ...] = ()
+    """The same for the certificates of EtcdUsers."""
     taken: tuple[str, ...] = ()
     """Secrets that have a name the operator needs but belong to something else."""
     deployed_trust: str = ""

@@ -67,6 +67,7 @@ from etcd_operator.observe.client_certificates import with_certificate_checks
 from etcd_operator.observe.import_workload import observe_source_workload
 from etcd_operator.observe.leaderless import with_leaderless_members
 from etcd_operator.observe.live_import import current_import_state, with_source, with_status
+from etcd_operator.observe.previous_ca import with_outdated_user_certificates
 from etcd_operator.observe.requests import legacy_backup_operations, snapshot_requests
 from etcd_operator.observe.resize import with_resizes
 from etcd_operator.observe.resources import effective_spec, find_cluster
@@ -280,6 +281,7 @@ async def _build_observation(
     leader = running.get(observed.leader.pod, "") if observed.leader is not None else ""
     accounts = await observe_accounts(USER_POLICY, resource, world)
     observed = replace(observed, auth=await observe_auth(key, spec, leader, credentials, world, login, accounts))
+    observed = await with_outdated_user_certificates(observed, world)
     observed = await with_resizes(observed, objects.stateful_set, objects.pods, world)
     return with_revoked_watches(await with_certificate_checks(observed, lookup), world)
 

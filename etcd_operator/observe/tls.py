@@ -15,8 +15,9 @@ from common.certificates.observe import observe_managed, observe_provided
 from common.certificates.overlap import due_for_removal
 from common.certificates.parse import InvalidCertificate
 from common.certificates.publication import is_unpublished
-from common.certificates.secret_keys import CA_KEY, SecretKeys
+from common.certificates.secret_keys import CA_KEY, STANDARD_KEYS, SecretKeys
 from common.certificates.spec import KeyPair, matches_hostname
+from common.control.outcome import join_names
 from common.kube.resource import CRD
 from common.sdk import CustomResource, Key, ObservedCertificate, Secret, World
 from common.workload.names import labels
@@ -43,6 +44,7 @@ from etcd_operator.observation.tls_keys import (
     describe_missing_keys,
     find_secret_keys,
 )
+from etcd_operator.observe.previous_ca import signed_by_previous_ca
 from etcd_operator.observe.tls_trust import ProvidedCertificate, trust_problems
 
 CERTIFICATE_CRD = "certificates.cert-manager.io"
@@ -198,9 +200,31 @@ async def _observe_provided(
     # Connect despite a trust problem: the members may still use their previous files.
     credentials = await _credentials(key, spec, observed, world)
     if not problems and not pending:
-        distrusted = trust_problems(provided, tls_config.target, spec.size)
-        observed = replace(observed, problems=tuple(distrusted))
+        observed = _with_trust_problems(observed, provided, spec.size)
     return TlsAccess(observed, credentials)
+
+
+def _with_trust_problems(
+    observed: TlsObservation, provided: Mapping[CertRole, ProvidedCertificate], size: int
+) -> TlsObservation:
+    """Certificates of two CAs halt a running cluster, so that no member restarts with them.
+
+    A cluster that does not use them yet only waits, because its Certificates may still have to be created.
+    """
+    config = observed.config.target
+    problems = tuple(trust_problems(provided, config, size))
+    is_issued = config.mode == "CertManager" and all(one.keys == STANDARD_KEYS for one in provided.values())
+    may_renew = bool(problems) and is_issued and observed.cert_manager_installed
+    outdated = signed_by_previous_ca([one.secret for one in provided.values()]) if may_renew else ()
+    if not outdated:
+        return replace(observed, problems=problems)
+    if not observed.deployed_trust:
+        return replace(observed, outdated=outdated, pending=outdated)
+    message = (
+        f"the issuer has changed its CA, so the operator asks cert-manager to issue {join_names(outdated)} again. If "
+        "this takes long, see kubectl describe certificaterequests"
+    )
+    return replace(observed, outdated=outdated, problems=(message,))
 
 
 def _is_from_another_issuer(secret: Secret, issuer: IssuerReference | None) -> bool:

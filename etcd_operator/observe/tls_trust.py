@@ -17,7 +17,6 @@ USAGES: Mapping[CertRole, tuple[Usage, ...]] = {
     "server": ("server auth",),
     "client": ("client auth",),
 }
-_REISSUE = "If the issuer has changed its CA, delete the older Secrets so that cert-manager issues them again"
 
 
 class ProvidedCertificate(Struct, frozen=True):
@@ -39,8 +38,7 @@ def trust_problems(provided: Mapping[CertRole, ProvidedCertificate], config: Tls
         name = own.secret.metadata.name
         if issuer := untrusted_issuer(chain, verifier.secret.data[verifier.keys.authorities]):
             remedy = (
-                f"Set spec.tls.issuerRef to an issuer that signs all certificates with one CA, such as a CA issuer. "
-                f"{_REISSUE}"
+                "Set spec.tls.issuerRef to an issuer that signs all certificates with one CA, such as a CA issuer"
                 if config.mode == "CertManager"
                 else f"Add its CA there, or its intermediate CAs to {own.keys.certificate}"
             )

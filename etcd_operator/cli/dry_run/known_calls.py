@@ -22,7 +22,7 @@ InertCall = (
     calls.SetSecretOwner | calls.Compact | calls.Defragment | calls.Disarm | calls.ConfirmNoVolume
     | calls.ConfirmNothingLeft | calls.ConfirmClaimsStay | calls.ConfirmRestore | calls.ConfirmStopped
     | calls.ConfirmLoss | calls.ConfirmVolume | calls.VerifyCopies | calls.SetServing | calls.ConfirmEmpty
-    | AnnotateClaim | tls.PublishAuthority | WriteBinding | ResizeCall
+    | AnnotateClaim | tls.PublishAuthority | WriteBinding | ResizeCall | calls.RenewCertificates
 )  # fmt: skip
 """These change neither pods nor data, and no later rule of a dry run depends on them."""
 KnownCall = (

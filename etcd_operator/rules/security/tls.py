@@ -17,11 +17,12 @@ from common.certificates.report import with_deadlines
 from common.certificates.spec import DesiredCertificates, is_ip_address, matches_hostname
 from common.control.outcome import join_names
 from common.resources.fields import SUBDOMAIN_PATTERN
-from common.sdk import Exemption, Operation, OperationType, Plan, Reason, Refused, Step, wait
+from common.sdk import Exemption, Operation, OperationType, Plan, Reason, Refused, Step, format_names, wait
 from etcd_operator.api.v1_security import TLS
 from etcd_operator.api.versions import parse_version
 from etcd_operator.objects import tls as tls_objects
 from etcd_operator.objects.flags import env_var_name, etcd_env, milliseconds
+from etcd_operator.observation.calls import RenewCertificates
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import deletion_releases_data
 from etcd_operator.observation.tls import TlsObservation, desired_tls_config
@@ -213,11 +214,17 @@ TLS_VALIDATIONS = (validate_tls_spec, validate_tls_variables, validate_certifica
 def certificate_steps(observed: Observation) -> tuple[Step, ...]:
     """Return the steps that are due for the CA and the peer, server and client certificates."""
     if observed.tls.config.target.mode != "Own":
-        return ()
+        return early_renewal_steps(observed.tls.outdated)
     desired, certificates, context = _rotation_inputs(observed)
     change = _due_ca_change(observed, desired, context)
     waits = change is not None and not admits(observed, change)
     return rules.certificate_steps(desired, certificates, replace(context, defers_restarts=waits))
+
+
+def early_renewal_steps(names: tuple[str, ...]) -> tuple[Step, ...]:
+    """Return the step that has cert-manager replace these certificates of a previous CA, if there are any."""
+    why = f"Asking cert-manager to issue {format_names(names)} with the issuer's current CA"
+    return (Step(RenewCertificates(names), why),) if names else ()
 
 
 def publication_steps(observed: Observation) -> tuple[Step, ...]:
@@ -254,6 +261,8 @@ def _due_ca_change(observed: Observation, desired: DesiredCertificates, context:
 
 def renew_despite_invalid_spec(observed: Observation) -> Plan | None:
     """Keep renewing certificates while the spec is rejected, unless the TLS settings themselves are invalid."""
+    if observed.stateful_set is not None and observed.tls.outdated:
+        return Plan(steps=certificate_steps(observed), requeue_after=rules.RENEWAL_CHECK_SECONDS)
     if observed.stateful_set is None or observed.tls.config.target.mode != "Own":
         return None
     try:

@@ -16,6 +16,7 @@ from etcd_operator.observation.users import (
 )
 from etcd_operator.observation.watches import restarts_keep_quorum
 from etcd_operator.rules.security.auth_update import AuthGoal
+from etcd_operator.rules.security.tls import early_renewal_steps
 
 UPDATE_TIMEOUT_SECONDS = 60.0
 """After that, a planned update no longer counts as imminent: it, or a step before it, may keep failing."""
@@ -41,11 +42,12 @@ def user_certificate_steps(observed: Observation) -> list[Step]:
     requests = config.mode == "CertManager" and observed.tls.cert_manager_installed and issues_user_certificates(config)
     if issuer is None or not requests:
         return []
-    return [
+    steps = [
         Step(Apply(user_certificate(observed, account, issuer)), f"Requesting the certificate of {account.username}")
         for account in observed.auth.accounts.admitted
         if account.username in observed.auth.managed.roles
     ]
+    return [*steps, *early_renewal_steps(observed.tls.outdated_for_users)]
 
 
 def ignored_disabling(observed: Observation) -> str:

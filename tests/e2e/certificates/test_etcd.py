@@ -99,6 +99,24 @@ def test_new_ca_is_reported_with_a_remedy_that_works(etcd: Etcd) -> None:
     assert not etcd.condition("HandshakeFailed")
 
 
+def test_renewal_with_a_new_ca_replaces_the_other_certificates(etcd: Etcd) -> None:
+    cluster = etcd.cluster
+    namespace = etcd.namespace
+    create_ca_issuer(cluster, namespace, "corp", ca("corp"))
+    etcd.create(size=1, version=VERSION, storage=STORAGE, tls=issued_by("corp"), auth={})
+    spec = {"clusterName": etcd.name, "permissions": [{"key": "/app"}]}
+    user = User(cluster, namespace, manifest(V1, "EtcdUser", "app", spec=spec))
+    user.wait()
+    first = user.binding()
+    create_ca_issuer(cluster, namespace, "corp", ca("successor"))
+    renew(cluster, namespace, SERVER)
+    eventually(lambda: State(user.binding()["tls.crt"] != first["tls.crt"], "not renewed"), 120, "the user's renewal")
+    await_served(cluster, namespace, etcd.pods(), 2379, SERVER)
+    etcd.settle(1)
+    user.wait()
+    assert [found["status"]["revision"] for found in cluster.list_(API, "Certificate", namespace)] == [2, 2, 2, 2]
+
+
 def test_self_signed_issuer_is_rejected_until_it_is_replaced(etcd: Etcd) -> None:
     cluster = etcd.cluster
     namespace = etcd.namespace

@@ -77,6 +77,10 @@ namespaced:
   - apiGroups: [cert-manager.io]
     resources: [certificates]
     verbs: [get, create, patch, delete]
+  # Renew a cluster's Certificates after their issuer has changed its CA.
+  - apiGroups: [cert-manager.io]
+    resources: [certificates/status]
+    verbs: [patch]
   - apiGroups: [data.triad.dev]
     resources: [etcdrehearsals]
     verbs: [get, list, watch, create, patch, delete]

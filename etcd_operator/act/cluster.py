@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Awaitable, Callable, Sequence
 
 from common.certificates.calls import PublishAuthority, TlsCall
 from common.control.objects.ownership import set_secret_owner
@@ -17,7 +17,7 @@ from etcd_operator.act.maintenance import act_maintenance
 from etcd_operator.act.preconditions import PreconditionError, is_done, unmet_precondition, unmet_restore_precondition
 from etcd_operator.act.tls import act_tls, act_tls_switch, publish_ca
 from etcd_operator.api.ports import CLIENT_PORT
-from etcd_operator.client.cluster import UnhealthyClusterError, session
+from etcd_operator.client.cluster import Session, UnhealthyClusterError, session
 from etcd_operator.observation import calls
 from etcd_operator.observation.calls import TlsSwitchCall
 from etcd_operator.observation.cluster import Observation
@@ -129,16 +129,15 @@ async def _call_leader(call: Call, observed: Observation) -> None:
     source = observed.source.addresses.get(observed.leader.id) if observed.leader is not None else None
     address = source or SourceAddress(_leader_address(observed), CLIENT_PORT, observed.credentials)
     if isinstance(call, calls.AddLearner):
-        pods = (observed.pod(member.pod) for member in observed.voters if member.alive and not member.leader)
-        followers = [SourceAddress(p.address, CLIENT_PORT, observed.credentials) for p in pods if p and p.address]
-        await add_member(call.url, [address, *followers], learner=not must_join_as_voter(observed))
+        await add_member(call.url, [address, *_followers(observed)], learner=not must_join_as_voter(observed))
+        return
+    if isinstance(call, calls.RemoveMember):
+        await remove_member(call.id, [address, *_followers(observed, leaving=call.id)])
         return
     async with session(address.host, address.port, address.credentials) as leader:
         match call:
             case calls.PromoteMember(id=id_):
                 await leader.promote(id_)
-            case calls.RemoveMember(id=id_):
-                await leader.remove(id_)
             case calls.MoveLeader(to_id=to):
                 await leader.move_leader(to)
             case calls.TurnLog(until=until):
@@ -158,8 +157,24 @@ def _leader_address(observed: Observation) -> str:
     return pod.address
 
 
+def _followers(observed: Observation, leaving: int | None = None) -> list[SourceAddress]:
+    asked = (member for member in observed.voters if member.alive and not member.leader and member.id != leaving)
+    pods = (observed.pod(member.pod) for member in asked)
+    return [SourceAddress(pod.address, CLIENT_PORT, observed.credentials) for pod in pods if pod and pod.address]
+
+
 async def add_member(url: str, voters: Sequence[SourceAddress], *, learner: bool) -> None:
-    """Ask the voters in order. Raises UnhealthyClusterError if all of them refuse.
+    """Add a member through the first of these voters that agrees."""
+    await _ask_in_order(voters, lambda voter: voter.add_learner(url) if learner else voter.add_voter(url))
+
+
+async def remove_member(member_id: int, voters: Sequence[SourceAddress]) -> None:
+    """Remove a member through the first of these voters that agrees."""
+    await _ask_in_order(voters, lambda voter: voter.remove(member_id))
+
+
+async def _ask_in_order(voters: Sequence[SourceAddress], change: Callable[[Session], Awaitable[object]]) -> None:
+    """Raises UnhealthyClusterError if all voters refuse the membership change.
 
     A voter judges by its own connections. After one failed request to a peer, it considers that peer disconnected until
     a new connection succeeds, which may be never while the existing ones work. Source: etcd, rafthttp, peerStatus.
@@ -167,7 +182,7 @@ async def add_member(url: str, voters: Sequence[SourceAddress], *, learner: bool
     for position, voter in enumerate(voters, 1):
         try:
             async with session(voter.host, voter.port, voter.credentials) as member:
-                await (member.add_learner(url) if learner else member.add_voter(url))
+                await change(member)
         except UnhealthyClusterError:
             if position == len(voters):
                 raise

@@ -4,7 +4,7 @@ import asyncio
 
 import pytest
 
-from etcd_operator.act.cluster import add_member
+from etcd_operator.act.cluster import add_member, remove_member
 from etcd_operator.client.cluster import UnhealthyClusterError, session
 from etcd_operator.observation.live_import import SourceAddress
 from tests.support.etcd.ensemble import Ensemble
@@ -43,3 +43,21 @@ async def test_another_voter_adds_the_member_that_the_leader_refuses(ensemble):
                 await asyncio.sleep(0.5)
     async with session(voters[0].host, ensemble.port) as leader:
         assert [member.peer_urls for member in await leader.members() if member.learner] == [(NEW,)]
+
+
+async def test_another_voter_removes_the_member_that_the_leader_refuses(ensemble):
+    leader, leaving, last = (SourceAddress(address, ensemble.port, None) for address in ensemble.members)
+    async with session(leader.host, ensemble.port) as member:
+        (member_id,) = (one.id for one in await member.members() if f"//{leaving.host}:" in one.peer_urls[0])
+    async with asyncio.timeout(60):
+        while True:
+            with pytest.raises(UnhealthyClusterError):
+                await remove_member(member_id, [leader])
+            try:
+                await remove_member(member_id, [leader, last])
+                break
+            except UnhealthyClusterError:
+                await asyncio.sleep(0.5)
+    async with session(leader.host, ensemble.port) as member:
+        assert await member.reaches_leader()
+        assert member_id not in [one.id for one in await member.members()]

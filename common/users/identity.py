@@ -47,6 +47,16 @@ def identity_of(user: CustomResource, secret: ObjectMeta | None) -> str:
     return stored or user.status.get("identity") or user.metadata.uid
 
 
+def has_lost_certificate(user: CustomResource, secret: ObjectMeta | None, *, has_password: bool) -> bool:
+    """Whether the Secret of a user who logs in with a certificate was deleted, which counts as a rotation."""
+    return secret is None and not has_password and bool(user.status.get("binding"))
+
+
+def next_identity(identity: str) -> str:
+    """Return an identity that the user never had."""
+    return _digest(identity)
+
+
 def rotation_of(user: CustomResource, secret: ObjectMeta | None) -> str:
     """Return the rotation request that the credentials were generated for."""
     reported: str = user.status.get("rotation", "")
@@ -60,9 +70,9 @@ def pending_rotation(user: CustomResource, secret: ObjectMeta | None) -> str:
 
 
 def desired_identity(user: CustomResource, secret: ObjectMeta | None, *, has_password: bool) -> str:
-    """Return the identity after any pending rotation, which gives a user without a password one that it never had."""
+    """Return the identity after any pending rotation, which changes that of a user without a password."""
     identity = identity_of(user, secret)
-    return _digest(identity) if not has_password and pending_rotation(user, secret) else identity
+    return next_identity(identity) if not has_password and pending_rotation(user, secret) else identity
 
 
 def username(user: ObjectMeta, identity: str) -> str:

@@ -93,7 +93,8 @@ def _spec_version(resource: CustomResource | None) -> object:
     if resource is None:
         return None
     meta = resource.metadata
-    return meta.uid, meta.generation, meta.deletion_timestamp, meta.annotations.get(ROTATE_CREDENTIALS)
+    credentials = (meta.annotations.get(ROTATE_CREDENTIALS), resource.status.get("identity"))
+    return meta.uid, meta.generation, meta.deletion_timestamp, credentials
 
 
 def _statuses(resource: CustomResource | None) -> dict[str, str]:

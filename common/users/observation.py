@@ -70,6 +70,8 @@ class UserObservation(Struct, frozen=True, kw_only=True):
     """The user's Secret, if it exists and belongs to this resource."""
     certificate_validity: tuple[float, float] | None = None
     """When the certificate in the Secret became valid and when it expires, as Unix timestamps."""
+    lost_certificate: bool = False
+    """Whether the certificate's Secret was deleted, and the status has yet to record the identity that replaces it."""
     cluster_found: bool = True
     awaits_resume: bool = False
     """Whether the Secret is up to date, and the login was not checked because the cluster is hibernated."""

@@ -50,6 +50,7 @@ async def _observe(app: _Application, key: Key, user: CustomResource, world: Wor
         secret_name=name,
         secret=meta if secret is None else secret.metadata,
         certificate_validity=certificate_validity(secret),
+        lost_certificate=identity.has_lost_certificate(user, meta, has_password=app.policy.has_password(user.spec)),
         cluster_found=cluster is not None,
         rejection=app.policy.rejection(user, cluster, _surplus(app, user, cluster, world)),
     )

@@ -32,6 +32,10 @@ def analyze(observed: UserObservation) -> Plan:
 
 
 def _plan_admitted(observed: UserObservation) -> Plan:
+    if observed.lost_certificate:  # the next Secret takes its identity from the status
+        return _wait(
+            observed, Reason(PROVISIONING, f"Revoking the certificate of deleted Secret {observed.secret_name}")
+        )
     if observed.outdated:
         return _write_secret(observed)
     if observed.problem is not None:
@@ -88,6 +92,8 @@ def _warnings(observed: UserObservation) -> list[Condition]:
 def _status(observed: UserObservation) -> UserStatus:
     user = observed.resource
     status = UserStatus(identity=identity.identity_of(user, observed.secret), rotation=user.status.get("rotation", ""))
+    if observed.lost_certificate:
+        return replace(status, identity=identity.next_identity(status.identity))
     if observed.secret is None:
         return status
     validity = observed.certificate_validity

@@ -143,7 +143,9 @@ def test_a_rotated_certificate_never_becomes_valid_again(tenant):
     assert tenant.levels().keys() == {names[-1]}
 
     tenant.cluster.delete(*tenant.secret)
-    assert eventually(tenant.data, tenant.status)["username"] == names[-1]
+    recreated = eventually(tenant.data, tenant.status)["username"]
+    assert recreated not in names
+    eventually(lambda: tenant.levels().keys() == {recreated}, tenant.levels)
 
 
 def test_a_deleted_user_loses_its_account_and_its_successor_gets_another(tenant):

@@ -102,6 +102,26 @@ async def test_restored_member_never_accepts_revoked_credentials(db):
         assert ("manual" in users) == (snapshot is with_users)
 
 
+@pytest.mark.parametrize("login", ["Certificate", "Password"])
+async def test_deleting_a_secret_revokes_its_credentials(db, login):
+    user = await db.declare("app", login=login)
+
+    async def settled_client():
+        for _ in range(3):
+            await db.reconcile()
+            reason = await db.reconcile_user(user)
+        assert reason == "LoginVerified"
+        return db.client(await db.binding(user))
+
+    leaked = await settled_client()
+    assert leaked.can_write("/app/key")
+    await db.kube.lose("app-etcd")
+    current = await settled_client()
+    assert current.can_write("/app/key")
+    assert not leaked.can_write("/app/key")
+    assert (current.binding["username"] == leaked.binding["username"]) == (login == "Password")
+
+
 async def test_cluster_opens_without_the_password_of_a_user_whose_secret_is_missing(db):
     stayer = await db.provision("stayer", login="Password")
     revoked = await db.provision("app", login="Password")

@@ -179,6 +179,7 @@ class Database:
         plan = OPERATOR.analyze(await OPERATOR.observe(key, user, self.world))
         for step in plan.steps:
             await OPERATOR.act(step.action, key, self.world, self.kube.client)
+        user.status = plan.status
         return next(condition.reason for condition in plan.conditions if condition.type == "Synced")
 
     async def binding(self, user):

@@ -82,20 +82,15 @@ def test_certificates_of_users_are_issued_renewed_and_deleted(etcd: Etcd) -> Non
     check("Password")
 
 
-def test_new_ca_is_reported_with_a_remedy_that_works(etcd: Etcd) -> None:
+def test_members_restart_to_trust_a_new_issuer(etcd: Etcd) -> None:
     cluster = etcd.cluster
     namespace = etcd.namespace
     create_ca_issuer(cluster, namespace, "corp", ca("corp"))
     create_ca_issuer(cluster, namespace, "other", ca("other"))
     etcd.create(size=3, version=VERSION, storage=STORAGE, tls=issued_by("corp"))
+    before = set(restarted(etcd).values())
     etcd.edit(tls=issued_by("other"))
-    await_reason(etcd, "Degraded", "HandshakeFailed", "TLS handshake with db-0")
-    await_served(cluster, namespace, etcd.pods(), 2379, SERVER)
-    message = await_reason(etcd, "Degraded", "HandshakeFailed", "delete the pods db-0, db-1, db-2")
-    assert "rejected the client certificate" in message
-    for pod in etcd.pods():
-        cluster.delete("v1", "Pod", namespace, pod)
-    etcd.settle(3)
+    etcd.settle(3, lambda: before.isdisjoint(restarted(etcd).values()))
     assert not etcd.condition("HandshakeFailed")
 
 
@@ -108,11 +103,11 @@ def test_renewal_with_a_new_ca_replaces_the_other_certificates(etcd: Etcd) -> No
     user = User(cluster, namespace, manifest(V1, "EtcdUser", "app", spec=spec))
     user.wait()
     first = user.binding()
+    before = set(restarted(etcd).values())
     create_ca_issuer(cluster, namespace, "corp", ca("successor"))
     renew(cluster, namespace, SERVER)
     eventually(lambda: State(user.binding()["tls.crt"] != first["tls.crt"], "not renewed"), 120, "the user's renewal")
-    await_served(cluster, namespace, etcd.pods(), 2379, SERVER)
-    etcd.settle(1)
+    etcd.settle(1, lambda: before.isdisjoint(restarted(etcd).values()))
     user.wait()
     assert [found["status"]["revision"] for found in cluster.list_(API, "Certificate", namespace)] == [2, 2, 2, 2]
 

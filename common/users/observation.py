@@ -25,7 +25,7 @@ class Account(Struct, Generic[UserSpecT], frozen=True, kw_only=True):
     secret: str
     """The name of its Secret, in the namespace of `key`."""
     password_version: str = ""
-    """Changes with the password. Empty if there is none, or none can be read; an existing one then stays."""
+    """Changes with the password. Empty if there is none, or none can be read."""
 
 
 class Accounts(Struct, Generic[UserSpecT], frozen=True, kw_only=True):
@@ -70,6 +70,8 @@ class UserObservation(Struct, frozen=True, kw_only=True):
     """The user's Secret, if it exists and belongs to this resource."""
     certificate_validity: tuple[float, float] | None = None
     """When the certificate in the Secret became valid and when it expires, as Unix timestamps."""
+    lost_certificate: bool = False
+    """Whether the certificate's Secret was deleted, and the status has yet to record the identity that replaces it."""
     cluster_found: bool = True
     awaits_resume: bool = False
     """Whether the Secret is up to date, and the login was not checked because the cluster is hibernated."""

@@ -19,7 +19,6 @@ from common.sdk import (
     Operator,
     PersistentVolumeClaim,
     Plan,
-    Pod,
     RawObject,
     Reconciler,
     Reconcilers,
@@ -80,7 +79,7 @@ def _namespace(observed: Object) -> str:
 
 WATCHES: tuple[Watch[Any], ...] = (
     Watch(kinds.STATEFUL_SET, StatefulSet, label_selector=_MANAGED, key_of=workload_owner),
-    Watch(kinds.POD, Pod, label_selector=_MANAGED, key_of=workload_owner),
+    Watch(kinds.POD, views.PodView, label_selector=_MANAGED, key_of=workload_owner),
     watch_owned(names.OPERATOR, kinds.JOB, Job),
     watch_owned(names.OPERATOR, kinds.CRON_JOB, CronJob),
     Watch(kinds.PVC, PersistentVolumeClaim, label_selector=_MANAGED, key_of=workload_owner),

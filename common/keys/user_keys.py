@@ -111,9 +111,10 @@ ALLOW_FULL_ACCESS = setting(
 )
 ACCEPT_RISKS = setting(
     "accept-risks",
-    [On.CLUSTERS],
+    [On.CLUSTERS, On.SERVERS],
     ValueType.TEXT,
-    "Accepts these risks, separated by commas: `OpenService`, `PlaintextPassword`, `SharedIssuer`, `MixedTokens`.",
+    "Accepts these risks, separated by commas: `OpenService`, `PlaintextPassword`, `SharedIssuer`, `MixedTokens`, "
+    "`AbandonedVolumes`.",
 )
 
 # Backups and recovery

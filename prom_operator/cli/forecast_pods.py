@@ -161,8 +161,8 @@ class _Prediction:
         immutable = immutable_changes(observed).get(shard.name)
         new_volume = immutable is not None and not has_desired_volume(observed, shard)
         if new_volume:
-            waves = [list(kept.values())] if kept else []
-            why = "The pods need a new volume, and restart together"
+            waves = [[pod] for pod in reversed(kept.values())]
+            why = "The pod needs a new volume"
             self._wait(f"The rollout of {shard.name}", lost_node_obstacle(shard))
         else:
             waves = self._rolling_update(shard, desired, kept, changed=bool(why))

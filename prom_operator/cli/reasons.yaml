@@ -35,7 +35,9 @@
       them with that version's `promtool` or `amtool`, or upgrade the operator.
     ConfigurationTooLarge: The compressed configuration does not fit into a Secret. | Select fewer resources, or divide
       them among several instances.
-    WouldDeleteVolumes: A new volume name would recreate the StatefulSet and delete its PVCs. | First set
+    AbandonedVolumes: The edit renames or removes the claim template, so the pods would start without their data. |
+      Revert it, or add the reason to the annotation `triad.dev/accept-risks`.
+    WouldDeleteVolumes: Making the server a copy would recreate its StatefulSet and delete its PVCs. | First set
       `spec.persistentVolumeClaimRetentionPolicy.whenDeleted` to `Retain` in a separate edit.
     VolumeMoveInProgress: The edit removes the shard or the PVC template of a replica whose volume is being moved, or
       would start it on a full volume. | Wait. The edit takes effect when that replica runs again.
@@ -50,6 +52,8 @@
     Annotated: The last accepted spec is recorded.
     SpecRejected: The last edit is not applied. | See the `Accepted` condition.
     Recreating: A StatefulSet is being recreated because an immutable field changed.
+    ChangingVolumes: The pods restart on new volumes, one at a time. | If it lasts, check the events of the pod that it
+      waits for, and of its PVC.
     RollingShards: Further shards are updated when all pods of the current shard are ready.
     StorageClassStays: PVCs have another StorageClass than the spec, and no move is in progress. | To start one, remove
       `storageClassName`, and set it again once that edit is accepted.

@@ -20,6 +20,7 @@ from prom_operator.server.rules.growth import grow_full_volumes
 from prom_operator.server.rules.hibernation import admit_hibernation, hibernate
 from prom_operator.server.rules.last_replica import protect_last_replicas, stalled_rollouts
 from prom_operator.server.rules.moves import move_volumes, refuse_interrupting_move
+from prom_operator.server.rules.new_volumes import refuse_abandoning_pvcs, replace_pods_without_pvcs
 from prom_operator.server.rules.operations import with_routine_status
 from prom_operator.server.rules.reports import report_conditions
 from prom_operator.server.rules.resumes import admit_resumes
@@ -97,6 +98,7 @@ def run_rules(
     refuse_invalid(observed)
     refuse_interrupting_move(observed)
     refuse_static_volumes(observed)
+    refuse_abandoning_pvcs(observed)
     decision = _reconcile(observed, observed, apply)  # also if it waits, so that an invalid edit is refused at once
     edit = None if decision.plan.provisional else restarting_edit(observed, apply)
     if observed.previous is None or edit is None or edit.blocker is None:
@@ -138,7 +140,7 @@ def _reconcile(observed: Workload, submitted: Workload, apply: Callable[[Any], P
         }
         plan = replace(plan, annotations=annotations)
         if not any(reason.code == RECREATING for reason in plan.reasons):
-            deletions = combine_plans(replace_stuck_pods(observed), repair_wals(observed))
+            deletions = combine_plans(_replace_outdated_pods(observed), repair_wals(observed))
         starting = (replace(step.admission.operation, started=True) for step in plan.steps if step.admission)
         move = _with_successors(observed, move_volumes(observed, observed.gate.including(*starting)), apply)
     expansion = expand_pvcs(submitted)
@@ -146,6 +148,12 @@ def _reconcile(observed: Workload, submitted: Workload, apply: Callable[[Any], P
     # Pods are deleted last, so that nothing else fails with the role of 0.1.0, which may not delete them.
     plan = reduce(combine_plans, (expansion, growth, deletions), plan)
     return Decision(combine_plans(_leave_to_move(observed, _protect(observed, plan)), move), operations)
+
+
+def _replace_outdated_pods(observed: Workload) -> Plan:
+    """Delete the pods that the StatefulSet controller does not replace, and first those that are down."""
+    stuck = replace_stuck_pods(observed)
+    return stuck if stuck.steps else combine_plans(stuck, replace_pods_without_pvcs(observed))
 
 
 def _protect(observed: Workload, plan: Plan) -> Plan:

@@ -107,6 +107,9 @@ class _StatefulSetSync:
                 self._ensure_claims(ordinal)
             if self._ordered and (pod is None or not is_ready(pod)):
                 return False
+            if pod is not None and not self._mounts_claims(ordinal, pod):
+                self._ensure_claims(ordinal)
+                return False  # the API server rejects the update of its volumes, which ends the sync
         for ordinal in sorted(pods.keys() - self._ordinals, reverse=True):
             self._api.delete(POD, name_of(pods[ordinal]))
             if self._ordered:
@@ -124,6 +127,10 @@ class _StatefulSetSync:
 
     def _claims(self, ordinal: int) -> dict[str, JsonDict]:
         return {f"{name_of(one)}-{self._name}-{ordinal}": one for one in self._spec.get("volumeClaimTemplates", ())}
+
+    def _mounts_claims(self, ordinal: int, pod: JsonDict) -> bool:
+        mounted = {at(volume, "persistentVolumeClaim", "claimName") for volume in pod["spec"].get("volumes", ())}
+        return mounted >= self._claims(ordinal).keys()
 
     def _ensure_claims(self, ordinal: int) -> bool:
         """Return whether a new pod can use them."""

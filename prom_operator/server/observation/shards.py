@@ -26,6 +26,8 @@ class ShardPod(Struct, frozen=True, kw_only=True, order=True):
     node_lost: bool = False
     """Its node has stopped responding."""
     version: str = ""
+    lacks_pvc: bool = False
+    """It does not mount the PVC that a claim template of the StatefulSet names."""
 
 
 class PodVariant(Struct, frozen=True):
@@ -106,8 +108,15 @@ class Shard(Struct, frozen=True, kw_only=True):
         return is_on_delete(self.update_strategy) or self.partition > 0
 
     @property
+    def pods_without_pvc(self) -> list[ShardPod]:
+        """The desired pods that still have a previous data volume. Only the operator can replace them."""
+        return [pod for pod in self.pods if pod.outdated and pod.lacks_pvc and pod.ordinal < self.desired]
+
+    @property
     def rolling(self) -> bool:
-        """Whether the StatefulSet controller is replacing its pods, or waits for the last one to start."""
+        """Whether its pods are being replaced, or the last one has yet to start."""
+        if self.pods_without_pvc:
+            return True
         if self.pinned or not self.desired:
             return False
         if not self.pods and self.updated < min(self.replicas, self.desired):

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import cast
 
 from common.control.condition import epoch
@@ -27,7 +27,7 @@ from prom_operator.server.observation import workload
 from prom_operator.server.observation.pod_inputs import mounted_objects
 from prom_operator.server.observation.shards import AdoptedTemplate, Shard, ShardPod
 from prom_operator.server.observation.workload import ADOPTION_ANNOTATION, INPUT_HASH
-from prom_operator.server.observe.views import find_referenced
+from prom_operator.server.observe.views import PodView, find_referenced
 
 START_TIMEOUT_SECONDS = 1800.0
 """Twice what the default startup probe of Prometheus allows."""
@@ -41,7 +41,7 @@ STOP_MARGIN_SECONDS = 60.0
 def observe_shards(key: Key, world: World) -> Iterator[Shard]:
     """Yield the StatefulSets of a resource."""
     own: list[StatefulSet] = world.owned(key, STATEFUL_SET)
-    pods: dict[str, list[Pod]] = defaultdict(list)
+    pods: dict[str, list[PodView]] = defaultdict(list)
     for pod in world.owned(key, POD):
         if (controller := pod.metadata.controller) is not None:
             pods[controller.uid].append(pod)
@@ -58,6 +58,7 @@ def observe_shards(key: Key, world: World) -> Iterator[Shard]:
         partition = annotations_.get(names.PAUSED_ROLLOUT, "")
         own_pods = pods[item.metadata.uid]
         missing = _missing_mounts(template, own_pods, world)
+        claims = tuple(spec.get("volumeClaimTemplates") or ())
         yield Shard(
             number=int(number),
             name=item.metadata.name,
@@ -69,9 +70,9 @@ def observe_shards(key: Key, world: World) -> Iterator[Shard]:
             updated=status.updated_replicas,
             available=status.available_replicas,
             previous=status.current_replicas if status.current_revision != status.update_revision else 0,
-            pods=tuple(_shard_pods(own_pods, status.update_revision, world.now, unmountable=bool(missing))),
+            pods=tuple(_shard_pods(own_pods, claims, status.update_revision, world.now, unmountable=bool(missing))),
             generation_observed=status.observed_generation >= item.metadata.generation,
-            claim_templates=tuple(spec.get("volumeClaimTemplates") or ()),
+            claim_templates=claims,
             service_name=spec.get("serviceName", ""),
             pod_management=spec.get("podManagementPolicy", ""),
             version=annotations_.get(names.VERSION_ANNOTATION, "") if adopted is None else workload.pod_version(labels),
@@ -119,7 +120,9 @@ def _is_unreachable(pod: Pod) -> bool:
     return pod.condition("Ready", "False") is not None and pod.condition("ContainersReady", "True") is not None
 
 
-def _shard_pods(pods: Iterable[Pod], revision: str, now: float, *, unmountable: bool) -> Iterator[ShardPod]:
+def _shard_pods(
+    pods: Iterable[PodView], claims: Sequence[JsonDict], revision: str, now: float, *, unmountable: bool
+) -> Iterator[ShardPod]:
     for pod in pods:
         meta = pod.metadata
         if (ordinal := meta.name.rpartition("-")[2]).isdecimal():
@@ -142,4 +145,5 @@ def _shard_pods(pods: Iterable[Pod], revision: str, now: float, *, unmountable: 
                 stopping=stopping,
                 node_lost=_is_unreachable(pod) or (terminating and not stopping),
                 version=workload.pod_version(meta.labels),
+                lacks_pvc=any(f"{claim['metadata']['name']}-{meta.name}" not in pod.pvcs for claim in claims),
             )

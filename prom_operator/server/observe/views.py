@@ -1,4 +1,4 @@
-"""Informer views of the objects that a server selects or refers to."""
+"""Informer views of a server's pods, and of the objects that it selects or refers to."""
 
 from __future__ import annotations
 
@@ -7,10 +7,11 @@ from functools import cached_property
 from typing import ClassVar, Generic, TypeVar
 
 import msgspec
-from msgspec import Raw
+from msgspec import Raw, Struct
 
+from common.kube.objects import PodSpec
 from common.resources.decode import decode
-from common.sdk import CONFIG_MAP, SECRET, CustomResource, Kind, Object, Resource, World
+from common.sdk import CONFIG_MAP, SECRET, CustomResource, Kind, Object, Pod, Resource, World
 from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.api.ignored import ignored_fields
 from prom_operator.api.monitors import POD_MONITOR_KIND, PROBE_KIND, SERVICE_MONITOR_KIND
@@ -32,6 +33,29 @@ _STORES = {"Secret": (REFERENCED_SECRET, SECRET), "ConfigMap": (REFERENCED_CONFI
 REFERENCE_KINDS: Mapping[Resource, ReferenceKind] = {
     REFERENCED_SECRET: "Secret", SECRET: "Secret", REFERENCED_CONFIG_MAP: "ConfigMap", CONFIG_MAP: "ConfigMap",
 }  # fmt: skip
+
+
+class _ClaimReference(Struct, rename="camel", frozen=True):
+    claim_name: str = ""
+
+
+class _PodVolume(Struct, rename="camel", frozen=True):
+    persistent_volume_claim: _ClaimReference | None = None
+
+
+class _PodSpecWithVolumes(PodSpec, frozen=True):
+    volumes: tuple[_PodVolume, ...] = ()
+
+
+class PodView(Pod, kw_only=True):
+    """A pod with its PVCs."""
+
+    spec: _PodSpecWithVolumes = _PodSpecWithVolumes()
+
+    @property
+    def pvcs(self) -> set[str]:
+        """The names of the PVCs that it mounts."""
+        return {v.persistent_volume_claim.claim_name for v in self.spec.volumes if v.persistent_volume_claim}
 
 
 def find_referenced(source: ReferenceKind, namespace: str, name: str, world: World) -> Object | None:

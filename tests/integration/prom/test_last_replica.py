@@ -51,3 +51,22 @@ def test_an_edit_reaches_the_broken_replica_first(space, start, patched):
     assert run_pods(space) == ["better", "good"]
     settle(space, "Prometheus", "better", "better")
     assert space.stateful_set().spec.update_strategy.type == "RollingUpdate"
+
+
+def test_replicas_get_their_first_pvc_one_at_a_time(space, start):
+    start(space)
+    create(space, "Prometheus", image="good", storage={"emptyDir": {}})
+    settle(space, "Prometheus", "good", "good")
+    first, second = uids(space)
+    claim = {"spec": {"resources": {"requests": {"storage": "1Gi"}}}}
+    space.edit("Prometheus", "p", {"spec": {"storage": {"emptyDir": None, "volumeClaimTemplate": claim}}})
+    eventually(lambda: len(found := uids(space)) == 2 and first not in found, lambda: uids(space))
+    eventually(
+        lambda: "Waiting for prometheus-p-0" in space.condition("p", "Reconciled").get("message", ""),
+        lambda: space.condition("p", "Reconciled"),
+    )
+    assert uids(space)[1] == second
+
+    run_pods(space)
+    eventually(lambda: len(found := uids(space)) == 2 and second not in found, lambda: uids(space))
+    settle(space, "Prometheus", "good", "good")

@@ -109,12 +109,14 @@ class Deployed(Cluster):
         for pod in (f"{name}-{ordinal}" for ordinal in range(spec["replicas"])):
             status = {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}
             labels = spec["template"]["metadata"]["labels"]
-            pod_spec = spec["template"]["spec"]
+            volume = spec["volumeClaimTemplates"][0]["metadata"]["name"]
+            pvc = f"{volume}-{pod}"
+            data = {"name": volume, "persistentVolumeClaim": {"claimName": pvc}}
+            pod_spec = spec["template"]["spec"] | {"volumes": [data, *spec["template"]["spec"]["volumes"]]}
             self.pods[pod] = _object("Pod", pod, labels) | {"spec": pod_spec, "status": status}
             owner = {"apiVersion": "apps/v1", "kind": "StatefulSet", "name": name, "uid": name, "controller": True}
             self.pods[pod]["metadata"]["ownerReferences"] = [owner]
             self.put(self.pods[pod])
-            pvc = f"{spec['volumeClaimTemplates'][0]['metadata']['name']}-{pod}"
             self.pvcs[pod] = _object("PersistentVolumeClaim", pvc, spec["selector"]["matchLabels"])
             self.pvcs[pod]["metadata"]["annotations"] = spec["volumeClaimTemplates"][0]["metadata"].get(
                 "annotations", {}

@@ -178,9 +178,9 @@ def test_lower_retention_is_data_loss(before, after, lost):
     assert whys == ([f"The retention shrinks: samples {lost} are deleted"] if lost else [])
 
 
-def test_new_volume_name_restarts_all_pods_together():
+def test_new_volume_name_restarts_the_lowest_ordinal_first():
     result = predict({"storage": claim(name="other")})
-    assert (waves(result), result.data_loss) == ([(1, "1"), (1, "0")], ())
+    assert (waves(result), result.data_loss) == ([(1, "0"), (2, "1")], ())
     assert "The PVCs prometheus-x-db-* are kept, but no longer used." in result.messages[-1]
 
 

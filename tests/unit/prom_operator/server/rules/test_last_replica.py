@@ -85,6 +85,7 @@ def test_a_pause_ends_in_a_hold():
 @pytest.mark.parametrize("edit", [{"replicas": 1}, {"storage": claim(name="other")}], ids=["scale-down", "new volume"])
 def test_the_last_live_replica_is_not_deleted_while_the_other_node_is_off(edit):
     world = accepted()
+    world.annotate({"triad.dev/accept-risks": "AbandonedVolumes"})
     power_off(world)
     plan = world.edit(**edit)
     assert (disrupted(world, plan), actions(plan, calls.ScaleShard)) == ([], [])

@@ -174,11 +174,10 @@ def test_changed_pvc_template_recreates_stateful_sets_one_at_a_time() -> None:
     assert "prometheus-p-shard-1" not in sets(made.plan()), "the API server would refuse it"
 
 
-def test_pods_without_the_volume_are_deleted_with_their_stateful_set() -> None:
-    """A new StatefulSet cannot add a volume to existing pods, and would never restart them."""
+def test_pods_without_the_volume_outlive_their_stateful_set() -> None:
     plan = Running(storage={"emptyDir": {}}).edit(storage=storage_of("1Gi"))
     (deleted,) = [s.action for s in plan.steps if isinstance(s.action, Delete)]
-    assert deleted.propagation == "Foreground"
+    assert deleted.propagation == "Orphan"
 
 
 def test_refused_spec_deletes_no_stateful_set() -> None:

@@ -129,8 +129,7 @@ async def test_live_read_stops_the_plan_at_a_terminating_pvc():
 def test_renaming_the_volume_does_not_delete_the_old_pvcs(kind):
     world = Deployed(kind, persistentVolumeClaimRetentionPolicy={"whenDeleted": "Delete"}, annotations=NO_BUDGET)
     plan = world.edit(storage=RENAMED)
-    assert (plan.reasons[0].code, plan.steps) == ("WouldDeleteVolumes", ())
-    assert [item.propagation for item in actions(Deployed(kind).edit(storage=RENAMED), Delete)] == ["Foreground"]
+    assert [item.propagation for item in actions(plan, Delete)] == ["Orphan"]
 
 
 @every_kind

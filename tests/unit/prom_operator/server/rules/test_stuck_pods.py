@@ -28,6 +28,7 @@ def rolling(pods: str, kind: str = "Prometheus", status: Any = None, **spec: Any
     (live,) = (item for item in applied(cluster.plan(kind=kind)) if item["kind"] == "StatefulSet")
     name = live["metadata"]["name"]
     labels = live["spec"]["template"]["metadata"]["labels"]
+    claims = [claim["metadata"]["name"] for claim in live["spec"].get("volumeClaimTemplates", ())]
     counts = {"availableReplicas": sum(map(str.isupper, pods)), "currentReplicas": pods.lower().count("a")}
     counts |= {"replicas": len(pods), "observedGeneration": 1}
     reported = {"currentRevision": "a", "updateRevision": "c", **counts, **(status or {})}
@@ -39,7 +40,8 @@ def rolling(pods: str, kind: str = "Prometheus", status: Any = None, **spec: Any
         ready = {"conditions": [{"type": "Ready", "status": str(state.isupper())}]}
         if state != "-":
             metadata |= GONE if state == "x" else {}
-            cluster.put({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "status": ready})
+            pod_spec = {"volumes": [{"persistentVolumeClaim": {"claimName": f"{c}-{name}-{ordinal}"}} for c in claims]}
+            cluster.put({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": pod_spec, "status": ready})
     return cluster
 
 

@@ -93,7 +93,10 @@ def test_a_new_volume_waits():
     renamed = {
         "volumeClaimTemplate": {"metadata": {"name": "other"}, **Deployed().spec["storage"]["volumeClaimTemplate"]}
     }
-    assert not actions(closed().edit(storage=renamed), Delete)
+    world = closed()
+    world.annotate({"triad.dev/accept-risks": "AbandonedVolumes"})
+    plan = world.edit(storage=renamed)
+    assert not (plan.rejects_spec or actions(plan, Delete))
 
 
 @pytest.mark.parametrize("edit", [{}, {"serviceName": "other"}])

@@ -30,9 +30,10 @@ def retained_for(period):
     return {"shardRetentionPolicy": {"whenScaled": "Retain", "retain": {"retentionPeriod": period}}}
 
 
-def predicted_losses(edit, **spec):
+def predicted_losses(edit, annotations=(), **spec):
     before = outside_window(**spec)
     after = outside_window(**spec)
+    after.annotations.update(annotations)
     after.edit(**edit)
     application = next(found for found in applications() if found.operator().name == after.operator.name)
     forecast = asyncio.run(predict(application, Edit(after.operator, after.key, before.world, after.world), None))
@@ -91,7 +92,8 @@ def test_plan_knows_that_the_policy_reaches_a_surplus_shard():
 
 def test_plan_reports_a_pvc_that_only_the_immediate_scale_down_deletes():
     renamed = {"volumeClaimTemplate": {**STORAGE["volumeClaimTemplate"], "metadata": {"name": "new"}}}
-    losses = predicted_losses({"replicas": 1, "storage": renamed}, policy={"whenScaled": "Delete"})
+    consent = {"triad.dev/accept-risks": "AbandonedVolumes"}
+    losses = predicted_losses({"replicas": 1, "storage": renamed}, consent, policy={"whenScaled": "Delete"})
     assert losses == ["prometheus-x-db-prometheus-x-1"]
 
 

@@ -37,6 +37,8 @@
       them among several instances.
     AbandonedVolumes: The edit renames or removes the claim template, so the pods would start without their data. |
       Revert it, or add the reason to the annotation `triad.dev/accept-risks`.
+    HistoryExpires: A copy would become a replacement whose retention deletes restored samples. It stays a copy. | Raise
+      `spec.retention`, or add the reason to the annotation `triad.dev/accept-risks`.
     WouldDeleteVolumes: Making the server a copy would recreate its StatefulSet and delete its PVCs. | First set
       `spec.persistentVolumeClaimRetentionPolicy.whenDeleted` to `Retain` in a separate edit.
     VolumeMoveInProgress: The edit removes the shard or the PVC template of a replica whose volume is being moved, or

@@ -224,6 +224,27 @@ def test_the_plan_of_a_promotion_shows_the_restarts_and_the_retention(monkeypatc
         assert "1h" in str(forecast.data_loss)
 
 
+@pytest.mark.parametrize(
+    "remedy",
+    [{"spec": {"retention": "2d"}}, {"metadata": {"annotations": {"triad.dev/accept-risks": "HistoryExpires"}}}],
+    ids=["longer retention", "consent"],
+)
+def test_a_prometheus_stays_a_copy_while_its_retention_would_delete_the_restored_samples(remedy, monkeypatch):
+    with with_copy(Prometheus, monkeypatch) as (workstation, name):
+        scenario = workstation.scenario
+        resource = scenario.user.resource
+        pod = scenario.kubernetes.pods[f"prometheus-{name}-0"]
+        scenario.wait(5 * 3600)
+        workstation.api.patch(resource, name, {"metadata": {"annotations": {COPY_OF: None}}})
+        scenario.hold()
+        assert condition_of(workstation.api.get(resource, name), "Accepted")["reason"] == "HistoryExpires"
+        assert scenario.kubernetes.pods[pod.name].uid == pod.uid
+
+        workstation.api.patch(resource, name, remedy)
+        scenario.settle()
+        assert scenario.kubernetes.pods[pod.name].uid != pod.uid
+
+
 @every_application
 @pytest.mark.parametrize(("setting", "value"), [("hibernated", True), ("paused", True), ("windows", DISTANT_WINDOWS)])
 def test_a_copy_can_be_promoted_in_any_state(adapter, setting, value, monkeypatch):

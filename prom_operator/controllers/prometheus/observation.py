@@ -46,6 +46,8 @@ class InitialRestore(Struct, frozen=True, kw_only=True):
     """Whether another restore has filled the volumes, and has then created the Prometheus."""
     ancestry: str = ""
     """That of either restore, once it has succeeded."""
+    oldest_sample: float | None = None
+    """The time of the first sample that the other restore has reported, in seconds since the epoch."""
 
     def pvcs_in(self, state: str) -> list[str]:
         """Return the names of the PVCs in a state of restored_volumes.py."""

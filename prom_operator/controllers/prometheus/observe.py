@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
+from common.control.condition import epoch
 from common.keys import prom_keys
 from common.sdk import POD, PVC, SECRET, CustomResource, Key, Object, ObjectMeta, Resource, World
 from common.snapshot.one_time.restore import CREATED_BY_RESTORE, initial_restore_name
@@ -157,6 +158,7 @@ def _observe_initial_restore(key: Key, meta: ObjectMeta, world: World) -> Initia
     creator_uid = meta.annotations.get(CREATED_BY_RESTORE, "")
     restores = world.runs(v1_restore.KIND, key.namespace, key.name) if creator_uid else ()
     creator = next((one for one in restores if one.metadata.uid == creator_uid), None)
+    parts = () if creator is None else creator.status.get("parts") or ()
     return InitialRestore(
         phase=status.get("phase", ""),
         message=status.get("message", ""),
@@ -166,6 +168,7 @@ def _observe_initial_restore(key: Key, meta: ObjectMeta, world: World) -> Initia
         left_out=tuple(status.get("leftOut") or ()),
         created_server=any(_was_filled_by(pvc, creator_uid, creator) for pvc in pvcs),
         ancestry=status.get("ancestry") or ("" if creator is None else creator.status.get("ancestry", "")),
+        oldest_sample=min((epoch(part["samplesFrom"]) for part in parts if part.get("samplesFrom")), default=None),
     )
 
 

@@ -4,6 +4,7 @@ from urllib.parse import urlsplit
 
 import msgspec
 
+from common.control.condition import epoch
 from common.sdk import timestamp
 from common.snapshot.formats.listing import COMPLETE, StoredSnapshot
 from common.snapshot.formats.manifest import Owner
@@ -85,7 +86,9 @@ class FakeJobs:
             return RestoreResult(shard=int(pod.option("shard")))
         pod.volume.data = self.bucket[key]
         self.unused_restores.add(pod.volume.data)
-        part = RestoredPart(key, next(one.time for one in self.listed if one.key == key), 1000, 2000)
+        time = next(one.time for one in self.listed if one.key == key)
+        end = int(epoch(time)) * 1000
+        part = RestoredPart(key, time, end - 1000, end)
         return RestoreResult(key=key, shard=int(pod.option("shard") or 0), parts=(part,))
 
     def _newest_key(self, pod):

@@ -37,6 +37,7 @@ CLUSTER_TLS = record(
 READ_AT_START = record("read-at-start", ["Pod"], ValueType.DIGEST, "The files that Thanos Ruler reads only at startup.")
 
 # Volumes
+DATA_VERSION = record("data-version", ["PVC"], ValueType.TEXT, "The version that last ran on the volume.")
 MOVE = record("move", ["PVC"], ValueType.JSON, "The progress of a volume move, on its staging PVC.")
 MOVED_FROM = record("moved-from", ["PVC"], ValueType.TEXT, "The staging PVC that the data came from.")
 RESTORE_STATE = record("restore-state", ["PVC"], ValueType.TEXT, "Whether a restore has filled the volume.")

@@ -15,6 +15,7 @@ from prom_operator.server.observation.workload import Observed, Workload
 from prom_operator.server.rules.admission import Decision, admit_changes, waiting_reason, without_configuration
 from prom_operator.server.rules.adoption import record_adoption, refuse_outdated_fallback
 from prom_operator.server.rules.config_gaps import rollout_gaps, with_gap_first
+from prom_operator.server.rules.data_versions import record_data_versions
 from prom_operator.server.rules.full_rollouts import pause_full_rollouts
 from prom_operator.server.rules.growth import grow_full_volumes
 from prom_operator.server.rules.hibernation import admit_hibernation, hibernate
@@ -138,7 +139,7 @@ def _reconcile(observed: Workload, submitted: Workload, apply: Callable[[Any], P
             **defaults_annotations(observed),
             **moves_annotation(desired_moves(observed)),
         }
-        plan = replace(plan, annotations=annotations)
+        plan = replace(combine_plans(plan, record_data_versions(observed)), annotations=annotations)
         if not any(reason.code == RECREATING for reason in plan.reasons):
             deletions = combine_plans(_replace_outdated_pods(observed), repair_wals(observed))
         starting = (replace(step.admission.operation, started=True) for step in plan.steps if step.admission)

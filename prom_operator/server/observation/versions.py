@@ -15,6 +15,7 @@ VERSIONS_ANNOTATION = prom_keys.RUNNING_VERSIONS
 
 It outlives the StatefulSets and pods, and is part of an exported resource.
 """
+DATA_VERSION_ANNOTATION = prom_keys.DATA_VERSION
 SIDECAR = "thanos-sidecar"
 DEFAULTS_OF_0_1_0 = {"prometheus": "v3.5.0", "alertmanager": "v0.28.1", "thanos-ruler": "v0.39.2", SIDECAR: "v0.39.2"}
 """By container name."""
@@ -30,6 +31,8 @@ class Evidence(Struct, frozen=True, kw_only=True):
     recorded: str = ""
     previous: str = ""
     """The version in the last accepted spec, or the default of the earlier release that last reconciled it."""
+    volumes: Sequence[str] = ()
+    """The versions that last ran on the PVCs, which outlive the resource."""
     overridden: bool = False
     """The spec names the image, whose tag therefore does not follow the version."""
 
@@ -45,7 +48,11 @@ def choose(evidence: Evidence, default: str) -> str:
     if recorded and (not contradicted or evidence.orphans or evidence.overridden):
         return recorded
     running = (*evidence.templates, *evidence.orphans)
-    return max(running, key=lambda text: parse(text) or Version(0, 0, 0), default=evidence.previous or default)
+    return _newest(running) or evidence.previous or _newest(evidence.volumes) or default
+
+
+def _newest(versions: Sequence[str]) -> str:
+    return max(versions, key=lambda text: parse(text) or Version(0, 0, 0), default="")
 
 
 def container_version(image: str, declared: str) -> str:

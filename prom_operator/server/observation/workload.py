@@ -153,6 +153,8 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     room_jobs: VolumeJobs = VolumeJobs()
     versions_record: str | None = None
     """The desired value of VERSIONS_ANNOTATION; None if the submitted spec names all versions."""
+    data_versions: Mapping[str, str] = {}
+    """The value of DATA_VERSION_ANNOTATION for each PVC of the server, by name."""
     defaults: SafeDefaults = SafeDefaults()
     size_limit: int = 0
     """The bytes to which the operator limits the data of a Prometheus; 0 for none."""

@@ -12,11 +12,12 @@ from common.workload.names import KIND
 from common.workload.payload import WorkloadSpec, decode_spec
 from prom_operator.api import alertmanager, thanos, v1
 from prom_operator.api.thanos import ThanosSidecar
+from prom_operator.config.version import image_tag, parse
 from prom_operator.server import names
 from prom_operator.server.observation import versions
 from prom_operator.server.observation.versions import SIDECAR, VERSIONS_ANNOTATION
 from prom_operator.server.observation.workload import VERSION_LABEL, ServerSpec, Workload, pod_version
-from prom_operator.server.observe.workload import Observe, has_status_of_0_1_0
+from prom_operator.server.observe.workload import Observe, has_status_of_0_1_0, recorded_data_versions
 
 _DEFAULTS = {
     "prometheus": v1.DEFAULT_VERSION,
@@ -69,6 +70,7 @@ def _evidence(container: str, key: Key, resource: CustomResource, world: World) 
         orphans=orphans,
         recorded=versions.read_record(resource.metadata.annotations.get(VERSIONS_ANNOTATION, "")).get(container, ""),
         previous="" if stateful_sets or orphans else _previous_version(container, resource),
+        volumes=() if container == SIDECAR or _names_image(container, spec) else _data_versions(key, world),
         overridden=container == SIDECAR and _overrides_sidecar_image(spec, spec.thanos),
     )
 
@@ -105,6 +107,16 @@ def _previous_version(container: str, resource: CustomResource) -> str:
         return versions.DEFAULTS_OF_0_1_0[container]
     accepted = None if resource.submitted is not None else accepted_spec.fallback(resource)
     return "" if accepted is None else _spec_version(accepted.spec, container) or ""
+
+
+def _data_versions(key: Key, world: World) -> list[str]:
+    return [image_tag(text) for text in recorded_data_versions(key, world).values() if parse(text) is not None]
+
+
+def _names_image(container: str, spec: ServerSpec) -> bool:
+    """Such an image may be of any version, whatever has run on the PVCs before."""
+    patched = any(item.get("name") == container and item.get("image") for item in spec.containers)
+    return patched or any(getattr(spec, field, "") for field in ("image", "tag", "sha"))
 
 
 def _overrides_sidecar_image(spec: ServerSpec, sidecar: ThanosSidecar) -> bool:

@@ -35,6 +35,7 @@ from prom_operator.config.references import NOT_READ, Reference, Value
 from prom_operator.server import names
 from prom_operator.server.observation import workload
 from prom_operator.server.observation.owned import GoverningService, OwnedFile
+from prom_operator.server.observation.versions import DATA_VERSION_ANNOTATION
 from prom_operator.server.observation.workload import Observed
 from prom_operator.server.observe.moves import has_static_class
 from prom_operator.server.observe.references import ReferenceCache, value_in_file
@@ -93,6 +94,7 @@ async def observe_workload(
         owned=tuple(observe_files(key, world, mounted)),
         service=observe_service(key, world, observed.names.governing_service),
         terminating_claims=tuple(c.metadata.name for c in world.owned(key, PVC) if c.metadata.deletion_timestamp),
+        data_versions=recorded_data_versions(key, world),
         edit_rejected=resource.submitted is not None,
         carried_out=is_reconciled(resource),
         status_of_0_1_0=has_status_of_0_1_0(resource),
@@ -100,6 +102,12 @@ async def observe_workload(
         reported=tuple(current_conditions(resource)),
     )
     return await _with_pvcs(observed, world)
+
+
+def recorded_data_versions(key: Key, world: World) -> dict[str, str]:
+    """Return the version that last ran on each PVC of a server, by name. It is empty if there is no record."""
+    pvcs = (pvc.metadata for pvc in world.owned(key, PVC) if pvc.metadata.deletion_timestamp is None)
+    return {pvc.name: pvc.annotations.get(DATA_VERSION_ANNOTATION, "") for pvc in pvcs}
 
 
 def secret_data(namespace: str, name: str, world: World) -> bytes | Raw:

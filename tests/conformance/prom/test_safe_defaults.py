@@ -48,6 +48,20 @@ def test_the_default_volume_can_be_backed_up(action):
         assert scenario.adapter.stored_snapshots()
 
 
+@pytest.mark.parametrize("adapter", [Prometheus, Alertmanager])
+def test_a_server_that_is_recreated_without_a_version_keeps_that_of_its_volumes(adapter):
+    with open_scenario(adapter) as scenario:
+        start(scenario)
+        scenario.request("upgrade")
+        scenario.finish()
+        version = scenario.user.manifest["spec"].pop("version")
+        scenario.kubernetes.api.delete(scenario.user.resource, "db")
+        assert scenario.wait(300, lambda: not scenario.adapter.members())
+        scenario.user.submit()
+        assert scenario.wait(600, lambda: len(scenario.adapter.members()) == 2)
+        assert set(map(scenario.adapter.version_of, scenario.adapter.members())) == {version.removeprefix("v")}
+
+
 def test_the_size_limit_follows_the_volumes():
     with open_scenario(Prometheus) as scenario:
         start(scenario)

@@ -87,6 +87,8 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True, metaclass=Rena
     pods_have_zones: bool = False
     """Kubernetes labels pods with their zone. Observed only if targets are sharded by zone."""
     backup_search: BackupSearch = BackupSearch()
+    tool_managed: bool = False
+    """Helm, or a GitOps or backup tool, has created the resource."""
     initial_restore: InitialRestore = InitialRestore()
     copy_source: CopySource | None = None
 

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from msgspec.structs import replace
 
 from common.control.condition import epoch
+from common.control.reporting.one_shot import is_tool_managed
 from common.keys import prom_keys
 from common.sdk import POD, PVC, SECRET, CustomResource, Key, Object, ObjectMeta, Resource, World
 from common.snapshot.one_time.restore import CREATED_BY_RESTORE, initial_restore_name
@@ -61,6 +62,7 @@ async def observe(key: Key, resource: CustomResource, world: World, cache: Refer
         sidecars=_namespace_has_sidecar(key, world),
         pods_have_zones=await pods_have_zones(spec, world),
         backup_search=_observe_backup_search(key, resource, world),
+        tool_managed=is_tool_managed(resource),
         initial_restore=_observe_initial_restore(key, resource.metadata, world),
         copy_source=_observe_copy_source(key, resource.metadata, world) if names is COPY else None,
     )

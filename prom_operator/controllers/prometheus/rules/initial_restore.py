@@ -54,7 +54,9 @@ PROMETHEUS = Application(
     restore_request=f"the annotation {ANNOTATION}={OPTIONAL}",
 )
 SCHEDULE_DELAY_SECONDS = 3.0
-"""Schedules are resources of their own, which kubectl, Helm and GitOps tools create just after the server."""
+"""Schedules are resources of their own, which kubectl creates just after the server."""
+TOOL_DELAY_SECONDS = 30.0
+"""Helm or a GitOps tool may apply hundreds of other objects in between."""
 
 
 def data_origin(observed: Observation) -> Origin:
@@ -148,9 +150,10 @@ def _await_schedules(observed: Observation) -> Plan | None:
     if search.locations or search.previewed or not (search.recent and can_have_backups and _has_no_restore(observed)):
         return None
     age = observed.now - epoch(observed.meta.creation_timestamp)
-    if not 0 <= age < SCHEDULE_DELAY_SECONDS:
+    delay = TOOL_DELAY_SECONDS if observed.tool_managed else SCHEDULE_DELAY_SECONDS
+    if not 0 <= age < delay:
         return None
-    return wait(SEARCHING, "Waiting a moment for the server's snapshot schedules", SCHEDULE_DELAY_SECONDS - age)
+    return wait(SEARCHING, "Waiting a moment for the server's snapshot schedules", delay - age)
 
 
 def _refuse_invalid(observed: Observation) -> None:

@@ -123,6 +123,21 @@ def test_nothing_serves_or_is_scheduled_until_every_volume_is_restored():
     assert condition(plan, "EarlierBackupsIgnored").reason == "NotStartedEmpty"
 
 
+@pytest.mark.parametrize(
+    ("labels", "seconds"), [({}, 3), ({"kustomize.toolkit.fluxcd.io/name": "apps"}, 30)], ids=["kubectl", "Flux"]
+)
+def test_a_new_server_waits_for_the_schedules_that_follow_it(labels, seconds):
+    world = Cluster()
+    server = prometheus(storage=STORAGE)
+    server["metadata"] |= {"labels": labels, "creationTimestamp": timestamp(world.time)}
+    world.put(server)
+    world.time += seconds - 1
+    plan = world.plan()
+    assert (starts(plan), plan.requeue_after) == (False, 1)
+    world.time += 1
+    assert starts(world.plan())
+
+
 def test_the_jobs_read_every_destination_with_its_own_secrets():
     world = Recovery()
     other = {"bucket": "second", "secretName": "other", "clientEncryption": {"secretName": "keys"}}

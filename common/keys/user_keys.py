@@ -114,7 +114,7 @@ ACCEPT_RISKS = setting(
     [On.CLUSTERS, On.SERVERS],
     ValueType.TEXT,
     "Accepts these risks, separated by commas: `OpenService`, `PlaintextPassword`, `SharedIssuer`, `MixedTokens`, "
-    "`AbandonedVolumes`, `HistoryExpires`.",
+    "`AbandonedVolumes`, `HistoryExpires`, `VolumesInOtherZone`.",
 )
 
 # Backups and recovery

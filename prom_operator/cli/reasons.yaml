@@ -39,6 +39,8 @@
       Revert it, or add the reason to the annotation `triad.dev/accept-risks`.
     HistoryExpires: A copy would become a replacement whose retention deletes restored samples. It stays a copy. | Raise
       `spec.retention`, or add the reason to the annotation `triad.dev/accept-risks`.
+    VolumesInOtherZone: The edit assigns a shard to a zone in which its PVCs cannot be mounted. | Reorder the zones, or
+      add the reason to the annotation `triad.dev/accept-risks` and delete those PVCs.
     WouldDeleteVolumes: Making the server a copy would recreate its StatefulSet and delete its PVCs. | First set
       `spec.persistentVolumeClaimRetentionPolicy.whenDeleted` to `Retain` in a separate edit.
     VolumeMoveInProgress: The edit removes the shard or the PVC template of a replica whose volume is being moved, or

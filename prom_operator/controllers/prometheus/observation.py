@@ -86,6 +86,8 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True, metaclass=Rena
     """Its data, as JSON."""
     pods_have_zones: bool = False
     """Kubernetes labels pods with their zone. Observed only if targets are sharded by zone."""
+    misplaced_pvcs: Mapping[str, str] = {}
+    """The PVCs that no node in the zone of their shard can mount, with that zone. Observed only if the zones change."""
     backup_search: BackupSearch = BackupSearch()
     tool_managed: bool = False
     """Helm, or a GitOps or backup tool, has created the resource."""

@@ -8,6 +8,7 @@ from msgspec.structs import replace
 
 from common.control.condition import epoch
 from common.control.reporting.one_shot import is_tool_managed
+from common.control.spec.accepted_spec import spec_before_edit
 from common.keys import prom_keys
 from common.sdk import POD, PVC, SECRET, CustomResource, Key, Object, ObjectMeta, Resource, World
 from common.snapshot.one_time.restore import CREATED_BY_RESTORE, initial_restore_name
@@ -25,6 +26,7 @@ from prom_operator.config.prometheus.fragment import Monitor
 from prom_operator.config.prometheus.unsupported import unsupported_fields
 from prom_operator.config.references import Reference, references_in
 from prom_operator.controllers.prometheus.objects.replica import Replica, volume_blocker
+from prom_operator.controllers.prometheus.objects.topology import ZONE_LABEL, node_selector, zones
 from prom_operator.controllers.prometheus.observation import CopySource, InitialRestore, Observation
 from prom_operator.server.names import BY_KIND, COPY, OPERATOR, RESTORED_COPY, SNAPSHOT_APPLICATION, PrometheusNames
 from prom_operator.server.observation.defaults import prometheus_defaults
@@ -34,7 +36,7 @@ from prom_operator.server.observe import workload
 from prom_operator.server.observe.references import ReferenceCache
 from prom_operator.server.observe.selection import Selection, reported_bindings
 from prom_operator.server.observe.views import MONITOR_VIEWS, PrometheusRuleView, find_referenced
-from prom_operator.server.observe.zones import pods_have_zones
+from prom_operator.server.observe.zones import is_outside, pods_have_zones
 from prom_operator.settings import settings_of
 
 
@@ -68,7 +70,21 @@ async def observe(key: Key, resource: CustomResource, world: World, cache: Refer
     )
     if observed.version is not None and (omitted := unsupported_fields(spec, observed.version)):
         observed = replace(observed, ignored_fields=omitted)
-    return await workload.observe_workload(observed, resource, world, cache, _references(key, spec, monitors))
+    observed = await workload.observe_workload(observed, resource, world, cache, _references(key, spec, monitors))
+    if zones(spec) and (before := spec_before_edit(resource)) is not None and zones(before) != zones(spec):
+        return replace(observed, misplaced_pvcs=await _misplaced_pvcs(observed, world))
+    return observed
+
+
+async def _misplaced_pvcs(observed: Observation, world: World) -> dict[str, str]:
+    found = {}
+    for shard, stateful_set in enumerate(observed.stateful_sets):
+        zone = node_selector(observed.spec, shard)[ZONE_LABEL]
+        for pvc in world.owned(observed.key, PVC):
+            is_own = pvc.metadata.name.rpartition("-")[0] == observed.pvc_name(stateful_set)
+            if is_own and await is_outside(pvc, {ZONE_LABEL: zone}, world):
+                found[pvc.metadata.name] = zone
+    return found
 
 
 def _names(key: Key, meta: ObjectMeta) -> PrometheusNames:

@@ -23,7 +23,7 @@ from prom_operator.controllers.prometheus.objects.probes import refuse_failing_p
 from prom_operator.controllers.prometheus.objects.topology import zones
 from prom_operator.controllers.prometheus.objects.uncorrected import uncorrected_config, uncorrected_pods
 from prom_operator.controllers.prometheus.observation import MAX_SHARDS, Observation
-from prom_operator.controllers.prometheus.rules.history import refuse_expiring_history
+from prom_operator.controllers.prometheus.rules.history import refuse_expiring_history, refuse_misplaced_pvcs
 from prom_operator.server.objects.manifests import web_secret
 from prom_operator.server.objects.web import probe_files
 from prom_operator.server.observation.calls import CreateConfiguration
@@ -70,6 +70,7 @@ def refuse_invalid(observed: Observation) -> None:
     _check_downgrade(observed, version)
     for check in (_check_durations, _check_sizes, _check_sidecar, refuse_shrinking, refuse_invalid_percentage):
         check(observed)
+    refuse_misplaced_pvcs(observed)
     refuse_expiring_history(observed)
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 
 from common.control.checks.risks import refuse_unless_accepted
-from common.sdk import Reason, timestamp
+from common.sdk import Reason, format_names, timestamp
 from common.workload.copies import COPY_OF
 from common.workload.names import APPLICATION
 from prom_operator.config.prometheus.retention import retention_time
@@ -18,6 +18,16 @@ BLOCK_SHARE = 0.1
 HEAD_SECONDS = 3 * 3600
 """Any server exceeds its retention by up to one block, which spans that share of it, and by the head's samples."""
 DAY_SECONDS = 24 * 3600
+
+
+def refuse_misplaced_pvcs(observed: Observation) -> None:
+    """Raise Refused for an edit that assigns a shard to a zone in which its pods cannot mount their PVCs."""
+    if pvcs := sorted(f"{name} in zone {zone}" for name, zone in observed.misplaced_pvcs.items()):
+        message = (
+            f"no node can mount PVC {format_names(pvcs)}, so the pods would stay Pending until you delete that data. "
+            "List the zones in the order of the shards' volumes, or create another Prometheus"
+        )
+        refuse_unless_accepted(observed.meta, Reason("VolumesInOtherZone", message, "spec.shardingStrategy"))
 
 
 def refuse_expiring_history(observed: Observation) -> None:

@@ -46,6 +46,8 @@ class InitialRestore(Struct, frozen=True, kw_only=True):
     """Whether another restore has filled the volumes, and has then created the Prometheus."""
     ancestry: str = ""
     """That of either restore, once it has succeeded."""
+    oldest_sample: float | None = None
+    """The time of the first sample that the other restore has reported, in seconds since the epoch."""
 
     def pvcs_in(self, state: str) -> list[str]:
         """Return the names of the PVCs in a state of restored_volumes.py."""
@@ -84,7 +86,11 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True, metaclass=Rena
     """Its data, as JSON."""
     pods_have_zones: bool = False
     """Kubernetes labels pods with their zone. Observed only if targets are sharded by zone."""
+    misplaced_pvcs: Mapping[str, str] = {}
+    """The PVCs that no node in the zone of their shard can mount, with that zone. Observed only if the zones change."""
     backup_search: BackupSearch = BackupSearch()
+    tool_managed: bool = False
+    """Helm, or a GitOps or backup tool, has created the resource."""
     initial_restore: InitialRestore = InitialRestore()
     copy_source: CopySource | None = None
 

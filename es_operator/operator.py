@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from common.control.key import owner_key
+from common.control.objects.budgets import with_budget_watch
 from common.control.operator import owned_state
 from common.kube import informer
 from common.kube import resource as kinds
@@ -61,7 +62,6 @@ _DECLARED = Operator(
         watch_owned(NAME, kinds.DEPLOYMENT, Deployment),
         watch_owned(NAME, kinds.SERVICE, RawObject),
         watch_owned(NAME, kinds.CONFIG_MAP, RawObject),
-        watch_owned(NAME, kinds.DISRUPTION_BUDGET, RawObject),
         watch_owned(NAME, kinds.NETWORK_POLICY, RawObject),
         watch_owned(NAME, kinds.PVC, PersistentVolumeClaim),
         watch_owned(NAME, kinds.JOB, Job),
@@ -82,4 +82,4 @@ _DECLARED = Operator(
     check_edit=check_resources,
     renewals=renewals,
 )
-OPERATOR = with_upgrade_hold(_DECLARED, UPGRADE_POLICY)
+OPERATOR = with_upgrade_hold(with_budget_watch(_DECLARED), UPGRADE_POLICY)

@@ -7,6 +7,7 @@ from typing import Any
 
 from common.control.key import owner_key
 from common.control.metrics import CLUSTER_METRICS
+from common.control.objects.budgets import with_budget_watch
 from common.kube import informer
 from common.kube import resource as kinds
 from common.kube.objects import CronJob, Deployment
@@ -89,7 +90,6 @@ _DECLARED = Operator(
         watch_owned(NAME, kinds.PVC, PersistentVolumeClaim),
         watch_owned(NAME, kinds.CONFIG_MAP, RawObject),
         watch_owned(NAME, kinds.SERVICE, RawObject),
-        watch_owned(NAME, kinds.DISRUPTION_BUDGET, RawObject),
         watch_owned(NAME, kinds.JOB, Job),
         watch_owned(NAME, kinds.CRON_JOB, CronJob),
         Watch(kinds.DEPLOYMENT, Deployment, MANAGED_SELECTOR, owner_key, optional=True),  # not in the RBAC of 0.1.0
@@ -107,4 +107,4 @@ _DECLARED = Operator(
     check_edit=check_resources,
     renewals=renewals,
 )
-OPERATOR = with_upgrade_hold(_DECLARED, UPGRADE_POLICY)
+OPERATOR = with_upgrade_hold(with_budget_watch(_DECLARED), UPGRADE_POLICY)

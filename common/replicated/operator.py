@@ -14,6 +14,7 @@ from common.certificates.renewal import due_renewals
 from common.control.admission import Admission, Operation
 from common.control.commands import cli
 from common.control.key import Key, owner_key
+from common.control.objects.budgets import with_budget_watch
 from common.control.objects.storage import AnnotateClaim, GrowClaim
 from common.control.operator import Operator, Reconciler, Reconcilers, World, owned_state, watch_owned
 from common.control.plan import Call, Step, Tolerated
@@ -52,7 +53,7 @@ _VIEWS: Mapping[kinds.Resource, type[Object]] = {
     kinds.PVC: PersistentVolumeClaim,
     kinds.JOB: Job,
     kinds.CRON_JOB: CronJob,
-    **dict.fromkeys((kinds.CONFIG_MAP, kinds.SERVICE, kinds.DISRUPTION_BUDGET), RawObject),
+    **dict.fromkeys((kinds.CONFIG_MAP, kinds.SERVICE), RawObject),
 }
 
 
@@ -98,7 +99,7 @@ def build_operator(application: ReplicatedApplication[AppSpecT, FactsT]) -> Oper
         check_edit=partial(check_resources, app),
         renewals=partial(_renewals, app),
     )
-    return with_upgrade_hold(declared, _upgrade_policy(app))
+    return with_upgrade_hold(with_budget_watch(declared), _upgrade_policy(app))
 
 
 def _upgrade_policy(app: ReplicatedApplication) -> UpgradePolicy:

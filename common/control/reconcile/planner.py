@@ -15,6 +15,7 @@ from common.control.isolation.planning import with_network_policies
 from common.control.key import Key
 from common.control.metadata.manifests import Labeler
 from common.control.objects import inventory
+from common.control.objects.budgets import with_one_budget_per_pod
 from common.control.operator import Operator, World
 from common.control.plan import (
     Action,
@@ -69,6 +70,7 @@ async def compute_plan(
     plan = with_operation_status(world.hold.with_operations(key, plan), resource.kind)
     if resource.kind.is_cluster:
         plan = await with_lost_volumes(plan, key, world)
+        plan = with_one_budget_per_pod(plan, key, world)
     retained = observe_retained(operator, key, resource, world)
     return plan if retained is None else with_protection(plan, retained, world)
 

@@ -129,6 +129,14 @@ def test_no_pod_is_evicted_while_a_pvc_is_being_deleted():
     assert budgets(world.next_plan())[world.name]["spec"]["maxUnavailable"] == 0
 
 
+@pytest.mark.parametrize("kind", SPECS)
+def test_the_budget_of_a_paused_server_gives_way_too(kind):
+    world = budgeted(kind)
+    world.put(foreign({}))
+    plan = world.edit(paused=True)
+    assert (deleted(plan), len(plan.steps)) == ([world.name], 1)
+
+
 def test_a_paused_server_keeps_its_budgets():
     world = budgeted()
     world.annotate({BUDGET_ANNOTATION: None})

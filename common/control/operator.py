@@ -83,6 +83,8 @@ class World:
         """Rejected edits, which the status reports only after the reconcile."""
         self.resize_refusals: dict[tuple[str, str], str] = {}
         """Why the record of a resize could not be written to a pod, by its UID and the desired revision."""
+        self.silent_pods: dict[str, tuple[float, float]] = {}
+        """When a ready pod first and last failed to respond before a restart of another, by its UID."""
         self.inaccessible: set[str] = set()
         """The watched namespaces that RBAC hides. Their caches are stale or incomplete."""
         self.namespaces: frozenset[str] | None = None

@@ -214,6 +214,7 @@ class Kubelet:
             "phase": phase,
             "conditions": [
                 self._condition(pod.manifest, "PodScheduled", True),
+                self._condition(pod.manifest, "ContainersReady", pod.ready),
                 self._condition(pod.manifest, "Ready", pod.ready),
             ],
             "containerStatuses": [self._container_status(pod, one) | shared for one in spec["containers"]],

@@ -74,7 +74,7 @@ async def act(call: Call, key: Key, world: World, client: Client, cache: Referen
         case calls.RemoveFinalizer(finalizer=finalizer):
             await _remove_finalizer(finalizer, key, world, client)
         case calls.ConfirmClaims() | calls.ConfirmReplicas():
-            await confirm_restart(call, key.namespace, client)
+            await confirm_restart(call, key, world, client)
         case _ if isinstance(call, calls.StatefulSetCall):
             await _patch(STATEFUL_SET, call.stateful_set, _stateful_set_patch(call), key, world, client)
         case _ if isinstance(call, calls.MoveCall):

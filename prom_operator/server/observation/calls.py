@@ -112,11 +112,13 @@ def known_failures(writes: Iterable[PodWrites]) -> tuple[KnownFailures, ...]:
 
 
 class ConfirmReplicas(Call, frozen=True):
-    """Read the metrics of pods, and stop the plan if more of their writes have failed."""
+    """Ask the pods, and stop the plan if more of their writes have failed, or if one is down."""
 
     writes: tuple[KnownFailures, ...]
     ready: tuple[str, ...] = ()
     """Other pods, which the API server must report as ready."""
+    responding: tuple[str, ...] = ()
+    """The ready pods of one shard, of which none may be silent while another responds."""
 
 
 class PauseRollout(Call, frozen=True):

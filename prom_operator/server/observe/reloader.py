@@ -1,4 +1,4 @@
-"""Read the metrics of a pod's config reloader.
+"""Read the metrics of a pod's config reloader, and find out whether a pod responds at all.
 
 Certificates are not verified: they rarely name the pod's address, and no secret is sent.
 """
@@ -6,7 +6,9 @@ Certificates are not verified: they rarely name the pod's address, and no secret
 from __future__ import annotations
 
 import asyncio
+import errno
 import re
+from enum import IntEnum
 from typing import NamedTuple
 
 import aiohttp
@@ -21,6 +23,7 @@ CONTAINER = "config-reloader"
 TIMEOUT_SECONDS = 3.0
 MAX_RESPONSE_BYTES = 8 << 20  # a reloader sends about 10 KiB, and Prometheus from 100 KiB
 _LOOPBACK = ("localhost", "127.0.0.1", "[::1]")
+_NO_HOST = (errno.EHOSTUNREACH, errno.EHOSTDOWN, errno.ENETUNREACH, errno.ETIMEDOUT)
 _METRICS = (
     b"last_reload_successful",
     b"reloads_failed_total",
@@ -32,6 +35,17 @@ _SAMPLE = re.compile(rb"^reloader_([a-z_]+) ([0-9]+(?:\.[0-9]+)?(?:e\+[0-9]+)?)$
 
 class Unreachable(Exception):
     """A reloader gave no usable answer. The message never quotes the response."""
+
+
+class Response(IntEnum):
+    """How a pod responds to a request, from the weakest sign of life to the strongest."""
+
+    NONE = 0
+    """Its node is off, or a NetworkPolicy drops the request."""
+    REFUSED = 1
+    """As with listenLocal, or a service mesh that closes the connection."""
+    ANSWERED = 2
+    """With any HTTP status, so TLS and passwords make no difference."""
 
 
 class Listener(NamedTuple):
@@ -67,7 +81,7 @@ async def read_reloader(address: str, listener: Listener) -> Reading:
 
 async def read_metrics(address: str, listener: Listener, path: str = "/metrics", seconds: float | None = None) -> bytes:
     """Return the metrics of a container, or raise Unreachable. During a rollout, it may still use the other scheme."""
-    host = f"[{address}]:{listener.port}" if ":" in address else f"{address}:{listener.port}"
+    host = _host(address, listener.port)
     first, second = ("https", "http") if listener.tls else ("http", "https")
     try:
         async with asyncio.timeout(seconds or TIMEOUT_SECONDS):
@@ -78,6 +92,24 @@ async def read_metrics(address: str, listener: Listener, path: str = "/metrics",
         raise Unreachable(f"no answer on port {listener.port}") from None
     except (aiohttp.ClientError, OSError):
         raise Unreachable(f"cannot connect to port {listener.port}") from None
+
+
+async def probe(address: str, port: int) -> Response:
+    """Return how the server at a pod's IP address responds."""
+    try:
+        async with asyncio.timeout(TIMEOUT_SECONDS):
+            await _get(f"http://{_host(address, port)}/-/healthy")
+    except (Unreachable, ResponseTooLarge):
+        return Response.ANSWERED
+    except TimeoutError:
+        return Response.NONE
+    except (aiohttp.ClientError, OSError) as error:
+        return Response.NONE if isinstance(error, OSError) and error.errno in _NO_HOST else Response.REFUSED
+    return Response.ANSWERED
+
+
+def _host(address: str, port: int) -> str:
+    return f"[{address}]:{port}" if ":" in address else f"{address}:{port}"
 
 
 async def _get(url: str) -> bytes:

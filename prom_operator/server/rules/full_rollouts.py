@@ -38,12 +38,16 @@ def must_keep_pods(observed: Workload, shard: Shard) -> bool:
     return shard.name in observed.blocked_stateful_sets or shard.name in full_stateful_sets(observed)
 
 
-def confirm_writes(observed: Workload, stateful_set: str) -> list[Step]:
-    """Return the live check before a step that can stop pods. A volume may have filled since the last reading."""
+def confirm_replicas(observed: Workload, stateful_set: str) -> list[Step]:
+    """Return the live check before a step that can stop pods.
+
+    A volume may have filled since the last reading, and a pod stays ready for a while after its node has died.
+    """
     own = (writes for writes in observed.writes or () if writes.pod.rpartition("-")[0] == stateful_set)
     failures = known_failures(writes for writes in own if writes.pod not in observed.pods_needing_room)
-    why = f"Checking that no volume of {stateful_set} has filled up"
-    return [Step(ConfirmReplicas(failures), why, quiet=True)] if failures else []
+    ready = tuple(pod.name for pod in observed.pods if pod.ready and pod.name.rpartition("-")[0] == stateful_set)
+    why = f"Checking that the pods of {stateful_set} respond, and that no volume has filled up"
+    return [Step(ConfirmReplicas(failures, responding=ready), why, quiet=True)] if failures or len(ready) > 1 else []
 
 
 def rollout_blocker(names: set[str]) -> Reason:

@@ -83,7 +83,8 @@ def _protected(observed: Workload, step: Step, apply: Apply) -> Iterator[Step]:
         *others, first = _pod_names(name, spec["replicas"])
         ready = _ready_pods(observed)
         if first in ready and (peers := tuple(pod for pod in others if pod in ready)):
-            yield Step(ConfirmReplicas((), peers), f"Checking that {first} is not the last live replica", quiet=True)
+            confirm = ConfirmReplicas((), peers, responding=(*peers, first))
+            yield Step(confirm, f"Checking that {first} is not the last live replica", quiet=True)
         yield step
         return
     shard = observed.shard_named(name)

@@ -43,7 +43,7 @@ from prom_operator.server.observation.operations import volume_move
 from prom_operator.server.observation.shards import ShardPod
 from prom_operator.server.observation.workload import Workload, requested_bytes
 from prom_operator.server.rules.admission import waiting_reason
-from prom_operator.server.rules.full_rollouts import confirm_writes
+from prom_operator.server.rules.full_rollouts import confirm_replicas
 from prom_operator.server.rules.rollout import immutable_changes
 from prom_operator.server.rules.static_volumes import REQUEUE_REFUSED_SECONDS, static_volume_problem
 from prom_operator.server.rules.status import combine_plans
@@ -157,7 +157,7 @@ def _check(observed: Workload, move: ReplicaMove, gate: Gate) -> Plan:
         return _moving(f"Waiting for {pod} to save its silences before moving its full volume. {remedy}")
     waiting = _run(observed, move, "check") or _await_stateful_set(observed, pod) or _await_others(observed, pod)
     unused = calls.ConfirmUnused(move.record.pvc, except_pod=pod)
-    checks = (step.action for step in confirm_writes(observed, move.record.stateful_set))
+    checks = (step.action for step in confirm_replicas(observed, move.record.stateful_set))
     record = replace(move.record, source_full=True if pod in observed.pods_needing_room else UNSET)
     why = f"Stopping {pod} to move its volume"
     stop = _record(replace(move, record=record), "Copying", why, unused, *checks)

@@ -13,7 +13,7 @@ from common.sdk import POD, Delete, Operation, OperationType, Plan, Reason, Step
 from prom_operator.server.observation.calls import ConfirmClaims
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.admission import Decision, waiting_reason
-from prom_operator.server.rules.full_rollouts import confirm_writes
+from prom_operator.server.rules.full_rollouts import confirm_replicas
 from prom_operator.server.rules.status import PODS_KEPT, combine_plans
 
 BALANCED = "Balanced"
@@ -70,7 +70,7 @@ def _restart(observed: Workload, imbalance: Imbalance, pod: str, operation: Oper
         Step(
             ConfirmClaims((observed.pvc_name(pod),)), f"Checking that the PVC of {pod} is not being deleted", quiet=True
         ),
-        *confirm_writes(observed, pod.rpartition("-")[0]),
+        *confirm_replicas(observed, pod.rpartition("-")[0]),
         *admitted_steps([Step(delete, why)], observed.key, operation),
     )
     return Plan(steps, reasons=(Reason(REBALANCING, why),), annotations=attempt)

@@ -17,7 +17,7 @@ from prom_operator.server.names import TEMPLATE_ANNOTATION
 from prom_operator.server.observation.calls import ConfirmClaims, KeepPods, PauseRollout, ResumeRollout, ScaleShard
 from prom_operator.server.observation.shards import is_on_delete
 from prom_operator.server.observation.workload import STORAGE_SHRINKS, Workload, requested_bytes
-from prom_operator.server.rules.full_rollouts import confirm_writes, full_stateful_sets
+from prom_operator.server.rules.full_rollouts import confirm_replicas, full_stateful_sets
 
 EXPANSION_POLL_SECONDS = 15.0
 PVC_TERMINATING = "PVCTerminating"
@@ -145,7 +145,7 @@ def protect_terminating_pvcs(observed: Workload, plan: Plan) -> Plan:
         if name in blocked:
             continue
         if name and _may_stop_pods(observed, name, step) and (pvcs := _pvc_names(observed, name)):
-            steps += confirm_writes(observed, name)
+            steps += confirm_replicas(observed, name)
             steps.append(Step(ConfirmClaims(pvcs), f"Checking that no PVC of {name} is being deleted", quiet=True))
         steps.append(step)
     message = f"StatefulSet {', '.join(sorted(blocked))} is not changed while a PVC is being deleted; see AtRisk"

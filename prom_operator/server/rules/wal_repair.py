@@ -89,7 +89,9 @@ def _turn_blocker(observed: Workload, name: str) -> str:
 def _restart(observed: Workload, shard: Shard, pod: ShardPod) -> Iterator[Step]:
     name = f"{shard.name}-{pod.ordinal}"
     failures = known_failures(writes for writes in observed.writes or () if writes.pod == name)
-    yield Step(ConfirmReplicas(failures, _other_pods(shard, pod)), f"Checking that {name} can restart", quiet=True)
+    others = _other_pods(shard, pod)
+    confirm = ConfirmReplicas(failures, others, responding=(*others, name))
+    yield Step(confirm, f"Checking that {name} can restart", quiet=True)
     yield Step(
         Delete(POD.api_version, POD.kind, observed.meta.namespace, name, pod.uid),
         f"Restarting pod {name} to repair its write-ahead log: its volume has room again",

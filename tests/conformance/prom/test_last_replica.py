@@ -1,5 +1,8 @@
 """An edit keeps the last live replica running, and still reaches the replicas that are down."""
 
+from unittest.mock import patch
+from urllib.parse import urlsplit
+
 import pytest
 
 from common.kube.resource import POD, STATEFUL_SET
@@ -88,3 +91,39 @@ def test_a_reverted_edit_restarts_no_live_replica():
             scenario.wait(120)
         assert scenario.kubernetes.pods[live.name].uid == live.uid
         assert condition_of(scenario.user.cluster, "Reconciled")["status"] == "True"
+
+
+@pytest.mark.parametrize("adapter", [Prometheus, Alertmanager])
+@pytest.mark.parametrize(
+    "edit",
+    [{"logFormat": "json"}, {"logFormat": "json", "podManagementPolicy": "OrderedReady"}, {"replicas": 1}],
+    ids=["applied", "stateful set recreated", "scale-down"],
+)
+def test_an_edit_keeps_the_last_replica_before_kubernetes_notices_a_dead_node(adapter, edit):
+    with open_scenario(adapter) as scenario:
+        start(scenario)
+        dead, live = scenario.adapter.members()
+        scenario.kubernetes.nodes.power_off(dead.manifest["spec"]["nodeName"])
+        scenario.user.edit({"spec": edit})
+        scenario.wait(200)
+        assert scenario.kubernetes.pods[live.name].uid == live.uid
+        assert condition_of(scenario.user.cluster, "Reconciled")["reason"] == "OperationWaits"
+
+
+@pytest.mark.parametrize("error", [TimeoutError, ConnectionRefusedError])
+@pytest.mark.parametrize(("hidden", "seconds"), [(2, 10), (1, 150)], ids=["no pod is reachable", "one is not"])
+def test_pods_that_the_operator_cannot_reach_are_still_restarted(error, hidden, seconds):
+    with open_scenario(Prometheus) as scenario:
+        start(scenario)
+        pods = scenario.adapter.members()
+        addresses = [pod.ip for pod in pods[:hidden]]
+
+        async def get(url):
+            if urlsplit(url).hostname in addresses:
+                raise error
+            return await scenario.adapter.metrics(url)
+
+        with patch("prom_operator.server.observe.reloader._get", get):
+            scenario.user.edit(OTHER_EDIT)
+            assert scenario.wait(seconds, lambda: not pods[1].ready)
+        scenario.finish()

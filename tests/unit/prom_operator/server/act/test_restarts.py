@@ -1,6 +1,7 @@
 """The live checks before a restart, against a server on loopback."""
 
 import asyncio
+import socket
 
 import pytest
 from aiohttp import web
@@ -10,6 +11,7 @@ from common.sdk import Conflict
 from prom_operator.server.act.restarts import confirm_restart
 from prom_operator.server.observation.calls import ConfirmReplicas
 from prom_operator.server.observation.writes import MetricsEndpoint, PodWrites, WriteCounters
+from prom_operator.server.observe import reloader
 from tests.support.prom.deployed import actions
 from tests.support.prom.simulated import Simulated
 
@@ -33,15 +35,31 @@ async def test_rollout_does_not_start_if_a_write_has_failed_since_the_last_readi
         writes = PodWrites("prometheus-x-0", endpoint=endpoint).answered(WriteCounters(0, 5))
         plan = await asyncio.to_thread(world.plan_with, writes=(writes,))
         (call,) = (call for call in actions(plan, ConfirmReplicas) if call.writes)
-        await confirm_restart(call, "default", world)
+        await confirm_restart(call, world.key, world.world, world)
         failed = 1
         with pytest.raises(Conflict, match="Writes have failed in pod prometheus-x-0"):
-            await confirm_restart(call, "default", world)
+            await confirm_restart(call, world.key, world.world, world)
 
 
 async def test_replica_does_not_restart_while_another_is_gone(world):
     call = ConfirmReplicas((), ready=("prometheus-x-1",))
-    await confirm_restart(call, "default", world)
+    await confirm_restart(call, world.key, world.world, world)
     world.remove("Pod", "prometheus-x-1")
     with pytest.raises(Conflict, match="prometheus-x-1 is not ready"):
-        await confirm_restart(call, "default", world)
+        await confirm_restart(call, world.key, world.world, world)
+
+
+async def test_any_http_status_is_an_answer_and_a_closed_port_is_a_refusal():
+    async def deny(request):
+        return web.Response(status=401)
+
+    async with RawTestServer(deny, host="127.0.0.1") as server:
+        port = server.port
+        assert await reloader.probe("127.0.0.1", port) is reloader.Response.ANSWERED
+    assert await reloader.probe("127.0.0.1", port) is reloader.Response.REFUSED
+
+
+async def test_a_frozen_server_does_not_respond(monkeypatch):
+    monkeypatch.setattr(reloader, "TIMEOUT_SECONDS", 0.1)
+    with socket.create_server(("127.0.0.1", 0)) as frozen:
+        assert await reloader.probe(*frozen.getsockname()) is reloader.Response.NONE

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from fnmatch import fnmatchcase
 
+from common.control.stranded.pods import STRANDED_SECONDS, describe_stranded, is_overdue
 from common.sdk import Plan, Reason, format_names, step, wait
 from es_operator.objects.names import settings_file
 from es_operator.observation.calls import ReplaceBrokenPod, ReplaceShutOutNode
@@ -27,7 +28,6 @@ _MESSAGE_BY_REASON = {
     "NEW_INDEX_RESTORED": _NEW_INDEX_MESSAGE,
 }
 """Messages by Elasticsearch's unassigned reason. Any other reason means that the shard was lost with its nodes."""
-TERMINATION_TIMEOUT_SECONDS = 60.0  # past the grace period; a live kubelet reports the exit within seconds
 STARTUP_TIMEOUT_SECONDS = 300.0  # a start takes 20-60 s, or minutes with a large translog to replay
 
 
@@ -43,7 +43,7 @@ def await_ready_pod(observed: Observation) -> Plan | None:
     # No watch reports that a pod has been terminating or pending (`is_stuck_pending`) for too long.
     delay = STARTUP_TIMEOUT_SECONDS if observed.stale_pods else None
     terminating = any(p.leaving for p in observed.pods)
-    return wait("WaitingForPods", "No pod is ready yet", TERMINATION_TIMEOUT_SECONDS if terminating else delay)
+    return wait("WaitingForPods", "No pod is ready yet", STRANDED_SECONDS if terminating else delay)
 
 
 def replace_broken_pods(observed: Observation) -> Plan | None:
@@ -177,21 +177,12 @@ def missing_nodes_reason(observed: Observation) -> Reason | None:
 
 
 def stuck_terminating_reason(observed: Observation) -> Reason | None:
-    """Report pods that are stuck in Terminating because their Kubernetes node is gone.
-
-    The StatefulSet does not replace such a pod, which might still be writing. Only the user can confirm that the node
-    is off. Source: Kubernetes, "Non-graceful node shutdown handling".
-    """
-    stuck = [p for p in observed.pods if p.leaving and 0 < p.ends < observed.now - TERMINATION_TIMEOUT_SECONDS]
+    """Report pods that are stuck in Terminating. The StatefulSet does not replace them, since they may still write."""
+    stuck = [p for p in observed.pods if p.leaving and is_overdue(p.ends, observed.now)]
     if not stuck:
         return None
-    host = stuck[0].machine or "<node>"
-    taint = f"kubectl taint node {host} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
-    return Reason(
-        "PodCannotEnd",
-        f"Pod {format_names([p.name for p in stuck])} is stuck in Terminating on Kubernetes node {host}. Bring "
-        f"that node back or, only if it is powered off, run `{taint}` so that its pods start elsewhere.",
-    )
+    names = format_names([p.name for p in stuck if p.machine == stuck[0].machine])
+    return Reason("PodCannotEnd", f"Pod {names} is {describe_stranded(stuck[0].machine)}")
 
 
 def not_joined_reason(observed: Observation, names: tuple[str, ...]) -> Reason:

@@ -12,6 +12,7 @@ import re
 from msgspec import Struct
 
 from common.control.condition import epoch
+from common.control.stranded.pods import describe_stranded, is_overdue
 from common.sdk import ContainerState, Pod
 from common.workload.full_volumes import OUT_OF_SPACE
 from common.workload.manifests import decode_or_none
@@ -19,8 +20,6 @@ from etcd_operator.api.versions import MinorVersion
 from etcd_operator.observation.members import CONTAINER_CREATION_TIMEOUT_SECONDS, DataFault
 
 _STARTING_REASONS = frozenset({"ContainerCreating", "PodInitializing"})
-TERMINATION_OVERDUE_SECONDS = 60.0
-"""A pod that is still terminating this long after its deadline has no kubelet to stop it."""
 _MAX_MESSAGE_LENGTH = 300
 MIN_RESTARTS = 2
 """The number of restarts after which a crashing member is not expected to recover by itself."""
@@ -46,7 +45,7 @@ _BBOLT_CHECK_FRAME = re.compile(r"go\.etcd\.io/bbolt\S*\.(?:freepages|recursivel
 def pod_problem(pod: Pod, now: float) -> str:
     """Return why a pod is not running, or an empty string."""
     if is_stuck_terminating(pod, now):
-        return _stuck_terminating_message(pod.spec.node_name)
+        return f"it is {describe_stranded(pod.spec.node_name)}"
     for container in (*pod.status.init_container_statuses, *pod.status.container_statuses):
         waiting = container.state.waiting
         if waiting is not None and waiting.reason not in _STARTING_REASONS:
@@ -77,16 +76,7 @@ def unready_seconds(pod: Pod, now: float) -> float:
 
 def is_stuck_terminating(pod: Pod, now: float) -> bool:
     """Whether the pod is past its termination deadline and its node has not confirmed that it stopped."""
-    ends = pod.metadata.deletion_timestamp
-    return ends is not None and now - epoch(ends) >= TERMINATION_OVERDUE_SECONDS
-
-
-def _stuck_terminating_message(node: str) -> str:
-    """Source: Kubernetes, "Non-graceful node shutdown handling"."""
-    if not node:
-        return "it is stuck in Terminating"
-    taint = f"kubectl taint nodes {node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
-    return f"it is stuck in Terminating; if node {node} is permanently down, delete the Node or run {taint}"
+    return is_overdue(epoch(pod.metadata.deletion_timestamp), now)
 
 
 def _seconds_since_scheduled(pod: Pod, now: float) -> float:

@@ -24,14 +24,21 @@ def stranded_at(pod: Pod) -> float:
     return epoch(grace_period_end) + STRANDED_SECONDS
 
 
+def is_overdue(grace_period_end: float, now: float) -> bool:
+    """Whether a pod should be gone, even if only a finalizer keeps it. The time is 0 unless it is terminating."""
+    return 0 < grace_period_end <= now - STRANDED_SECONDS
+
+
 def stranded_pod_problem(pods: Iterable[Pod], now: float) -> str:
     """Describe the first stranded pod, with the remedy. Return an empty string if there is none."""
     pod = next((pod for pod in pods if now >= stranded_at(pod)), None)
-    if pod is None:
-        return ""
-    node = pod.spec.node_name
+    return "" if pod is None else f"Pod {pod.metadata.name} is {describe_stranded(pod.spec.node_name)}"
+
+
+def describe_stranded(node: str) -> str:
+    """Return the state of an overdue pod and the remedy, as the words that follow "is"."""
+    if not node:
+        return "stuck in Terminating"
     taint = f"kubectl taint nodes {node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
-    return (
-        f"Pod {pod.metadata.name} is stuck in Terminating on node {node}. "
-        f"Bring the node back, or make sure that it is powered off and run: {taint}"
-    )
+    remedy = f"Bring the node back, or make sure that it is powered off and run: {taint}"
+    return f"stuck in Terminating on node {node}. {remedy}"

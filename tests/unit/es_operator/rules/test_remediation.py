@@ -150,7 +150,7 @@ def test_pod_stuck_on_a_lost_kubernetes_node_is_reported() -> None:
     for state in (gone, outdated(gone, "c-es-all-0"), asks_for(gone, spec_of(node_set(count=2)))):
         plan = analyze(state)
         assert plan.reasons[0].code == "PodCannotEnd"
-        assert "kubectl taint node rack-7" in plan.reasons[0].message
+        assert "kubectl taint nodes rack-7" in plan.reasons[0].message
         assert {c.type: c.status for c in plan.conditions}["Degraded"] == "True"
     ending = msgspec.structs.replace(ends, ends=NOW + 60)
     assert waits_for(replaced(gone, pods=(*observed.pods[:2], ending))) != "PodCannotEnd"

@@ -223,7 +223,7 @@ async def test_blocker_is_reported_before_the_snapshot_is_read() -> None:
         (await hindered({}, refused), "db must be fixed first: spec.storage.size: less"),
         (
             await hindered({}, None, hanging),
-            "db-1 cannot: it is stuck in Terminating; if node rack-7 is permanently down",
+            "db-1 cannot: it is stuck in Terminating on node rack-7. Bring the node back",
         ),
     ):
         assert (plan.steps, plan.status["phase"]) == ((), "Pending")

@@ -8,7 +8,7 @@ from typing import ClassVar, Generic, Literal, cast
 import msgspec
 from typing_extensions import TypeVar
 
-from common.control.admission import Admission, OperationStatus
+from common.control.admission import Admission, Operation, OperationStatus
 from common.kube.json_types import JsonMapping
 from common.resources.renamed import RenamedFields
 
@@ -73,6 +73,8 @@ class Step(msgspec.Struct, frozen=True):
     healing: bool = False
     lane: str = ""
     admission: Admission | None = None
+    prepares: Operation | None = None
+    """The operation that a later step starts. If that step is held back, so is this one."""
 
 
 class Reason(msgspec.Struct, frozen=True, omit_defaults=True, repr_omit_defaults=True):

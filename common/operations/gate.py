@@ -6,7 +6,7 @@ application's own checks either, such as whether a quorum remains.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -120,6 +120,12 @@ def waiting_message(operation: Operation, awaited: str) -> str:
 def admitted_steps(steps: Iterable[Step], cluster: Key, operation: Operation) -> tuple[Step, ...]:
     """Mark the steps that start an operation, so that each confirms its admission with a live read."""
     return tuple(replace(step, admission=Admission(cluster, operation)) for step in steps)
+
+
+def prepared_steps(steps: Sequence[Step], cluster: Key, operation: Operation) -> tuple[Step, ...]:
+    """Mark the last step as the one that starts an operation, and the others as its preparation."""
+    preparation = (replace(step, prepares=operation) for step in steps[:-1])
+    return (*preparation, *admitted_steps(steps[-1:], cluster, operation))
 
 
 def _is_same(one: Operation, other: Operation) -> bool:

@@ -9,10 +9,10 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
-from common.operations.gate import waiting_message
+from common.operations.gate import prepared_steps, waiting_message
 from common.operations.hibernation import hibernation_operation, resume_operation
 from common.operations.report import OPERATION_WAITS
-from common.sdk import Exemption, Gate, Operation, OperationType, Plan, Reason, admitted_steps, format_names
+from common.sdk import Exemption, Gate, Operation, OperationType, Plan, Reason, format_names
 from es_operator.api.versions import Version
 from es_operator.observation.cluster import Observation
 from es_operator.observation.initial_restore import is_closed
@@ -48,7 +48,7 @@ def queued_reason(observed: Observation, operation: Operation) -> Reason | None:
 
 def with_admission(observed: Observation, plan: Plan, operation: Operation) -> Plan:
     """Have the executor confirm the operation's turn before the plan's last step. The others only prepare it."""
-    return replace(plan, steps=(*plan.steps[:-1], *admitted_steps(plan.steps[-1:], observed.key, operation)))
+    return replace(plan, steps=prepared_steps(plan.steps, observed.key, operation))
 
 
 def _creation(observed: Observation) -> Operation | None:

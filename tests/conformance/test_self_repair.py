@@ -11,6 +11,7 @@ from common.testing.conformance.scenario import open_scenario
 from common.testing.conformance.suite import create_cluster
 from common.testing.kubernetes.documents import at, condition_of, name_of
 from common.testing.kubernetes.pods import data_of
+from es_operator.observation.calls import Flush
 from tests.conformance.es.adapter import ElasticsearchAdapter
 from tests.conformance.etcd.adapter import Etcd
 from tests.conformance.prom.adapter import Prometheus
@@ -63,6 +64,37 @@ def test_a_rollout_keeps_the_pods_whose_replacements_would_be_rejected(adapter):
         assert condition(scenario, "ReconcileFailed") == ("True", "FailedCreate")
         assert "Pod Security level" in condition_of(scenario.user.cluster, "ReconcileFailed")["message"]
         assert scenario.adapter.read() is not None
+        scenario.kubernetes.api.policies.clear()
+        scenario.finish()
+        assert set(uids(scenario).values()).isdisjoint(before.values())
+
+
+def test_a_restart_that_is_held_back_is_not_prepared():
+    with open_scenario(ElasticsearchAdapter) as scenario:
+        create_cluster(scenario)
+        scenario.kubernetes.api.policies.append(reject_restarted_pods)
+        called = []
+        scenario.manager.on_call.append(lambda key, call: called.append(type(call)))
+        scenario.request("restart")
+        scenario.wait(100)
+        assert Flush not in called
+        scenario.kubernetes.api.policies.clear()
+        scenario.finish()
+        assert Flush in called
+
+
+def test_a_stateful_set_is_not_recreated_with_a_template_whose_pods_would_be_rejected():
+    with open_scenario(Prometheus) as scenario:
+        create_cluster(scenario)
+        before = uids(scenario)
+        scenario.kubernetes.api.policies.append(reject_restarted_pods)
+        restart = {"annotations": {RESTARTED_AT: "now"}}
+        scenario.user.edit({"spec": {"podMetadata": restart, "podManagementPolicy": "OrderedReady"}})
+        blocked = scenario.forecasts.last.blocked
+        scenario.wait(300)
+        assert uids(scenario) == before
+        assert condition(scenario, "ReconcileFailed") == ("True", "FailedCreate")
+        assert "violates PodSecurity" in blocked.message
         scenario.kubernetes.api.policies.clear()
         scenario.finish()
         assert set(uids(scenario).values()).isdisjoint(before.values())

@@ -12,7 +12,7 @@ from common.control.errors.failures import FAILED_CREATE, Failure
 from common.control.errors.remedies import remedy_for
 from common.control.key import Key
 from common.control.operator import World
-from common.control.plan import Apply, Manifest, Step
+from common.control.plan import Apply, Delete, Manifest, Step
 from common.control.reporting.events import EventRecorder
 from common.control.reporting.failure_log import FailureLog, Subject
 from common.keys import user_keys
@@ -55,12 +55,12 @@ class PodAdmission:
         self._failures.resolve(key, _SUBJECT)
 
     async def admitted(self, key: Key, resource: CustomResource, steps: Sequence[Step]) -> tuple[Step, ...]:
-        """Return the steps without a restart that is held back. The steps that prepare it have the same `why`."""
+        """Return the steps without a restart that is held back, and without its preparation."""
         restarts = [step for step in steps if step.admission and step.admission.operation.type in _REPLACES_PODS]
         pods = [] if is_skipped(resource) else list(self._successors(key, restarts))
         if pods and await self._is_rejected(key, resource, pods):
-            held = {step.why for step in restarts if not isinstance(step.action, Apply)}
-            return tuple(step for step in steps if step not in restarts and step.why not in held)
+            held = [step.admission.operation for step in restarts if step.admission]
+            return tuple(step for step in steps if step not in restarts and step.prepares not in held)
         self.forget(key)
         return tuple(steps)
 
@@ -97,9 +97,13 @@ def is_skipped(resource: CustomResource) -> bool:
 
 
 def applied_stateful_sets(steps: Sequence[Step]) -> dict[str, Manifest]:
-    """Return the StatefulSets that these steps apply, by name."""
-    manifests = (step.action.object for step in steps if isinstance(step.action, Apply))
-    return {manifest["metadata"]["name"]: manifest for manifest in manifests if manifest["kind"] == STATEFUL_SET.kind}
+    """Return the StatefulSets that these steps apply, or delete in order to recreate them, by name."""
+    found: dict[str, Manifest] = {}
+    for step in steps:
+        match step.action:
+            case Apply(object=manifest) | Delete(successor={} as manifest) if manifest["kind"] == STATEFUL_SET.kind:
+                found[manifest["metadata"]["name"]] = manifest
+    return found
 
 
 async def rejection_of(client: Client, pod: Manifest) -> str:

@@ -13,7 +13,7 @@ from msgspec.structs import replace
 
 from common.control.objects.storage import delete_unbound_pvc, orphan_stateful_set
 from common.control.outcome import REQUEUE_WAIT_SECONDS
-from common.operations.gate import CLOSED_WINDOW
+from common.operations.gate import CLOSED_WINDOW, prepared_steps
 from common.operations.moves import DATA_DOES_NOT_FIT, MOVING_VOLUMES
 from common.sdk import (
     JOB,
@@ -29,7 +29,6 @@ from common.sdk import (
     Plan,
     Refused,
     Step,
-    admitted_steps,
     proceed,
     wait,
 )
@@ -161,7 +160,7 @@ def _check(observed: Workload, move: ReplicaMove, gate: Gate) -> Plan:
     record = replace(move.record, source_full=True if pod in observed.pods_needing_room else UNSET)
     why = f"Stopping {pod} to move its volume"
     stop = _record(replace(move, record=record), "Copying", why, unused, *checks)
-    return waiting or replace(stop, steps=(*stop.steps[:-1], *admitted_steps(stop.steps[-1:], observed.key, operation)))
+    return waiting or replace(stop, steps=prepared_steps(stop.steps, observed.key, operation))
 
 
 def _copy(observed: Workload, move: ReplicaMove) -> Plan:

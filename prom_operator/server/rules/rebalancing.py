@@ -9,7 +9,8 @@ from msgspec.structs import replace
 from common.control.outcome import REQUEUE_SOON_SECONDS
 from common.operations.api import REBALANCING_ANNOTATION
 from common.operations.balance import REBALANCING, Imbalance, attempt_annotation, pod_to_move, with_balance
-from common.sdk import POD, Delete, Operation, OperationType, Plan, Reason, Step, admitted_steps
+from common.operations.gate import prepared_steps
+from common.sdk import POD, Delete, Operation, OperationType, Plan, Reason, Step
 from prom_operator.server.observation.calls import ConfirmClaims
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.admission import Decision, waiting_reason
@@ -66,11 +67,12 @@ def _restart(observed: Workload, imbalance: Imbalance, pod: str, operation: Oper
         return Plan(annotations=attempt, requeue_after=REQUEUE_SOON_SECONDS)
     why = f"Restarting {pod} to move it off node {imbalance.node}"
     delete = Delete(POD.api_version, POD.kind, observed.meta.namespace, pod, imbalance.movable[pod])
-    steps = (
+    steps: tuple[Step, ...] = (
         Step(
             ConfirmClaims((observed.pvc_name(pod),)), f"Checking that the PVC of {pod} is not being deleted", quiet=True
         ),
         *confirm_replicas(observed, pod.rpartition("-")[0]),
-        *admitted_steps([Step(delete, why)], observed.key, operation),
+        Step(delete, why),
     )
+    steps = prepared_steps(steps, observed.key, operation)
     return Plan(steps, reasons=(Reason(REBALANCING, why),), annotations=attempt)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import ipaddress
 
+from common.control.checks.risks import has_predecessor
 from common.resources.fields import duration_seconds, go_duration
 from common.sdk import Refused, Version
 from prom_operator.api.alertmanager import AlertmanagerSpec
@@ -11,6 +12,7 @@ from prom_operator.config.alertmanager.compat import NEWEST_KNOWN, requirement, 
 from prom_operator.config.errors import crd_name
 from prom_operator.config.strict.connections import split_host_port
 from prom_operator.config.syntax import MAX_DURATION_MS, parse_url
+from prom_operator.config.version import parse
 from prom_operator.controllers.alertmanager.objects.arguments import DURATIONS, is_clustered
 from prom_operator.controllers.alertmanager.observation import Observation
 from prom_operator.server.names import ALERTMANAGER
@@ -23,6 +25,7 @@ from prom_operator.server.rules.validation import parsed_version, refuse_headers
 MIN_VERSION = Version(0, 22, 0)
 """The first release with the current matcher syntax, which allows several matchers for one label."""
 HEADERS_SINCE = Version(0, 24, 0)
+CLUSTER_TLS_SINCE = Version(0, 24, 0)
 MAX_LABEL_BYTES = 255
 FEATURES_SINCE = {
     **dict.fromkeys(("receiver-name-in-metrics", "classic-mode", "utf8-strict-mode"), (0, 27)),
@@ -52,6 +55,7 @@ def refuse_invalid(observed: Observation) -> None:
     _check_features(spec, version)
     if is_clustered(spec):
         _check_cluster(spec)
+        _check_cluster_tls(observed)
     refuse_shrinking(observed)
 
 
@@ -102,6 +106,19 @@ def _check_cluster(spec: AlertmanagerSpec) -> None:
         raise Refused.at("InvalidSpec", "spec.clusterAdvertiseAddress", problem)
     if len((spec.cluster_label or "").encode()) > MAX_LABEL_BYTES:
         raise Refused.at("InvalidSpec", "spec.clusterLabel", f"use at most {MAX_LABEL_BYTES} bytes")
+
+
+def _check_cluster_tls(observed: Observation) -> None:
+    """Refuse TLS that the version would drop, unless the cluster already runs that way."""
+    version = observed.valid_version
+    if observed.spec.cluster_tls is None or version >= CLUSTER_TLS_SINCE:
+        return
+    was_set = any(item.name == ALERTMANAGER.cluster_tls_secret(observed.name) for item in observed.owned)
+    too_old = (item for item in observed.running if (parse(item.version) or version) < CLUSTER_TLS_SINCE)
+    is_recreated = not observed.shards and (bool(observed.claims) or has_predecessor(observed.meta))
+    if not is_recreated and not any(was_set or item.adopted for item in too_old):
+        advice = f"use {CLUSTER_TLS_SINCE} or later, or remove the field"
+        raise Refused.at("UnsupportedVersion", "spec.clusterTLS", f"{version} would gossip without TLS; {advice}")
 
 
 def _is_ip_and_port(address: str) -> bool:

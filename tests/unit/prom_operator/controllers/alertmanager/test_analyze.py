@@ -10,7 +10,9 @@ from common.control.key import Key
 from common.control.plan import Delete, Plan
 from prom_operator.api.alertmanager import KIND
 from prom_operator.api.alertmanager_config import V1ALPHA1
+from prom_operator.controllers.alertmanager.rules import validation
 from tests.support.prom.alertmanager import SELECTING, cluster, planned, refusal
+from tests.support.prom.deployed import Deployed
 from tests.support.prom.observations import Cluster, Manifest, alertmanager, alertmanager_config, applied, find_applied
 
 KEY = "Alertmanager.monitoring.coreos.com"
@@ -125,6 +127,35 @@ def test_cluster_tls_is_mutual() -> None:
     there = {i["path"] for s in volume["projected"]["sources"] for i in s["secret"].get("items", ())}
     assert {path for section in result.values() for name, path in section.items() if name.endswith("_file")} == there
     assert result["tls_client_config"]["server_name"] == "members"
+
+
+GOSSIP_TLS = {"server": CERTIFICATE, "client": CERTIFICATE}
+
+
+def deployed(**spec: Any) -> Deployed:
+    world = Deployed("Alertmanager", version=spec.get("version", "v0.28.1"))
+    world.secret("web", tls_crt="certificate", tls_key="key")
+    world.edit(**spec)
+    assert not world.settle("x", "Alertmanager").rejects_spec
+    return world
+
+
+@pytest.mark.parametrize(
+    ("before", "edit"),
+    [({"version": "v0.23.0"}, {"clusterTLS": GOSSIP_TLS}), ({"clusterTLS": GOSSIP_TLS}, {"version": "v0.23.0"})],
+)
+def test_an_edit_with_which_cluster_tls_would_be_dropped_is_rejected(before, edit) -> None:
+    reason = deployed(**before).edit(**edit).reasons[0]
+    assert (reason.code, reason.field) == ("UnsupportedVersion", "spec.clusterTLS")
+
+
+def test_only_a_cluster_that_already_drops_cluster_tls_keeps_doing_so(monkeypatch) -> None:
+    spec = {"replicas": 2, "version": "v0.23.0", "clusterTLS": GOSSIP_TLS}
+    assert planned(**spec).reasons[0].field == "spec.clusterTLS"
+    with monkeypatch.context() as earlier_release:
+        earlier_release.setattr(validation, "CLUSTER_TLS_SINCE", validation.MIN_VERSION)
+        world = deployed(**spec)
+    assert not world.edit(logLevel="debug").rejects_spec
 
 
 def test_cluster_tls_change_restarts_members() -> None:

@@ -12,6 +12,7 @@ from typing import NamedTuple
 from msgspec import Struct
 from msgspec.structs import replace
 
+RELOADED = "ReloadSucceeded"
 MAX_MISSES = 3  # consecutive checks without an answer, after which the last outcome is no longer reported
 
 
@@ -27,6 +28,9 @@ class Outcome(Enum):
     UNREACHABLE = "unreachable"
     NOT_EXPOSED = "not exposed"
     """The reloader does not serve its metrics on the pod's address."""
+
+
+FAILED_OUTCOMES = (Outcome.REJECTED, Outcome.UNREADABLE)
 
 
 class Reading(NamedTuple):

@@ -11,7 +11,7 @@ import logging
 from collections.abc import Callable, Collection
 
 from common.sdk import STATEFUL_SET, Key, Pod, World
-from prom_operator.server.observation.reloads import Outcome, PodReload, ReloadHistory
+from prom_operator.server.observation.reloads import FAILED_OUTCOMES, Outcome, PodReload, ReloadHistory
 from prom_operator.server.observe.reloader import Unreachable, find_listener, read_reloader
 from prom_operator.server.observe.workload import running_pods
 
@@ -22,7 +22,6 @@ MAX_INTERVAL_SECONDS = 300.0
 UNDECIDED_INTERVAL_SECONDS = 5.0  # the reloaders of adopted pods retry this often
 FAILED_INTERVAL_SECONDS = 30.0  # the fix may be a file that no watch reports
 MAX_CONCURRENT_CHECKS = 16  # for each resource, so that its pods cannot hold up those of another
-_FAILED = (Outcome.REJECTED, Outcome.UNREADABLE)
 
 
 class ReloadChecks:
@@ -126,6 +125,6 @@ def check_interval(histories: Collection[ReloadHistory], seconds_since_change: f
     longest = MAX_INTERVAL_SECONDS
     if any(history.undecided for history in histories):
         longest = UNDECIDED_INTERVAL_SECONDS
-    elif any(history.result.outcome in _FAILED for history in histories):
+    elif any(history.result.outcome in FAILED_OUTCOMES for history in histories):
         longest = FAILED_INTERVAL_SECONDS
     return max(MIN_INTERVAL_SECONDS, min(seconds_since_change, longest))

@@ -21,9 +21,10 @@ from prom_operator.server.names import TEMPLATE_ANNOTATION
 from prom_operator.server.observation.calls import DropKeys, RefreshPods, ScaleShard
 from prom_operator.server.observation.operations import RESTARTING_EDIT, SCALE_DOWN
 from prom_operator.server.observation.pod_inputs import mounted_objects
-from prom_operator.server.observation.shards import Shard
+from prom_operator.server.observation.shards import Shard, is_on_delete
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.config_needs import need_for_rollout, stateful_sets
+from prom_operator.server.rules.failed_reloads import reload_obstacle
 from prom_operator.server.rules.last_replica import lost_node_obstacle
 from prom_operator.server.rules.resumes import resumed_rollout
 from prom_operator.server.rules.rollout import ROLLING_SHARDS, immutable_changes, restarts_pods_together
@@ -142,7 +143,18 @@ def _rollout(observed: Workload, shard: Shard, desired: Manifest, apply: Callabl
     operation = rollout_operation(observed, f"a restart of {shard.name}", repairs=repairs, needed=needed)
     if restarts_pods_together(observed, shard) and (obstacle := lost_node_obstacle(shard)):
         return replace(operation, obstacle=obstacle)
-    return operation if repairs else replace(operation, obstacle=_restarting_pod(observed, shard))
+    if repairs:
+        return operation
+    obstacle = _restarting_pod(observed, shard) or _failed_reload(observed, shard, desired, apply)
+    return replace(operation, obstacle=obstacle)
+
+
+def _failed_reload(observed: Workload, shard: Shard, desired: Manifest, apply: Callable[[Any], Plan]) -> str:
+    """A rollout does not wait if it may be the fix: another version, or a mount, a variable or a feature."""
+    obstacle = reload_obstacle(observed, shard.name)
+    if not obstacle or is_on_delete(observed.spec.update_strategy) or parse(shard.version) != observed.version:
+        return ""
+    return "" if need_for_rollout(observed, shard, desired, apply) else obstacle
 
 
 def _restarting_pod(observed: Workload, shard: Shard) -> str:

@@ -42,6 +42,7 @@ from prom_operator.server.observation.operations import volume_move
 from prom_operator.server.observation.shards import ShardPod
 from prom_operator.server.observation.workload import Workload, requested_bytes
 from prom_operator.server.rules.admission import waiting_reason
+from prom_operator.server.rules.failed_reloads import reload_obstacle
 from prom_operator.server.rules.full_rollouts import confirm_replicas
 from prom_operator.server.rules.rollout import immutable_changes
 from prom_operator.server.rules.static_volumes import REQUEUE_REFUSED_SECONDS, static_volume_problem
@@ -299,6 +300,8 @@ def _await_others(observed: Workload, pod: str) -> Plan | None:
     """The other replicas must be ready, unless stopping this one makes nothing worse."""
     if restarting := [other for other in repairable_pods(observed) if not restart_blocker(observed, other)]:
         return _moving(f"Waiting for {restarting[0]} to restart before moving the volume of {pod}")
+    if not _is_failing(observed, pod) and (obstacle := reload_obstacle(observed, pod.rpartition("-")[0])):
+        return _moving(f"Waiting for {obstacle} before moving the volume of {pod}")
     ready = _ready_pods(observed)
     usable = ready if pod in ready else {other.name for other in observed.pods}
     down = next((other for other in _other_pods(observed, pod) if other not in usable), None)

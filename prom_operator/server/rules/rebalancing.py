@@ -14,6 +14,7 @@ from common.sdk import POD, Delete, Operation, OperationType, Plan, Reason, Step
 from prom_operator.server.observation.calls import ConfirmClaims
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.admission import Decision, waiting_reason
+from prom_operator.server.rules.failed_reloads import reload_obstacle
 from prom_operator.server.rules.full_rollouts import confirm_replicas
 from prom_operator.server.rules.status import PODS_KEPT, combine_plans
 
@@ -53,6 +54,8 @@ def with_rebalancing(observed: Workload, plan: Plan) -> Decision:
     if observed.crowded:
         plan = combine_plans(plan, Plan(requeue_after=REQUEUE_CROWDED_SECONDS))
     if not idle or observed.pods_needing_room or (request := requested_rebalancing(observed)) is None:
+        return Decision(plan)
+    if reload_obstacle(observed, request.pod.rpartition("-")[0]):
         return Decision(plan)
     restart = _restart(observed, *request)
     annotations = {**plan.annotations, **restart.annotations}

@@ -1,18 +1,17 @@
-"""The conditions for ignored fields and failed reloads. Neither affects the steps of a plan."""
+"""The conditions for ignored fields and failed reloads."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
 from common.sdk import Condition
-from prom_operator.server.observation.reloads import Outcome, PodReload
+from prom_operator.server.observation.reloads import FAILED_OUTCOMES, RELOADED, Outcome, PodReload
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.disks import disk_condition
 from prom_operator.server.rules.storage import pvcs_of_other_classes
 
 IGNORED = "FieldsNotActedOn"
 NOT_ACTED_ON = "NotActedOn"
-RELOADED = "ReloadSucceeded"
 MAX_LISTED = 5  # resources or pods that a message names
 MAX_MESSAGE_CHARS = 2000
 
@@ -68,7 +67,7 @@ def _reload_condition(observed: Workload, reported: Condition | None) -> Conditi
     def having(*outcomes: Outcome) -> list[PodReload]:
         return [pod for pod in observed.reloads or () if pod.outcome in outcomes]
 
-    if failed := having(Outcome.REJECTED, Outcome.UNREADABLE):
+    if failed := having(*FAILED_OUTCOMES):
         return Condition(RELOADED, "False", "ReloadFailed", _failure_message(observed, failed))
     if having(Outcome.PENDING):
         return reported

@@ -18,6 +18,7 @@ from prom_operator.config.strict.decode import NOT_CHECKED
 from prom_operator.server.names import SHARD
 from prom_operator.server.observation.bindings import BindingState, binding_changes
 from prom_operator.server.observation.calls import TellVerdicts
+from prom_operator.server.observation.reloads import RELOADED
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.observation.writes import DISKS
 from prom_operator.server.rules import disks, reports
@@ -26,7 +27,7 @@ COMPLETE = "ConfigurationComplete"
 PODS_KEPT = "PodsKept"
 """The only reason that leaves Reconciled True: the spec is in effect, with pods that prometheus-operator created."""
 MAX_BINDING_UPDATES = 100  # per reconcile; another reconcile follows every call
-_ALWAYS_OBSERVED = ("Available", "AtRisk", reports.IGNORED, reports.RELOADED, DISKS)
+_ALWAYS_OBSERVED = ("Available", "AtRisk", reports.IGNORED, RELOADED, DISKS)
 
 
 def shard_counts(observed: Workload, number: int) -> dict[str, int]:

@@ -95,7 +95,8 @@ def operator_permissions(application: Application) -> list[Permission]:
     operator = application.operator()
     kinds = [kind.resource for kind in operator.kinds]
     watches = [watch for watch in operator.watches if watch.fallback is None and not watch.optional]
-    applied = [w.resource for w in watches if w.label_selector and not w.only_metadata and w.resource not in (POD, PVC)]
+    owned = (w for w in watches if w.label_selector or w.resource == DISRUPTION_BUDGET)
+    applied = [w.resource for w in owned if not w.only_metadata and w.resource not in (POD, PVC)]
     return [
         *permissions("list watch", *kinds, *(watch.resource for watch in watches)),
         *permissions("patch", *kinds, PVC),

@@ -20,6 +20,7 @@ def test_the_manifest_and_the_chart_grant_what_an_operator_is_expected_to_have(a
     role = yaml.safe_load((DEPLOY / f"helm/triad/files/rbac/{name}.yaml").read_text())["namespaced"]
     needed = {(v, r.group, f"{r.plural}/{sub}".removesuffix("/")) for v, r, sub in operator_permissions(application)}
     assert {("watch", "", "pods"), ("create", "apps", "statefulsets")} <= needed
+    assert ("create", "policy", "poddisruptionbudgets") in needed or name == "prometheus"  # optional there
     for rules in (cluster_role, role):
         granted = {
             (v, g, r) for rule in rules for v in rule["verbs"] for g in rule["apiGroups"] for r in rule["resources"]

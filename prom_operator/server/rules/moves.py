@@ -13,7 +13,7 @@ from msgspec.structs import replace
 
 from common.control.objects.storage import delete_unbound_pvc, orphan_stateful_set
 from common.control.outcome import REQUEUE_WAIT_SECONDS
-from common.operations.gate import CLOSED_WINDOW
+from common.operations.gate import CLOSED_WINDOW, prepared_steps
 from common.operations.moves import DATA_DOES_NOT_FIT, MOVING_VOLUMES
 from common.sdk import (
     JOB,
@@ -29,7 +29,6 @@ from common.sdk import (
     Plan,
     Refused,
     Step,
-    admitted_steps,
     proceed,
     wait,
 )
@@ -43,7 +42,8 @@ from prom_operator.server.observation.operations import volume_move
 from prom_operator.server.observation.shards import ShardPod
 from prom_operator.server.observation.workload import Workload, requested_bytes
 from prom_operator.server.rules.admission import waiting_reason
-from prom_operator.server.rules.full_rollouts import confirm_writes
+from prom_operator.server.rules.failed_reloads import reload_obstacle
+from prom_operator.server.rules.full_rollouts import confirm_replicas
 from prom_operator.server.rules.rollout import immutable_changes
 from prom_operator.server.rules.static_volumes import REQUEUE_REFUSED_SECONDS, static_volume_problem
 from prom_operator.server.rules.status import combine_plans
@@ -157,11 +157,11 @@ def _check(observed: Workload, move: ReplicaMove, gate: Gate) -> Plan:
         return _moving(f"Waiting for {pod} to save its silences before moving its full volume. {remedy}")
     waiting = _run(observed, move, "check") or _await_stateful_set(observed, pod) or _await_others(observed, pod)
     unused = calls.ConfirmUnused(move.record.pvc, except_pod=pod)
-    checks = (step.action for step in confirm_writes(observed, move.record.stateful_set))
+    checks = (step.action for step in confirm_replicas(observed, move.record.stateful_set))
     record = replace(move.record, source_full=True if pod in observed.pods_needing_room else UNSET)
     why = f"Stopping {pod} to move its volume"
     stop = _record(replace(move, record=record), "Copying", why, unused, *checks)
-    return waiting or replace(stop, steps=(*stop.steps[:-1], *admitted_steps(stop.steps[-1:], observed.key, operation)))
+    return waiting or replace(stop, steps=prepared_steps(stop.steps, observed.key, operation))
 
 
 def _copy(observed: Workload, move: ReplicaMove) -> Plan:
@@ -300,6 +300,8 @@ def _await_others(observed: Workload, pod: str) -> Plan | None:
     """The other replicas must be ready, unless stopping this one makes nothing worse."""
     if restarting := [other for other in repairable_pods(observed) if not restart_blocker(observed, other)]:
         return _moving(f"Waiting for {restarting[0]} to restart before moving the volume of {pod}")
+    if not _is_failing(observed, pod) and (obstacle := reload_obstacle(observed, pod.rpartition("-")[0])):
+        return _moving(f"Waiting for {obstacle} before moving the volume of {pod}")
     ready = _ready_pods(observed)
     usable = ready if pod in ready else {other.name for other in observed.pods}
     down = next((other for other in _other_pods(observed, pod) if other not in usable), None)

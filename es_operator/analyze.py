@@ -15,6 +15,7 @@ from common.sdk import Apply, Gate, OperationType, Plan, Refused, Step, apply_al
 from common.snapshot.copies.rules import with_copy_status
 from common.snapshot.recovery.search import IGNORED_METRIC
 from common.snapshot.recovery.search_rules import with_search
+from common.snapshot.schedules.pause import resume_schedules
 from common.snapshot.schedules.rules import snapshot_events
 from es_operator.objects.companions import companion_objects, delete_unused_objects, network_policies
 from es_operator.objects.services import disruption_budgets, services
@@ -169,7 +170,7 @@ def _plan_without_rules(observed: Observation) -> Plan | None:
 
 def _plan_cluster(observed: Observation, gate: Gate) -> Plan:
     if gate.find(OperationType.PAUSE) is not None:
-        return Plan(requeue_after=status.HEALTH_POLL_SECONDS)
+        return _plan_pause(observed, gate)
     if (searching := restore.await_backup_search(observed)) is not None:
         return searching
     if (first := keystore.sync_secure_settings(observed)) is not None:
@@ -206,6 +207,11 @@ def _plan_cluster(observed: Observation, gate: Gate) -> Plan:
     steps += tuple(step for one in independent for step in one.steps)
     plan = Plan(steps, reasons=plan.reasons, requeue_after=plan.requeue_after)
     return with_resize_steps(plan, RESIZE, observed.resizes, gate)
+
+
+def _plan_pause(observed: Observation, gate: Gate) -> Plan:
+    job_steps = partial(_job_steps, observed, gate, upgrade.target_release(observed))
+    return Plan(resume_schedules(observed.snapshots, gate, job_steps), requeue_after=status.HEALTH_POLL_SECONDS)
 
 
 def _plan_hibernation(observed: Observation, gate: Gate, release: Release) -> Plan:

@@ -11,6 +11,7 @@ from common.control.objects.closed_service import ServiceState
 from common.control.plan import in_lane, merge_plans, refused_with_steps, remediation_steps, with_rejection
 from common.operations.resize.rules import with_resize_steps
 from common.sdk import Apply, Call, Gate, Plan, Reason, Refused, Step
+from common.snapshot.schedules.pause import resume_schedules
 from etcd_operator.objects.cluster import ClusterObjects
 from etcd_operator.observation.calls import ConfirmNothingLeft
 from etcd_operator.observation.cluster import Observation
@@ -155,11 +156,16 @@ def _rejection(observed: Observation) -> Refused | None:
 
 
 def _plan_pause(observed: Observation, *, valid: bool) -> Plan:
-    """Change nothing, but keep reporting. An invalid spec is rejected only once the pause ends."""
+    """Keep reporting and taking backups. An invalid spec is rejected only once the pause ends."""
     gate = full_gate(observed) if valid else halted_gate(observed, _VALID_SPEC)
     reasons = (health.PAUSED, *health.diagnose(observed).reasons, *_warnings(observed))
-    plan = Plan(reasons=reasons, requeue_after=health.HEALTH_CHECK_SECONDS)
+    steps = resume_schedules(observed.snapshots, gate, lambda: _schedule_steps(observed, gate)) if valid else ()
+    plan = Plan(steps, reasons=reasons, requeue_after=health.HEALTH_CHECK_SECONDS)
     return with_report(observed, _with_idle_delay(observed, plan), gate, halted=health.PAUSED)
+
+
+def _schedule_steps(observed: Observation, gate: Gate) -> tuple[Step, ...]:
+    return (*snapshots.snapshot_steps(observed, gate), *snapshots.drill_steps(observed, gate))
 
 
 def _plan_hibernation(observed: Observation) -> Plan:
@@ -196,8 +202,7 @@ def _with_objects(observed: Observation, gate: Gate, concurrent: Sequence[Plan],
         *state_steps,
         *next_steps,
         *tls.publication_steps(observed),
-        *snapshots.snapshot_steps(observed, gate),
-        *snapshots.drill_steps(observed, gate),
+        *_schedule_steps(observed, gate),
         *stream.stream_steps(observed),
         *promotion.notification_steps(observed),
         *late_steps,

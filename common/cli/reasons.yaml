@@ -137,7 +137,7 @@
   entries:
     OperationWaits: An edit, a snapshot or a restore waits for the operation that the message names. | If it lasts, see
       [An operation keeps waiting](../operations.md#an-operation-keeps-waiting).
-    ScheduleSuspended: The cluster was paused while a snapshot CronJob was suspended, so it takes no snapshots. | Unset
+    ScheduleSuspended: A snapshot CronJob of a paused cluster is suspended, and the operator may not resume it. | Unset
       `spec.paused`, or set `spec.suspend` of the CronJob to `false`.
     ResizingInPlace: Pods are being resized in place, and the kubelet does not report their new resources yet.
     Resized: Pods were resized in place. The message says what stays as it was until their next restart.

@@ -332,11 +332,20 @@ class CronJobStatus(Struct, rename="camel", frozen=True):
     last_successful_time: str | None = None
 
 
-class ManagedFieldsEntry(Struct, frozen=True):
+class _ManagedSpec(Struct, frozen=True):
+    suspend: dict[str, object] | None = field(name="f:suspend", default=None)
+
+
+class _ManagedFields(Struct, frozen=True):
+    spec: _ManagedSpec = field(name="f:spec", default=_ManagedSpec())
+
+
+class ManagedFieldsEntry(Struct, rename="camel", frozen=True):
     """When and how a field manager last changed an object."""
 
     time: str = ""
     operation: str = ""
+    fields_v1: _ManagedFields = _ManagedFields()
 
 
 class CronJobMeta(ObjectMeta, frozen=True, kw_only=True):
@@ -350,6 +359,12 @@ class CronJob(RawObject, kw_only=True):
 
     metadata: CronJobMeta
     status: CronJobStatus = CronJobStatus()
+
+    @property
+    def suspend_was_edited(self) -> bool:
+        """Whether `spec.suspend` has its value from an edit or a patch. The operators only apply it."""
+        edits = (entry for entry in self.metadata.managed_fields if entry.operation == "Update")
+        return any(entry.fields_v1.spec.suspend is not None for entry in edits)
 
 
 class Requests(Struct, frozen=True):

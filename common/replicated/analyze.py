@@ -34,6 +34,7 @@ from common.replicated.observation import ClusterObservation, resizes_of
 from common.replicated.resize import resize_application
 from common.snapshot.copies.rules import copy_steps
 from common.snapshot.schedules import rules as snapshots
+from common.snapshot.schedules.pause import resume_schedules
 from common.snapshot.workloads.jobs import build_cron_job, cron_job_name
 from common.workload.names import check_name
 from common.workload.schedule import schedule_error
@@ -75,7 +76,8 @@ def _validate(app: ReplicatedApplication, observed: ClusterObservation) -> None:
 def _decide(app: ReplicatedApplication, observed: ClusterObservation) -> tuple[Plan, tuple[str, ...]]:
     """Return the steps, and the work that the application's rules defer."""
     if observed.gate.find(OperationType.PAUSE) is not None:
-        return Plan(requeue_after=POLL_SECONDS), ()
+        resumed = resume_schedules(observed.snapshots, observed.gate, partial(_schedule_steps, app, observed))
+        return Plan(resumed, requeue_after=POLL_SECONDS), ()
     steps = creation.state_steps(app, observed)
     steps += apply_all(objects.supporting_objects(app, observed), objects.APPLYING)
     steps += certificates.steps(app, observed)

@@ -114,7 +114,7 @@ class ObservedCronJob(Struct, frozen=True):
     uid: str
     schedule: str
     left_suspended: bool = False
-    """Whether it is suspended while its cluster is paused, so that the operator does not resume it."""
+    """Whether it is suspended while its cluster is paused."""
     times: CronTimes = CronTimes()
 
 
@@ -142,6 +142,8 @@ class ObservedSnapshots(Struct, Generic[T], frozen=True, kw_only=True, metaclass
     copies: ObservedCopies = ObservedCopies()
     stranded_pod: str = ""
     """Describes the pod of a snapshot Job that is stuck on a failed node, where it may hold a backup PVC."""
+    resumable: frozenset[str] = frozenset()
+    """The names of the CronJobs that the operator has suspended, and may resume although the cluster is paused."""
 
     def missing_secret(self, destination: Destination) -> str:
         """Return the name of a Secret of the destination that does not exist, or an empty string."""

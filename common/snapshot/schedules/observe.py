@@ -13,10 +13,11 @@ from msgspec import Struct
 from common.control.condition import epoch
 from common.control.key import Key
 from common.control.operator import World
+from common.control.spec import accepted_spec
 from common.control.stranded.pods import stranded_pod_problem
 from common.kube.json_types import JsonDict
 from common.kube.lookup import Lookup
-from common.kube.objects import HIBERNATED_REPLICAS, Job, Pod
+from common.kube.objects import HIBERNATED_REPLICAS, CronJob, Job, Pod
 from common.kube.resource import CRON_JOB, JOB, POD, STATEFUL_SET
 from common.operations.gate import Gate
 from common.resources.kind import CustomResource, Kind
@@ -129,6 +130,18 @@ def observe_snapshot_jobs(
         missing_secrets=find_missing_secrets(key, world, secrets),
         image=job_image(),
         stranded_pod=stranded_pod_problem(pods, world.now),
+        resumable=_resumable_cron_jobs(key, resource, world),
+    )
+
+
+def _resumable_cron_jobs(key: Key, resource: CustomResource, world: World) -> frozenset[str]:
+    """None is resumable while an edit waits for the pause to end, because the apply would carry out that edit."""
+    if not accepted_spec.is_paused(resource) or not accepted_spec.differs_only_in_paused(resource):
+        return frozenset()
+    return frozenset(
+        found.metadata.name
+        for found in world.owned(key, CRON_JOB)
+        if isinstance(found, CronJob) and cron_times(found).suspended and not found.suspend_was_edited
     )
 
 

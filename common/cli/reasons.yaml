@@ -245,6 +245,10 @@
       commands in the message.
     VolumeNotChecked: The reclaim policy of the destination's PersistentVolume cannot be read. | Make sure that it is `Retain`, and
       annotate the PVC as the message says.
+    VolumeHoldsData: The PVC of the destination is a data volume of the cluster, so the backups would be lost with that data. |
+      Use another PVC, or a bucket.
+    NoRecoveryKey: Only the key in the Secret in `clientEncryption` decrypts the backups. | Add a
+      [recovery key](../encryption.md#keep-a-key-outside-the-cluster), or add the reason to the annotation `triad.dev/accept-risks`.
     RunsMissed: A schedule has stored no snapshot in time, although none of its Jobs has failed. | Check the Job that the message
       names, or else the events of the CronJob.
     VolumeNotShared: Several pods need the PVC of the destination at once, but it is not `ReadWriteMany`. | See
@@ -253,6 +257,8 @@
       field that the message names.
     CopySuspended: A scheduled copy is suspended together with the snapshots, for example by hibernation. | If it lasts,
       resume or unpause the cluster.
+    CopyMissesSnapshots: Retention deletes some snapshots before their copy is due. | Copy more often, keep the snapshots
+      longer, or add the reason to the annotation `triad.dev/accept-risks`.
     BackupCopyFailed: A scheduled copy failed (event). | The message gives the cause.
     CopyIncomplete: A backup is damaged or could not be decrypted, and was not copied. The others were. | Run `triad backups
       verify {cluster}` on both sides, and delete what is damaged.

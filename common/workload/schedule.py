@@ -8,6 +8,7 @@ Sunday, which `cron_job_schedule` therefore rewrites.
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
 from datetime import UTC, date, datetime, timedelta, tzinfo
 from functools import lru_cache
 from itertools import product
@@ -205,6 +206,11 @@ def next_due(schedule: str, after: float, time_zone: str | None = None) -> float
 
     A time that a change of the clocks skips is due that much later, and a repeated one only once.
     """
+    return next(due_times(schedule, after, time_zone))
+
+
+def due_times(schedule: str, after: float, time_zone: str | None = None) -> Iterator[float]:
+    """Yield the time of `next_due`, and all later ones."""
     cron = _parse(schedule)
     zone = _zone(time_zone)
     day = datetime.fromtimestamp(after, zone).date()
@@ -213,8 +219,7 @@ def next_due(schedule: str, after: float, time_zone: str | None = None) -> float
         starts = (
             datetime(day.year, day.month, day.day, hour, minute, tzinfo=zone).timestamp() for hour, minute in times
         )
-        if (first := min((start for start in starts if start > after), default=None)) is not None:
-            return first
+        yield from sorted({start for start in starts if start > after})
         day += timedelta(days=1)
 
 

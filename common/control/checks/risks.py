@@ -20,12 +20,21 @@ def has_predecessor(cluster: ObjectMeta) -> bool:
     )
 
 
+def accepted_risks(resource: ObjectMeta) -> frozenset[str]:
+    """Return the reasons that the resource's annotation lists."""
+    listed = resource.annotations.get(user_keys.ACCEPT_RISKS, "").split(",")
+    return frozenset(filter(None, map(str.strip, listed)))
+
+
+def consent_hint(reason: str) -> str:
+    """Return the sentence that says how to accept a risk."""
+    return f"To accept the risk, add {reason} to the annotation {user_keys.ACCEPT_RISKS}"
+
+
 def refuse_unless_accepted(cluster: ObjectMeta, risk: Reason) -> None:
     """Raise Refused unless the cluster's annotation lists the reason."""
-    accepted = [name.strip() for name in cluster.annotations.get(user_keys.ACCEPT_RISKS, "").split(",")]
-    if risk.code not in accepted:
-        consent = f"To accept the risk, add {risk.code} to the annotation {user_keys.ACCEPT_RISKS}"
-        raise Refused.at(risk.code, risk.field, f"{risk.message}. {consent}")
+    if risk.code not in accepted_risks(cluster):
+        raise Refused.at(risk.code, risk.field, f"{risk.message}. {consent_hint(risk.code)}")
 
 
 def refuse_open_services(cluster: ObjectMeta, types: Mapping[str, object], remedy: str) -> None:

@@ -63,6 +63,7 @@ def with_copies(
             prefix=key_prefix(schedule.destination, key.namespace, cluster),
             target_prefix=key_prefix(schedule.copy.destination, key.namespace, cluster),
             pod=pod,
+            source_schedule=schedule,
         )
         for index, schedule in enumerate(schedules)
         if schedule.copy is not None

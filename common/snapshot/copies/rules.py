@@ -11,13 +11,14 @@ from common.control.condition import epoch, timestamp
 from common.control.plan import Apply, Condition, Delete, Event, Plan, SpecFinding, Step
 from common.control.verdict import MAX_MESSAGE_LENGTH, failing
 from common.snapshot.api import CopyStatus
+from common.snapshot.copies.gaps import COPY_MISSES_SNAPSHOTS, gap_finding
 from common.snapshot.copies.objects import copy_cron_job, identity_conflict
 from common.snapshot.failure import OBJECT_LOCKED, stored_failure
 from common.snapshot.formats.report import CHECKS_SKIPPED
 from common.snapshot.schedules.copy_names import COPIES_CONDITION
 from common.snapshot.schedules.observation import ObservedSnapshots, T
 from common.snapshot.schedules.observed_copies import CopyRun, DesiredCopy, ObservedCopies
-from common.snapshot.schedules.reclaim import reclaim_finding, with_reclaim_findings
+from common.snapshot.schedules.risks import destination_risks, with_risks
 from common.snapshot.schedules.rules import INVALID_SCHEDULE, STUCK_SECONDS, destination_problems
 from common.snapshot.schedules.schedule_metrics import ScheduledTask
 from common.workload.schedule import is_never_due, schedule_error
@@ -64,7 +65,7 @@ def with_copy_status(plan: Plan, snapshots: ObservedSnapshots[T], *, idle: bool 
     if not problems and not active:
         return plan
     condition = failing(COPIES_CONDITION, problems) if problems else _progress(copies, active)
-    condition = with_reclaim_findings(condition, list(_reclaim_findings(snapshots)))
+    condition = with_risks(condition, list(_risks(snapshots)))
     metrics = {} if idle else _metrics(active, failed=condition.status == "False") | _schedule_metrics(snapshots)
     return replace(plan, conditions=(*plan.conditions, condition), metrics={**plan.metrics, **metrics})
 
@@ -117,11 +118,13 @@ def _findings(snapshots: ObservedSnapshots[T], copy: DesiredCopy) -> Iterator[Sp
         yield SpecFinding(INVALID_SCHEDULE, f"{subject}: {problem}", f"{copy.field}.schedule", error=False)
 
 
-def _reclaim_findings(snapshots: ObservedSnapshots[T]) -> Iterator[SpecFinding]:
+def _risks(snapshots: ObservedSnapshots[T]) -> Iterator[SpecFinding]:
     for copy in snapshots.copies.desired:
-        found = reclaim_finding(snapshots.reclaim_risks, copy.spec.destination, f"{copy.field}.destination")
-        if found is not None and not copy.spec.suspend:
-            yield found
+        if copy.spec.suspend:
+            continue
+        yield from destination_risks(snapshots, copy.spec.destination, f"{copy.field}.destination")
+        if COPY_MISSES_SNAPSHOTS not in snapshots.accepted_risks and (gap := gap_finding(copy)) is not None:
+            yield gap
 
 
 def _runs(copies: ObservedCopies, copy: DesiredCopy) -> list[CopyRun]:

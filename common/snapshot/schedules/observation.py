@@ -144,6 +144,10 @@ class ObservedSnapshots(Struct, Generic[T], frozen=True, kw_only=True, metaclass
     """Describes the pod of a snapshot Job that is stuck on a failed node, where it may hold a backup PVC."""
     resumable: frozenset[str] = frozenset()
     """The names of the CronJobs that the operator has suspended, and may resume although the cluster is paused."""
+    accepted_risks: frozenset[str] = frozenset()
+    """The reasons of the risks that the user has accepted with the resource's annotation."""
+    data_pvcs: frozenset[str] = frozenset()
+    """The names of the PVCs of the cluster that is backed up."""
 
     def missing_secret(self, destination: Destination) -> str:
         """Return the name of a Secret of the destination that does not exist, or an empty string."""

@@ -10,6 +10,7 @@ from typing import Generic, Protocol, TypeVar
 import msgspec
 from msgspec import Struct
 
+from common.control.checks.risks import accepted_risks
 from common.control.condition import epoch
 from common.control.key import Key
 from common.control.operator import World
@@ -18,7 +19,7 @@ from common.control.stranded.pods import stranded_pod_problem
 from common.kube.json_types import JsonDict
 from common.kube.lookup import Lookup
 from common.kube.objects import HIBERNATED_REPLICAS, CronJob, Job, Pod
-from common.kube.resource import CRON_JOB, JOB, POD, STATEFUL_SET
+from common.kube.resource import CRON_JOB, JOB, POD, PVC, STATEFUL_SET
 from common.operations.gate import Gate
 from common.resources.kind import CustomResource, Kind
 from common.snapshot.api import StorageLocation
@@ -131,7 +132,14 @@ def observe_snapshot_jobs(
         image=job_image(),
         stranded_pod=stranded_pod_problem(pods, world.now),
         resumable=_resumable_cron_jobs(key, resource, world),
+        accepted_risks=accepted_risks(resource.metadata),
+        data_pvcs=data_pvcs(key, world),
     )
+
+
+def data_pvcs(cluster: Key, world: World) -> frozenset[str]:
+    """Return the names of a cluster's PVCs."""
+    return frozenset(pvc.metadata.name for pvc in world.owned(cluster, PVC)) if PVC in world.stores else frozenset()
 
 
 def _resumable_cron_jobs(key: Key, resource: CustomResource, world: World) -> frozenset[str]:

@@ -8,7 +8,7 @@ from msgspec import Struct
 
 from common.control.key import Key
 from common.kube.json_types import JsonMapping
-from common.snapshot.api import CopySchedule, CopyStatus, Destination
+from common.snapshot.api import CopySchedule, CopyStatus, Destination, SnapshotSchedule
 from common.snapshot.job_settings import JobSettings
 from common.snapshot.schedules.cron_times import CronTimes
 
@@ -36,6 +36,7 @@ class DesiredCopy(Struct, frozen=True, kw_only=True):
     prefix: str
     target_prefix: str
     pod: CopyPod
+    source_schedule: SnapshotSchedule
 
     @property
     def url(self) -> str:

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 
 from msgspec.structs import replace
 
-from common.control.plan import Condition, SpecFinding
-from common.control.verdict import MAX_MESSAGE_LENGTH, failing
+from common.control.plan import SpecFinding
 from common.keys import user_keys
 from common.snapshot.api import StorageLocation
 
@@ -37,15 +36,3 @@ def reclaim_finding(risks: Mapping[str, SpecFinding], destination: StorageLocati
     """Return the warning about the PVC of a destination, which is the field `path`."""
     risk = risks.get(destination.name) if destination.volume is not None else None
     return None if risk is None else replace(risk, field=f"{path}.volume.claimName")
-
-
-def with_reclaim_findings(condition: Condition, found: Sequence[SpecFinding]) -> Condition:
-    """Add the findings to a condition. A volume that is not retained makes it False, and an unchecked one does not."""
-    found = list(dict.fromkeys(found))
-    if not found:
-        return condition
-    not_retained = [finding for finding in found if finding.reason == VOLUME_NOT_RETAINED]
-    if not_retained and condition.status != "False":
-        return failing(condition.type, list(dict.fromkeys((*not_retained, *found))))
-    message = "; ".join((condition.message, *(finding.message for finding in found)))
-    return replace(condition, message=message[:MAX_MESSAGE_LENGTH], findings=(*condition.findings, *found))

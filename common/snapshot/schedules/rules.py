@@ -26,7 +26,7 @@ from common.snapshot.schedules.observation import (
     ObservedSnapshots,
     T,
 )
-from common.snapshot.schedules.reclaim import reclaim_finding, with_reclaim_findings
+from common.snapshot.schedules.risks import destination_risks, with_risks
 from common.snapshot.secret_keys import KEYS_PROBLEMS, encryption_keys_problem
 from common.snapshot.workloads.jobs import drill_name
 from common.workload.schedule import is_never_due, schedule_error, time_zone_error
@@ -57,19 +57,19 @@ def snapshot_condition(
     `path` gives the field of an index, and `sharers` names the pods that mount a schedule's PVC at the same time.
     """
     problems = []
-    risks = []
+    risks: list[SpecFinding] = []
     for index, s in enumerate(schedules):
         field = path.format(index)
         unusable = schedule_finding(snapshots, s, field, sharers(s))
         if problem := unusable or run_finding(snapshots, s, now) or missed_runs_finding(snapshots, s, now):
             problems.append(problem)
-        if not s.suspend and (risk := reclaim_finding(snapshots.reclaim_risks, s.destination, f"{field}.destination")):
-            risks.append(risk)
+        if not s.suspend:
+            risks += destination_risks(snapshots, s.destination, f"{field}.destination")
     active = [s for s in schedules if not s.suspend]
     if not problems and not active:
         return None
     condition = failing(SNAPSHOTS_CONDITION, problems) if problems else _last_result(snapshots, active)
-    return with_reclaim_findings(condition, risks)
+    return with_risks(condition, risks)
 
 
 def _last_result(snapshots: ObservedSnapshots[T], active: Sequence[SnapshotSchedule]) -> Condition:

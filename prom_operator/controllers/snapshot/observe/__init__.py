@@ -24,6 +24,7 @@ from common.snapshot.lineage.model import decode_ancestry
 from common.snapshot.one_time.on_demand import FINAL_PHASES
 from common.snapshot.schedules.observe import (
     SnapshotJobFormat,
+    data_pvcs,
     observe_snapshot_jobs,
     snapshot_outcome,
     with_destinations,
@@ -58,7 +59,9 @@ async def observe(key: Key, resource: CustomResource, world: World) -> SnapshotO
     snapshots = observe_snapshot_jobs(key, resource, world, (), RESULT_FORMAT)
     snapshots = with_copy(snapshots, key, resource, world)
     jobs = observe_job_sources(key, world)
-    counted = msgspec.structs.replace(snapshots, runs=counted_runs(snapshots.runs, jobs))
+    server = Key(PROMETHEUS.key, key.namespace, spec.prometheus_name)
+    runs = counted_runs(snapshots.runs, jobs)
+    counted = msgspec.structs.replace(snapshots, runs=runs, data_pvcs=data_pvcs(server, world))
     request = SnapshotObservation(
         key=key,
         meta=resource.metadata,
@@ -72,7 +75,6 @@ async def observe(key: Key, resource: CustomResource, world: World) -> SnapshotO
         drills=observe_drills(key, resource, world),
         missing_secret=missing_secret(key.namespace, spec.destination, world),
     )
-    server = Key(PROMETHEUS.key, key.namespace, spec.prometheus_name)
     found = world.resource(server)
     if found is None or found.spec is None:
         return request

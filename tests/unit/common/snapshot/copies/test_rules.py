@@ -47,6 +47,33 @@ async def after_run(suspended=False, **result):
     return there, key
 
 
+@pytest.mark.parametrize(
+    ("schedule", "retention", "copy", "misses"),
+    [
+        ("@hourly", {"count": 23}, "@daily", True),
+        ("@hourly", {"count": 24}, "@daily", False),
+        ("@hourly", {"maxAge": "12h"}, "@daily", True),
+        ("@hourly", {"maxAge": "1d"}, "@daily", False),
+        ("@hourly", {}, "@yearly", False),
+        ("@daily", {"maxAge": "1h"}, "30 3 * * *", False),
+        ("@daily", {"maxAge": "4w"}, "@monthly", True),
+        ("@hourly", {"count": 30}, "30 * * * 1-5", True),
+        ("0 * * * 1-5", {"count": 2}, "30 * * * 1-5", False),
+        ("@every 10m", {"count": 3}, "@every 1h", True),
+        ("@every 20s", {"count": 1}, "@every 20s", False),
+        ("* * * * *", {"count": 1}, "* * * * *", False),
+        ("0 0 30 2 *", {"count": 1}, "@daily", False),
+    ],
+)
+async def test_a_copy_that_misses_snapshots_is_reported_and_keeps_running(schedule, retention, copy, misses):
+    there = Cluster()
+    source = HOURLY | {"schedule": schedule, "retention": retention, "copy": COPY | {"schedule": copy}}
+    plan = await there.plan(there.add(v1.KIND, "db", CLUSTER | {"snapshots": [source]}))
+    expected = ("False", "CopyMissesSnapshots") if misses else ("Unknown", "NoneYet")
+    assert (condition(plan).status, condition(plan).reason) == expected
+    assert cron_job(plan) is not None
+
+
 async def test_a_success_outlives_its_job():
     there, key = await after_run(newest=START)
     await there.report(key)

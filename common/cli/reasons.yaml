@@ -202,6 +202,8 @@
       gives the cause.
     RetentionFailed: A snapshot was stored, but expired ones could not be deleted. | Check that the credentials may
       list and delete objects.
+    BucketExpiresObjects: A lifecycle rule of the bucket deletes objects that newer backups need. | Exclude the backups from
+      [the rule](../s3.md#lifecycle-rules), or add the reason to the annotation `triad.dev/accept-risks`.
     ObjectArchived: A lifecycle rule has moved an object to an offline tier. On a True `SnapshotsSucceed`, the snapshot was stored. | Rehydrate
       the object that the message names, or delete its backup.
     ObjectLocked: Object Lock or an immutability policy protects an object. On a True `SnapshotsSucceed`, the snapshot was stored and retention

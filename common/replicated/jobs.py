@@ -39,6 +39,7 @@ from common.snapshot.lineage.model import encode_ancestry
 from common.snapshot.lineage.store import hand_over_prefix, read_inventory
 from common.snapshot.programs import backups_program, catalog, entrypoint, list_program, verification
 from common.snapshot.programs.backups_program import SNAPSHOT_MISSING
+from common.snapshot.programs.lifecycle import harmful_expiry
 from common.snapshot.recovery.search import DISMISS_ANNOTATION
 from common.snapshot.runtime.volume_errors import translate_volume_errors
 from common.snapshot.transfer.storage import Storage
@@ -147,7 +148,8 @@ def _snapshot_program(app: ReplicatedApplication, backups: Backups, arguments: S
 
         names = rf"{_POD_SUFFIX}\.{re.escape(backups.extension)}|{re.escape(name)}"
         manifest, _, newest, warning = catalog.add_snapshot(storage, request, upload, names=names)
-        result = JobResult(bucket=storage.name, taken=_summary(manifest), warning=warning)
+        expiry = harmful_expiry(storage, request.prefix)
+        result = JobResult(bucket=storage.name, taken=_summary(manifest), warning=warning, expiry=expiry)
         return encode_with_newest(result, list(map(_summary, newest)))
 
     return entrypoint.run_snapshot_job(work, JobResult, PERMANENT_REASONS, options.termination_log)

@@ -91,6 +91,8 @@ class JobResult(BaseResult, frozen=True, kw_only=True):
     """Of the restored data, as JSON."""
     volume_bytes: int = 0
     """If set, nothing was restored, because the volume must first grow to this size."""
+    expiry: str = ""
+    """Describes a lifecycle rule of the bucket that breaks the backups."""
 
 
 class ClusterObservation(Struct, Generic[SpecT, FactsT], frozen=True, kw_only=True):

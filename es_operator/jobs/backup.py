@@ -34,6 +34,7 @@ from common.snapshot.programs.entrypoint import (
     run_snapshot_job,
     snapshot_parser,
 )
+from common.snapshot.programs.lifecycle import harmful_expiry
 from common.snapshot.retention import after_retention
 from common.snapshot.transfer.object_lock import describe_locks
 from common.snapshot.transfer.storage import Storage
@@ -168,7 +169,8 @@ async def take_snapshot(
         raise after_retention(explained, deleted, warning) if explained.reason == STORAGE_FULL else incomplete
     await _require_contents(snapshots, request, owner, done)
     log.info("Snapshot completed", extra={"snapshot": name, "bytes": done.size, "indices": len(done.indices)})
-    return replace(base, taken=snapshot_entry(done), deleted=deleted, warning=warning), newest
+    expiry = "" if bucket is None else await asyncio.to_thread(harmful_expiry, bucket, request.base_path, "")
+    return replace(base, taken=snapshot_entry(done), deleted=deleted, warning=warning, expiry=expiry), newest
 
 
 async def _require_own_repository(

@@ -93,5 +93,7 @@ class SnapshotResult(BaseResult, frozen=True, kw_only=True):
     """The number of snapshots that retention deleted."""
     warning: str = ""
     """An error that occurred after the snapshot had succeeded."""
+    expiry: str = ""
+    """Describes a lifecycle rule of the bucket that breaks the backups."""
     newest: tuple[SnapshotEntry, ...] = ()
     """The schedule's successful snapshots, newest first, as many as fit."""

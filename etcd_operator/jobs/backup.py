@@ -37,10 +37,11 @@ from common.snapshot.programs.entrypoint import (
     run_snapshot_job,
     snapshot_parser,
 )
+from common.snapshot.programs.lifecycle import harmful_expiry
 from common.snapshot.runtime.termination import defer_sigterm
 from common.snapshot.streams.encryption import encrypt, key_suffix
 from common.snapshot.transfer.retry import while_waiting
-from common.snapshot.transfer.storage import PART_BYTES, Storage, StoredObject
+from common.snapshot.transfer.storage import PART_BYTES, STREAM_FOLDER, Storage, StoredObject
 from etcd_operator.client.channel import is_denial
 from etcd_operator.jobs.backup_guard import DEFAULT_QUOTA_BYTES, QuotaGuard
 from etcd_operator.jobs.backup_keys import belongs_to_series, is_scheduled_key, listing_prefix, snapshot_key
@@ -150,6 +151,7 @@ def take_snapshot(
         compact_revision=manifest.compact_revision,
         deleted=deleted,
         warning=warning,
+        expiry=harmful_expiry(bucket, request.prefix, STREAM_FOLDER if request.continuous else None),
     )
     return result, newest
 

@@ -39,6 +39,8 @@ class SnapshotResult(BaseResult, frozen=True, kw_only=True):
     """The number of snapshots that retention deleted."""
     warning: str = ""
     """An error that occurred after the snapshot was stored."""
+    expiry: str = ""
+    """Describes a lifecycle rule of the bucket that breaks the backups."""
     newest: tuple[SnapshotSummary, ...] = ()
     """The schedule's usable snapshots, newest first, as many as fit in the message."""
 

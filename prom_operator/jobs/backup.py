@@ -30,12 +30,14 @@ from common.snapshot.programs.entrypoint import (
     run_snapshot_job,
     snapshot_parser,
 )
+from common.snapshot.programs.lifecycle import harmful_expiry
 from common.snapshot.runtime.volume_errors import translate_volume_errors
 from common.snapshot.transfer.retry import while_waiting
 from common.snapshot.transfer.storage import Storage
 from prom_operator.client.replica import PrometheusClient
 from prom_operator.jobs.archive import pack_files
 from prom_operator.jobs.blocks.collect import collect_blocks, expire_abandoned
+from prom_operator.jobs.blocks.store import BLOCKS_FOLDER
 from prom_operator.jobs.blocks.upload import BlockUpload
 from prom_operator.jobs.capture import capture
 from prom_operator.jobs.coverage import coverage_of, next_history, read_retention
@@ -95,6 +97,7 @@ def take_snapshot(
         expire_abandoned(bucket, request.prefix, clock(), request.longest)
     # Also for an archive, because the schedule may have been incremental before.
     warnings = (warning, collect_blocks(bucket, request.prefix, clock), *run.warnings)
+    shared_folder = f"{BLOCKS_FOLDER}/" if request.format == "Incremental" else None
     done = SnapshotResult(
         bucket=bucket.name,
         shard=request.shard,
@@ -102,6 +105,7 @@ def take_snapshot(
         uploaded=run.uploaded_bytes,
         deleted=deleted,
         warning=shorten("\n".join(filter(None, warnings)), MAX_MESSAGE_LENGTH),
+        expiry=harmful_expiry(bucket, request.prefix, shared_folder),
     )
     return done, newest
 

@@ -17,6 +17,7 @@ from common.kube.json_types import JsonDict
 from common.snapshot import failure
 from common.snapshot.addressing import virtual_host_error
 from common.snapshot.backends.s3_clients import S3Clients
+from common.snapshot.backends.s3_lifecycle import decode_expiry_rules
 from common.snapshot.backends.s3_session import AwsSecret
 from common.snapshot.failure import Failure, Unavailable
 from common.snapshot.transfer.multipart import content_md5
@@ -31,7 +32,14 @@ from common.snapshot.transfer.s3_errors import (
     foreign_response,
     summarize,
 )
-from common.snapshot.transfer.storage import CONNECT_SECONDS, READ_SECONDS, STREAM_FOLDER, BucketConfig, StoredObject
+from common.snapshot.transfer.storage import (
+    CONNECT_SECONDS,
+    READ_SECONDS,
+    STREAM_FOLDER,
+    BucketConfig,
+    ExpiryRule,
+    StoredObject,
+)
 
 _OFFLINE_CLASSES = ("GLACIER", "DEEP_ARCHIVE")
 V = TypeVar("V")
@@ -213,6 +221,18 @@ class Bucket(RemoteStorage):
         """Delete an object if it exists. A versioned bucket keeps its versions behind a delete marker."""
         with failure.Ignoring(failure.OBJECT_MISSING):
             self._call(partial(self._client.delete_object, Bucket=self.name, Key=key), key)
+
+    def expiry_rules(self) -> list[ExpiryRule]:
+        """Return the lifecycle rules that delete current objects. Many servers lack the request, so it is sent once."""
+        from botocore.exceptions import ClientError
+
+        with self.translate_errors():
+            try:
+                return list(decode_expiry_rules(self._client.get_bucket_lifecycle_configuration(Bucket=self.name)))
+            except ClientError as error:
+                if ServerError(error.response).code == "NoSuchLifecycleConfiguration":
+                    return []
+                raise
 
     def lock(self, key: str, now: float) -> Lock | None:
         """Return the lock that protects an object. Raises Failure if it does not exist."""

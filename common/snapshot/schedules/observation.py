@@ -61,6 +61,8 @@ class SnapshotOutcome(Struct, Generic[T], frozen=True, kw_only=True):
     taken: T | None = None
     warning: str = ""
     """A failure that occurred after the snapshot was stored."""
+    expiry: str = ""
+    """Describes a lifecycle rule of the bucket that breaks the backups."""
     newest: tuple[T, ...] = ()
     """The schedule's complete snapshots, newest first, as many as fit in the message."""
 

@@ -72,6 +72,8 @@ class _SnapshotResult(Protocol[S_co]):
     @property
     def warning(self) -> str: ...
     @property
+    def expiry(self) -> str: ...
+    @property
     def taken(self) -> S_co | None: ...
     @property
     def newest(self) -> Sequence[S_co]: ...
@@ -87,6 +89,7 @@ def snapshot_outcome(result: _SnapshotResult[S_co] | None, to_status: Callable[[
         bucket=result.bucket,
         taken=to_status(result.taken) if result.taken is not None else None,
         warning=result.warning,
+        expiry=result.expiry,
         newest=tuple(to_status(entry) for entry in result.newest),
     )
 

@@ -19,6 +19,7 @@ from common.snapshot.secret_keys import CURRENT_KEY, MORE_RECIPIENTS
 
 VOLUME_HOLDS_DATA = "VolumeHoldsData"
 NO_RECOVERY_KEY = "NoRecoveryKey"
+BUCKET_EXPIRES_OBJECTS = "BucketExpiresObjects"
 
 
 def destination_risks(snapshots: ObservedSnapshots[T], to: StorageLocation, path: str) -> Iterator[SpecFinding]:
@@ -40,6 +41,16 @@ def destination_risks(snapshots: ObservedSnapshots[T], to: StorageLocation, path
             f"outside the cluster and accept the risk. {consent_hint(NO_RECOVERY_KEY)}"
         )
         yield SpecFinding(NO_RECOVERY_KEY, message, f"{path}.clientEncryption.secretName", error=False)
+
+
+def expiry_risks(snapshots: ObservedSnapshots[T], schedule: str, path: str) -> Iterator[SpecFinding]:
+    """Yield the lifecycle rule that a schedule's last Job has found in its destination, which is the field `path`."""
+    run = snapshots.last_finished_run(schedule)
+    expiry = run.outcome.expiry if run is not None and run.outcome is not None else ""
+    if expiry and BUCKET_EXPIRES_OBJECTS not in snapshots.accepted_risks:
+        remedy = "Exclude the backups from that rule, and set retention instead; the next snapshot checks it again"
+        message = f"{expiry}. {remedy}. {consent_hint(BUCKET_EXPIRES_OBJECTS)}"
+        yield SpecFinding(BUCKET_EXPIRES_OBJECTS, message, path, error=False)
 
 
 def with_risks(condition: Condition, found: Sequence[SpecFinding]) -> Condition:

@@ -26,7 +26,7 @@ from common.snapshot.schedules.observation import (
     ObservedSnapshots,
     T,
 )
-from common.snapshot.schedules.risks import destination_risks, with_risks
+from common.snapshot.schedules.risks import destination_risks, expiry_risks, with_risks
 from common.snapshot.secret_keys import KEYS_PROBLEMS, encryption_keys_problem
 from common.snapshot.workloads.jobs import drill_name
 from common.workload.schedule import is_never_due, schedule_error, time_zone_error
@@ -65,6 +65,7 @@ def snapshot_condition(
             problems.append(problem)
         if not s.suspend:
             risks += destination_risks(snapshots, s.destination, f"{field}.destination")
+            risks += expiry_risks(snapshots, s.name, f"{field}.destination")
     active = [s for s in schedules if not s.suspend]
     if not problems and not active:
         return None

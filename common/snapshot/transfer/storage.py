@@ -79,6 +79,16 @@ class StoredObject(Struct, frozen=True):
     """Whether it is in an offline tier, from which it must be rehydrated before it can be read."""
 
 
+class ExpiryRule(Struct, frozen=True, kw_only=True):
+    """A lifecycle rule that deletes current objects."""
+
+    name: str
+    prefix: str
+    when: str
+    """For a message, such as "after 30 days"."""
+    only_large_objects: bool = False
+
+
 class Storage(ABC):
     """Objects by key. A write is atomic, and is listed once it has returned. Threads may share a Storage.
 
@@ -134,6 +144,10 @@ class Storage(ABC):
     def lacks_encryption(self, key: str) -> bool:
         """Whether server-side encryption is configured, and an existing object was stored without it."""
         return False
+
+    def expiry_rules(self) -> list[ExpiryRule]:
+        """Return the lifecycle rules that delete current objects, if the service reveals them."""
+        return []
 
     def lock(self, key: str, now: float) -> Lock | None:
         """Return the lock that protects an object, if the service reveals it before a deletion."""

@@ -1,4 +1,4 @@
-"""Retention and restores on MinIO's versioned and locked buckets."""
+"""Retention and restores on MinIO's versioned and locked buckets, and on those with lifecycle rules."""
 
 from __future__ import annotations
 
@@ -17,6 +17,7 @@ from common.snapshot.failure import Failure
 from common.snapshot.formats.manifest import Manifest, Owner
 from common.snapshot.lineage.store import claim_prefix
 from common.snapshot.programs.catalog import Catalog, hold_snapshot, prune_and_list, write_manifest
+from common.snapshot.programs.lifecycle import harmful_expiry
 from common.snapshot.transfer.multipart import upload
 from common.snapshot.transfer.storage import BucketConfig
 from tests.integration.snapshot.conftest import Snapshots
@@ -181,3 +182,56 @@ def test_a_server_with_locks_but_no_versions_keeps_its_snapshots(s3: Store) -> N
     claim_prefix(bucket, "db", Owner(uid="u", cluster_id="restored"))
     deleted, listed, warning = keep_one(bucket)
     assert (deleted, listed, warning.partition(":")[0]) == (0, keys, "ObjectLocked")
+
+
+def set_lifecycle_rule(s3: MinIOBucket, **fields: object) -> None:
+    rule = {"ID": "old", "Status": "Enabled", "Filter": {"Prefix": ""}, "Expiration": {"Days": 30}} | fields
+    s3.call("put_bucket_lifecycle_configuration", LifecycleConfiguration={"Rules": [rule]})
+
+
+@pytest.mark.parametrize(
+    ("rule", "breaks_lineage", "breaks_blocks"),
+    [
+        ({}, True, True),
+        ({"Expiration": {"Date": datetime(2100, 1, 1, tzinfo=UTC)}}, True, True),
+        ({"Filter": {"Prefix": "d"}}, True, True),
+        ({"Filter": {"Prefix": "db/.blocks/01"}}, False, True),
+        ({"Filter": {"And": {"Prefix": "db/", "ObjectSizeGreaterThan": 100_000}}}, False, True),
+        ({"Filter": {"Prefix": "db/2"}}, False, False),
+        ({"Filter": {"Prefix": "db2/"}}, False, False),
+        ({"Filter": {"Tag": {"Key": "temporary", "Value": "yes"}}}, False, False),
+        ({"Status": "Disabled"}, False, False),
+        (
+            {"Expiration": {"ExpiredObjectDeleteMarker": True}, "NoncurrentVersionExpiration": {"NoncurrentDays": 1}},
+            False,
+            False,
+        ),
+    ],
+)
+def test_a_lifecycle_rule_is_harmful_only_if_it_expires_needed_objects(
+    minio: MinIO, rule: dict[str, object], breaks_lineage: bool, breaks_blocks: bool
+) -> None:
+    s3 = MinIOBucket(minio)
+    assert client(s3).expiry_rules() == []
+    set_lifecycle_rule(s3, **rule)
+    assert bool(harmful_expiry(client(s3), "db")) == breaks_lineage
+    assert bool(harmful_expiry(client(s3), "db", ".blocks/")) == breaks_blocks
+
+
+def test_a_snapshot_reports_a_lifecycle_rule_and_succeeds_if_it_may_not_read_it(
+    minio: MinIO, etcd: Etcd, tmp_path: Path
+) -> None:
+    s3 = MinIOBucket(minio)
+    set_lifecycle_rule(s3)
+    snapshots = Snapshots(tmp_path, etcd, s3)
+    result = snapshots.take()
+    assert result["exit"] == 0
+    assert result["expiry"].startswith(f"Lifecycle rule 'old' of bucket {s3.bucket} deletes")
+    assert result["expiry"].endswith("after 30 days")
+    keys = tmp_path / "restricted"
+    keys.mkdir()
+    with pytest.raises(Failure, match="AccessDenied"):
+        client_allowed_to(s3, keys, *BASIC_ACTIONS).expiry_rules()
+    etcd.fill(1, 10)
+    denied = snapshots.take(credentials=keys)
+    assert (denied["exit"], "expiry" in denied, "warning" in denied) == (0, False, False)

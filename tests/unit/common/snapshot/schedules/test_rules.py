@@ -57,3 +57,14 @@ def test_blocked_retention_is_reported_until_a_run_has_no_warning(warning, reaso
 )
 def test_an_impossible_virtual_host_is_reported_before_the_first_run(destination, reason):
     assert snapshot_condition(ObservedSnapshots(), schedules(**destination), 0).reason == reason
+
+
+def test_a_lifecycle_rule_that_breaks_the_backups_is_reported_until_it_is_accepted():
+    outcome = SnapshotOutcome(expiry="Lifecycle rule 'old' deletes objects")
+    run = ObservedRun(name="job", schedule="h", ended=1, succeeded=True, taken=TAKEN, outcome=outcome)
+    observed = ObservedSnapshots(catalogue=(TAKEN,), runs=(run,))
+    condition = snapshot_condition(observed, schedules(), 2)
+    assert (condition.status, condition.reason) == ("False", "BucketExpiresObjects")
+    assert condition.message.startswith(outcome.expiry)
+    accepted = msgspec.structs.replace(observed, accepted_risks=frozenset({condition.reason}))
+    assert snapshot_condition(accepted, schedules(), 2).status == "True"

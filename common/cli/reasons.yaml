@@ -137,8 +137,8 @@
   entries:
     OperationWaits: An edit, a snapshot or a restore waits for the operation that the message names. | If it lasts, see
       [An operation keeps waiting](../operations.md#an-operation-keeps-waiting).
-    ScheduleSuspended: A snapshot CronJob of a paused cluster is suspended, and the operator may not resume it. | Unset
-      `spec.paused`, or set `spec.suspend` of the CronJob to `false`.
+    ScheduleSuspended: A snapshot CronJob stays suspended, because the cluster is paused or retention could delete the snapshot
+      of a restore. | Unset `spec.paused`, or let the restore finish.
     ResizingInPlace: Pods are being resized in place, and the kubelet does not report their new resources yet.
     Resized: Pods were resized in place. The message says what stays as it was until their next restart.
     RestartRequired: New resources need a rolling restart, for the reason in the message.

@@ -51,8 +51,8 @@ def choose(bucket: Storage, options: argparse.Namespace) -> SelectedSnapshot:
         selected = select_point(bucket, request.query, request.target, best_effort=best_effort)
     if request.is_default or options.best_effort:
         selected = with_warning(selected, _truncated_warning(bucket, options.prefix, selected))
-    if not options.read_only:
-        hold_snapshot(bucket, selected.key)
+    if not options.read_only and not hold_snapshot(bucket, selected.key):
+        selected = replace(selected, hold_failed=True)
     store = StreamStore(bucket, selected.key.rpartition("/")[0])
     selected = _with_ancestry(store, selected)
     if options.owner_uid:

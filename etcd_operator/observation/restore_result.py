@@ -63,6 +63,8 @@ class SelectedSnapshot(Struct, frozen=True, omit_defaults=True, rename="camel", 
     """That of a cluster that starts from this data; None if the snapshot has no manifest."""
     volume_bytes: int = 0
     """The size of the volumes that it was taken from; 0 if unknown."""
+    hold_failed: bool = False
+    """Whether the destination rejected the hold that protects it from retention."""
 
     @property
     def restored_bytes(self) -> int:

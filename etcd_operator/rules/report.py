@@ -21,6 +21,7 @@ from etcd_operator.observation.volume_move import desired_move
 from etcd_operator.rules import status
 from etcd_operator.rules.backup.snapshots import describe_snapshot, with_schedule_status
 from etcd_operator.rules.backup.stream_status import with_stream_status
+from etcd_operator.rules.backup.unprotected import with_suspended_schedules
 from etcd_operator.rules.live_import.status import import_annotations
 from etcd_operator.rules.rollout.hibernation import with_hibernation_status
 from etcd_operator.rules.rollout.upgrade import release_annotation
@@ -38,7 +39,8 @@ def with_report(
     `stopped` means that hibernation keeps the members from running, and `halted` says why no rule acts.
     """
     stopped = stopped or (halted is not None and observed.operations.hibernation.stopped)
-    plan = with_schedule_status(_with_cluster_status(observed, plan), gate, idle=stopped or observed.is_standby)
+    plan = with_suspended_schedules(observed, _with_cluster_status(observed, plan))
+    plan = with_schedule_status(plan, gate, idle=stopped or observed.is_standby)
     plan = with_stream_status(observed, plan, idle=stopped or observed.is_standby)
     plan = with_copy_status(plan, observed.snapshots, idle=stopped or observed.is_standby)
     plan = with_promotion_status(observed, plan)

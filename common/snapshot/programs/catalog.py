@@ -381,18 +381,21 @@ HOLD_SECONDS = 7 * 86400.0
 log = logging.getLogger(__name__)
 
 
-def hold_snapshot(bucket: Storage, key: str, body: bytes = b"{}") -> None:
-    """Protect a snapshot from the retention of all schedules. Raise Failure if it was already deleted.
+def hold_snapshot(bucket: Storage, key: str, body: bytes = b"{}") -> bool:
+    """Protect a snapshot from retention, and return whether that worked. Raise Failure if it was already deleted.
 
     All members are stopped by the time they download it, so losing it then would be unrecoverable. The restore still
     proceeds if the bucket is read-only or full.
     """
+    is_held = True
     try:
         bucket.write(key + HOLD_SUFFIX, body)
     except Failure as refused:
+        is_held = False
         log.warning("Cannot protect the snapshot from retention", extra={"key": key, "error": refused.message})
     if bucket.size(key) is None:
         raise Failure(OBJECT_MISSING, f"{bucket.name}/{key} was deleted while it was being selected")
+    return is_held
 
 
 def hold_time(bucket: Storage, key: str) -> float | None:

@@ -22,6 +22,7 @@ from etcd_operator.objects.backup import snapshot_cron_job
 from etcd_operator.objects.restore import drill_cron_job
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.restore import RESTORING_MEMBERS
+from etcd_operator.rules.backup.unprotected import endangered_restore
 from etcd_operator.rules.state.first_data import ETCD, awaits_restore, lineage_decides, origin_is_unspecified
 
 _SCHEDULED = Operation(OperationType.SNAPSHOT, "a scheduled snapshot")
@@ -32,7 +33,7 @@ def snapshot_steps(observed: Observation, gate: Gate) -> tuple[Step, ...]:
 
     An invalid schedule does not block the cluster, and its existing CronJob keeps running.
     """
-    schedules = observed.spec.snapshots
+    schedules = [replace(s, suspend=True) if endangered_restore(observed, s) else s for s in observed.spec.snapshots]
     if schedules and _suspends_schedules(gate):
         schedules = [replace(schedule, suspend=True) for schedule in schedules]
     applied = tuple(

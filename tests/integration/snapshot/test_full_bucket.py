@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
 import pytest
 
 from tests.integration.snapshot.conftest import Snapshots
 from tests.integration.snapshot.streaming import Rig, rig
+from tests.integration.snapshot.test_restore import choose
 from tests.support.s3_fixtures import MinIOBucket
 
 __all__ = ["rig"]
@@ -29,6 +32,13 @@ def test_retention_runs_when_the_quota_is_exceeded(snapshots: Snapshots, s3: Min
     all_expired = snapshots.take(max_age=0.001)
     assert (all_expired["reason"], all_expired["exit"], stored()) == ("StorageFull", 1, [daily, newest])
     assert "Retention deleted 1" in all_expired["message"]
+
+
+def test_a_restore_reports_that_its_hold_was_rejected(snapshots: Snapshots, s3: MinIOBucket, tmp_path: Path) -> None:
+    assert snapshots.take()["exit"] == 0
+    assert "holdFailed" not in choose(snapshots, tmp_path, "--prefix=default/db")["chosen"]
+    s3.set_quota(1)
+    assert choose(snapshots, tmp_path, "--prefix=default/db")["chosen"]["holdFailed"]
 
 
 def test_stream_reports_the_quota_and_loses_no_revision(rig: Rig, s3: MinIOBucket) -> None:

@@ -51,6 +51,17 @@ def test_revisions_are_stored_whole_with_their_times_and_leases_across_a_kill_an
     assert rig.stored(timeline)[missed - 2].not_before == 0
 
 
+def test_the_last_writes_are_stored_if_the_streamer_stops_after_the_members(rig: Rig) -> None:
+    """This is the order of a hibernation."""
+    rig.start_etcd()
+    streamer = rig.streamer(flush_interval=5)
+    timeline = streamer.wait_until_recoverable(1).timeline
+    rig.fill(200)
+    rig.etcd.stop(signal.SIGTERM)
+    streamer.stop(signal.SIGTERM)
+    rig.assert_stored(timeline, 1)
+
+
 def test_an_outage_of_s3_with_large_values_loses_nothing_and_needs_little_memory(rig: Rig) -> None:
     rig.start_etcd()
     relay, url = rig.relay(rig.s3.url)

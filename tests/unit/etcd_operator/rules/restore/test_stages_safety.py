@@ -62,6 +62,28 @@ def test_safety_snapshot_is_outside_retention_and_never_the_newest(fields, bucke
     assert not [a for a in arguments if a.startswith(("--schedule", "--keep", "--max-age"))]
 
 
+@pytest.mark.parametrize(
+    ("hold_failed", "fields", "suspended"),
+    [
+        (True, {}, True),
+        (False, {}, False),
+        (True, {"retention": {}}, False),
+        (True, {"destination": {"bucket": "other"}}, False),
+        (True, {"destination": {"bucket": "backups", "prefix": "other"}}, False),
+    ],
+)
+def test_a_stuck_restore_without_a_hold_suspends_the_schedule_that_could_delete_its_snapshot(
+    hold_failed, fields, suspended
+):
+    schedule = SCHEDULES[0] | {"destination": {"bucket": "backups"}, "retention": {"count": 1}} | fields
+    observed = verified(cluster("abc", snapshots=[schedule]), job(ended=NOW - 1, reason="StorageFull"))
+    selection = replace(chosen(), outcome=RestoreResult(chosen=replace(CHOSEN, hold_failed=hold_failed)))
+    observed = replace(observed, restores=replace(observed.restores, runs=(selection,)))
+    assert applied(observed, "CronJob")["spec"]["suspend"] == suspended
+    reported = next(one for one in analyze(observed).conditions if one.type == "SnapshotsSucceed")
+    assert (reported.reason == "ScheduleSuspended") == suspended
+
+
 def test_members_serve_while_the_safety_snapshot_is_taken():
     observed = verified(cluster("abc"), job(started=NOW - 600))
     assert (reasons(observed), written_by(analyze(observed)).restoring) == (["SafetySnapshot"], None)

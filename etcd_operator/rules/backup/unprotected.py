@@ -1,0 +1,49 @@
+"""Keeps retention from deleting the snapshot of a restore that could not put a hold on it, as in a full bucket.
+
+Schedules run while a restore is stuck, and in a full bucket it is, because its safety snapshot fails.
+"""
+
+from __future__ import annotations
+
+from msgspec.structs import replace
+
+from common.sdk import Plan, SnapshotSchedule, SpecFinding
+from common.snapshot.api import Retention
+from common.snapshot.schedules.observation import SNAPSHOTS_CONDITION
+from common.snapshot.schedules.risks import with_risks
+from common.snapshot.workloads.arguments import key_prefix
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.restore import RestoreRequest
+from etcd_operator.observation.restore_selection import select
+from etcd_operator.rules.state.restore_checks import unfinished_requests
+
+
+def endangered_restore(observed: Observation, schedule: SnapshotSchedule) -> RestoreRequest | None:
+    """Return the restore whose snapshot a run of this schedule could delete."""
+    if schedule.suspend or schedule.retention == Retention():
+        return None
+    folder = schedule.destination.address(key_prefix(schedule.destination, observed.key.namespace, observed.key.name))
+    for request in unfinished_requests(observed):
+        if request.source is None:
+            continue
+        source, run, _ = select(request, observed.restores.runs)
+        chosen = None if run is None else run.outcome.chosen
+        if chosen and chosen.hold_failed and source.destination.address(chosen.key.rpartition("/")[0]) == folder:
+            return request
+    return None
+
+
+def with_suspended_schedules(observed: Observation, plan: Plan) -> Plan:
+    """Report the schedules that are suspended for this reason, because a restore can wait for a long time."""
+    findings = [
+        SpecFinding(
+            "ScheduleSuspended",
+            f"Schedule {schedule.name} is suspended, because {request.asked_by} could not protect its snapshot from "
+            "retention. Let that restore finish, or delete it",
+            error=False,
+        )
+        for schedule in observed.spec.snapshots
+        if (request := endangered_restore(observed, schedule)) is not None
+    ]
+    conditions = (with_risks(one, findings) if one.type == SNAPSHOTS_CONDITION else one for one in plan.conditions)
+    return replace(plan, conditions=tuple(conditions))

@@ -7,8 +7,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.sdk import Plan, SnapshotSchedule, SpecFinding
-from common.snapshot.api import Retention
+from common.sdk import Plan, Retention, SnapshotSchedule, SpecFinding
 from common.snapshot.schedules.observation import SNAPSHOTS_CONDITION
 from common.snapshot.schedules.risks import with_risks
 from common.snapshot.workloads.arguments import key_prefix

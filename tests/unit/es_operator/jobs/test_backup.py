@@ -12,7 +12,7 @@ from common.snapshot.backends import open_storage
 from common.snapshot.failure import ACCESS_DENIED, PREFIX_TAKEN, Failure
 from common.snapshot.formats.manifest import Owner
 from common.snapshot.formats.result import MAX_MESSAGE_BYTES, decode_result, encode_with_newest
-from common.snapshot.transfer.storage import BucketConfig
+from common.snapshot.transfer.storage import BucketConfig, ExpiryRule
 from es_operator.api.versions import Version
 from es_operator.client.snapshots import KEYS_NOT_LOADED, PLUGIN_MISSING, ShardFailure, SnapshotClient, SnapshotInfo
 from es_operator.jobs import backup as program
@@ -78,6 +78,16 @@ async def test_record_says_whether_the_cluster_has_users(secured, tmp_path, monk
     bucket = open_storage(volume(tmp_path / "backups"))
     await take_snapshot(SnapshotClient(es, Version(8, 19, 0)), make_request(), OWNER, lambda: es.clock, bucket)
     assert [record.secured for record in read_records(bucket, "ns/c/u-1")] == [secured]
+
+
+@pytest.mark.parametrize(("prefix", "reported"), [("ns/", True), ("ns/c/u-1/indices/", True), ("ns/c/u-2/", False)])
+async def test_a_lifecycle_rule_that_expires_files_of_the_repository_is_reported(prefix, reported, tmp_path):
+    es = Elasticsearch("s3-a")
+    bucket = open_storage(volume(tmp_path / "backups"))
+    bucket.expiry_rules = lambda: [ExpiryRule(name="old", prefix=prefix, when="after 1 day")]
+    client = SnapshotClient(es, Version(8, 19, 0))
+    result, _ = await take_snapshot(client, make_request(), OWNER, lambda: es.clock, bucket)
+    assert bool(result.expiry) == reported
 
 
 async def test_job_waits_for_nodes_to_load_the_credentials() -> None:

@@ -7,6 +7,7 @@ from pyrage.x25519 import Identity
 
 from common.snapshot.backends.volume import Volume
 from common.snapshot.failure import Failure
+from common.snapshot.transfer.storage import ExpiryRule
 from prom_operator.jobs.listing import all_snapshots
 from tests.support.prom.snapshots import PREFIX, block_keys, files_of, restore, write_block
 from tests.support.storages import encrypted, secret_folder
@@ -23,6 +24,12 @@ def test_second_snapshot_uploads_only_the_new_block_even_for_another_schedule(co
     assert data_bytes(bucket, second) == second.taken.size - first.taken.size
     restore(config, into)
     assert files_of(into) == files_of(server.data)
+
+
+def test_a_lifecycle_rule_that_expires_shared_blocks_is_reported(config, server, monkeypatch):
+    rule = ExpiryRule(name="old", prefix="", when="after 1 day", only_large_objects=True)
+    monkeypatch.setattr(Volume, "expiry_rules", lambda _: [rule])
+    assert "objects that newer backups still need after 1 day" in server.back_up(config, 4).expiry
 
 
 def test_each_snapshot_keeps_its_own_tombstones_of_the_same_size(config, bucket, server, tmp_path):

@@ -137,8 +137,8 @@
   entries:
     OperationWaits: An edit, a snapshot or a restore waits for the operation that the message names. | If it lasts, see
       [An operation keeps waiting](../operations.md#an-operation-keeps-waiting).
-    ScheduleSuspended: The cluster was paused while a snapshot CronJob was suspended, so it takes no snapshots. | Unset
-      `spec.paused`, or set `spec.suspend` of the CronJob to `false`.
+    ScheduleSuspended: A snapshot CronJob stays suspended, because the cluster is paused or retention could delete the snapshot
+      of a restore. | Unset `spec.paused`, or let the restore finish.
     ResizingInPlace: Pods are being resized in place, and the kubelet does not report their new resources yet.
     Resized: Pods were resized in place. The message says what stays as it was until their next restart.
     RestartRequired: New resources need a rolling restart, for the reason in the message.
@@ -202,6 +202,8 @@
       gives the cause.
     RetentionFailed: A snapshot was stored, but expired ones could not be deleted. | Check that the credentials may
       list and delete objects.
+    BucketExpiresObjects: A lifecycle rule of the bucket deletes objects that newer backups need. | Exclude the backups from
+      [the rule](../s3.md#lifecycle-rules), or add the reason to the annotation `triad.dev/accept-risks`.
     ObjectArchived: A lifecycle rule has moved an object to an offline tier. On a True `SnapshotsSucceed`, the snapshot was stored. | Rehydrate
       the object that the message names, or delete its backup.
     ObjectLocked: Object Lock or an immutability policy protects an object. On a True `SnapshotsSucceed`, the snapshot was stored and retention
@@ -245,6 +247,10 @@
       commands in the message.
     VolumeNotChecked: The reclaim policy of the destination's PersistentVolume cannot be read. | Make sure that it is `Retain`, and
       annotate the PVC as the message says.
+    VolumeHoldsData: The PVC of the destination is a data volume of the cluster, so the backups would be lost with that data. |
+      Use another PVC, or a bucket.
+    NoRecoveryKey: Only the key in the Secret in `clientEncryption` decrypts the backups. | Add a
+      [recovery key](../encryption.md#keep-a-key-outside-the-cluster), or add the reason to the annotation `triad.dev/accept-risks`.
     RunsMissed: A schedule has stored no snapshot in time, although none of its Jobs has failed. | Check the Job that the message
       names, or else the events of the CronJob.
     VolumeNotShared: Several pods need the PVC of the destination at once, but it is not `ReadWriteMany`. | See
@@ -253,6 +259,8 @@
       field that the message names.
     CopySuspended: A scheduled copy is suspended together with the snapshots, for example by hibernation. | If it lasts,
       resume or unpause the cluster.
+    CopyMissesSnapshots: Retention deletes some snapshots before their copy is due. | Copy more often, keep the snapshots
+      longer, or add the reason to the annotation `triad.dev/accept-risks`.
     BackupCopyFailed: A scheduled copy failed (event). | The message gives the cause.
     CopyIncomplete: A backup is damaged or could not be decrypted, and was not copied. The others were. | Run `triad backups
       verify {cluster}` on both sides, and delete what is damaged.

@@ -61,6 +61,8 @@ class SnapshotOutcome(Struct, Generic[T], frozen=True, kw_only=True):
     taken: T | None = None
     warning: str = ""
     """A failure that occurred after the snapshot was stored."""
+    expiry: str = ""
+    """Describes a lifecycle rule of the bucket that breaks the backups."""
     newest: tuple[T, ...] = ()
     """The schedule's complete snapshots, newest first, as many as fit in the message."""
 
@@ -114,7 +116,7 @@ class ObservedCronJob(Struct, frozen=True):
     uid: str
     schedule: str
     left_suspended: bool = False
-    """Whether it is suspended while its cluster is paused, so that the operator does not resume it."""
+    """Whether it is suspended while its cluster is paused."""
     times: CronTimes = CronTimes()
 
 
@@ -142,6 +144,12 @@ class ObservedSnapshots(Struct, Generic[T], frozen=True, kw_only=True, metaclass
     copies: ObservedCopies = ObservedCopies()
     stranded_pod: str = ""
     """Describes the pod of a snapshot Job that is stuck on a failed node, where it may hold a backup PVC."""
+    resumable: frozenset[str] = frozenset()
+    """The names of the CronJobs that the operator has suspended, and may resume although the cluster is paused."""
+    accepted_risks: frozenset[str] = frozenset()
+    """The reasons of the risks that the user has accepted with the resource's annotation."""
+    data_pvcs: frozenset[str] = frozenset()
+    """The names of the PVCs of the cluster that is backed up."""
 
     def missing_secret(self, destination: Destination) -> str:
         """Return the name of a Secret of the destination that does not exist, or an empty string."""

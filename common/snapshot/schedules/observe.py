@@ -10,14 +10,16 @@ from typing import Generic, Protocol, TypeVar
 import msgspec
 from msgspec import Struct
 
+from common.control.checks.risks import accepted_risks
 from common.control.condition import epoch
 from common.control.key import Key
 from common.control.operator import World
+from common.control.spec import accepted_spec
 from common.control.stranded.pods import stranded_pod_problem
 from common.kube.json_types import JsonDict
 from common.kube.lookup import Lookup
-from common.kube.objects import HIBERNATED_REPLICAS, Job, Pod
-from common.kube.resource import CRON_JOB, JOB, POD, STATEFUL_SET
+from common.kube.objects import HIBERNATED_REPLICAS, CronJob, Job, Pod
+from common.kube.resource import CRON_JOB, JOB, POD, PVC, STATEFUL_SET
 from common.operations.gate import Gate
 from common.resources.kind import CustomResource, Kind
 from common.snapshot.api import StorageLocation
@@ -70,6 +72,8 @@ class _SnapshotResult(Protocol[S_co]):
     @property
     def warning(self) -> str: ...
     @property
+    def expiry(self) -> str: ...
+    @property
     def taken(self) -> S_co | None: ...
     @property
     def newest(self) -> Sequence[S_co]: ...
@@ -85,6 +89,7 @@ def snapshot_outcome(result: _SnapshotResult[S_co] | None, to_status: Callable[[
         bucket=result.bucket,
         taken=to_status(result.taken) if result.taken is not None else None,
         warning=result.warning,
+        expiry=result.expiry,
         newest=tuple(to_status(entry) for entry in result.newest),
     )
 
@@ -129,6 +134,25 @@ def observe_snapshot_jobs(
         missing_secrets=find_missing_secrets(key, world, secrets),
         image=job_image(),
         stranded_pod=stranded_pod_problem(pods, world.now),
+        resumable=_resumable_cron_jobs(key, resource, world),
+        accepted_risks=accepted_risks(resource.metadata),
+        data_pvcs=data_pvcs(key, world),
+    )
+
+
+def data_pvcs(cluster: Key, world: World) -> frozenset[str]:
+    """Return the names of a cluster's PVCs."""
+    return frozenset(pvc.metadata.name for pvc in world.owned(cluster, PVC)) if PVC in world.stores else frozenset()
+
+
+def _resumable_cron_jobs(key: Key, resource: CustomResource, world: World) -> frozenset[str]:
+    """None is resumable while an edit waits for the pause to end, because the apply would carry out that edit."""
+    if not accepted_spec.is_paused(resource) or not accepted_spec.differs_only_in_paused(resource):
+        return frozenset()
+    return frozenset(
+        found.metadata.name
+        for found in world.owned(key, CRON_JOB)
+        if isinstance(found, CronJob) and cron_times(found).suspended and not found.suspend_was_edited
     )
 
 

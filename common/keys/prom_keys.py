@@ -13,6 +13,9 @@ SIZE_LIMIT = record("size-limit", [On.SERVERS], ValueType.NUMBER, "The bytes to 
 REHEARSAL_SNAPSHOT = record(
     "rehearsal-snapshot", [On.SERVERS], ValueType.TEXT, "The PrometheusSnapshot that a rehearsal's copy restores."
 )
+SIDECAR_SECRETS = record(
+    "sidecar-secrets", [On.SERVERS], ValueType.DIGEST, "The first contents of the Secrets of the Thanos sidecar."
+)
 
 # StatefulSets
 TEMPLATE = record("template", ["StatefulSet"], ValueType.DIGEST, "The pod template.")
@@ -34,7 +37,7 @@ CONFIGURATION = record(
 CLUSTER_TLS = record(
     "cluster-tls", ["Pod"], ValueType.DIGEST, "The gossip TLS settings that Alertmanager started with."
 )
-READ_AT_START = record("read-at-start", ["Pod"], ValueType.DIGEST, "The files that Thanos Ruler reads only at startup.")
+READ_AT_START = record("read-at-start", ["Pod"], ValueType.DIGEST, "The files that Thanos reads only at startup.")
 
 # Volumes
 DATA_VERSION = record("data-version", ["PVC"], ValueType.TEXT, "The version that last ran on the volume.")

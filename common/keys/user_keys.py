@@ -111,10 +111,11 @@ ALLOW_FULL_ACCESS = setting(
 )
 ACCEPT_RISKS = setting(
     "accept-risks",
-    [On.CLUSTERS, On.SERVERS],
+    [On.CLUSTERS, On.SERVERS, "PrometheusSnapshot"],
     ValueType.TEXT,
     "Accepts these risks, separated by commas: `OpenService`, `PlaintextPassword`, `SharedIssuer`, `MixedTokens`, "
-    "`AbandonedVolumes`, `HistoryExpires`, `VolumesInOtherZone`.",
+    "`AbandonedVolumes`, `HistoryExpires`, `VolumesInOtherZone`, `NoRecoveryKey`, `CopyMissesSnapshots`, "
+    "`BucketExpiresObjects`.",
 )
 
 # Backups and recovery

@@ -26,6 +26,7 @@ from prom_operator.config.prometheus.fragment import Monitor
 from prom_operator.config.prometheus.unsupported import unsupported_fields
 from prom_operator.config.references import Reference, references_in
 from prom_operator.controllers.prometheus.objects.replica import Replica, volume_blocker
+from prom_operator.controllers.prometheus.objects.sidecar import secret_references
 from prom_operator.controllers.prometheus.objects.topology import ZONE_LABEL, node_selector, zones
 from prom_operator.controllers.prometheus.observation import CopySource, InitialRestore, Observation
 from prom_operator.server.names import BY_KIND, COPY, OPERATOR, RESTORED_COPY, SNAPSHOT_APPLICATION, PrometheusNames
@@ -106,7 +107,8 @@ def _references(key: Key, spec: PrometheusSpec, monitors: Iterable[Monitor]) -> 
         spec.tracing_config,
         spec.web,
     )
-    return frozenset(references_in(own, key.namespace)).union(*(monitor.references for monitor in monitors))
+    references = frozenset((*references_in(own, key.namespace), *secret_references(spec, key.namespace)))
+    return references.union(*(monitor.references for monitor in monitors))
 
 
 def _namespace_has_sidecar(key: Key, world: World) -> bool:

@@ -70,8 +70,8 @@ def _names(manifests: Iterable[Manifest]) -> set[str]:
 def recreate(observed: Workload) -> Plan | None:
     """Delete one StatefulSet whose immutable fields changed. The next reconcile recreates it and adopts its pods.
 
-    prometheus-operator deletes the pods too, which leaves a gap in every time series (its #3875, #4519). Here they are
-    deleted only if they lack the desired volume. StatefulSets go one at a time because the new one may restart pods.
+    prometheus-operator deletes the pods too, which leaves a gap in every time series (its #3875, #4519).
+    StatefulSets go one at a time because the new one may restart pods.
     """
     for shard in observed.shards:
         if shard.deleting:
@@ -89,18 +89,8 @@ def recreate_next(observed: Workload, changed: Mapping[str, str]) -> Plan | None
     shard = min((s for s in desired if s.name in changed), key=rollout_order)
     if _has_other_application(observed, shard):
         return _relabel(observed, shard)
-    keeps_pods = has_desired_volume(observed, shard)
-    if not keeps_pods and shard.deletes_pvcs and shard.claim_templates:
-        raise Refused.at(
-            "WouldDeleteVolumes",
-            "spec.storage",
-            f"a new volume name recreates StatefulSet {shard.name}, which would delete its PVCs. "
-            "First set spec.persistentVolumeClaimRetentionPolicy.whenDeleted to Retain in a separate edit.",
-        )
-    pods = "its pods keep running" if keeps_pods else "its pods are recreated too because they need a new volume"
-    why = f"Recreating StatefulSet {shard.name} to change {changed[shard.name]}; {pods}"
-    delete = orphan_stateful_set(observed.meta.namespace, shard.name, shard.uid)
-    return proceed(RECREATING, why, delete if keeps_pods else replace(delete, propagation="Foreground"))
+    why = f"Recreating StatefulSet {shard.name} to change {changed[shard.name]}; its pods keep running"
+    return proceed(RECREATING, why, orphan_stateful_set(observed.meta.namespace, shard.name, shard.uid))
 
 
 def _has_other_application(observed: Workload, shard: Shard) -> bool:
@@ -124,16 +114,12 @@ def _relabel(observed: Workload, shard: Shard) -> Plan:
 
 
 def restarts_pods_together(observed: Workload, shard: Shard) -> bool:
-    """Whether a StatefulSet is recreated with its pods."""
+    """Whether a StatefulSet is recreated with its pods, or cannot recreate a pod until those before it are replaced."""
     return _has_other_application(observed, shard) or not has_desired_volume(observed, shard)
 
 
 def has_desired_volume(observed: Workload, shard: Shard) -> bool:
-    """Whether the pods have a PVC with the desired name, or none is desired.
-
-    A StatefulSet that adopts pods without it keeps failing to update their volumes and never restarts them
-    (kubernetes/kubernetes #141876).
-    """
+    """Whether the pods have a PVC with the desired name, or none is desired. Otherwise new_volumes.py replaces them."""
     desired = observed.pvc_template
     return desired is None or any(c["metadata"]["name"] == desired["metadata"]["name"] for c in shard.claim_templates)
 

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from common.sdk import Manifest
 from prom_operator.controllers.prometheus.objects import pod, rehearsal
 from prom_operator.controllers.prometheus.objects.files import CONFIG_KEY, PrometheusFiles
+from prom_operator.controllers.prometheus.objects.sidecar_secrets import with_secrets_digest
 from prom_operator.controllers.prometheus.observation import Observation
 from prom_operator.server import names
 from prom_operator.server.objects import manifests as shared
@@ -48,6 +49,7 @@ def stateful_sets(observed: Observation, rendered: PrometheusFiles) -> Iterator[
     configs = config_secrets(observed, rendered)
     for shard in range(observed.shard_count):
         template = pod.pod_template(observed, shard, configs, rule_maps, assets, rendered.web_config)
+        template = with_secrets_digest(template, observed, shard)
         if observed.is_copy:
             template = rehearsal.offline_pod(template, observed, len(configs) - 1)
         labels = {names.SHARD: str(shard), names.NAME: observed.name, names.MODE: observed.names.mode}

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 
 from common.sdk import JsonMapping, Refused
 from common.workload.manifests import container_security
+from common.workload.pod_template import as_mapping
 from prom_operator.api.thanos import DEFAULT_VERSION, ThanosSidecar
 from prom_operator.api.v1 import PrometheusSpec
+from prom_operator.config.references import Reference
 from prom_operator.controllers.prometheus.objects.arguments import (
     DATA_DIR,
     SHIPPER_FILE,
@@ -27,8 +29,7 @@ def sidecars(
     desired = spec.thanos
     if desired is None:
         return
-    storage = None if desired.object_storage_config_file else desired.object_storage_config
-    tracing = None if desired.tracing_config_file else desired.tracing_config
+    storage, tracing = _secret_keys(desired)
     flags = list(_arguments(desired, spec, scheme))
     if delays_compaction:
         flags += (("shipper.meta-file-name", SHIPPER_FILE), ("shipper.ignore-unequal-block-size", None))
@@ -49,12 +50,27 @@ def sidecars(
     }
 
 
-def _secret_env(name: str, configured: JsonMapping | None, field: str) -> Iterator[dict[str, object]]:
-    """Yield a variable from a Secret key, or raise Refused. Helm chart values nest the key under existingSecret."""
-    if configured is None:
+def secret_references(spec: PrometheusSpec, namespace: str) -> Iterator[Reference]:
+    """Yield the Secret keys that the sidecar gets as variables."""
+    for key in () if spec.thanos is None else _secret_keys(spec.thanos):
+        if key and key.get("name") and key.get("key"):
+            yield Reference("Secret", namespace, str(key["name"]), str(key["key"]))
+
+
+def _secret_keys(desired: ThanosSidecar) -> Iterator[JsonMapping | None]:
+    """Yield those of the object storage and of tracing. Helm chart values nest a key under existingSecret."""
+    for file, configured in (
+        (desired.object_storage_config_file, desired.object_storage_config),
+        (desired.tracing_config_file, desired.tracing_config),
+    ):
+        yield None if file or configured is None else as_mapping(configured.get("existingSecret") or configured)
+
+
+def _secret_env(name: str, key: JsonMapping | None, field: str) -> Iterator[dict[str, object]]:
+    """Yield a variable from a Secret key, or raise Refused."""
+    if key is None:
         return
-    key = configured.get("existingSecret") or configured
-    if not isinstance(key, Mapping) or not key.get("name") or not key.get("key"):
+    if not key.get("name") or not key.get("key"):
         raise Refused.at("InvalidSpec", f"spec.thanos.{field}", "the name and key of a Secret are required")
     yield {"name": name, "valueFrom": {"secretKeyRef": {k: key[k] for k in ("name", "key", "optional") if k in key}}}
 

@@ -1,7 +1,10 @@
 """Standbys, a hibernated cluster and an ElasticsearchConfig outlast the upgrade, and can be used afterwards."""
 
+import copy
+
 import pytest
 
+from common.keys import etcd_keys
 from deploy.install.waiting import State
 from tests.upgrade.operations import TEMPLATES, has_condition
 from tests.upgrade.scenario import wait
@@ -25,13 +28,26 @@ def test_a_standby_follows_the_writes_of_both_streamers(upgraded, stream_name):
     wait(standby.name, has_condition, standby.resource, "Ready")
 
 
-@pytest.mark.parametrize("name", ["encrypted", "standby", "hibernated"])
+@pytest.mark.parametrize("name", ["encrypted", "standby"])
 def test_no_pod_started_or_restarted(upgraded, name):
     upgraded.await_reconcile(name)
     before = upgraded.old_workloads[name]
     assert before["templates"]
-    assert bool(before["containers"]) == (name != "hibernated")
+    assert before["containers"]
     assert upgraded.workload(name) == before
+
+
+def test_the_hibernated_cluster_stays_down_and_gets_only_the_new_probe_and_placement(upgraded):
+    """It has no pod that the change could restart."""
+    upgraded.await_reconcile("hibernated")
+    expected = copy.deepcopy(upgraded.old_workloads["hibernated"])
+    assert not expected["containers"]
+    ((uid, template),) = expected["templates"].items()
+    found = upgraded.workload("hibernated")
+    template["metadata"].setdefault("annotations", {})[etcd_keys.TOLERATES_DEFRAGMENTATION] = "true"
+    template["spec"]["containers"][0]["livenessProbe"]["httpGet"]["path"] = "/livez?exclude=serializable_read"
+    template["spec"]["affinity"] = {"podAntiAffinity": found["templates"][uid]["spec"]["affinity"]["podAntiAffinity"]}
+    assert found == expected
 
 
 def test_the_encrypted_stream_stores_no_data_in_plain_text(upgraded):

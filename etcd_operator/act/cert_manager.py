@@ -6,10 +6,10 @@ from typing import Any
 
 from msgspec import Struct
 
-from common.control.condition import epoch, timestamp
+from common.control.condition import epoch
 from common.keys import etcd_keys
 from common.kube.resource import CERTIFICATE
-from common.sdk import Client, CustomResource, ObjectMeta
+from common.sdk import Client, CustomResource, ObjectMeta, timestamp
 from etcd_operator.observation.calls import RenewCertificates
 
 MIN_RENEWAL_INTERVAL_SECONDS = 300.0

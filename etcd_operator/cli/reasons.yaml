@@ -242,6 +242,7 @@
     MakeRootPassword: Generates the password of the root user.
     ChangeAuth: Updates users and roles, and enables or disables authentication.
     SetSecretOwner: Adds or removes the owner reference of a Secret.
+    RenewCertificates: Asks cert-manager to issue certificates again, because the issuer has changed its CA.
     SetServing: Labels a pod so that the client Service selects it only if its member votes.
     CreateCluster: Creates the cluster from the template of a restore.
     ConfirmNoVolume: Checks with the API server that no member ever had a volume.

@@ -41,12 +41,13 @@ class _Group(NamedTuple):
 def with_budget_watch(operator: Operator) -> Operator:
     """Return an operator that watches all budgets, and reconciles the clusters next to a foreign one that changes."""
 
-    def affected(resource: Resource, old: Any, new: Any, world: World) -> Iterator[Key]:
-        yield from operator.affected(resource, old, new, world)
+    def affected(resource: Resource, old: Any, new: Any, world: World) -> list[Key]:
+        keys = list(operator.affected(resource, old, new, world))
         if resource == DISRUPTION_BUDGET and _foreign_spec(old) != _foreign_spec(new):
             namespace = (new or old).metadata.namespace
             for kind in (kind for kind in operator.kinds if kind.is_cluster):
-                yield from (Key(kind.key, namespace, c.metadata.name) for c in world.custom[kind.key].of(namespace))
+                keys += (Key(kind.key, namespace, c.metadata.name) for c in world.custom[kind.key].of(namespace))
+        return keys
 
     others = (watch for watch in operator.watches if watch.resource != DISRUPTION_BUDGET)
     watches = (*others, Watch(DISRUPTION_BUDGET, RawObject, key_of=_index_key))

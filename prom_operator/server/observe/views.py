@@ -9,9 +9,8 @@ from typing import ClassVar, Generic, TypeVar
 import msgspec
 from msgspec import Raw, Struct
 
-from common.kube.objects import PodSpec
 from common.resources.decode import decode
-from common.sdk import CONFIG_MAP, SECRET, CustomResource, Kind, Object, Pod, Resource, World
+from common.sdk import CONFIG_MAP, SECRET, CustomResource, Kind, Object, Pod, PodSpec, Resource, World
 from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.api.ignored import ignored_fields
 from prom_operator.api.monitors import POD_MONITOR_KIND, PROBE_KIND, SERVICE_MONITOR_KIND

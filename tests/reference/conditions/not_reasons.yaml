@@ -30,7 +30,7 @@ why a streamer takes a snapshot or ends a timeline: [
   AuthChanged, KeyChanged, LongReplay, NoBase, TakingSnapshot, ClusterReplaced, Compacted, Diverged, FellBehind,
   KeyRemoved, MessageTooLarge, StreamDamaged,
 ]
-cert-manager: [Issuer]
+cert-manager: [Issuer, CAChanged]
 schemas and HTTP: [Items, Length, Maximum, Minimum, Properties, ClusterDomain, DNSTimeoutInSecond, Accept, Bearer, OAuth]
 etcd: [
   Authenticate, AuthDisable, AuthEnable, AuthStatus, Disable, RoleAdd, RoleDelete, RoleGet, RoleGrantPermission, RoleList,

@@ -45,12 +45,12 @@ class Alertmanager:
         return self.cluster.ask_pod(self.namespace, f"alertmanager-a-{member}", PORT, f"/api/v2/{path}", **given)
 
     def together(self, members: int) -> State:
-        """Whether all members are ready and each lists all peers."""
+        """Whether all members are ready and each lists all peers. A single member does not gossip."""
         ready = sum(map(pod_is_ready, self.pods()))
         if ready != members:
             return State(False, f"{ready} of {members} ready")
         known = [len(self.ask(i, "status")["cluster"].get("peers", [])) for i in range(members)]
-        return State(known == [members] * members, f"peer counts: {known}")
+        return State(known == ([members] * members if members > 1 else [0]), f"peer counts: {known}")
 
     def wait(self, members: int) -> None:
         """Wait until the members have formed a cluster, or time out."""

@@ -37,6 +37,7 @@ values:  # by the name of the field; the first is used for a parent
   basicAuth: [{username: &token {name: credentials, key: token}, password: *token}]
   authorization: [{credentials: *token}]
   additionalScrapeConfigs: [{name: credentials, key: jobs}]
+  key: [token, url]  # keys that the Secret has, because the plan for any other only reads it
   persistentVolumeClaimRetentionPolicy: [{whenDeleted: Delete}]
   scrapeClass: [a, b]
   clusterAdvertiseAddress: ["192.0.2.1:9094"]

@@ -6,7 +6,7 @@ Source: Kubernetes, "Assigning Pods to Nodes" and "Taints and Tolerations".
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 
 from msgspec import Struct, field
 
@@ -118,15 +118,22 @@ class _ClaimReference(Struct, rename="camel", frozen=True):
     claim_name: str = ""
 
 
-class _PodVolume(Struct, rename="camel", frozen=True):
+class PodVolume(Struct, rename="camel", frozen=True):
+    """A volume of a pod, which may be a PVC."""
+
     persistent_volume_claim: _ClaimReference | None = None
+
+
+def pvc_names(volumes: Iterable[PodVolume]) -> list[str]:
+    """Return the names of the PVCs among a pod's volumes."""
+    return [volume.persistent_volume_claim.claim_name for volume in volumes if volume.persistent_volume_claim]
 
 
 class _PodSpec(Struct, rename="camel", frozen=True):
     node_selector: dict[str, str] = {}
     affinity: _Affinity = _Affinity()
     tolerations: tuple[_Toleration, ...] = ()
-    volumes: tuple[_PodVolume, ...] = ()
+    volumes: tuple[PodVolume, ...] = ()
 
 
 class PodConstraints(Object, kw_only=True):
@@ -137,7 +144,7 @@ class PodConstraints(Object, kw_only=True):
     @property
     def pvcs(self) -> list[str]:
         """The names of the PVCs that it mounts."""
-        return [v.persistent_volume_claim.claim_name for v in self.spec.volumes if v.persistent_volume_claim]
+        return pvc_names(self.spec.volumes)
 
     def fits(self, node: Node) -> bool:
         """Whether its selectors and tolerations allow the node."""

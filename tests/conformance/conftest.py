@@ -2,6 +2,7 @@ import pytest
 
 from common.operations.table import Caveat
 from common.testing.conformance.oracle import Oracle
+from common.testing.conformance.scenario import open_scenario
 from tests.conformance.shared_start import SharedStart
 
 _reasons = set()
@@ -25,6 +26,15 @@ def only_declared_exceptions(monkeypatch):
     monkeypatch.setattr(Oracle, "_exception", recorded)
     yield
     _check_reasons()
+
+
+@pytest.fixture
+def scenario(adapter):
+    """A settled cluster of the application in the parameter `adapter`."""
+    with open_scenario(adapter) as opened:
+        opened.user.submit()
+        opened.settle()
+        yield opened
 
 
 @pytest.fixture(scope="module")

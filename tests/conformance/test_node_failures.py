@@ -3,7 +3,6 @@
 import pytest
 
 from common.kube.resource import CRON_JOB, JOB, POD
-from common.testing.conformance.scenario import open_scenario
 from common.testing.kubernetes.documents import condition_of, name_of
 from common.testing.kubernetes.jobs import outcome_of
 from common.testing.kubernetes.kubelet import is_job_pod
@@ -13,14 +12,6 @@ from tests.conformance.prom.adapter import Prometheus
 from tests.conformance.replicated.adapter import Cache
 
 PERIOD_SECONDS = 600
-
-
-@pytest.fixture
-def scenario(adapter):
-    with open_scenario(adapter) as opened:
-        opened.user.submit()
-        opened.settle()
-        yield opened
 
 
 def power_off_job(scenario, container):

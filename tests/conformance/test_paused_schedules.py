@@ -3,7 +3,6 @@
 import pytest
 
 from common.kube.resource import CRON_JOB
-from common.testing.conformance.scenario import open_scenario
 from common.testing.kubernetes.documents import name_of
 from tests.conformance.es.adapter import ElasticsearchAdapter
 from tests.conformance.etcd.adapter import Etcd
@@ -11,14 +10,6 @@ from tests.conformance.prom.adapter import Prometheus
 from tests.conformance.replicated.adapter import Cache
 
 CLUSTERS = [Etcd, ElasticsearchAdapter, Cache]
-
-
-@pytest.fixture
-def scenario(adapter):
-    with open_scenario(adapter) as opened:
-        opened.user.submit()
-        opened.settle()
-        yield opened
 
 
 def suspended(scenario):

@@ -7,8 +7,9 @@ from functools import cached_property
 from typing import ClassVar, Generic, TypeVar
 
 import msgspec
-from msgspec import Raw, Struct
+from msgspec import Raw
 
+from common.operations.placement import PodVolume, pvc_names
 from common.resources.decode import decode
 from common.sdk import CONFIG_MAP, SECRET, CustomResource, Kind, Object, Pod, PodSpec, Resource, World
 from prom_operator.api.alertmanager_config import V1ALPHA1
@@ -34,16 +35,8 @@ REFERENCE_KINDS: Mapping[Resource, ReferenceKind] = {
 }  # fmt: skip
 
 
-class _ClaimReference(Struct, rename="camel", frozen=True):
-    claim_name: str = ""
-
-
-class _PodVolume(Struct, rename="camel", frozen=True):
-    persistent_volume_claim: _ClaimReference | None = None
-
-
 class _PodSpecWithVolumes(PodSpec, frozen=True):
-    volumes: tuple[_PodVolume, ...] = ()
+    volumes: tuple[PodVolume, ...] = ()
 
 
 class PodView(Pod, kw_only=True):
@@ -52,9 +45,9 @@ class PodView(Pod, kw_only=True):
     spec: _PodSpecWithVolumes = _PodSpecWithVolumes()
 
     @property
-    def pvcs(self) -> set[str]:
+    def pvcs(self) -> list[str]:
         """The names of the PVCs that it mounts."""
-        return {v.persistent_volume_claim.claim_name for v in self.spec.volumes if v.persistent_volume_claim}
+        return pvc_names(self.spec.volumes)
 
 
 def find_referenced(source: ReferenceKind, namespace: str, name: str, world: World) -> Object | None:

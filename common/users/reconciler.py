@@ -16,7 +16,7 @@ from common.control.plan import Call, Reason
 from common.control.verdict import HIBERNATED, STANDBY
 from common.kube.client import Client
 from common.kube.errors import Conflict
-from common.kube.objects import Secret
+from common.kube.objects import Object, ObjectMeta, Secret
 from common.kube.ownership import create_only, write_secret
 from common.kube.resource import SECRET
 from common.kube.secrets import read_secret
@@ -50,7 +50,7 @@ async def _observe(app: _Application, key: Key, user: CustomResource, world: Wor
         secret_name=name,
         secret=meta if secret is None else secret.metadata,
         certificate_validity=certificate_validity(secret),
-        lost_certificate=identity.has_lost_certificate(user, meta, has_password=app.policy.has_password(user.spec)),
+        lost_certificate=await _has_lost_certificate(app, user, meta, world),
         cluster_found=cluster is not None,
         rejection=app.policy.rejection(user, cluster, _surplus(app, user, cluster, world)),
     )
@@ -66,6 +66,19 @@ async def _observe(app: _Application, key: Key, user: CustomResource, world: Wor
         return replace(observed, outdated=f"Creating Secret {name}")
     observed = await _check(app, observed, cluster, secret, world)
     return observed if observed.problem is None else replace(observed, problem=_stopped(cluster) or observed.problem)
+
+
+async def _has_lost_certificate(
+    app: _Application, user: CustomResource, cached: ObjectMeta | None, world: World
+) -> bool:
+    """The loss revokes the certificate, so a live read confirms it. The cache may not have a new Secret yet."""
+    has_password = app.policy.has_password(user.spec)
+    if world.offline or not identity.has_lost_certificate(user, cached, has_password=has_password):
+        return False
+    if world.lookup is None:
+        return True
+    live = await world.lookup.live(SECRET, user.metadata.namespace, app.policy.secret_name(user), Object)
+    return live is None or not identity.is_current(live.metadata, user)
 
 
 async def _check(

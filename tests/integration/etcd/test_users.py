@@ -1,7 +1,7 @@
 """What the Secret of an EtcdUser lets a client do in a real member, before and after changes and restores."""
 
 import queue
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 
 import grpc
 import pytest
@@ -10,6 +10,7 @@ from aetcd import rpc
 from msgspec.structs import replace
 
 from common.control.objects.closed_service import ServiceState
+from common.kube.lookup import Lookup
 from common.sdk import SECRET, Conflict, Plan, Refused
 from etcd_operator.act import auth as acting
 from etcd_operator.analyze import analyze
@@ -120,6 +121,23 @@ async def test_deleting_a_secret_revokes_its_credentials(db, login):
     assert current.can_write("/app/key")
     assert not leaked.can_write("/app/key")
     assert (current.binding["username"] == leaked.binding["username"]) == (login == "Password")
+
+
+async def test_a_secret_that_only_the_cache_lacks_revokes_nothing(db):
+    user = await db.declare("app", login="Certificate")
+    for _ in range(3):
+        await db.reconcile()
+        await db.reconcile_user(user)
+    client = db.client(await db.binding(user))
+    identity = user.status["identity"]
+    db.world.lookup = Lookup(db.kube.client)
+    db.world.store(SECRET).discard(user.metadata.namespace, "app-etcd")
+    with suppress(Conflict):  # it tries to create the Secret
+        await db.reconcile_user(user)
+    db.world.lookup = None
+    await db.reconcile()
+    assert user.status["identity"] == identity
+    assert client.can_write("/app/key")
 
 
 async def test_cluster_opens_without_the_password_of_a_user_whose_secret_is_missing(db):

@@ -18,6 +18,7 @@ from etcd_operator.observation.members import NOSPACE, Member, ObservedPvc
 from etcd_operator.rules.live_import.checks import promotion_blocker, removal_blocker
 from etcd_operator.rules.membership.remediation import corrupt_members, has_healthy_quorum_without, is_lost
 from etcd_operator.rules.membership.scaling import is_caught_up, may_hold_stale_data
+from etcd_operator.rules.rollout.restarts import is_down
 from etcd_operator.rules.rollout.upgrade_checks import health_blocker
 from etcd_operator.rules.state.lost_record import empty_retained_volumes
 from etcd_operator.rules.state.recovery_progress import members_stopped, rebuild_is_running
@@ -79,7 +80,7 @@ def _membership_blocker(call: Call, observed: Observation) -> str:
             return "" if member is not None and member.alive and not member.learner else f"{pod} cannot be the leader"
         case calls.RestartMember(id=id_):
             member = _member_by_id(observed, id_)
-            return f"member {id_:x} not found" if member is None else _restart_blocker(member, observed)
+            return f"member {id_:x} not found" if member is None else _restart_blocker(call, member, observed)
         case calls.EnableDowngrade() | calls.TurnLog():
             return health_blocker(observed, allow_outdated=isinstance(call, calls.EnableDowngrade))
         case calls.CancelDowngrade(major=major, minor=minor):
@@ -99,6 +100,8 @@ def _add_learner_blocker(pod: str, observed: Observation) -> str:
 def _remove_member_blocker(call: calls.RemoveMember, member: Member, observed: Observation) -> str:
     if call.unstarted and member.started:
         return f"{member.url} has started"
+    if call.down and _runs_again(observed, member):
+        return f"{member.pod} is running again"
     if call.lost and member.alive:
         return f"{member.pod} is responding again"
     if call.lost and not is_lost(member):
@@ -116,7 +119,9 @@ def _remove_member_blocker(call: calls.RemoveMember, member: Member, observed: O
     return "" if observed.has_quorum_without(member) else f"quorum would be lost without {call.pod}"
 
 
-def _restart_blocker(member: Member, observed: Observation) -> str:
+def _restart_blocker(call: calls.RestartMember, member: Member, observed: Observation) -> str:
+    if call.down and _runs_again(observed, member):
+        return f"{member.pod} is running again"
     if holds_last_copy(observed, member.pod):
         return f"the PVC of {member.pod} is being deleted"
     if observed.must_transfer_leadership(member):
@@ -129,6 +134,11 @@ def _restart_blocker(member: Member, observed: Observation) -> str:
     pod = observed.pod(member.pod)
     works = member.alive or (pod is not None and pod.ready)
     return f"{', '.join(others)} must be healthy first" if works and others else ""
+
+
+def _runs_again(observed: Observation, member: Member) -> bool:
+    pod = observed.pod(member.pod)
+    return pod is not None and not is_down(observed, pod, member)
 
 
 def _member_by_id(observed: Observation, member_id: int) -> Member | None:

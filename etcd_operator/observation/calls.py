@@ -38,6 +38,8 @@ class RemoveMember(Call, frozen=True):
     """The member is unmanaged and never started. Remove it only if it still has not joined."""
     spoiled: bool = False
     """The member's data or volume is unusable. Remove it only if it still is and the healthy voters have a quorum."""
+    down: bool = False
+    """The member is replaced without the gate because it is down. Remove it only if it still is."""
 
 
 class MoveLeader(Call, frozen=True):
@@ -77,6 +79,8 @@ class RestartMember(Call, frozen=True):
     pod: str
     uid: str
     id: int
+    down: bool = False
+    """The member is restarted without the gate because it is down. Restart it only if it still is."""
 
 
 class SetSecretOwner(Call, frozen=True):

@@ -51,7 +51,7 @@ def replace_stuck_pods(observed: Observation) -> Plan | None:
             continue
         action: Action = delete_pod(observed, pod)
         if member is not None and joined:
-            action = RestartMember(pod.name, pod.uid, member.id)
+            action = RestartMember(pod.name, pod.uid, member.id, down=True)
         return proceed(_reason_code(observed), f"{pod.name} cannot start from its outdated template", action)
     return None
 
@@ -76,10 +76,9 @@ def rolling_restart(observed: Observation) -> Plan | None:
     pairs = [(p, m) for p in outdated if (m := observed.member_of(p.name)) is not None]
     pinned = [p.name for p, _ in pairs if _is_pinned(observed, p)]
     pairs = [(p, m) for p, m in pairs if p.name not in pinned and not observed.resizes.blocker_of(p.name)]
-    closed = {*observed.denying, *observed.handshake_errors}
-    broken = next(((p, m) for p, m in pairs if not m.alive and (not p.ready or p.name in closed)), None)
+    broken = next(((p, m) for p, m in pairs if is_down(observed, p, m)), None)
     if broken is not None and _can_spare(observed, broken[1]):
-        return _restart(observed, *broken)
+        return _restart(observed, *broken, down=True)
     stalled = next((p for p in observed.pods if not p.outdated and _is_stalled(observed, p)), None)
     if stalled is not None:
         return _report_stall(observed, stalled)
@@ -108,6 +107,12 @@ def rolling_restart(observed: Observation) -> Plan | None:
     if observed.must_transfer_leadership(member):
         return transfer_leadership(observed, member, code)
     return with_admission(observed, operation, _restart(observed, pod, member))
+
+
+def is_down(observed: Observation, pod: ObservedPod, member: Member) -> bool:
+    """Whether a member is down or denies the operator access. A ready pod may only be unreachable from here."""
+    denies_access = pod.name in observed.denying or pod.name in observed.handshake_errors
+    return not member.alive and (not pod.ready or denies_access)
 
 
 def restart_operation(observed: Observation) -> Operation | None:
@@ -151,18 +156,18 @@ def _can_spare(observed: Observation, member: Member) -> bool:
     return observed.has_quorum_without(member) if observed.ephemeral else observed.tolerates_restart_of(member)
 
 
-def _restart(observed: Observation, pod: ObservedPod, member: Member) -> Plan:
+def _restart(observed: Observation, pod: ObservedPod, member: Member, *, down: bool = False) -> Plan:
     code = _reason_code(observed)
     message = _restart_message(observed, pod, member)
     if not observed.ephemeral:
-        return proceed(code, message, RestartMember(pod.name, pod.uid, member.id))
+        return proceed(code, message, RestartMember(pod.name, pod.uid, member.id, down=down))
     if not member.learner and not observed.has_quorum_without(member):
         message = f"Not restarting outdated pod {pod.name}: its emptyDir data would be lost. Add members first"
         return wait("RestartWouldLoseData", message)
     if observed.has_just_started_voter:
         return wait(code, "Waiting for the members' connections to stabilize", REQUEUE_SOON_SECONDS)
     # The pod loses its data, so it must rejoin as a new member with a new ID.
-    return proceed(code, message, RemoveMember(member.pod, member.id))
+    return proceed(code, message, RemoveMember(member.pod, member.id, down=down))
 
 
 def _enables_tls(observed: Observation) -> bool:

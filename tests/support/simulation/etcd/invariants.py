@@ -44,6 +44,8 @@ class EtcdChecker(invariants.InvariantChecker):
         self.known_spec = lambda: None
         self._newest: tuple[tuple[int, int], Config] = ((0, 0), {})
         self._cluster = 0
+        self._thought_down = None
+        """The restart that the current plan exempts from a closed maintenance window."""
         self._had_data: set[int] = set()
 
     # The actual state.
@@ -158,6 +160,8 @@ class EtcdChecker(invariants.InvariantChecker):
         self._releases_pvc(pod, data)
         if leader is None or data is None or data.member not in leader.data.config:
             return
+        if self._thought_down is not None and self._thought_down.uid == pod.metadata.uid:
+            self._check_outside_window(leader, data.member)
         alive = self.alive(leader)
         if data.member in alive and not leader.data.config[data.member].learner:
             self._interrupts(leader, alive, data.member, pod.metadata.name)
@@ -290,6 +294,7 @@ class EtcdChecker(invariants.InvariantChecker):
 
     def reports(self, plan):
         """Check that the status overstates neither health nor data loss."""
+        self._thought_down = None
         conditions = {c.type: (c.status, c.reason) for c in plan.conditions}
         running = {process.member for process in self._etcd.ensemble}
         if plan.status.get("readyMembers", 0) > len(running):
@@ -317,7 +322,13 @@ class EtcdChecker(invariants.InvariantChecker):
         closed = spec.get("maintenanceWindows") and self._api.now % 600 >= 120
         if not closed or self._etcd.alarms.raised or not isinstance(action, calls.RestartMember | calls.VerifyCopies):
             return
-        member = self.alive(leader).get(action.id)
+        if isinstance(action, calls.RestartMember) and action.down:
+            self._thought_down = action  # the cache may be stale, so the deletion is checked instead
+        else:
+            self._check_outside_window(leader, action.id)
+
+    def _check_outside_window(self, leader, member_id):
+        member = self.alive(leader).get(member_id)
         if member is not None and self._api.get(POD, member.pod).ready and member.since < self._api.now - 60:
             raise InvariantViolation(f"{member.pod} is disrupted outside the maintenance window")
 

@@ -5,7 +5,9 @@ from __future__ import annotations
 import msgspec
 import pytest
 
+from etcd_operator.act.preconditions import unmet_precondition
 from etcd_operator.analyze import analyze
+from etcd_operator.observation.calls import RemoveMember, RestartMember
 from tests.support.etcd.observations import applied, cluster, next_actions, reasons
 
 
@@ -37,6 +39,18 @@ def test_next_restart_waits_until_the_previous_member_is_healthy(unwell: dict[st
 
 def test_broken_member_restarts_immediately() -> None:
     assert next_actions(cluster("abc", outdated="abc", down="b")) == ["RestartMember db-1"]
+
+
+@pytest.mark.parametrize("ephemeral", [False, True])
+def test_restart_without_the_gate_is_refused_if_the_member_is_back(ephemeral):
+    """The cached pod may be minutes old, and the maintenance window closed."""
+    (step,) = (one for one in analyze(cluster(outdated="b", down="b", ephemeral=ephemeral)).steps if _is_call(one))
+    assert unmet_precondition(step.action, cluster(outdated="b", down="b", ephemeral=ephemeral)) == ""
+    assert unmet_precondition(step.action, cluster(outdated="b", ephemeral=ephemeral)) == "db-1 is running again"
+
+
+def _is_call(step):
+    return isinstance(step.action, RestartMember | RemoveMember)
 
 
 def test_member_that_denies_access_restarts_first() -> None:

@@ -104,10 +104,14 @@ def kubectl(kubeconfig: str) -> Kubectl:
     assert program, "kubectl is not on the PATH"
 
     def run(*arguments: str, stdin: str = "") -> str:
-        return subprocess.run(
-            [program, f"--kubeconfig={kubeconfig}", *arguments],
-            input=stdin, check=True, capture_output=True, text=True, timeout=KUBECTL_SECONDS,
-        ).stdout  # fmt: skip
+        try:
+            return subprocess.run(
+                [program, f"--kubeconfig={kubeconfig}", *arguments],
+                input=stdin, check=True, capture_output=True, text=True, timeout=KUBECTL_SECONDS,
+            ).stdout  # fmt: skip
+        except subprocess.CalledProcessError as error:
+            error.add_note(error.stderr)
+            raise
 
     return run
 

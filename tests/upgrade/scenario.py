@@ -71,7 +71,11 @@ def upgrade(cluster, kubectl):
     assert {image_of(pod) for operator in operators() for pod in operator.pods(cluster)} == {NEW_IMAGE}
 
     def taken_over():
-        resources = json.loads(kubectl("get", "triad", "--all-namespaces", "-o=json"))["items"]
+        try:
+            resources = json.loads(kubectl("get", "triad", "--all-namespaces", "-o=json"))["items"]
+        except subprocess.CalledProcessError as error:  # kubectl's discovery cache can predate the CRDs
+            print(error.stderr)
+            return State(False, error.stderr)
         waiting = [
             f"{one['kind']}/{one['metadata']['name']}"
             for one in resources

@@ -157,7 +157,7 @@ def test_alertmanager_agent_and_ruler(cluster: Cluster, workers: Workers, namesp
 @pytest.mark.usefixtures("example_operator")
 def test_sdk_example(cluster: Cluster, workers: Workers, namespace: str, tmp_path: Path) -> None:
     """The example has no failover, so its writes pause while the primary is down. A replica is always ready."""
-    db = Postgres(cluster, namespace, tmp_path)
+    db = Postgres(cluster, namespace, tmp_path, "postgres")  # the CA of the etcd cluster db outlives it
     db.create()
     assert len({pod["spec"]["nodeName"] for pod in db.pods().values()}) == 2
     with pytest.raises(psycopg.OperationalError, match="certificate"):

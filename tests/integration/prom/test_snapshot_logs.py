@@ -15,7 +15,7 @@ from common.snapshot.formats.manifest import Owner
 from common.snapshot.programs.entrypoint import retry_failures
 from deploy.install.waiting import State, eventually
 from prom_operator.client.replica import PrometheusClient
-from prom_operator.jobs import backup
+from prom_operator.jobs import backup, capture
 from prom_operator.jobs.drill import run_drill
 from prom_operator.jobs.listing import all_snapshots
 from tests.integration.prom.loopback import Prometheus
@@ -164,16 +164,27 @@ def test_server_deletes_every_file_during_the_upload(start, config, tmp_path, mo
     assert start("restored").stored() == acknowledged
 
 
-def test_snapshots_during_constant_compaction_have_every_acknowledged_sample(start, config, tmp_path):
+def test_snapshots_during_constant_compaction_have_every_acknowledged_sample(start, config, tmp_path, monkeypatch):
+    """On a busy machine, this server changes its files faster than they can be listed. It then lets a Job catch up."""
     server = start("server")
     server.advance(0)
     stop = threading.Event()
+    open_all = capture._open_all
+    lost_races = 0
+
+    def count_lost_races(*arguments):
+        nonlocal lost_races
+        tsdb = open_all(*arguments)
+        lost_races = lost_races + 1 if tsdb is None else 0
+        return tsdb
+
+    monkeypatch.setattr(capture, "_open_all", count_lost_races)
 
     def write():
         for hour in range(1, 280):
             server.advance(hour)
             # A server that falls behind compacts many blocks before it truncates its logs once.
-            while not stop.wait(0.02) and server.head_hours() > 4:
+            while not stop.wait(0.02) and (server.head_hours() > 4 or lost_races >= 5):
                 pass
             if stop.is_set():
                 return

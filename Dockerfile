@@ -1,6 +1,6 @@
 # One image for all three operators and their Jobs. The container's arguments select the program.
-# The base needs python3 (3.11 or later) with pip, a shell, glibc, libstdc++ and CA certificates.
-ARG BASE_IMAGE=docker.io/library/python:3.11-slim-bookworm
+# The base needs python3 (3.15 or later) with pip, a shell, glibc, libstdc++ and CA certificates.
+ARG BASE_IMAGE=docker.io/library/python:3.15-slim-trixie
 
 FROM ${BASE_IMAGE} AS dependencies
 USER 0

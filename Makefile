@@ -9,12 +9,12 @@ BIN := $(VENV)/bin
 
 # Succeeds if the interpreter $(1) is Python 3.$(2) or later.
 is_python = $(1) -c 'import sys; sys.exit(sys.version_info < (3, $(2)))' 2>/dev/null
-PYTHONS := python3 python3.11 python3.12 python3.13 python3.14 python3.15 $(abspath $(BIN))/python
+PYTHONS := python3 python3.15 python3.16 $(abspath $(BIN))/python
 ifndef PYTHON3
-PYTHON3 := $(shell for python in $(PYTHONS); do if $(call is_python,$$python,11); then echo $$python; exit; fi; done; echo python3)
+PYTHON3 := $(shell for python in $(PYTHONS); do if $(call is_python,$$python,15); then echo $$python; exit; fi; done; echo python3)
 endif
 export PYTHON3
-NO_PYTHON := Python 3.11 or later is required. Install it on the PATH, or select it with PYTHON3=/path/to/python3.
+NO_PYTHON := Python 3.15 or later is required. Install it on the PATH, or select it with PYTHON3=/path/to/python3.
 require_python = $(call is_python,$(PYTHON3),$(1)) || { echo "$(NO_PYTHON)" >&2; exit 1; }
 # The prerequisite checks run on Python 3.9 too, so that they can list it with the other problems.
 CHECK = $(call require_python,9); $(PYTHON3) -m
@@ -76,7 +76,7 @@ help: ## List the targets
 
 .PHONY: python
 python:
-	@$(call require_python,11)
+	@$(call require_python,15)
 
 .PHONY: venv
 venv: $(INSTALLED) ## Create .venv with the locked dependencies
@@ -85,7 +85,7 @@ venv: $(INSTALLED) ## Create .venv with the locked dependencies
 # The marker's name contains the lock file's checksum, so pip runs only when the lock file changes.
 # The lock file lists every dependency. Without --no-deps, an older pip takes the newest release of one that has an extra.
 define locked_venv
-@$(call require_python,11)
+@$(call require_python,15)
 @$(PYTHON3) -c 'import ensurepip' 2>/dev/null || { echo "python3 cannot create virtual environments. Run: apt-get install python3-venv" >&2; exit 1; }
 @echo "Installing the locked dependencies into $(@D)" >&2
 @test -x $(@D)/bin/python || $(PYTHON3) -m venv $(@D)
@@ -332,10 +332,10 @@ bench: venv ## Run the benchmarks on new local clusters, and print JSON with eac
 
 .PHONY: lock
 lock: python ## Regenerate the lock files from pyproject.toml (needs uv)
-	uv pip compile --quiet --upgrade --generate-hashes --no-emit-index-url --no-annotate --python-version 3.11 --universal pyproject.toml -o requirements/runtime.lock
-	uv pip compile --quiet --upgrade --generate-hashes --no-emit-index-url --no-annotate --python-version 3.11 --universal --extra dev -c requirements/runtime.lock pyproject.toml -o requirements/dev.lock
+	uv pip compile --quiet --upgrade --generate-hashes --no-emit-index-url --no-annotate --python-version 3.15 --universal pyproject.toml -o requirements/runtime.lock
+	uv pip compile --quiet --upgrade --generate-hashes --no-emit-index-url --no-annotate --python-version 3.15 --universal --extra dev -c requirements/runtime.lock pyproject.toml -o requirements/dev.lock
 	$(PYTHON3) -c 'import tomllib; print(*tomllib.load(open("pyproject.toml", "rb"))["project"]["optional-dependencies"]["docs"], sep="\n")' | \
-		uv pip compile --quiet --upgrade --generate-hashes --no-emit-index-url --no-annotate --python-version 3.11 --universal - -o requirements/docs.lock
+		uv pip compile --quiet --upgrade --generate-hashes --no-emit-index-url --no-annotate --python-version 3.15 --universal - -o requirements/docs.lock
 
 .PHONY: clean
 clean: ## Delete .venv and generated files; the build cache and running clusters are kept

@@ -56,7 +56,7 @@ from prom_operator.scope import why_unmanaged
 from prom_operator.server import names
 from prom_operator.server.act import act
 from prom_operator.server.observation.selectors import SELECTABLE_KINDS
-from prom_operator.server.observation.workload import Observed
+from prom_operator.server.observation.workload import Workload
 from prom_operator.server.observe import views
 from prom_operator.server.observe.operations import with_routine_operations
 from prom_operator.server.observe.references import ReferenceCache
@@ -126,7 +126,9 @@ def operator(cache: ReferenceCache | None = None) -> Operator:
     """Build the operator, with an empty reference cache unless `cache` is given."""
     cache = ReferenceCache() if cache is None else cache
 
-    def server(kinds_: tuple[Kind, ...], observe_: Observe, analyze_: Callable[[Observed], Plan]) -> Reconciler:
+    def server[Observed: Workload](
+        kinds_: tuple[Kind, ...], observe_: Observe, analyze_: Callable[[Observed], Plan]
+    ) -> Reconciler:
         observe_ = with_routine_operations(with_versions(with_reports(with_safe_defaults(observe_))))
         return Reconciler(kinds_, observe_, analyze_, partial(act, cache=cache))
 

@@ -9,7 +9,7 @@ from deploy.install.preflight import refuse
 from deploy.local import builds, conda, machine, settings, toolchains
 from deploy.local.shell import Trouble
 
-UNIT_TESTS = "`make unit` runs the unit tests, which need only Python 3.11 or later."
+UNIT_TESTS = "`make unit` runs the unit tests, which need only Python 3.15 or later."
 
 
 def problems() -> list[machine.Problem]:

@@ -15,7 +15,7 @@ jobs:
     timeout-minutes: 150
     # The local cluster needs Debian, root, the host's control groups, and a state folder that is not on overlayfs.
     container:
-      image: golang:1.26-bookworm
+      image: python:3.15-bookworm
       options: --privileged --cgroupns=host --init
       volumes:
         - /var/lib/triad:/var/lib/triad
@@ -24,14 +24,18 @@ jobs:
       - name: Install the prerequisites
         run: |
           apt-get update
-          apt-get install -y --no-install-recommends bzip2 default-jdk-headless iproute2 kmod maven python3-pip python3-venv zstd
+          apt-get install -y --no-install-recommends bzip2 default-jdk-headless iproute2 kmod maven zstd
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
+      - uses: actions/setup-go@v5
+        with:
+          go-version: "1.27"
+          cache: false
       # The integration tests get Azurite from npm.
       - uses: actions/setup-node@v4
         with:
-          node-version: 20
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v2
         with:
           micromamba-binary-path: /usr/local/bin/micromamba

@@ -44,7 +44,7 @@ async def served_fingerprint(address: str, port: int, client_pair: KeyPair | Non
             context.maximum_version = ssl.TLSVersion.TLSv1_2  # 1.3 ends before the server verifies the client
         async with asyncio.timeout(timeout_for(address, HANDSHAKE_TIMEOUT_SECONDS)):
             _, writer = await asyncio.open_connection(*endpoint(address, port), ssl=context)
-    except (OSError, TimeoutError):
+    except OSError, TimeoutError:
         return None
     try:
         certificate = writer.get_extra_info("ssl_object").getpeercert(binary_form=True)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 import re
 from collections.abc import Collection, Iterable
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from common.certificates.observation import CertificateInfo
 
@@ -13,7 +13,6 @@ if TYPE_CHECKING:
     from cryptography import x509
     from cryptography.hazmat.primitives.asymmetric.types import PrivateKeyTypes, PublicKeyTypes
 
-E = TypeVar("E", bound="x509.ExtensionType")
 _CERTIFICATE = re.compile(rb"-----BEGIN CERTIFICATE-----[A-Za-z0-9+/=\s]+-----END CERTIFICATE-----")
 _MAX_CACHED_KEYS = 1024
 _public_keys: dict[bytes, PublicKeyTypes] = {}
@@ -141,13 +140,13 @@ def _alternative_names(certificate: x509.Certificate) -> tuple[str, ...]:
     return (*extension.get_values_for_type(x509.DNSName), *addresses)
 
 
-def find_extension(certificate: x509.Certificate, type_: type[E]) -> E | None:
+def find_extension[E: x509.ExtensionType](certificate: x509.Certificate, type_: type[E]) -> E | None:
     """Return the value of a certificate's extension, or None if it is missing or malformed."""
     from cryptography import x509
 
     try:
         return certificate.extensions.get_extension_for_class(type_).value
-    except (x509.ExtensionNotFound, ValueError):
+    except x509.ExtensionNotFound, ValueError:
         return None
 
 

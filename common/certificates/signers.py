@@ -31,7 +31,8 @@ def key_pairs(ca: Secret) -> dict[str, KeyPair]:
     certificates = _PEM_BLOCK.findall(ca.data.get(PREVIOUS_CA_CERTIFICATE, b""))
     keys = _PEM_BLOCK.findall(ca.data.get(PREVIOUS_CA_KEY, b""))
     newest = KeyPair(ca.data.get(CERTIFICATE, b""), ca.data.get(KEY, b""))
-    previous = {parse_certificate(pair.certificate).key_id: pair for pair in map(KeyPair, certificates, keys)}
+    pairs = map(KeyPair, certificates, keys, strict=False)
+    previous = {parse_certificate(pair.certificate).key_id: pair for pair in pairs}
     trusted = {key_id: previous[key_id] for key_id in _trusted_key_ids(ca) if key_id in previous}
     return {**trusted, parse_certificate(newest.certificate).key_id: newest}
 

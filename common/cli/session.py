@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 from functools import cached_property
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 import click
 
@@ -15,7 +15,6 @@ if TYPE_CHECKING:
     from common.cli.api import Api
     from common.kube.config import ClientConfig
 
-F = TypeVar("F", bound=Callable[..., object])
 
 DEFAULT_TIMEOUT_SECONDS = 30.0
 _SECONDS = {"ms": 0.001, "s": 1, "m": 60, "h": 3600}
@@ -84,11 +83,11 @@ def _remember(context: click.Context, parameter: click.Parameter, value: object)
         context.ensure_object(Session).flags[str(parameter.name)] = value
 
 
-def _flag(*names: str, **settings: Any) -> Callable[[F], F]:
+def _flag[F: Callable[..., object]](*names: str, **settings: Any) -> Callable[[F], F]:
     return click.option(*names, expose_value=False, callback=_remember, **settings)
 
 
-def connection_flags(command: F) -> F:
+def connection_flags[F: Callable[..., object]](command: F) -> F:
     """Add the flags that select a cluster, which are accepted before and after the name of a command."""
     for flag in (
         _flag("--request-timeout", type=Duration(), help="Timeout of one request; 0 for none. Default: 30s."),
@@ -104,7 +103,7 @@ def connection_flags(command: F) -> F:
     return command
 
 
-def with_session(command: F) -> Callable[..., object]:
+def with_session[F: Callable[..., object]](command: F) -> Callable[..., object]:
     """Add the connection flags to a command, and pass it the Session as its first argument."""
     return connection_flags(click.make_pass_decorator(Session, ensure=True)(command))
 

@@ -5,9 +5,7 @@ from __future__ import annotations
 import argparse
 from collections.abc import Awaitable, Callable, Coroutine, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
-from typing import Any, Generic
-
-from typing_extensions import TypeVar
+from typing import Any
 
 from common.control.admission import Admission, Operation
 from common.control.key import Key, owner_key
@@ -29,11 +27,6 @@ from common.resources.kind import CustomResource, Kind
 from common.workload.names import MANAGED_BY
 from common.workload.registry import Registry
 from common.workload.rehearsal_copy import is_rehearsal_copy
-
-SpecT = TypeVar("SpecT", default=Any)
-ObservationT = TypeVar("ObservationT", default=Any)
-StatusT = TypeVar("StatusT", default=Any)
-ViewT = TypeVar("ViewT", bound=Object)
 
 
 class World:
@@ -127,11 +120,11 @@ class World:
         """Return a cluster's objects of one kind, sorted by name. There are none of a kind that is not watched."""
         return self.stores[resource].of(key) if resource in self.stores else []
 
-    def objects(self, key: Key, watch: Watch[ViewT]) -> list[ViewT]:
+    def objects[ViewT: Object](self, key: Key, watch: Watch[ViewT]) -> list[ViewT]:
         """Like `owned`, with the type that the watch decodes."""
         return self.owned(key, watch.resource)
 
-    def find(self, watch: Watch[ViewT], namespace: str, name: str) -> ViewT | None:
+    def find[ViewT: Object](self, watch: Watch[ViewT], namespace: str, name: str) -> ViewT | None:
         """Return a watched object by name. The namespace of a cluster-scoped one is empty."""
         return self.stores[watch.resource].get(namespace, name)
 
@@ -248,7 +241,7 @@ def nothing_affected(resource: Resource, old: object, new: object, world: World)
     return ()
 
 
-def watch_owned(operator: str, resource: Resource, view: type[ViewT]) -> Watch[ViewT]:
+def watch_owned[ViewT: Object](operator: str, resource: Resource, view: type[ViewT]) -> Watch[ViewT]:
     """Watch the objects of one kind that `owned_object` builds for this operator, and decode them as `view`.
 
     `Unstructured` fits every kind. Manual changes to an object are reverted only if its view extends RawObject.
@@ -292,7 +285,7 @@ class Flags:
 
 
 @dataclass(frozen=True)
-class Operator(Generic[SpecT, ObservationT, StatusT]):
+class Operator[SpecT = Any, ObservationT = Any, StatusT = Any]:
     """Everything that the core needs to run an operator, generic in its spec, observation and status types."""
 
     name: str
@@ -344,7 +337,7 @@ class Operator(Generic[SpecT, ObservationT, StatusT]):
 
 
 @dataclass(frozen=True)
-class Reconciler(Generic[SpecT, ObservationT, StatusT]):
+class Reconciler[SpecT = Any, ObservationT = Any, StatusT = Any]:
     """The observe, analyze and act functions for some kinds."""
 
     kinds: tuple[Kind[SpecT], ...]

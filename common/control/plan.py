@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import ClassVar, Generic, Literal, cast
+from typing import ClassVar, Literal, cast
 
 import msgspec
-from typing_extensions import TypeVar
 
 from common.control.admission import Admission, Operation, OperationStatus
 from common.kube.json_types import JsonMapping
@@ -14,8 +13,6 @@ from common.resources.renamed import RenamedFields
 
 Manifest = JsonMapping
 """A Kubernetes object, or a part of one, as plain values."""
-StatusT = TypeVar("StatusT", covariant=True, default=JsonMapping)
-_Struct = TypeVar("_Struct", bound=msgspec.Struct)
 
 
 class Apply(msgspec.Struct, frozen=True):
@@ -118,7 +115,7 @@ class Event(msgspec.Struct, frozen=True):
     note: str
 
 
-class Plan(msgspec.Struct, Generic[StatusT], frozen=True, repr_omit_defaults=True, metaclass=RenamedFields):
+class Plan[StatusT = JsonMapping](msgspec.Struct, frozen=True, repr_omit_defaults=True, metaclass=RenamedFields):
     """The result of analyzing a cluster in one reconcile."""
 
     steps: tuple[Step, ...] = ()
@@ -148,10 +145,10 @@ class Plan(msgspec.Struct, Generic[StatusT], frozen=True, repr_omit_defaults=Tru
     accepted_json: bytes = b""
     """Set by the core while an upgrade waits for its rehearsal: what to record in place of the submitted spec."""
 
-    def with_status(self, status: _Struct, *conditions: Condition) -> Plan[_Struct]:
+    def with_status[NewT: msgspec.Struct](self, status: NewT, *conditions: Condition) -> Plan[NewT]:
         """Return the plan with a typed status, and with these conditions in addition."""
         changed = msgspec.structs.replace(self, status=status, conditions=(*self.conditions, *conditions))
-        return cast("Plan[_Struct]", changed)
+        return cast("Plan[NewT]", changed)
 
     @property
     def rejects_spec(self) -> bool:

@@ -35,7 +35,7 @@ def decode_copies(data: Mapping[str, bytes]) -> Copies:
     """Decode the data of the Secret. Unreadable copies count as lost."""
     try:
         return msgspec.json.decode(decompress(data.get(_KEY, b""), MAX_RECORD_BYTES), type=Copies)
-    except (zlib.error, msgspec.DecodeError):
+    except zlib.error, msgspec.DecodeError:
         return Copies()
 
 

@@ -91,7 +91,7 @@ def decode_record(data: Mapping[str, bytes]) -> ReleaseRecord:
         content = decompress(base64.b64decode(data.get(RECORD_KEY, b"")), MAX_RECORD_BYTES)
         stored = msgspec.json.decode(content, type=_Stored)
         return ReleaseRecord(stored.name, tuple(_objects(stored.manifest)), tuple(hook.name for hook in stored.hooks))
-    except (ValueError, RecursionError, zlib.error, msgspec.DecodeError, InputError):
+    except ValueError, RecursionError, zlib.error, msgspec.DecodeError, InputError:
         raise UnreadableRecord("The record of the Helm release is damaged or too large") from None
 
 

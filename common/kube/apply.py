@@ -7,7 +7,6 @@ import time
 from collections import OrderedDict
 from collections.abc import Callable, Mapping
 from functools import partial
-from typing import TypeVar
 
 import msgspec
 
@@ -25,12 +24,11 @@ log = logging.getLogger(__name__)
 UNWATCHED_TTL_SECONDS = 600.0  # how long an unwatched object is assumed to be unchanged
 MAX_CACHED_OBJECTS = 20_000  # of unwatched kinds, whose deletions go unnoticed
 
-R = TypeVar("R", bound=HasMeta)
 ObjectKey = tuple[Resource, str, str]
 _BODY = msgspec.json.Decoder(RawObject)
 
 
-async def apply(
+async def apply[R: HasMeta](
     client: Client, manifest: Manifest, live: RawObject | None, field_manager: str, store: Store[R] | None = None
 ) -> bool:
     """Apply the manifest unless `live` matches it, and cache the response. Return whether a request was sent."""

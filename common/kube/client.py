@@ -12,7 +12,7 @@ import re
 import time
 from collections.abc import AsyncGenerator, AsyncIterator, Callable, Mapping
 from contextlib import aclosing, suppress
-from typing import Generic, Literal, Self, TypeVar
+from typing import Literal, Self
 
 import msgspec
 
@@ -33,12 +33,10 @@ STRATEGIC_PATCH = "application/strategic-merge-patch+json"
 PARTIAL_METADATA = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1"
 PARTIAL_METADATA_LIST = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1"
 
-T = TypeVar("T", bound=HasMeta)
-X = TypeVar("X")
 Propagation = Literal["Background", "Foreground", "Orphan"]
 
 
-class Listing(msgspec.Struct, Generic[T]):
+class Listing[T: HasMeta](msgspec.Struct):
     """A consistent list. `unread` names the objects that exist but do not fit the projection."""
 
     items: list[T]
@@ -81,7 +79,7 @@ class Client:
         except NotFound:
             return None
 
-    async def get_as(self, resource: Resource, namespace: str | None, name: str, type_: type[X]) -> X | None:
+    async def get_as[X](self, resource: Resource, namespace: str | None, name: str, type_: type[X]) -> X | None:
         """Return the decoded object, or None if it does not exist."""
         found = await self.get(resource, namespace, name)
         return None if found is None else msgspec.json.decode(found, type=type_)
@@ -102,7 +100,7 @@ class Client:
             return False
         return True
 
-    async def list_(
+    async def list_[T: HasMeta](
         self,
         resource: Resource,
         namespace: str | None,
@@ -116,12 +114,14 @@ class Client:
         listing = await self.listing(resource, namespace, codec_for(type_), label_selector, only_metadata)
         return listing.items, listing.resource_version
 
-    async def select(self, resource: Resource, namespace: str, type_: type[T], field_selector: str) -> list[T]:
+    async def select[T: HasMeta](
+        self, resource: Resource, namespace: str, type_: type[T], field_selector: str
+    ) -> list[T]:
         """Return the objects that match a field selector, which must be few."""
         found = await self._transport.request("GET", resource, namespace, query={"fieldSelector": field_selector})
         return codec_for(type_).page(found)[0]
 
-    async def listing(
+    async def listing[T: HasMeta](
         self,
         resource: Resource,
         namespace: str | None,
@@ -139,7 +139,7 @@ class Client:
         except Gone:
             return await _joined(self.pages(resource, namespace, codec, label_selector, only_metadata, 0))
 
-    async def pages(
+    async def pages[T: HasMeta](
         self,
         resource: Resource,
         namespace: str | None,
@@ -162,7 +162,7 @@ class Client:
                 return
             query["continue"] = meta.continue_
 
-    async def watch(
+    async def watch[T: HasMeta](
         self,
         resource: Resource,
         namespace: str | None,
@@ -171,7 +171,7 @@ class Client:
         label_selector: str = "",
         only_metadata: bool = False,
         codec: Codec[T] | None = None,
-    ) -> AsyncGenerator[WatchEvent[T] | Bookmark, None]:
+    ) -> AsyncGenerator[WatchEvent[T] | Bookmark]:
         """Yield the changes after `resource_version` until the server ends the watch, which takes a few minutes.
 
         Raises Gone if that version is too old, and another ApiError if the watch fails.
@@ -265,7 +265,7 @@ class Client:
         return True
 
 
-async def _joined(pages: AsyncIterator[Listing[T]]) -> Listing[T]:
+async def _joined[T: HasMeta](pages: AsyncIterator[Listing[T]]) -> Listing[T]:
     listing: Listing[T] = Listing([], "", set())
     async for page in pages:
         listing.items += page.items

@@ -6,7 +6,7 @@ import functools
 import logging
 from collections.abc import Callable
 from contextlib import suppress
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 import msgspec
 from msgspec import Raw, Struct, field
@@ -16,9 +16,6 @@ from common.kube.store import HasMeta
 
 log = logging.getLogger(__name__)
 
-T = TypeVar("T", bound=HasMeta)
-X = TypeVar("X")
-
 
 class ListMeta(Struct, rename="camel", frozen=True):
     """The resourceVersion and continue token of a list."""
@@ -27,14 +24,14 @@ class ListMeta(Struct, rename="camel", frozen=True):
     continue_: str = field(default="", name="continue")
 
 
-class Page(Struct, Generic[X], frozen=True):
+class Page[X](Struct, frozen=True):
     """One page of a list."""
 
     metadata: ListMeta
     items: list[X] | None = None
 
 
-class WatchEvent(Struct, Generic[X], frozen=True):
+class WatchEvent[X](Struct, frozen=True):
     """An ADDED, MODIFIED or DELETED event."""
 
     type: str
@@ -66,7 +63,7 @@ _RAW_PAGE = msgspec.json.Decoder(Page[Raw])
 _NAMED = msgspec.json.Decoder(MinimalObject)
 
 
-class Codec(Generic[T]):
+class Codec[T: HasMeta]:
     """Decodes one projection.
 
     An object that does not fit is logged and skipped, so that it cannot hide all others. The informer keeps its last
@@ -127,6 +124,6 @@ def _parametrized(generic: Any, view: type) -> Any:
 
 
 @functools.cache
-def codec_for(view: type[T]) -> Codec[T]:
+def codec_for[T: HasMeta](view: type[T]) -> Codec[T]:
     """Return the shared codec of a projection."""
     return Codec(view)

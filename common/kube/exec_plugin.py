@@ -124,7 +124,7 @@ class ExecPlugin:
         remedy = "check exec.args, or update the plugin"
         try:
             response = msgspec.json.decode(output, type=_ExecCredential)
-        except (msgspec.DecodeError, UnicodeDecodeError):
+        except msgspec.DecodeError, UnicodeDecodeError:
             raise self._error(f"did not print a valid ExecCredential in JSON; {remedy}") from None
         if response.api_version != self._config.api_version:
             raise self._error(f"did not answer with {self._config.api_version}; update the plugin or exec.apiVersion")

@@ -10,7 +10,6 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Hashable, Sequen
 from contextlib import AbstractContextManager, aclosing, nullcontext
 from dataclasses import dataclass
 from functools import partial
-from typing import Generic, TypeVar
 
 import msgspec
 
@@ -24,8 +23,7 @@ from common.kube.store import HasMeta, Store
 
 log = logging.getLogger(__name__)
 
-T = TypeVar("T", bound=HasMeta)
-Fallback = Callable[[Client, Sequence[str]], Awaitable[Sequence[T] | None]]
+type Fallback[T] = Callable[[Client, Sequence[str]], Awaitable[Sequence[T] | None]]
 
 INITIAL_BACKOFF_SECONDS = 0.2
 MAX_BACKOFF_SECONDS = 30.0  # as in client-go's reflector
@@ -39,7 +37,7 @@ def no_key(observed: object) -> Hashable | None:
 
 
 @dataclass(frozen=True)
-class Watch(Generic[T]):
+class Watch[T: HasMeta]:
     """The resource to watch and the projection to cache."""
 
     resource: Resource
@@ -74,7 +72,7 @@ def identities(
     return Watch(resource, Object, label_selector, key_of, only_metadata=True, decode=decode, compact=True)
 
 
-class Informer(Generic[T]):
+class Informer[T: HasMeta]:
     """Fills one Store from one watch per namespace. A namespace of None means all namespaces.
 
     An interrupted watch resumes from the last resourceVersion. After a 410 or an ERROR event, the informer lists again

@@ -139,7 +139,7 @@ class _Files:
                 self._add(path)
             except (OSError, UnicodeDecodeError) as error:
                 raise ConfigError(f"Cannot read {path}: {error}") from None
-            except (yaml.YAMLError, ValueError):
+            except yaml.YAMLError, ValueError:
                 raise ConfigError(f"{path} is not valid YAML; check it with `kubectl config view`") from None
             except (ConfigException, AttributeError, KeyError, TypeError) as error:
                 if not str(error).endswith("file is empty"):
@@ -224,7 +224,7 @@ def _content(entry: JsonMapping, field: str, path: Path) -> bytes | None:
     if data:
         try:
             return base64.b64decode(data, validate=False)
-        except (binascii.Error, ValueError):
+        except binascii.Error, ValueError:
             raise ConfigError(f"{field}-data in {path} is not valid base64") from None
     named = entry.get(field)
     if not named:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 from collections import OrderedDict
 from collections.abc import Awaitable, Callable
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 import msgspec
 
@@ -19,8 +19,6 @@ CACHE_TTL_SECONDS = 15.0
 LIST_TTL_SECONDS = 60.0
 MAX_CACHED_OBJECTS = 1024
 
-X = TypeVar("X")
-T = TypeVar("T", bound=Object)
 _CacheKey = tuple[Resource, str | None, str]
 
 
@@ -52,7 +50,7 @@ class Lookup:
 
         return await self._cached((resource, namespace, label_selector), fetch)
 
-    async def all(self, resource: Resource, type_: type[T]) -> list[T]:
+    async def all[T: Object](self, resource: Resource, type_: type[T]) -> list[T]:
         """Return all objects of a cluster-scoped resource, cached for LIST_TTL_SECONDS. Raises LookupForbidden."""
 
         async def fetch() -> list[T]:
@@ -60,7 +58,7 @@ class Lookup:
 
         return await self._cached((resource, None, "*"), fetch, LIST_TTL_SECONDS)
 
-    async def get(self, resource: Resource, namespace: str | None, name: str, type_: type[X]) -> X | None:
+    async def get[X](self, resource: Resource, namespace: str | None, name: str, type_: type[X]) -> X | None:
         """Return the object, or None if it does not exist. Raises LookupForbidden."""
         key = resource, namespace, name
         return await self._cached(key, lambda: self._client.get_as(*key, type_))
@@ -69,15 +67,15 @@ class Lookup:
         """Whether an API group is registered. Raises LookupForbidden."""
         return await self._cached((Resource(group, "", "", ""), None, ""), lambda: self._client.serves_group(group))
 
-    async def derived(self, resource: Resource, namespace: str, key: str, read: Callable[[], Awaitable[X]]) -> X:
+    async def derived[X](self, resource: Resource, namespace: str, key: str, read: Callable[[], Awaitable[X]]) -> X:
         """Return the result of several live reads, cached under `key`. Raises LookupForbidden."""
         return await self._cached((resource, namespace, key), read)
 
-    async def live(self, resource: Resource, namespace: str, name: str, type_: type[X]) -> X | None:
+    async def live[X](self, resource: Resource, namespace: str, name: str, type_: type[X]) -> X | None:
         """Return the object without the cache, for a short operation that changes it. Raises Forbidden."""
         return await self._client.get_as(resource, namespace or None, name, type_)
 
-    async def live_list(
+    async def live_list[T: Object](
         self,
         resource: Resource,
         namespace: str,
@@ -93,7 +91,7 @@ class Lookup:
         """Return the object that an apply would store. Raises Forbidden or Invalid."""
         return msgspec.json.decode(await self._client.apply(manifest, field_manager, dry_run=True), type=JsonDict)
 
-    async def _cached(self, key: _CacheKey, fetch: Callable[[], Awaitable[X]], ttl: float = CACHE_TTL_SECONDS) -> X:
+    async def _cached[X](self, key: _CacheKey, fetch: Callable[[], Awaitable[X]], ttl: float = CACHE_TTL_SECONDS) -> X:
         since, found = self._known.get(key, (float("-inf"), None))
         if self._clock() - since > ttl:
             try:

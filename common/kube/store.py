@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable, Hashable, Iterable, Iterator, MutableMapping
-from typing import Any, Generic, Protocol, TypeVar
+from typing import Any, Protocol
 
 import msgspec
 
@@ -27,9 +27,6 @@ class HasMeta(Protocol):
         """The name, namespace and resourceVersion of the object."""
 
 
-T = TypeVar("T", bound=HasMeta)
-
-
 def parse_resource_version(resource_version: str) -> int:
     """Return a resourceVersion as a number, or 0 if it is not numeric, as for an object from a file.
 
@@ -38,7 +35,7 @@ def parse_resource_version(resource_version: str) -> int:
     return int(resource_version) if resource_version.isdecimal() else 0
 
 
-class Store(Generic[T]):
+class Store[T: HasMeta]:
     """Holds the newest known version of each object.
 
     The response to a write and its watch event can arrive in either order, so `put` accepts only a newer

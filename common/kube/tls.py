@@ -1,4 +1,4 @@
-"""TLS settings: certificate verification that is the same on every Python version, and buffer sizes."""
+"""TLS settings: certificate verification like that of kubectl, and buffer sizes."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ READ_BUFFER_BYTES = 32 * 1024  # twice the largest TLS record
 def verify_like_kubectl(context: ssl.SSLContext) -> ssl.SSLContext:
     """Make the context accept the CAs that Go programs accept, and return it.
 
-    Python 3.13's strict mode rejects certificates without key identifiers, as in older EKS clusters. Earlier versions
-    do not accept an intermediate CA as the trust anchor.
+    Python's strict mode rejects certificates without key identifiers, as in older EKS clusters. An intermediate CA
+    can be the trust anchor.
     """
     context.verify_flags &= ~ssl.VERIFY_X509_STRICT
     context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN

@@ -117,7 +117,7 @@ class Transport:
 
     async def lines(
         self, resource: Resource, namespace: str | None, *, query: Mapping[str, str], accept: str | None, seconds: float
-    ) -> AsyncGenerator[list[bytes], None]:
+    ) -> AsyncGenerator[list[bytes]]:
         """Yield the lines of a watch in batches as they arrive. An incomplete last line is dropped."""
         url = self._url(resource, namespace, None, None, query)
         limits = aiohttp.ClientTimeout(

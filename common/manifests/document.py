@@ -120,7 +120,7 @@ class Document:
         for index, step in enumerate(steps):
             try:
                 value = (value if isinstance(value, dict | list) else {})[step]  # type: ignore[index]
-            except (LookupError, TypeError):
+            except LookupError, TypeError:
                 return steps[:index], value
         return steps, value
 

@@ -124,7 +124,7 @@ class _Part:
                     msgspec.json.decode(self._text[start:offset], type=msgspec.Raw)  # checks commas and colons
                     start = offset
                     complete += 1
-        except (ValueError, msgspec.DecodeError):
+        except ValueError, msgspec.DecodeError:
             pass
         if complete and _JSON_START.match(self._text, start):
             raise ValueError("Invalid JSON in the object that reaches this line. Check its commas and brackets")

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -17,8 +17,6 @@ from common.workload.schedule import next_due
 EXPIRY_MARGIN_SECONDS = 7 * 86400.0
 """How long a certificate must still be valid when the next window opens, for its replacement to wait for it."""
 _DEFERRED = "Deferred"
-
-Observed = TypeVar("Observed")
 
 
 class Window(Struct, frozen=True, kw_only=True):
@@ -56,7 +54,7 @@ class Selection(NamedTuple):
     """The work of the earlier rules that wait for the window."""
 
 
-def select_rule(rules: Iterable[Callable[[Observed], Plan | None]], observed: Observed) -> Selection:
+def select_rule[Observed](rules: Iterable[Callable[[Observed], Plan | None]], observed: Observed) -> Selection:
     """Run the rules in order, skipping those that `defer`. The last rule must always return a plan."""
     deferred: list[str] = []
     for position, rule in enumerate(rules):

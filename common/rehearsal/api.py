@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Annotated, TypeVar
+from typing import Annotated
 
 from msgspec import Meta, Struct, field
 
@@ -103,10 +103,7 @@ class RehearsalStatus(Struct, rename="camel", frozen=True, kw_only=True, omit_de
     observed_generation: ObservedGeneration = 0
 
 
-OptionsT = TypeVar("OptionsT", bound=RehearsalOptions)
-
-
-def rehearsal_kind(
+def rehearsal_kind[OptionsT: RehearsalOptions](
     resource: Resource,
     spec: type[OptionsT],
     description: str,

@@ -4,9 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Iterable, Sequence
 from dataclasses import dataclass
-from typing import Any, Generic
-
-from typing_extensions import TypeVar
+from typing import Any
 
 from common.control.admission import Admission, Operation
 from common.control.operator import World
@@ -19,11 +17,9 @@ from common.snapshot.api import StorageLocation
 from common.workload.manifests import to_unstructured
 from common.workload.network.egress import Endpoint
 
-SourceT = TypeVar("SourceT", default=Any)
-
 
 @dataclass(frozen=True, kw_only=True)
-class RehearsalApplication(Generic[SourceT]):
+class RehearsalApplication[SourceT = Any]:
     """Specs are plain values in the form of the first cluster kind. The resources have the spec in effect.
 
     Each function that takes the World can fail the rehearsal by raising Refused.

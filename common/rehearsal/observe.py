@@ -129,7 +129,7 @@ async def _reclaim_policies(copy: Key, world: World, lookup: Lookup) -> dict[str
         try:
             if volume := await lookup.derived(PERSISTENT_VOLUME, copy.namespace, name, read):
                 policies[name] = volume["spec"].get("persistentVolumeReclaimPolicy", "Retain")
-        except (LookupForbidden, ApiError):
+        except LookupForbidden, ApiError:
             policies[name] = ""
     return policies
 

@@ -107,7 +107,7 @@ async def _selectors(lookup: Lookup, namespace: str) -> tuple[Selector, ...]:
     for kind in SELECTING_KINDS:
         try:
             objects = await lookup.live_list(kind, namespace, RawObject)
-        except (Forbidden, NotFound):
+        except Forbidden, NotFound:
             if kind in HARMFUL_KINDS:
                 raise
             continue

@@ -60,7 +60,7 @@ def decode_record(encoded: str) -> Record:
     """Return a stored record, or an empty one if it is missing or damaged."""
     try:
         return decode_or(decompress(base64.b64decode(encoded), MAX_RECORD_BYTES), Record())
-    except (ValueError, zlib.error):
+    except ValueError, zlib.error:
         return Record()
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 from functools import partial
-from typing import Annotated, ClassVar, Literal, TypeVar
+from typing import Annotated, ClassVar, Literal
 
 from msgspec import Meta, Struct, defstruct
 
@@ -165,10 +165,7 @@ class RunStatus(BaseRunStatus, rename="camel", frozen=True):
     size: Annotated[int, doc("Size of the snapshot in bytes.")] = 0
 
 
-SpecT = TypeVar("SpecT", bound=ClusterSpec)
-
-
-def cluster_kind(
+def cluster_kind[SpecT: ClusterSpec](
     resource: Resource,
     spec: type[SpecT],
     status: type[ClusterStatus],

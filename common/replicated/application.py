@@ -6,13 +6,13 @@ from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, Se
 from dataclasses import dataclass, field
 from functools import cached_property
 from pathlib import Path
-from typing import Generic, Literal
+from typing import Any, Literal
 
 from common.control.admission import Operation
 from common.control.plan import Call, Manifest, Plan
 from common.kube.resource import Resource
-from common.replicated.api import ClusterStatus, RestoreSpec, SnapshotSpec, rehearsal_kind_of, run_kinds
-from common.replicated.observation import AppSpecT, ClusterObservation, FactsT, Member
+from common.replicated.api import ClusterSpec, ClusterStatus, RestoreSpec, SnapshotSpec, rehearsal_kind_of, run_kinds
+from common.replicated.observation import ClusterObservation, Member
 from common.resources.kind import Kind
 
 DATA_DIRECTORY = "/var/lib/data/current"
@@ -30,7 +30,7 @@ class Credential:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ClusterContext(Generic[AppSpecT]):
+class ClusterContext[AppSpecT: ClusterSpec = Any]:
     """What probes, calls and backups know about their cluster."""
 
     spec: AppSpecT = field(default=None, repr=False, compare=False)  # type: ignore[assignment]
@@ -47,7 +47,7 @@ class ClusterContext(Generic[AppSpecT]):
 
 
 @dataclass(frozen=True)
-class Connection(ClusterContext[AppSpecT]):
+class Connection[AppSpecT: ClusterSpec = Any](ClusterContext[AppSpecT]):
     """How to reach a member or the Service, with the client certificate whose common name is `admin`."""
 
     address: str
@@ -91,7 +91,7 @@ class Rehearsals:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ReplicatedApplication(Generic[AppSpecT, FactsT]):
+class ReplicatedApplication[AppSpecT: ClusterSpec = Any, FactsT = Any]:
     """An application whose members each hold all the data, and copy it from the others when their volume is empty.
 
     The core relies on that: it deletes the PVC of a removed or moved member once all others are healthy.

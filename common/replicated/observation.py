@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any, Generic
+from typing import Any
 
 from msgspec import Struct
 from msgspec.structs import replace
-from typing_extensions import TypeVar
 
 from common.certificates.observation import ObservedCertificates
 from common.control.admission import Operation, OperationType
@@ -30,10 +29,6 @@ from common.workload.copies import is_copy
 from common.workload.pvc import ObservedPVC
 from common.workload.rehearsal_copy import is_rehearsal_copy
 
-SpecT = TypeVar("SpecT", bound=ClusterSpec, covariant=True, default=ClusterSpec)
-AppSpecT = TypeVar("AppSpecT", bound=ClusterSpec, default=Any)
-FactsT = TypeVar("FactsT", default=Any)
-
 BOOTSTRAP = "BOOTSTRAP"
 """State key for the pod that may create empty data."""
 RESTORED = "RESTORED"
@@ -44,7 +39,7 @@ CORE = "core"
 """The identity of the core's operations, which distinguishes them from an application's of the same type."""
 
 
-class Member(Struct, Generic[FactsT], frozen=True, kw_only=True):
+class Member[FactsT = Any](Struct, frozen=True, kw_only=True):
     """One ordinal of the StatefulSet."""
 
     name: str
@@ -95,7 +90,7 @@ class JobResult(BaseResult, frozen=True, kw_only=True):
     """Describes a lifecycle rule of the bucket that breaks the backups."""
 
 
-class ClusterObservation(Struct, Generic[SpecT, FactsT], frozen=True, kw_only=True):
+class ClusterObservation[SpecT: ClusterSpec = ClusterSpec, FactsT = Any](Struct, frozen=True, kw_only=True):
     """One cluster, generic in its spec and in what its probe returns."""
 
     resource: CustomResource[SpecT]
@@ -191,7 +186,9 @@ class AdoptState(Call, frozen=True):
     obsolete_keys: tuple[str, ...] = ()
 
 
-def when_admitted(observed: ClusterObservation[SpecT, FactsT], operation: Operation, plan: Plan) -> Plan | None:
+def when_admitted[SpecT: ClusterSpec, FactsT](
+    observed: ClusterObservation[SpecT, FactsT], operation: Operation, plan: Plan
+) -> Plan | None:
     """Return None while an operation waits for another. Otherwise return its plan, whose steps confirm that live."""
     if observed.gate.blocker(operation) is not None:
         return None
@@ -218,12 +215,14 @@ def core_operation(observed: ClusterObservation, *types: OperationType) -> Opera
     return next((one for one in observed.gate.operations if one.type in types and one.identity == CORE), None)
 
 
-def record(observed: ClusterObservation[SpecT, FactsT], reason: str, message: str, **values: str) -> Plan:
+def record[SpecT: ClusterSpec, FactsT](
+    observed: ClusterObservation[SpecT, FactsT], reason: str, message: str, **values: str
+) -> Plan:
     """Store values in `observed.state`. Containers that start afterwards also get them as environment variables."""
     return proceed(reason, message, RecordState(values, observed.state_version))
 
 
-def restart(member: Member[FactsT], reason: str, message: str) -> Plan:
+def restart[FactsT](member: Member[FactsT], reason: str, message: str) -> Plan:
     """Delete a member's pod, which the StatefulSet recreates. Wait if it is stopping, or would lose its data."""
     if member.losing_volume:
         return wait("RestartWouldLoseData", f"Not restarting {member.name}: its PVC is being deleted")

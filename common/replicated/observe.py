@@ -33,7 +33,7 @@ from common.replicated import extra_objects, objects, volume_record
 from common.replicated.api import MAX_SIZE, ClusterSpec, SnapshotInfo
 from common.replicated.application import ClusterContext, Connection, ReplicatedApplication
 from common.replicated.certificates import publication
-from common.replicated.observation import ClusterObservation, JobResult, Member, SpecT, Workload
+from common.replicated.observation import ClusterObservation, JobResult, Member, Workload
 from common.replicated.resize import resize_application
 from common.resources.kind import CustomResource
 from common.snapshot.copies.observe import with_copies
@@ -251,7 +251,9 @@ async def _missing_classes(observed: ClusterObservation, world: World) -> frozen
     return frozenset(missing)
 
 
-def with_problems(app: ReplicatedApplication, observed: ClusterObservation[SpecT]) -> ClusterObservation[SpecT]:
+def with_problems[SpecT: ClusterSpec](
+    app: ReplicatedApplication, observed: ClusterObservation[SpecT]
+) -> ClusterObservation[SpecT]:
     """Add the application's verdict on the members that answer."""
     if app.problem is None:
         return observed

@@ -33,8 +33,9 @@ from common.rehearsal.upgrade.hold import with_upgrade_hold
 from common.rehearsal.upgrade.policy import STANDARD_IMMEDIATE_FIELDS, UpgradePolicy
 from common.replicated import extra_objects, objects, origin, runs
 from common.replicated.analyze import analyze
+from common.replicated.api import ClusterSpec
 from common.replicated.application import ClusterContext, ReplicatedApplication
-from common.replicated.observation import AdoptState, AppSpecT, FactsT, RecordState
+from common.replicated.observation import AdoptState, RecordState
 from common.replicated.observe import MAX_MEMBERS, check_resources, connections, error_text, observe, observe_objects
 from common.replicated.operations import cached_blocker
 from common.replicated.rehearsal import rehearsal_application
@@ -61,7 +62,7 @@ class CallError(Exception):
     """An error of the application's `act`, with a text that the status may show."""
 
 
-def build_operator(application: ReplicatedApplication[AppSpecT, FactsT]) -> Operator:
+def build_operator[AppSpecT: ClusterSpec, FactsT](application: ReplicatedApplication[AppSpecT, FactsT]) -> Operator:
     """Return the operator of an application."""
     app: ReplicatedApplication = application
     name = app.operator_name
@@ -190,7 +191,7 @@ async def _call_application(app: ReplicatedApplication, call: Call, key: Key, wo
     async with connections(app, key, _resource(key, world).spec, world) as reachable:
         try:
             await app.act(call, reachable)
-        except (ApiError, Tolerated):
+        except ApiError, Tolerated:
             raise
         except Exception as error:
             context: ClusterContext = next(iter(reachable.values()), ClusterContext())
@@ -212,7 +213,7 @@ def _secret(
     return secret
 
 
-def run_application(application: ReplicatedApplication[AppSpecT, FactsT]) -> NoReturn:
+def run_application[AppSpecT: ClusterSpec, FactsT](application: ReplicatedApplication[AppSpecT, FactsT]) -> NoReturn:
     """Run the command line of an application: `run`, `plan`, `why`, `crds`, and the programs of its Jobs."""
     if application.backups is not None and len(sys.argv) > 1:
         from common.replicated.jobs import programs

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from copy import deepcopy
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 import msgspec
 
@@ -16,8 +16,6 @@ from common.resources.fields import PATTERN_DESCRIPTIONS, describe_pattern, in_p
 from common.resources.kind import CustomResource, Kind, Problem
 from common.resources.spelling import normalize
 from common.resources.validate import find_faults
-
-T = TypeVar("T")
 
 MAX_MESSAGE_LENGTH = 300  # condition messages may quote user input
 _ERROR_LOCATION = re.compile(r"^(?P<what>.*?)(?: - at (?P<key>`key` in )?`(?P<path>\$[^`]*)`)?$", re.DOTALL)
@@ -85,7 +83,7 @@ def with_isolation(resource: CustomResource, raw: JsonMapping) -> CustomResource
         return resource
     try:
         spec, problem = decode_spec(kind, isolated_spec(kind, resource.metadata, fields) if is_copy else fields)
-    except (AttributeError, TypeError):  # an embedded object, such as a pod template, has no schema
+    except AttributeError, TypeError:  # an embedded object, such as a pod template, has no schema
         spec = None
         problem = Problem("InvalidSpec", "spec: A pod field has the wrong type; correct the last edit", "spec")
     return msgspec.structs.replace(resource, spec=spec, problem=problem)
@@ -140,11 +138,11 @@ def _decode_spec(
 def _canonical(spec: object) -> bytes:
     try:
         return msgspec.json.encode(spec, order="sorted")
-    except (TypeError, RecursionError):  # only from files: YAML allows keys that are not strings
+    except TypeError, RecursionError:  # only from files: YAML allows keys that are not strings
         return b""
 
 
-def _convert(raw: object, type_: type[T]) -> T:
+def _convert[T](raw: object, type_: type[T]) -> T:
     """Convert to `type_`, treating null as absent for fields that are not nullable, as Kubernetes does.
 
     Only the nulls that msgspec rejects are dropped, one field per pass: null is meaningful inside embedded objects.

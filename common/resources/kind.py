@@ -4,17 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
-from typing import Any, Generic, Literal
+from typing import Any, Generic, Literal, TypeVar
 
 import msgspec
-from typing_extensions import TypeVar
 
 from common.keys.declaration import MetadataKey
 from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import Object, ObjectMeta
 from common.kube.resource import Resource
-
-SpecT = TypeVar("SpecT", covariant=True, default=Any)
 
 MAX_LABEL_LENGTH = 63  # limit of both label values and DNS labels
 DEFAULT_STATUS = {"observedGeneration": 0}
@@ -112,11 +109,15 @@ class LegacyAPI:
     """For backups and restores: describes the fields of a spec that are set but have no effect."""
 
 
-class CustomResource(Object, Generic[SpecT], kw_only=True):
+# A type parameter would be inferred as invariant, because the struct is not frozen.
+SpecT_co = TypeVar("SpecT_co", covariant=True, default=Any)
+
+
+class CustomResource(Object, Generic[SpecT_co], kw_only=True):
     """A decoded resource. Instances are shared through the cache and must not be modified."""
 
-    kind: Kind[SpecT]
-    spec: SpecT
+    kind: Kind[SpecT_co]
+    spec: SpecT_co
     """None if there is a `problem`. Such a resource is never passed to `observe`."""
     status: JsonDict
     """Empty until the operator has written one."""
@@ -124,7 +125,7 @@ class CustomResource(Object, Generic[SpecT], kw_only=True):
     """Why `spec` is None."""
     spec_json: bytes = b""
     """The spec as submitted, with sorted keys. Kept only for kinds that record their last accepted spec."""
-    submitted: CustomResource[SpecT] | None = None
+    submitted: CustomResource[SpecT_co] | None = None
     """Set if `spec` is the last accepted one: the resource with the rejected edit."""
     ignored_keys: tuple[str, ...] = ()
     """For legacy kinds: describes the keys of the spec that set no field."""
@@ -151,7 +152,7 @@ def no_conversion(resource: CustomResource) -> CustomResource:
 
 
 @dataclass(frozen=True, eq=False)
-class Kind(Generic[SpecT]):
+class Kind[SpecT = Any]:
     """One version of a resource kind. Its CRD, decoding and conversion are derived from this declaration."""
 
     resource: Resource

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
-from typing import Annotated, ClassVar, Literal
+from typing import Annotated, Any, ClassVar, Literal
 
 import msgspec
 from msgspec import Meta, Struct
@@ -197,7 +197,7 @@ class StoredLocation(StorageLocation, rename="camel", frozen=True, kw_only=True)
     @classmethod
     def of(cls, location: StorageLocation) -> StoredLocation:
         """Return the form of a location that 0.1.0 can also decode."""
-        addressing = {"path_style": bool(location.path_style), "virtual_host": location.virtual_host}
+        addressing: dict[str, Any] = {"path_style": bool(location.path_style), "virtual_host": location.virtual_host}
         return cls(**msgspec.structs.asdict(location) | addressing)
 
 

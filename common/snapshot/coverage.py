@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Sequence
 from functools import cache
-from typing import Generic, Protocol, TypeVar
+from typing import Protocol
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -70,17 +70,14 @@ class Covering(Protocol):
         """Seconds since the epoch."""
 
 
-B = TypeVar("B", bound=Covering)
-
-
-class Piece(Struct, Generic[B], frozen=True):
+class Piece[B: Covering](Struct, frozen=True):
     """What a recovery takes from one backup."""
 
     backup: B
     parts: tuple[Part, ...]
 
 
-def assemble(newest_first: Iterable[B]) -> list[Piece[B]]:
+def assemble[B: Covering](newest_first: Iterable[B]) -> list[Piece[B]]:
     """Return each part from the newest backup that has it, except what a later backup shows to be deleted."""
     pieces: list[Piece[B]] = []
     scopes: set[tuple[tuple[str, ...], tuple[str, ...]]] = set()
@@ -119,13 +116,13 @@ def _expects(name: str, scope: Iterable[str], missing: Iterable[str]) -> bool:
     return in_scope(name, scope) and name not in missing
 
 
-def irreplaceable(newest_first: Sequence[B], released_until: float = 0.0) -> list[Piece[B]]:
+def irreplaceable[B: Covering](newest_first: Sequence[B], released_until: float = 0.0) -> list[Piece[B]]:
     """Return the older backups of one schedule that hold data which its newest one lacks. Retention keeps them."""
     pieces = assemble(newest_first)
     return [piece for piece in pieces if piece.backup is not newest_first[0] and piece.backup.taken > released_until]
 
 
-def shrinkage_warning(kept: Sequence[Piece[B]]) -> str:
+def shrinkage_warning[B: Covering](kept: Sequence[Piece[B]]) -> str:
     """Return a snapshot Job's warning for the result of `irreplaceable`, or an empty string."""
     if not kept:
         return ""

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 from common.snapshot.failure import Failure
 
@@ -16,10 +16,7 @@ class Timestamped(Protocol):
         """Seconds since the epoch."""
 
 
-T = TypeVar("T", bound=Timestamped)
-
-
-def expired(good: Sequence[T], count: int | None, max_age: float | None, now: float) -> list[T]:
+def expired[T: Timestamped](good: Sequence[T], count: int | None, max_age: float | None, now: float) -> list[T]:
     """Return a schedule's snapshots beyond `count` or older than `max_age` seconds, oldest first.
 
     The newest one never expires, so that there is always something to restore.

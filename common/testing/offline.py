@@ -19,8 +19,9 @@ from common.kube.quantity import to_bytes
 from common.operations.settings import read_operations
 from common.replicated import objects, volume_record
 from common.replicated.analyze import analyze
+from common.replicated.api import ClusterSpec
 from common.replicated.application import ReplicatedApplication
-from common.replicated.observation import BOOTSTRAP, AppSpecT, ClusterObservation, FactsT, Member, Workload
+from common.replicated.observation import BOOTSTRAP, ClusterObservation, Member, Workload
 from common.replicated.observe import with_problems
 from common.replicated.operations import derive_gate
 from common.resources.kind import CustomResource
@@ -40,7 +41,7 @@ def plan_manifests(operator: Operator, resource: Manifest, *existing: Manifest) 
     return asyncio.run(compute_plan(operator, keys[0], found, world))
 
 
-def observe_example(
+def observe_example[AppSpecT: ClusterSpec, FactsT](
     application: ReplicatedApplication[AppSpecT, FactsT],
     spec: AppSpecT,
     facts: Sequence[FactsT | None],
@@ -96,7 +97,7 @@ def _workload(app: ReplicatedApplication, observed: ClusterObservation, replicas
     return Workload(metadata=replace(observed.resource.metadata, annotations=annotations), replicas=replicas)
 
 
-def plan_example(
+def plan_example[AppSpecT: ClusterSpec, FactsT](
     application: ReplicatedApplication[AppSpecT, FactsT], observed: ClusterObservation[AppSpecT, FactsT]
 ) -> Plan:
     """Run the core's rules and the application's. The steps that apply the cluster's objects are omitted."""

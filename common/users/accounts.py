@@ -13,13 +13,13 @@ from common.kube.objects import Object, ObjectMeta
 from common.kube.resource import SECRET
 from common.resources.kind import CustomResource
 from common.users import identity
-from common.users.api import UserSpecT
+from common.users.api import UserSpec
 from common.users.index import users_of
 from common.users.observation import Account, Accounts
 from common.users.policy import UserPolicy
 
 
-async def observe_accounts(
+async def observe_accounts[UserSpecT: UserSpec](
     policy: UserPolicy[UserSpecT, Any], cluster: CustomResource, world: World
 ) -> Accounts[UserSpecT]:
     """Return the accounts that a cluster should have. Without user resources, this sends no request."""
@@ -34,7 +34,7 @@ async def observe_accounts(
     return Accounts(admitted=tuple(admitted), unreadable=unreadable)
 
 
-async def observe_account(
+async def observe_account[UserSpecT: UserSpec](
     policy: UserPolicy[UserSpecT, Any], user: CustomResource[UserSpecT], world: World
 ) -> Account[UserSpecT]:
     """Return the account of an admitted user."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Annotated, TypeVar
+from typing import Annotated
 
 from msgspec import Struct
 
@@ -65,11 +65,7 @@ class UserStatus(Struct, rename="camel", frozen=True, kw_only=True, omit_default
     last_accepted_spec: LastAcceptedSpec = ""
 
 
-UserSpecT = TypeVar("UserSpecT", bound=UserSpec)
-AllowedT = TypeVar("AllowedT", bound=AllowedNamespace)
-
-
-def user_kind(
+def user_kind[UserSpecT: UserSpec](
     resource: Resource,
     spec: type[UserSpecT],
     description: str,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass
-from typing import Any, Generic
+from typing import Any
 
 from msgspec import Struct
 
@@ -13,7 +13,7 @@ from common.control.operator import World
 from common.control.plan import Reason
 from common.kube.objects import Secret
 from common.resources.kind import CustomResource
-from common.users.api import UserSpecT
+from common.users.api import UserSpec
 from common.users.observation import Account
 from common.users.policy import UserPolicy
 
@@ -45,7 +45,7 @@ class Connection(Struct, frozen=True, kw_only=True):
 
 
 @dataclass(frozen=True, kw_only=True)
-class UserApplication(Generic[UserSpecT]):
+class UserApplication[UserSpecT: UserSpec]:
     """The functions take the cluster's resource, with the spec in effect. An offline plan calls neither."""
 
     operator: str

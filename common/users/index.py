@@ -13,7 +13,7 @@ from common.control.reconcile.bookkeeping import resource_key
 from common.kube.objects import Object
 from common.kube.resource import SECRET
 from common.resources.kind import CustomResource
-from common.users.api import ROTATE_CREDENTIALS, UserSpecT
+from common.users.api import ROTATE_CREDENTIALS, UserSpec
 from common.users.policy import UserPolicy, cluster_of
 
 _Policy = UserPolicy[Any, Any]
@@ -21,7 +21,7 @@ _Index = defaultdict[tuple[str, str], dict[Key, CustomResource]]
 _INDEXES: WeakKeyDictionary[World, dict[str, _Index]] = WeakKeyDictionary()
 
 
-def users_of(
+def users_of[UserSpecT: UserSpec](
     policy: UserPolicy[UserSpecT, Any], world: World, namespace: str, name: str
 ) -> list[CustomResource[UserSpecT]]:
     """Return the resources that name a cluster, oldest first. The first call subscribes to the caches."""

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import Generic
 
 from msgspec import Struct
 
@@ -12,11 +11,11 @@ from common.control.outcome import format_names
 from common.control.plan import Call, Reason
 from common.kube.objects import ObjectMeta
 from common.resources.kind import CustomResource
-from common.users.api import ALLOWED_NAMESPACES_FIELD, UserSpecT
+from common.users.api import ALLOWED_NAMESPACES_FIELD, UserSpec
 from common.users.identity import is_generated, username_prefix
 
 
-class Account(Struct, Generic[UserSpecT], frozen=True, kw_only=True):
+class Account[UserSpecT: UserSpec](Struct, frozen=True, kw_only=True):
     """An admitted user resource, as its cluster needs it."""
 
     key: Key
@@ -28,7 +27,7 @@ class Account(Struct, Generic[UserSpecT], frozen=True, kw_only=True):
     """Changes with the password. Empty if there is none, or none can be read."""
 
 
-class Accounts(Struct, Generic[UserSpecT], frozen=True, kw_only=True):
+class Accounts[UserSpecT: UserSpec](Struct, frozen=True, kw_only=True):
     """The accounts that a cluster should have."""
 
     admitted: tuple[Account[UserSpecT], ...] = ()

@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Callable, Container, Sequence
 from dataclasses import dataclass
-from typing import Generic
 
 from common.control.plan import Reason
 from common.control.spec import accepted_spec
 from common.resources.kind import MAX_LABEL_LENGTH, CustomResource, Kind
-from common.users.api import ALLOWED_NAMESPACES_FIELD, AllowedT, UserSpec, UserSpecT
+from common.users.api import ALLOWED_NAMESPACES_FIELD, AllowedNamespace, UserSpec
 
 NAMESPACE_NOT_ALLOWED = "NamespaceNotAllowed"
 MAX_USERS = 200
@@ -18,7 +17,7 @@ MAX_USERS_PER_NAMESPACE = 50
 
 
 @dataclass(frozen=True, eq=False, kw_only=True)
-class UserPolicy(Generic[UserSpecT, AllowedT]):
+class UserPolicy[UserSpecT: UserSpec, AllowedT: AllowedNamespace]:
     """What an application knows about the permissions of its users. All functions are pure."""
 
     application: str
@@ -106,6 +105,6 @@ def cluster_of(user: CustomResource[UserSpec]) -> tuple[str, str] | None:
     return None
 
 
-def _readings(submitted: CustomResource[UserSpecT]) -> list[CustomResource[UserSpecT]]:
+def _readings[UserSpecT: UserSpec](submitted: CustomResource[UserSpecT]) -> list[CustomResource[UserSpecT]]:
     candidates = (submitted, accepted_spec.fallback(submitted))
     return [user for user in candidates if user is not None and user.spec is not None]

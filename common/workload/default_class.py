@@ -23,7 +23,7 @@ async def provisions_by_default(namespace: str, size: str, lookup: Lookup | None
         name = await lookup.derived(
             PVC, namespace, f"class for {size}", lambda: _default_class(namespace, size, lookup)
         )
-    except (LookupForbidden, NotFound):  # `triad plan` may run before the namespace exists
+    except LookupForbidden, NotFound:  # `triad plan` may run before the namespace exists
         return is_preview
     if not name:
         return False

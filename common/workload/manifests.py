@@ -5,7 +5,7 @@ from __future__ import annotations
 import base64
 import hashlib
 from collections.abc import Mapping
-from typing import Any, TypeVar
+from typing import Any
 
 import msgspec
 
@@ -16,7 +16,6 @@ from common.kube.unstructured import OWNER_NAMESPACE
 from common.resources.kind import CustomResource
 from common.workload import names
 
-T = TypeVar("T")
 DIGEST_LENGTH = 16  # hexadecimal digits
 
 
@@ -136,7 +135,7 @@ def json_digest(value: object) -> str:
     return hashlib.sha256(msgspec.json.encode(value, order="sorted")).hexdigest()[:DIGEST_LENGTH]
 
 
-def decode_or_none(text: str | bytes, type_: type[T]) -> T | None:
+def decode_or_none[T](text: str | bytes, type_: type[T]) -> T | None:
     """Decode JSON, or return None if the text is empty or invalid."""
     try:
         return msgspec.json.decode(text, type=type_)
@@ -144,6 +143,6 @@ def decode_or_none(text: str | bytes, type_: type[T]) -> T | None:
         return None
 
 
-def decode_or(text: str | bytes, default: T) -> T:
+def decode_or[T](text: str | bytes, default: T) -> T:
     """Decode stored JSON as the type of `default`, or return `default` if the text is empty or invalid."""
     return default if (decoded := decode_or_none(text, type(default))) is None else decoded

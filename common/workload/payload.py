@@ -2,14 +2,10 @@
 
 from __future__ import annotations
 
-from typing import TypeVar
-
 import msgspec
 from msgspec import Raw, Struct
 
 from common.kube.objects import PodSpec, RawObject
-
-T = TypeVar("T")
 
 
 class TemplateMeta(Struct, frozen=True):
@@ -35,7 +31,7 @@ class WorkloadSpec(Struct, rename="camel", frozen=True):
     template: PodTemplate = PodTemplate()
 
 
-def decode_spec(found: RawObject, type_: type[T]) -> T:
+def decode_spec[T](found: RawObject, type_: type[T]) -> T:
     """Decode an object's spec. A missing one counts as empty."""
     return msgspec.json.decode(found.spec if isinstance(found.spec, Raw) else b"{}", type=type_)
 

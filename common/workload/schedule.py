@@ -118,7 +118,7 @@ def _is_time_zone(name: str) -> bool:
 def _in_database(name: str) -> bool:
     try:
         ZoneInfo(name)
-    except (KeyError, ValueError, OSError):
+    except KeyError, ValueError, OSError:
         return False
     return True
 
@@ -241,7 +241,7 @@ class _Cron(NamedTuple):
 @lru_cache(maxsize=256)
 def _parse(schedule: str) -> _Cron:
     fields = cron_job_schedule(_DESCRIPTORS.get(schedule, schedule)).split()
-    minutes, hours, days, months, weekdays = map(_expand_field, fields, CRON_FIELDS)
+    minutes, hours, days, months, weekdays = map(_expand_field, fields, CRON_FIELDS, strict=True)
     return _Cron(minutes, hours, days, months, weekdays, not (_is_any(fields[2]) or _is_any(fields[4])))
 
 

@@ -58,6 +58,6 @@ class Client(threading.Thread):
     def _write(self, number: int) -> bool:
         try:
             self._write_once(number)
-        except (ApiException, HTTPError, HTTPException, OSError, StopIteration):
+        except ApiException, HTTPError, HTTPException, OSError, StopIteration:
             return False
         return True

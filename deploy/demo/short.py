@@ -16,7 +16,7 @@ from deploy.demo.tour import EtcdTour, PrometheusTour, Tour, tours
 from deploy.install.images import compiling, make_images
 from deploy.install.kubeconfig import ROOT
 from deploy.install.waiting import State
-from deploy.local import conda, settings
+from deploy.local import settings
 from deploy.local.builds import BUILDS
 from deploy.local.images.catalogue import DEMO_LATER, MANUAL_ETCD
 
@@ -94,7 +94,7 @@ class ShortDemo(Demo):
 
     def _snapshot(self, tour: Tour[Any]) -> None:
         s3 = S3Server(self.cluster, NAMESPACE)
-        s3.start(minio=self._is_local and conda.client() is not None)
+        s3.start(minio=self._is_local)
         self._settle({"S3 server": s3.state})
         self._triad("backup", tour.application.name, *s3.flags)
         self._triad("backups", tour.application.name)

@@ -11,7 +11,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from deploy.demo import on_demand
 from deploy.demo.applications import Application, Elasticsearch, Etcd, Prometheus
@@ -26,7 +26,6 @@ SNAPSHOT = "first"
 RECORDS = 50
 TIMEOUT_SECONDS = 600
 
-A = TypeVar("A", bound=Application)
 Wait = Callable[[dict[str, Callable[[], State]]], object]
 
 
@@ -36,7 +35,7 @@ def wait_quietly(checks: dict[str, Callable[[], State]]) -> None:
         eventually(check, TIMEOUT_SECONDS, name)
 
 
-class Tour(ABC, Generic[A]):
+class Tour[A: Application](ABC):
     """One application in one namespace, and the copy that is restored from its snapshot."""
 
     application_type: type[A]

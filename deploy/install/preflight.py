@@ -10,7 +10,7 @@ import sys
 from collections.abc import Sequence
 from typing import NoReturn
 
-from deploy.local import builds, conda, machine, settings
+from deploy.local import builds, machine, settings
 from deploy.local.kind import KindCluster
 from deploy.local.machine import Problem
 from deploy.local.shell import Trouble
@@ -89,7 +89,7 @@ def _local_problems(*, is_short_demo: bool) -> list[Problem]:
     needed = _builds(is_short_demo=is_short_demo)
     return [
         *machine.root_problems(),
-        *machine.download_problems(needed),
+        *machine.download_problems(needed, ["python"]),
         *machine.disk_problems(building=not all(build.built() for build in needed)),
     ]
 
@@ -101,8 +101,7 @@ def _builds(*, is_short_demo: bool) -> list[builds.Build]:
         return [kubernetes, builds.BUILDS["pause"]]
     from deploy.local.images import catalogue
 
-    s3_server = "minio" if conda.client() else "versitygw"
-    images = [*catalogue.DEMO_LATER, s3_server] if is_short_demo else ["default"]
+    images = [*catalogue.DEMO_LATER, "minio"] if is_short_demo else ["default"]
     return [kubernetes, *catalogue.builds(catalogue.named([*catalogue.NODE, *images]))]
 
 

@@ -2,8 +2,8 @@
 
 import sys
 
-if sys.version_info < (3, 11):  # noqa: UP036  # an older python3 must get this line, not a traceback
-    sys.exit(f"the local cluster needs Python 3.11 or later; {sys.executable} is {sys.version.split()[0]}")
+if sys.version_info < (3, 15):  # an older python3 must get this line, not a traceback
+    sys.exit(f"the local cluster needs Python 3.15 or later; {sys.executable} is {sys.version.split()[0]}")
 
 from .cli import main
 

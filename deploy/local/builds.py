@@ -33,7 +33,6 @@ OLDER_PROMETHEUS_OPERATOR = "0.85.0"
 NODE_EXPORTER_VERSION = "1.9.1"
 KUBE_STATE_METRICS_VERSION = "2.16.0"
 CERT_MANAGER_VERSION = "1.21.3"
-NEWER_GO = "go1.27.3"  # for modules that require a later patch release than the installed Go
 STORE = packaged.ETCD.name  # the API server's storage
 
 
@@ -46,7 +45,6 @@ class Build:
     package: str = "tool"  # `tool` is every tool that go.mod names
     stamps: tuple[tuple[str, str], ...] = ()
     prebuilt: tuple[str, ...] = ()  # conda-forge packages that make the build unnecessary
-    toolchain: str = ""  # for a module that needs a newer Go than the rest; the go command downloads it
     placeholders: tuple[str, ...] = ()  # embedded files that upstream generates and its module lacks, by import path
     tags: str = ""  # build tags
     debian: packaged.DebianPrograms | None = None  # for a program that is only downloaded from Debian
@@ -54,8 +52,7 @@ class Build:
     @property
     def environment(self) -> dict[str, str]:
         """The variables that every go command in `folder` needs."""
-        toolchain = {"GOTOOLCHAIN": self.toolchain} if self.toolchain else {}
-        return {"CGO_ENABLED": "0", "GOFLAGS": "-mod=readonly", "GOWORK": "off", **toolchain}
+        return {"CGO_ENABLED": "0", "GOFLAGS": "-mod=readonly", "GOWORK": "off", "GOTOOLCHAIN": go_version()}
 
     @property
     def folder(self) -> Path:
@@ -79,7 +76,7 @@ class Build:
 
     def key(self) -> str:
         """The cache key: a hash of the sources, pinned versions, flags and compiler version."""
-        inputs = (*self.flags, self.package, self.toolchain or go_version(), *self.placeholders)
+        inputs = (*self.flags, self.package, go_version(), *self.placeholders)
         digest = hashlib.sha256("\0".join(inputs).encode())
         for path in sorted(path for path in self.folder.iterdir() if path.is_file()):
             content = path.read_bytes()
@@ -104,10 +101,10 @@ def _kubernetes(module: str, seconds: float, version: str, prebuilt: str = "") -
     )
 
 
-def _stamped(module: str, seconds: float, version: str, toolchain: str = "") -> Build:
+def _stamped(module: str, seconds: float, version: str) -> Build:
     """Return a build that sets the version variable of the Prometheus projects."""
     stamps = (("github.com/prometheus/common/version.Version", version),)
-    return Build(module, seconds, stamps=stamps, toolchain=toolchain)
+    return Build(module, seconds, stamps=stamps)
 
 
 def _alertmanager(module: str, version: str) -> Build:
@@ -138,12 +135,12 @@ BUILDS = {
         _stamped(f"alertmanager-{OLDER_ALERTMANAGER}", 40, OLDER_ALERTMANAGER),
         _alertmanager(f"alertmanager-{NEWEST_ALERTMANAGER}", NEWEST_ALERTMANAGER),
         # Thanos casts labels to its own type, and crashes in gRPC calls unless they are stored as slices.
-        replace(_stamped("thanos", 240, THANOS_VERSION, NEWER_GO), tags="slicelabels"),
+        replace(_stamped("thanos", 240, THANOS_VERSION), tags="slicelabels"),
         _stamped("node-exporter", 30, NODE_EXPORTER_VERSION),
         _stamped("kube-state-metrics", 100, KUBE_STATE_METRICS_VERSION),
-        Build("config-reloader", 120, toolchain=NEWER_GO),
+        Build("config-reloader", 120),
         Build(f"config-reloader-{OLDER_PROMETHEUS_OPERATOR}", 65),
-        Build("prometheus-operator", 240, toolchain=NEWER_GO),
+        Build("prometheus-operator", 240),
         Build(f"prometheus-operator-{OLDER_PROMETHEUS_OPERATOR}", 60),
         Build("versitygw", 130),
         Build("fake-gcs-server", 60),
@@ -172,7 +169,7 @@ _GARBAGE = {"GOGC": "800", "GOMEMLIMIT": "3GiB"}
 
 @cache
 def go_version() -> str:
-    """Return the compiler version, such as `go1.26.8`."""
+    """Return the compiler version, such as `go1.27.5`."""
     return toolchains.go_version()
 
 

@@ -103,7 +103,7 @@ def _processes() -> list[str]:
         try:
             command = (folder / "cmdline").read_bytes().replace(b"\0", b" ").decode(errors="replace")
             group = (folder / "cgroup").read_text()
-        except (FileNotFoundError, ProcessLookupError):
+        except FileNotFoundError, ProcessLookupError:
             continue
         if command and (cgroup := GROUP.search(group)):  # a zombie has no command line
             found.append(f"{folder.name} {cgroup[0]} {command}")

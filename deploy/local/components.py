@@ -64,7 +64,7 @@ def api_ready(instance: Instance) -> bool:
         handlers = [urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=context)]
         with urllib.request.build_opener(*handlers).open(f"{instance.server}/readyz", timeout=3) as response:
             return bool(response.status == 200)
-    except (URLError, OSError):
+    except URLError, OSError:
         return False
 
 

@@ -18,7 +18,7 @@ from . import conda, debian, settings, toolchains
 from .builds import Build
 from .shell import Trouble, run
 
-OLDEST_PYTHON = (3, 11)
+OLDEST_PYTHON = (3, 15)
 OS_RELEASE = Path("/etc/os-release")
 PACKAGES = {"ip": "iproute2", "nsenter": "util-linux", "unshare": "util-linux", "openssl": "openssl"}
 FREE_GIGABYTES = {"building": 8, "running": 2}
@@ -45,7 +45,7 @@ def has_supported_python() -> bool:
 def python_problems() -> list[Problem]:
     """Check that this interpreter can create the virtual environment."""
     if not has_supported_python():
-        message = f"Python 3.11 or later is required, but {sys.executable} is {platform.python_version()}."
+        message = f"Python 3.15 or later is required, but {sys.executable} is {platform.python_version()}."
         return [Problem(message, "Install it on the PATH, or select it with PYTHON3=/path/to/python3.")]
     if importlib.util.find_spec("ensurepip") is None:
         return [Problem(f"{sys.executable} cannot create virtual environments.", "Run: apt-get install python3-venv")]

@@ -78,7 +78,7 @@ def running(host: Host, name: str) -> int | None:
     """Return the component's PID if it is running. The start time is compared too, because PIDs are reused."""
     try:
         pid, started = _pid_file(host, name).read_text().split()
-    except (FileNotFoundError, ValueError):
+    except FileNotFoundError, ValueError:
         return None
     return int(pid) if started and _start_time(int(pid)) == started else None
 
@@ -105,6 +105,6 @@ def _start_time(pid: int) -> str:
     """Return a process's start time in clock ticks since boot, or an empty string if it has exited."""
     try:
         fields = Path(PROC, str(pid), "stat").read_text().rsplit(")", 1)[1].split()
-    except (FileNotFoundError, ProcessLookupError):
+    except FileNotFoundError, ProcessLookupError:
         return ""
     return "" if fields[0] in "ZX" else fields[19]

@@ -189,7 +189,7 @@ class Worker:
         return IPv4Network((self.cluster.worker_network[256 * self.slot], 24))
 
 
-Host = Union[Instance, Worker]  # noqa: UP007  # the prerequisite checks import this on Python 3.9
+Host = Union[Instance, Worker]  # the prerequisite checks import this on Python 3.9
 """Has its own namespaces, control group and folder, and can run a kubelet."""
 
 

@@ -14,11 +14,13 @@ from .progress import say
 from .settings import cache_folder, locked
 from .shell import Trouble, run
 
+OLDEST_GO = (1, 27)
+DOWNLOADED_GO = "go1.27.5"
+"""The release that an older go command downloads from the module proxy."""
 CONDA_GO_VERSION = "1.26.3"
-OLDEST_GO = (1, 26)
 GO_SWITCHES_SINCE = (1, 21)
-"""From this release on, the go command downloads the release that a module requires, unless GOTOOLCHAIN is `local`."""
-OLDEST_NODE = (20, 0)
+"""From this release on, the go command downloads other releases, unless GOTOOLCHAIN is `local`."""
+OLDEST_NODE = (26, 0)
 JVM_FOLDER = Path("/usr/lib/jvm")
 
 
@@ -107,8 +109,9 @@ def _installed_go() -> str:
 
 
 def go_version() -> str:
-    """The version of the Go that `GO.provide` selects, such as `go1.26.8`. This downloads nothing."""
-    return _installed_go() or f"go{CONDA_GO_VERSION}"
+    """The release of Go that compiles the programs, such as `go1.27.5`. This downloads nothing."""
+    installed = _installed_go()
+    return installed if _release(installed) >= OLDEST_GO else DOWNLOADED_GO
 
 
 def java_compilers() -> set[Path]:
@@ -123,13 +126,13 @@ def _has_node() -> bool:
 
 
 GO = Toolchain(
-    "Go 1.26 or later",
+    "Go 1.27 or later",
     ("go",),
     lambda: bool(_installed_go()),
     (f"go-nocgo={CONDA_GO_VERSION}",),
-    variables=(("GOTOOLCHAIN", "auto"), ("GOROOT", "")),  # some modules require a later patch release
+    variables=(("GOTOOLCHAIN", "auto"), ("GOROOT", "")),
 )
 # conda-forge's Java has its own list of CAs, so its Maven would fail behind a proxy that this machine trusts.
 MAVEN = Toolchain("Maven", ("mvn",), lambda: shutil.which("mvn") is not None, (), "maven")
-JDK = Toolchain("A JDK", ("javac",), lambda: bool(java_compilers()), ("openjdk=21.0.10",), "default-jdk-headless")
-NODE = Toolchain("Node.js 20 or later", ("node", "npm"), _has_node, ("nodejs=22.22.3",))
+JDK = Toolchain("A JDK", ("javac",), lambda: bool(java_compilers()), ("openjdk=25.0.2",), "default-jdk-headless")
+NODE = Toolchain("Node.js 26 or later", ("node", "npm"), _has_node, ("nodejs=26.10.0",))

@@ -40,7 +40,7 @@ async def act_on_release(kubernetes: Kubernetes, key: Key, world: World, call: c
                 await _recreate(kubernetes, key, call)
             case _:
                 await _write_copies(kubernetes, key, world, call)
-    except (Conflict, NotFound):
+    except Conflict, NotFound:
         return  # the next reconcile observes the change
     except ApiError as error:
         raise Tolerated from error

@@ -89,7 +89,7 @@ def decode_keystore(file: bytes) -> dict[str, bytes] | None:
         salt, iv, sealed = (_read_bytes(data, length) for _ in range(3))
         encoded = AESGCM(_derive_key(salt, format_version)).decrypt(iv, sealed, salt)
         return _decode_entries(io.BytesIO(encoded), typed=format_version <= _LAST_TYPED_FORMAT)
-    except (struct.error, ValueError, InvalidTag):
+    except struct.error, ValueError, InvalidTag:
         return None
 
 

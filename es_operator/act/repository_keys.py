@@ -41,7 +41,7 @@ def _private_key_problem(service_account: str) -> str:
     pem = json.loads(service_account)["private_key"]
     try:
         usable = "BEGIN PRIVATE KEY" in pem and isinstance(load_pem_private_key(pem.encode(), None), RSAPrivateKey)
-    except (ValueError, TypeError, UnsupportedAlgorithm):
+    except ValueError, TypeError, UnsupportedAlgorithm:
         usable = False
     return "" if usable else "has a damaged private_key; use the file as Google Cloud issued it"
 

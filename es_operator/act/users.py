@@ -41,7 +41,7 @@ async def unconfirmed_deletions(
         names = list(in_namespace)
         try:
             await confirm_revocation(POLICY, cluster, names, world, kubernetes)
-        except (Conflict, Forbidden):
+        except Conflict, Forbidden:
             unconfirmed += names
     return unconfirmed
 

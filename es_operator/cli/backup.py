@@ -178,5 +178,5 @@ def _index_states(api: Api, request: RestoreRequest) -> dict[str, str] | None:
         path = f"/_cat/indices?format=json&h=index,status{hidden}"
         body = get(api, cluster.namespace, choose_pod(api, cluster, endpoint), endpoint, path)
         return {row["index"]: row["status"] for row in msgspec.json.decode(body, type=list[dict[str, str]])}
-    except (CommandError, Forbidden, msgspec.MsgspecError):
+    except CommandError, Forbidden, msgspec.MsgspecError:
         return None

@@ -11,7 +11,6 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
 from contextlib import asynccontextmanager
 from functools import partial
 from pathlib import Path
-from typing import TypeVar
 
 from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY
 from common.sdk import Failure, Provider
@@ -43,7 +42,6 @@ OUTAGE_TIMEOUT_SECONDS = 600.0
 RETRY_SECONDS = 3.0
 VERIFICATION_SUFFIX = "-trial"
 _WRONG_REGION = re.compile(r"Status Code: 301|specified endpoint|region .* is wrong")
-T = TypeVar("T")
 SECRETS_DIRECTORY = Path(SECRETS)
 CONNECT_TIMEOUT_SECONDS = 60.0  # covers a master election or a newly created Service
 POLL_SECONDS = 1.0, 10.0  # the initial and the maximum interval
@@ -125,12 +123,12 @@ async def retry_while_busy(call: Callable[[], Awaitable[None]], timeout: float =
     await _retry_on(BUSY, call, timeout)
 
 
-async def retry_while_unreachable(call: Callable[[], Awaitable[T]], timeout: float = OUTAGE_TIMEOUT_SECONDS) -> T:
+async def retry_while_unreachable[T](call: Callable[[], Awaitable[T]], timeout: float = OUTAGE_TIMEOUT_SECONDS) -> T:
     """Retry a status request while Elasticsearch is unreachable. The operation continues in the meantime."""
     return await _retry_on(UNREACHABLE, call, timeout)
 
 
-async def _retry_on(reason: str, call: Callable[[], Awaitable[T]], timeout: float) -> T:
+async def _retry_on[T](reason: str, call: Callable[[], Awaitable[T]], timeout: float) -> T:
     deadline = time.monotonic() + timeout
     while True:
         try:

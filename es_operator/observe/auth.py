@@ -96,7 +96,7 @@ async def with_security_index(client: Client, observed: Observation) -> Observat
         return observed
     try:
         index = await SecurityIndexClient(client).state(REQUIRED_DOCUMENTS)
-    except (Unreachable, RequestFailed):  # one hung node must not fail the observation
+    except Unreachable, RequestFailed:  # one hung node must not fail the observation
         return observed
     return replace(observed, auth=replace(observed.auth, index=index))
 

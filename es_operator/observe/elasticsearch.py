@@ -53,7 +53,7 @@ async def observe_elasticsearch(client: Client, observed: Observation) -> Cluste
             with suppress(Unreachable, RequestFailed):  # one hung node must not fail the observation
                 cluster = replace(cluster, copies=await client.copies(with_reasons=True))
         return await _with_rollout_state(client, await _with_disks(client, cluster, observed), observed)
-    except (Unreachable, RequestFailed):
+    except Unreachable, RequestFailed:
         return None
 
 

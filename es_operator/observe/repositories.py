@@ -7,7 +7,6 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.resources.kind import SpecT
 from common.sdk import BackupVolume, Destination, Key, Kind, World
 from common.snapshot.one_time.on_demand import FINAL_PHASES
 from common.snapshot.schedules.observe import jobs_with_pods, observe_volumes, with_destinations
@@ -76,7 +75,7 @@ def _requested(observed: Observation, world: World) -> Iterator[Destination | No
         yield snapshot.destination
 
 
-def _unfinished(kind: Kind[SpecT], namespace: str, cluster: str, world: World) -> list[SpecT]:
+def _unfinished[SpecT](kind: Kind[SpecT], namespace: str, cluster: str, world: World) -> list[SpecT]:
     """Return the specs for this cluster, oldest first, so that a later one does not change the nodes' identity."""
     ordered = sorted(world.runs(kind, namespace, cluster), key=lambda resource: resource.metadata.creation_timestamp)
     return [resource.spec for resource in ordered if resource.status.get("phase") not in FINAL_PHASES]

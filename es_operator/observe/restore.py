@@ -128,7 +128,7 @@ async def restore_progress(cluster: Key, resource: CustomResource, restore_uid: 
     try:
         async with connect(addresses, await current_credentials(cluster, resource, world)) as client:
             status, response = await client.send("GET", f"/_recovery?filter_path={fields}")
-    except (Unreachable, RequestFailed):
+    except Unreachable, RequestFailed:
         return ""
     return recovered_percent(response, f"restore-{restore_uid}") if status < 400 else ""
 

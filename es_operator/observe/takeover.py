@@ -181,7 +181,7 @@ async def with_source_nodes(client: Client, observed: Observation) -> Observatio
     filters = ",".join(f"nodes.*.{field}" for field in fields)
     try:
         body = await client.request("GET", f"/_nodes/settings,plugins?timeout=2s&filter_path={filters}")
-    except (Unreachable, RequestFailed):  # the takeover waits for a node that has not reported
+    except Unreachable, RequestFailed:  # the takeover waits for a node that has not reported
         body = {}
     nodes = tuple(_parse_node(node_id, node) for node_id, node in body.get("nodes", {}).items())
     return replace(observed, source=replace(observed.source, nodes=nodes))

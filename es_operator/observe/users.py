@@ -110,7 +110,7 @@ async def _has_role(address: str, login: Credentials, role: str) -> bool:
     try:
         async with connect([address], login) as client:
             return role in await own_index_patterns(client)
-    except (Unreachable, Unauthorized, RequestFailed):
+    except Unreachable, Unauthorized, RequestFailed:
         return False
 
 

@@ -44,7 +44,7 @@ async def http_get(
             if response.status != 200:
                 return None
             return Response(response.headers, await read_body(response, max_bytes))
-    except (aiohttp.ClientError, OSError, ValueError):
+    except aiohttp.ClientError, OSError, ValueError:
         return None
 
 

@@ -11,7 +11,6 @@ import asyncio
 from collections import Counter
 from collections.abc import Awaitable, Callable, Mapping
 from contextlib import suppress
-from typing import TypeVar
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -23,8 +22,7 @@ from etcd_operator.client.cluster import EtcdError, MemberListEntry, MemberStatu
 from etcd_operator.observation.members import CORRUPT, Alarm, ClusterProtocol
 from etcd_operator.observation.tls import Credentials
 
-T = TypeVar("T")
-Query = Callable[[Session], Awaitable[T]]
+type Query[T] = Callable[[Session], Awaitable[T]]
 KvHash = tuple[int, int]
 """The hash and the compact revision. Hashes are comparable only at the same compact revision."""
 
@@ -91,7 +89,7 @@ async def query_cluster(
     )
 
 
-async def _ask_voters(
+async def _ask_voters[T](
     statuses: Mapping[str, MemberStatus], port: int, credentials: Credentials | None, ask: Query[T]
 ) -> dict[str, T]:
     """Return the answer of each voter that gives one."""

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
 from functools import partial
-from typing import TypeVar
 
 from msgspec import Struct
 
@@ -32,8 +31,6 @@ from etcd_operator.observe.auth import observe_credentials, read_auth_config_map
 from etcd_operator.observe.tls import TlsAccess, observe_tls
 from etcd_operator.observe.workload import observe_pod, observe_stateful_set, pod_ordinal
 from etcd_operator.rules.security.user_policy import USER_POLICY
-
-_T = TypeVar("_T")
 
 
 class _Cluster(Struct, frozen=True):
@@ -123,9 +120,9 @@ async def _authentication_blocker(cluster: _Cluster, account: EtcdAccount, world
     return None if status.enabled else _disabled(key)
 
 
-async def _ask_any_member(
-    key: Key, credentials: Credentials | None, request: Callable[[Session], Awaitable[_T]], world: World
-) -> _T:
+async def _ask_any_member[T](
+    key: Key, credentials: Credentials | None, request: Callable[[Session], Awaitable[T]], world: World
+) -> T:
     failure = EtcdError("no member is ready")
     for pod in world.owned(key, POD):
         if pod_ordinal(key.name, pod.metadata.name) < 0 or not observe_pod(pod, None, world.now).ready:

@@ -32,7 +32,8 @@ def with_passwords(
 ) -> PasswordCredentials:
     """Add passwords to TLS credentials, or to a connection without TLS."""
     fields = msgspec.structs.asdict(tls or Credentials(authorities=b"", server_name=""))
-    return PasswordCredentials(**fields | {"scope": scope, "user": user, "passwords": tuple(dict.fromkeys(passwords))})
+    fields.update(scope=scope, user=user, passwords=tuple(dict.fromkeys(passwords)))
+    return PasswordCredentials(**fields)
 
 
 def verifies_client_certificate(config: TlsConfig) -> bool:

@@ -152,7 +152,7 @@ async def resolve(name: str) -> list[str]:
     try:
         async with asyncio.timeout(DNS_TIMEOUT_SECONDS):
             found = await asyncio.get_running_loop().getaddrinfo(name, None, type=socket.SOCK_STREAM)
-    except (OSError, UnicodeError):
+    except OSError, UnicodeError:
         return []
     return list(dict.fromkeys(str(entry[4][0]) for entry in found))
 

@@ -67,7 +67,7 @@ async def fetch_report(address: str, port: int) -> StreamReport | None:
     response = await http_get(address, port, "/status", seconds=REQUEST_TIMEOUT_SECONDS, max_bytes=MAX_REPORT_BYTES)
     try:
         return None if response is None else _checked(msgspec.json.decode(response.body, type=StreamReport))
-    except (ValueError, msgspec.MsgspecError):
+    except ValueError, msgspec.MsgspecError:
         return None
 
 

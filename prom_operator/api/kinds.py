@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
-from typing import TypeVar
 
 from msgspec import Struct
 
@@ -25,10 +24,11 @@ STATUS_COLUMNS = (
 LIVE_STATUS = ("replicas", "updatedReplicas", "availableReplicas", "unavailableReplicas", "shardStatuses")
 """The status fields that count pods."""
 SHARD_SCALE = Scale(".spec.shards", ".status.shards", ".status.selector")
-_Spec = TypeVar("_Spec")
 
 
-def prometheus_operator_kind(resource: Resource, spec: type[_Spec], short_name: str, *, revision: int) -> Kind[_Spec]:
+def prometheus_operator_kind[Spec](
+    resource: Resource, spec: type[Spec], short_name: str, *, revision: int
+) -> Kind[Spec]:
     """Declare a kind without a status, such as one that servers select."""
     return Kind(
         resource=resource,
@@ -43,9 +43,9 @@ def prometheus_operator_kind(resource: Resource, spec: type[_Spec], short_name: 
     )
 
 
-def server_kind(
+def server_kind[Spec](
     resource: Resource,
-    spec: type[_Spec],
+    spec: type[Spec],
     status: type[Struct],
     short_name: str,
     *,
@@ -56,7 +56,7 @@ def server_kind(
     replicas_column: str = "Replicas",
     container_resources: str = CONTAINER_RESOURCES,
     isolate_copy: Callable[[JsonDict, ObjectMeta], None] | None = None,
-) -> Kind[_Spec]:
+) -> Kind[Spec]:
     """Declare a kind of prometheus-operator that runs pods."""
     columns = Column("Version", ".spec.version", "string"), Column(replicas_column, ".spec.replicas", "integer")
     return replace(

@@ -60,5 +60,5 @@ def configurations(survey: Survey, cluster: Cluster, stateful_sets: Iterable[Jso
     files = filter(None, (secret.get("data", {}).get(CONFIG_KEY) for secret in secrets))
     try:
         return [yaml.load(inflate(base64.b64decode(file)), yaml.CSafeLoader) for file in files]
-    except (zlib.error, yaml.YAMLError, ValueError):
+    except zlib.error, yaml.YAMLError, ValueError:
         return []

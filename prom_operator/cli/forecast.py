@@ -167,7 +167,7 @@ async def forecast(edit: Edit) -> Forecast:
 def _snapshot_forecast(edit: Edit) -> Forecast:
     name = edit.key.name
     resources = (world.resource(edit.key) for world in (edit.before, edit.after))
-    before, after = ([] if one is None or one.spec is None else one.spec.as_schedules(name) for one in resources)
+    before, after = (() if one is None or one.spec is None else one.spec.as_schedules(name) for one in resources)
     return Forecast(data_loss=tuple(retention_losses(v1_snapshot.KIND.resource.kind, name, before, after)))
 
 

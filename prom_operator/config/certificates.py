@@ -37,7 +37,7 @@ def ca_error(text: str) -> str | None:
 def _is_valid_certificate(certificate: str) -> bool:
     try:
         ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT).load_verify_locations(cadata=certificate)
-    except (ssl.SSLError, ValueError):
+    except ssl.SSLError, ValueError:
         return False
     return True
 
@@ -54,7 +54,7 @@ def key_pair_error(certificate: str, key: str) -> str | None:
         return "the certificate is not valid PEM"
     try:
         private = load_pem_private_key(key.encode(), None)
-    except (ValueError, TypeError):
+    except ValueError, TypeError:
         return "the private key must be unencrypted PEM"
     return None if private.public_key() == public_key else "the private key does not match the certificate"
 
@@ -66,6 +66,6 @@ def validity_period(certificate: str) -> tuple[float, float] | None:
 
     try:
         parsed = x509.load_pem_x509_certificate(certificate.encode())
-    except (ValueError, x509.InvalidVersion):
+    except ValueError, x509.InvalidVersion:
         return None
     return parsed.not_valid_before_utc.timestamp(), parsed.not_valid_after_utc.timestamp()

@@ -16,5 +16,5 @@ def published_text(secret_data: bytes | msgspec.Raw, key: str) -> str:
     """Return a compressed file, given the Secret's data as JSON. It is empty if there is none, or it is unreadable."""
     try:
         return decompress(base64.b64decode(msgspec.json.decode(secret_data)[key]), MAX_CONFIG_BYTES).decode()
-    except (ValueError, LookupError, TypeError, zlib.error):
+    except ValueError, LookupError, TypeError, zlib.error:
         return ""

@@ -44,7 +44,7 @@ def read_record(data: Path) -> RestoreRecord | None:
 def _read_done_file(data: Path) -> RestoreRecord | None:
     try:
         return msgspec.json.decode((data / DONE_FILE).read_bytes(), type=RestoreRecord)
-    except (FileNotFoundError, msgspec.MsgspecError):
+    except FileNotFoundError, msgspec.MsgspecError:
         return None
 
 

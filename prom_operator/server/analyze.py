@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from common.operations.moves import moves_annotation
 from common.sdk import STATEFUL_SET, Apply, Condition, Delete, Operation, Plan, Refused, Step
 from prom_operator.server.observation.versions import VERSIONS_ANNOTATION
-from prom_operator.server.observation.workload import Observed, Workload
+from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.admission import Decision, admit_changes, waiting_reason, without_configuration
 from prom_operator.server.rules.adoption import record_adoption, refuse_outdated_fallback
 from prom_operator.server.rules.config_gaps import rollout_gaps, with_gap_first
@@ -41,7 +41,7 @@ from prom_operator.server.rules.wal_repair import repair_wals
 from prom_operator.server.rules.windows import restarting_edit
 
 
-def analyze_workload(
+def analyze_workload[Observed: Workload](
     observed: Observed,
     refuse_invalid: Callable[[Observed], None],
     apply: Callable[[Observed], Plan],
@@ -56,7 +56,9 @@ def analyze_workload(
     return with_routine_status(observed, with_status(observed, with_gap_first(plan), status_of(observed)), operations)
 
 
-def _refused_plan(observed: Observed, refused: Refused, status_of: Callable[[Observed], Mapping[str, object]]) -> Plan:
+def _refused_plan[Observed: Workload](
+    observed: Observed, refused: Refused, status_of: Callable[[Observed], Mapping[str, object]]
+) -> Plan:
     reason = refused.reason
     rejected = (Condition(type_, "False", reason.code, reason.message) for type_ in ("Accepted", "Reconciled"))
     protection = _protect(observed, Plan())
@@ -75,7 +77,7 @@ def _refused_plan(observed: Observed, refused: Refused, status_of: Callable[[Obs
     )
 
 
-def _as_deployed(observed: Observed) -> Observed:
+def _as_deployed[Observed: Workload](observed: Observed) -> Observed:
     """Replace the rejected replica and shard counts with the deployed ones."""
     replicas = max((s.resumed_replicas or s.desired for s in observed.shards), default=observed.spec.replicas)
     spec = replace(observed.spec, replicas=replicas)
@@ -85,7 +87,7 @@ def _as_deployed(observed: Observed) -> Observed:
     return replace(observed, spec=spec, refused=True)
 
 
-def run_rules(
+def run_rules[Observed: Workload](
     observed: Observed,
     refuse_invalid: Callable[[Observed], None],
     apply: Callable[[Observed], Plan],
@@ -113,7 +115,7 @@ def run_rules(
     return Decision(without_configuration(observed, kept) if edit.need else kept, (*operations, edit.operation))
 
 
-def _paused_operations(
+def _paused_operations[Observed: Workload](
     observed: Observed, refuse_invalid: Callable[[Observed], None], apply: Callable[[Observed], Plan]
 ) -> tuple[Operation, ...]:
     """Return the rollouts that wait for the pause to end. A paused spec is never rejected."""
@@ -169,7 +171,7 @@ def _leave_to_move(observed: Workload, plan: Plan) -> Plan:
     return without_stateful_sets(plan, [move.record.stateful_set]) if move is not None and move.stops_pod else plan
 
 
-def _apply_or_recreate(observed: Observed, apply: Callable[[Observed], Plan]) -> Decision:
+def _apply_or_recreate[Observed: Workload](observed: Observed, apply: Callable[[Observed], Plan]) -> Decision:
     full = hibernate(observed, apply(observed))  # first, so that a refusal comes before any StatefulSet is deleted
     stopping = observed.move is not None and observed.move.stops_pod
     plan = _with_successors(observed, (None if stopping else recreate(observed)) or full, apply)
@@ -180,11 +182,11 @@ def _apply_or_recreate(observed: Observed, apply: Callable[[Observed], Plan]) ->
     return Decision(plan, operations)
 
 
-def _with_successors(observed: Observed, plan: Plan, apply: Callable[[Observed], Plan]) -> Plan:
+def _with_successors[Observed: Workload](observed: Observed, plan: Plan, apply: Callable[[Observed], Plan]) -> Plan:
     return replace(plan, steps=tuple(_with_successor(observed, step, apply) for step in plan.steps))
 
 
-def _with_successor(observed: Observed, step: Step, apply: Callable[[Observed], Plan]) -> Step:
+def _with_successor[Observed: Workload](observed: Observed, step: Step, apply: Callable[[Observed], Plan]) -> Step:
     """Attach the replacement to a StatefulSet deletion, so that the API server validates it first.
 
     If the replacement were rejected after the deletion, the pods would be left without a controller.

@@ -53,7 +53,7 @@ def container_process(container_id: str) -> int:
 def _is_in(process: Path, container: str) -> bool:
     try:
         return container in (process / "cgroup").read_text()
-    except (FileNotFoundError, ProcessLookupError, PermissionError):
+    except FileNotFoundError, ProcessLookupError, PermissionError:
         return False
 
 

@@ -73,7 +73,7 @@ class OtherApplications:
         while True:
             try:
                 return await self._writer.open()
-            except (ApiError, TransportError):
+            except ApiError, TransportError:
                 if self._stop.is_set():
                     raise
                 await asyncio.sleep(RETRY_SECONDS)

@@ -39,7 +39,7 @@ class Samples:
             for pod in self._replicas():
                 try:
                     found = self._prometheus.query("timestamp(up)", pod)
-                except (ApiException, HTTPError, OSError):  # the replica was killed, or the API server is disrupted
+                except ApiException, HTTPError, OSError:  # the replica was killed, or the API server is disrupted
                     self._unanswered += 1
                     continue
                 self._seen[pod] |= {(_series(one["metric"]), _milliseconds(one["value"][1])) for one in found}

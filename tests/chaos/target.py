@@ -68,7 +68,7 @@ class Target:
         """Return a member's response, or None if it does not respond."""
         try:
             return dict(self.etcd.call(pod["metadata"]["name"], path, body))
-        except (ApiException, HTTPError, OSError, ValueError):
+        except ApiException, HTTPError, OSError, ValueError:
             return None
 
     def member_ids(self) -> dict[str, str]:

@@ -11,15 +11,16 @@ import yaml
 
 from deploy.install.cluster import Cluster
 from deploy.install.waiting import State, eventually
-from deploy.local import containerd, debian, settings
+from deploy.local import conda, containerd, debian, settings
 from deploy.local.images.base import certificate_entries
 from deploy.local.images.oci import Entry, folder_entries, write_layer
+from deploy.local.images.operators import PYTHON_VERSION
 from deploy.local.shell import run
 from deploy.local.tools import tool
 from tests.e2e.bucket import Bucket
 from tests.support.ports import free_port
 
-BASE_PACKAGES = ("python3", "python3-pip", "libstdc++6", "dash", "coreutils")
+BASE_PACKAGES = ("libstdc++6", "dash", "coreutils")
 
 
 @pytest.fixture(scope="session")
@@ -98,7 +99,7 @@ def workstation(registry, certificate, tmp_path_factory):
         "SSL_CERT_FILE": str(certificate),
         "CONTAINERS_STORAGE_CONF": str(folder / "storage.conf"),
         "BUILDAH_ISOLATION": "chroot",
-        "BASE_IMAGE": f"{registry}/python:debian",
+        "BASE_IMAGE": f"{registry}/python:base",
     }
     try:
         _push_base_image(folder, environment)
@@ -108,8 +109,10 @@ def workstation(registry, certificate, tmp_path_factory):
 
 
 def _push_base_image(folder, environment):
-    """Debian's Python stands in for the official Python image, so that the test needs no public registry."""
+    """conda-forge's Python stands in for the official Python image, so that the test needs no public registry."""
     root = debian.unpack(BASE_PACKAGES, folder / "base")
+    conda.create(root / "opt/python", [f"python={PYTHON_VERSION}", "pip"])
+    (root / "usr/bin/python3").symlink_to("/opt/python/bin/python3")
     entries = [*folder_entries(root, ""), *certificate_entries(), Entry("tmp", mode=0o1777)]
     write_layer(entries, folder / "base.tar")
     command = """

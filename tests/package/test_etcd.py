@@ -2,7 +2,6 @@
 
 import json
 import os
-import sys
 from dataclasses import replace
 
 import pytest
@@ -24,14 +23,11 @@ pytestmark = pytest.mark.timeout(900)
 
 
 def load_job_image(kubeconfig, scripts, reference, folder):
-    """Load an image that has Debian's Python and the packages of the virtual environment."""
+    """Load an image that has Python and the packages of the virtual environment."""
     image = operators.make()
-    python = image.layers[0]
-    version = operators.python_version(python)
-    packages = scripts.parent / f"lib/python{version}/site-packages"
-    assert packages.is_dir(), f"Jobs run Python {version}, not {sys.version}. Set PYTHON3=python{version}."
+    packages = scripts.parent / f"lib/python{operators.PYTHON_VERSION}/site-packages"
     layer = write_layer(folder_entries(packages, operators.LIBRARIES), folder / "packages.tar")
-    image = replace(image, references=(reference,), layers=(python, layer))
+    image = replace(image, references=(reference,), layers=(operators.python_layer(), layer))
     containerd.import_images(settings.instance_of(kubeconfig), [image])
 
 

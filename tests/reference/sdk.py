@@ -5,7 +5,7 @@ import re
 
 from tests.reference.markdown import codes, escape, table, table_with_details
 from tests.reference.operators import ROOT
-from tests.support.signatures import parse
+from tests.support.signatures import defined_name, parse
 
 
 def page():
@@ -17,7 +17,7 @@ def page():
         values = []
         sections = []
         for name, (node, text) in exports(group).items():
-            if isinstance(node, ast.Assign):
+            if isinstance(node, ast.Assign | ast.TypeAlias):
                 values.append((f"`{name}`", summary(node, text)))
             else:
                 sections += section(node, text)
@@ -48,10 +48,9 @@ def definitions(parent):
     for node, following in zip(parent.body, [*parent.body[1:], None], strict=True):
         if isinstance(node, ast.ClassDef | ast.FunctionDef | ast.AsyncFunctionDef):
             yield node.name, (node, ast.get_docstring(node) or "")
-        elif isinstance(node, ast.Assign | ast.AnnAssign):
-            target = node.targets[0] if isinstance(node, ast.Assign) else node.target
+        elif isinstance(node, ast.Assign | ast.AnnAssign | ast.TypeAlias):
             described = isinstance(following, ast.Expr) and isinstance(following.value, ast.Constant)
-            yield ast.unparse(target), (node, following.value.value if described else field_doc(node))
+            yield defined_name(node), (node, following.value.value if described else field_doc(node))
 
 
 def field_doc(node):

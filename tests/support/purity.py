@@ -19,7 +19,7 @@ PURE_LIBRARIES = {
     *("dataclasses", "datetime", "decimal", "difflib", "enum", "fnmatch", "fractions", "functools", "graphlib"),
     *("hmac", "ipaddress", "itertools", "json", "math", "operator", "posixpath", "re", "shlex", "string", "struct"),
     *("textwrap", "types", "typing", "unicodedata", "urllib.parse", "zlib", "zoneinfo", "ast", "gzip", "hashlib"),
-    *("jinja2", "msgspec", "typing_extensions", "yaml"),
+    *("jinja2", "msgspec", "yaml"),
 }
 CLOCKS = {"now", "utcnow", "today"}
 IMPURE_BUILTINS = {"open", "print", "input", "__import__", "eval", "exec"}

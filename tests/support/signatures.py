@@ -18,6 +18,8 @@ def defined_name(node):
         return ast.unparse(node.targets[0])
     if isinstance(node, ast.AnnAssign):
         return ast.unparse(node.target)
+    if isinstance(node, ast.TypeAlias):
+        return node.name.id
     return getattr(node, "name", "")
 
 
@@ -38,12 +40,13 @@ def find_definition(module, name):
 
 def annotations(node):
     """Yield the type expressions in the public signatures of a definition."""
+    yield from (parameter.bound for parameter in getattr(node, "type_params", ()))
     if isinstance(node, FUNCTIONS):
         yield from (argument.annotation for argument in ast.walk(node.args) if isinstance(argument, ast.arg))
         yield node.returns
     elif isinstance(node, ast.AnnAssign):
         yield node.annotation
-    elif isinstance(node, ast.Assign):
+    elif isinstance(node, ast.Assign | ast.TypeAlias):
         yield node.value
     elif isinstance(node, ast.ClassDef):
         yield from node.bases
@@ -60,8 +63,6 @@ def names(annotation):
         yield from names(annotation.slice.elts[0])
     elif isinstance(annotation, ast.Call):
         yield from names(annotation.func)
-        for bound in (keyword.value for keyword in annotation.keywords if keyword.arg == "bound"):
-            yield from names(bound)
     elif annotation is not None:
         for child in ast.iter_child_nodes(annotation):
             yield from names(child)

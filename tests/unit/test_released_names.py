@@ -3,6 +3,7 @@
 After a move or a rename, add the old name to common/aliases/. Leave the baseline as it is.
 """
 
+import enum
 import importlib
 import inspect
 import subprocess
@@ -25,7 +26,7 @@ MODULES = [
 
 def incompatibility(function, released):
     """Why a call that was valid for the released parameters could fail now, or None."""
-    if released is None:
+    if released is None or isinstance(function, enum.EnumType):  # the parameters of an enum are Python's
         return None
     target = function.__init__ if inspect.isclass(function) else function
     table = ALIASES["parameters"].get(getattr(target, "__module__", None), {})

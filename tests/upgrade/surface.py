@@ -18,7 +18,7 @@ def parameters(function):
     """Each parameter as `name`, `name=` if it has a default, `*name` if it is keyword-only. None if unknown."""
     try:
         signature = inspect.signature(function)
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         return None
     return [
         "*" * (p.kind is p.KEYWORD_ONLY) + p.name + "=" * (p.default is not p.empty)

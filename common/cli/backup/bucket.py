@@ -8,7 +8,6 @@ from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from dataclasses import replace
 from functools import partial
-from typing import TypeVar
 
 import msgspec
 
@@ -44,8 +43,6 @@ START_SECONDS = 900.0
 """How long the pod may take to start, however long the Job may run."""
 _SCRATCH_DIRECTORY = "/tmp"  # noqa: S108 - a volume of its own
 _PULL_ERRORS = ("ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull")
-T = TypeVar("T")
-S = TypeVar("S", bound=msgspec.Struct)
 
 
 class BucketError(CommandError):
@@ -180,7 +177,7 @@ class BucketJob:
         self._started = time.monotonic()
         self._limit = min(timeout, START_SECONDS)
 
-    def read(self, request: Callable[[], T]) -> T:
+    def read[T](self, request: Callable[[], T]) -> T:
         """Make a request that is repeated during an outage of the API server. Raises ApiError."""
         return despite_outage(request, self._started + self._timeout)
 
@@ -189,7 +186,7 @@ class BucketJob:
         pod = self._await(lambda state: "running" in state or "terminated" in state)
         return None if "terminated" in self._state(pod) else str(pod["metadata"]["name"])
 
-    def result(self, action: str, type_: type[S]) -> S:
+    def result[S: msgspec.Struct](self, action: str, type_: type[S]) -> S:
         """Wait until the program has exited, and return what it wrote. An injected sidecar can outlive it."""
         pod = self._await(lambda state: "terminated" in state)
         result = read_result([_typed(pod, Pod)], BaseResult)
@@ -250,5 +247,5 @@ def _pull_error(pods: list[Object]) -> str:
     return ""
 
 
-def _typed(found: Object, type_: type[T]) -> T:
+def _typed[T](found: Object, type_: type[T]) -> T:
     return msgspec.json.decode(msgspec.json.encode(found), type=type_)

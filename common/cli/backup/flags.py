@@ -5,13 +5,11 @@ from __future__ import annotations
 import functools
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from typing import Any, TypeVar
+from typing import Any
 
 import click
 
 from common.cli.session import Duration
-
-F = TypeVar("F", bound=Callable[..., Any])
 
 _KEYS = "clientEncryption.secretName"
 _FIELDS: dict[str, tuple[str, dict[str, Any]]] = {
@@ -44,7 +42,7 @@ class DestinationFlags:
     """As in a manifest, but not validated. Without a bucket, they override fields of the cluster's destination."""
 
 
-def destination_flags(*aliases: str) -> Callable[[F], Callable[..., Any]]:
+def destination_flags[F: Callable[..., Any]](*aliases: str) -> Callable[[F], Callable[..., Any]]:
     """Add a flag for each field of a destination, and pass them as `destination`. `aliases` mean --destination."""
 
     def decorate(command: F) -> Callable[..., Any]:
@@ -63,7 +61,7 @@ def destination_flags(*aliases: str) -> Callable[[F], Callable[..., Any]]:
     return decorate
 
 
-def target_flags(command: F) -> Callable[..., Any]:
+def target_flags[F: Callable[..., Any]](command: F) -> Callable[..., Any]:
     """Add --to and a --to-* flag for each further field of a destination, and pass the fields as `target`."""
 
     @functools.wraps(command)
@@ -73,7 +71,7 @@ def target_flags(command: F) -> Callable[..., Any]:
 
     for path, (flag, settings) in reversed(_FIELDS.items()):
         if path != _KEYS:  # a copy is encrypted as its original is
-            described = settings | {"help": f"Like {flag.partition('/')[0]}, for the copy."}
+            described: dict[str, Any] = settings | {"help": f"Like {flag.partition('/')[0]}, for the copy."}
             click.option(flag.replace("--", "--to-"), f"to_{_parameter(path)}", default=None, **described)(collect)
     return click.option("--to", required=True, metavar="URL", help=f"Destination of the copy: {_URLS}.")(collect)
 
@@ -106,14 +104,14 @@ def _parse_url(url: str, flag: str) -> dict[str, Any]:
     return {**storages[scheme], "prefix": prefix.strip("/") or None}
 
 
-def bucket_flags(command: F) -> F:
+def bucket_flags[F: Callable[..., Any]](command: F) -> F:
     """Add the flags of the commands that read a bucket: `files` and `image`."""
     image = click.option("--image", default="", help="Image of the Job that reads the bucket. Default: the operator's.")
     files = "Manifests of a cluster that no longer exists; - reads stdin."
     return click.option("-f", "--filename", "files", multiple=True, type=click.Path(), help=files)(image(command))
 
 
-def run_flags(command: F) -> F:
+def run_flags[F: Callable[..., Any]](command: F) -> F:
     """Add the flags of the commands that create a resource and follow it: `wait`, `timeout` and `dry_run`."""
     for flag in (
         click.option("--dry-run", is_flag=True, help="Create no resource. With -o, print it."),
@@ -132,7 +130,7 @@ def comma_separated(context: click.Context, parameter: click.Parameter, values: 
     return items
 
 
-def indices_flag(command: F) -> F:
+def indices_flag[F: Callable[..., Any]](command: F) -> F:
     """Add --indices."""
     text = "Elasticsearch: only these indices, such as logs-*,-logs-debug."
     return click.option("--indices", multiple=True, callback=comma_separated, metavar="PATTERN,...", help=text)(command)

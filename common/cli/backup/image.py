@@ -34,7 +34,7 @@ def published_defaults(api: Api, application: Application) -> JobDefaults | None
     kind = application.snapshot
     try:
         document = api.json("GET", f"/openapi/v3/apis/{kind.api_version}")
-    except (NotFound, Forbidden):
+    except NotFound, Forbidden:
         return None
     name = ".".join((*reversed(kind.group.split(".")), kind.version, kind.kind))
     schemas = as_mapping(as_mapping(document.get("components")).get("schemas"))

@@ -4,17 +4,15 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable
-from typing import TypeVar
 
 from common.cli import terminal
 from common.kube.errors import ApiError, Unreachable
 
 OUTAGE_SECONDS = 600.0
 MAX_BACKOFF_SECONDS = 5.0
-T = TypeVar("T")
 
 
-def despite_outage(read: Callable[[], T], deadline: float) -> T:
+def despite_outage[T](read: Callable[[], T], deadline: float) -> T:
     """Repeat a read after transient errors. Raises the last one after OUTAGE_SECONDS, or at the monotonic deadline."""
     deadline = min(deadline, time.monotonic() + OUTAGE_SECONDS)
     backoff = 0.0

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import sys
+from collections.abc import Callable
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -11,7 +12,7 @@ import click
 
 from common.cli.applications import applications
 from common.cli.errors import FAILED, CommandError
-from common.cli.session import F, Session, output_flag, with_session
+from common.cli.session import Session, output_flag, with_session
 from common.cli.terminal import Styled, note, say, show, warn, write_data
 
 if TYPE_CHECKING:
@@ -28,7 +29,7 @@ def _gates(context: click.Context, parameter: click.Parameter, values: tuple[str
     return list(dict.fromkeys(names))
 
 
-def input_flags(command: F) -> F:
+def input_flags[F: Callable[..., object]](command: F) -> F:
     """Add the flags that say where the manifests are, and how to read them."""
     flags = (
         click.option(

@@ -79,7 +79,7 @@ def _certified_host(endpoint: Endpoint) -> str | None:
     try:
         certificate = x509.load_pem_x509_certificate(endpoint.server_certificate)
         extension = certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
-    except (ValueError, x509.ExtensionNotFound):
+    except ValueError, x509.ExtensionNotFound:
         return None
     names = [name.replace("*", "any", 1) for name in extension.get_values_for_type(x509.DNSName)]
     addresses = [str(address) for address in extension.get_values_for_type(x509.IPAddress)]

@@ -3,14 +3,12 @@
 from __future__ import annotations
 
 from datetime import UTC, datetime
-from typing import Any, TypeVar
+from typing import Any
 
 from common.kube.json_types import JsonDict
 
-T = TypeVar("T", str, int, bool, list[Any], JsonDict)
 
-
-def value(found: object, type_: type[T], *path: str) -> T:
+def value[T: (str, int, bool, list[Any], JsonDict)](found: object, type_: type[T], *path: str) -> T:
     """Return the value at a path, or the empty value of the type if it is missing or has another type."""
     for key in path:
         found = found.get(key) if isinstance(found, dict) else None

@@ -124,7 +124,7 @@ def _is_reverted_by_flux(entry: JsonDict) -> bool:
 def _last_applied(live: JsonDict) -> JsonDict | None:
     try:
         found = json.loads(live["metadata"]["annotations"][LAST_APPLIED])
-    except (KeyError, ValueError, RecursionError):
+    except KeyError, ValueError, RecursionError:
         return None
     return found if isinstance(found, dict) else None
 

@@ -7,7 +7,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import partial
-from typing import TypeVar
 
 import msgspec
 
@@ -26,8 +25,6 @@ from common.kube.secrets import SecretCache
 from common.kube.store import HasMeta, Store, parse_resource_version
 from common.resources.decode import decode
 from common.resources.kind import CustomResource
-
-T = TypeVar("T", bound=HasMeta)
 
 
 class Overlay(Client):
@@ -63,7 +60,7 @@ async def load_worlds(operator: Operator, client: Client, overlay: Overlay, name
     before, after = (World(operator.kinds, operator.watches, clock=client.now, hold=operator.hold) for _ in range(2))
     worlds = Worlds(before, after)
 
-    async def fill(watch: Watch[T], stores: tuple[Store[T], Store[T]]) -> None:
+    async def fill[T: HasMeta](watch: Watch[T], stores: tuple[Store[T], Store[T]]) -> None:
         codec = Codec(watch.view, watch.decode)
         items, complete = await _list(client, watch, codec, namespaces, bool(operator.dependents), worlds.forbidden)
         for store in stores:
@@ -100,7 +97,7 @@ def is_watched(operator: Operator, outcome: Outcome) -> bool:
     return is_own or any(_selects(selector, state) for selector in selectors for state in labels)
 
 
-async def _list(
+async def _list[T: HasMeta](
     client: Client,
     watch: Watch[T],
     codec: Codec[T],
@@ -137,7 +134,9 @@ async def _list(
     return items, complete
 
 
-def _apply(overlay: Overlay, watch: Watch[T], codec: Codec[T], store: Store[T]) -> Iterator[tuple[T | None, T | None]]:
+def _apply[T: HasMeta](
+    overlay: Overlay, watch: Watch[T], codec: Codec[T], store: Store[T]
+) -> Iterator[tuple[T | None, T | None]]:
     """Put the changed objects of one watch into its store, and yield the old and the new state of each."""
     for (type_, namespace, name), stored in overlay.objects.items():
         if type_ != _type(watch.resource):

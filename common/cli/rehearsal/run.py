@@ -45,7 +45,7 @@ def _validate(api: Api, kind: Resource, manifest: Object) -> None:
     namespace = manifest["metadata"]["namespace"]
     try:
         validate(api, kind, manifest)
-    except (Forbidden, NotFound):
+    except Forbidden, NotFound:
         if kind.plural not in api.served(kind):
             message = f"The CRD of {kind.kind} is not installed. Upgrade the operator with its RBAC and CRDs."
             raise CommandError(message) from None

@@ -244,5 +244,5 @@ def _is_java_options(name: str) -> bool:
 def _parse(text: str | bytes) -> object:
     try:
         return msgspec.json.decode(text)
-    except (msgspec.DecodeError, ValueError, RecursionError):
+    except msgspec.DecodeError, ValueError, RecursionError:
         return None

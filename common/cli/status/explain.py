@@ -163,7 +163,7 @@ def _targets(api: Api, run: Cluster) -> list[Cluster]:
     name = value(run.status, str, "copyName") or value(run.object, str, "spec", run.application.cluster_field)
     try:
         named = list_clusters(api, run.namespace, name).clusters if name else []
-    except (Forbidden, CommandError):
+    except Forbidden, CommandError:
         return []
     return [c for c in named if c.application == run.application and c.kind.resource.kind in module.BACKUP_KINDS]
 

@@ -8,7 +8,7 @@ from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, suppress
 from http.client import HTTPConnection, HTTPException, HTTPSConnection
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from common.cli.connection.endpoint import Endpoint
 from common.cli.errors import CommandError
@@ -17,7 +17,6 @@ from common.cli.tunnel import LOOPBACK, Tunnel
 if TYPE_CHECKING:
     from common.cli.api import Api, Object
 
-V = TypeVar("V")
 
 TIMEOUT_SECONDS = 3.0
 MAX_RESPONSE_BYTES = 16 << 20
@@ -42,7 +41,7 @@ def get(api: Api, namespace: str, pod: str, endpoint: Endpoint, path: str) -> by
     return body
 
 
-def scrape(
+def scrape[V](
     api: Api, pods: Sequence[Object], endpoint: Endpoint, read: Callable[[dict[str, float]], dict[str, V]]
 ) -> dict[str, dict[str, V]]:
     """Return what `read` makes of the unlabelled metrics of each pod. Raises CommandError if no pod answers."""

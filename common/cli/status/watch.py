@@ -87,7 +87,7 @@ class _Mirror:
                 if version is not None:
                     time.sleep(self._watch(version))
                 version = self._list()
-            except (ApiError, CommandError, ConfigError, OSError, msgspec.DecodeError):
+            except ApiError, CommandError, ConfigError, OSError, msgspec.DecodeError:
                 version = None
             self.failing = version is None
             self._api.changed.set()
@@ -105,7 +105,7 @@ class _Mirror:
                 time.sleep(max(0.0, started + RETRY_SECONDS - time.monotonic()))  # a proxy may end it at once
         except Gone:
             return RETRY_SECONDS
-        except (NotFound, Forbidden):
+        except NotFound, Forbidden:
             return POLL_SECONDS
         return POLL_SECONDS
 

@@ -6,7 +6,6 @@ import re
 from collections.abc import Callable
 from contextlib import suppress
 from functools import lru_cache
-from typing import TypeVar
 
 import msgspec
 import yaml
@@ -22,8 +21,6 @@ from common.resources.validate import find_faults
 from common.workload.common_metadata import CommonMetadata
 from common.workload.maintenance_window import MaintenanceWindow
 from common.workload.yaml_loader import Loader
-
-T = TypeVar("T")
 
 MAX_WINDOWS_LENGTH = 4096
 _MAX_PROBLEM_LENGTH = 300
@@ -98,11 +95,11 @@ def parse_metadata(text: str) -> CommonMetadata | str:
     return parse_yaml(text, _StrictMetadata) if text else CommonMetadata()
 
 
-def parse_yaml(text: str, type_: type[T]) -> T | str:
+def parse_yaml[T](text: str, type_: type[T]) -> T | str:
     """Return the value of an annotation, or a sentence about what is wrong with it."""
     try:
         raw = yaml.load(text, Loader)  # noqa: S506 - a safe loader
-    except (yaml.YAMLError, RecursionError, ValueError):
+    except yaml.YAMLError, RecursionError, ValueError:
         return "It is not valid YAML or JSON."
     try:
         return msgspec.convert(raw, type_)

@@ -5,7 +5,6 @@ from __future__ import annotations
 import argparse
 import asyncio
 import os
-import resource
 import signal
 import sys
 from collections.abc import Sequence
@@ -18,7 +17,6 @@ from common.version import VERSION
 
 RECURSION_LIMIT = 12_000
 """The API server accepts resources that are nested 10,000 levels deep."""
-_STACK_BYTES = 64 << 20
 _RECONCILING_COMMANDS = ("run", "plan", "why")
 
 
@@ -72,11 +70,7 @@ def _run_print_command(operator: Operator, options: argparse.Namespace) -> int:
 
 
 def raise_recursion_limit() -> None:
-    """Raise Python's limit of 1,000 levels, at which one deeply nested resource would break every list request."""
-    soft, hard = resource.getrlimit(resource.RLIMIT_STACK)
-    unlimited = resource.RLIM_INFINITY
-    if soft != unlimited and soft < _STACK_BYTES and (hard == unlimited or hard >= _STACK_BYTES):
-        resource.setrlimit(resource.RLIMIT_STACK, (_STACK_BYTES, hard))
+    """Raise Python's limit of 1,000 levels, at which a deeply nested resource could not be reconciled."""
     sys.setrecursionlimit(RECURSION_LIMIT)
 
 

@@ -34,7 +34,7 @@ async def live_policies(lookup: Lookup, namespace: str) -> list[Policy] | None:
     """Return the NetworkPolicies of a namespace, or None if they may not be listed."""
     try:
         found = await lookup.live_list(NETWORK_POLICY, namespace, RawObject)
-    except (Forbidden, NotFound):
+    except Forbidden, NotFound:
         return None
     return [_parse(one) for one in found]
 

@@ -85,7 +85,7 @@ class Relabeler:
         patch = {"metadata": {"uid": meta.uid, **_patch_for(meta, entries)}}
         try:
             response = await self._client.merge_patch(kind, meta.namespace or None, meta.name, patch)
-        except (NotFound, Conflict):
+        except NotFound, Conflict:
             return
         except ApiError as error:
             self._on_denied(key, error)

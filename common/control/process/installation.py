@@ -248,7 +248,7 @@ class Installation:
         denial: ApiError | None = None
         try:
             written = decode(kind, await self._client.merge_patch(kind.resource, meta.namespace, meta.name, patch))
-        except (Conflict, NotFound, TooManyRequests, Unauthorized, Unreachable, OSError, TimeoutError):
+        except Conflict, NotFound, TooManyRequests, Unauthorized, Unreachable, OSError, TimeoutError:
             return False
         except ApiError as error:
             denial = error

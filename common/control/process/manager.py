@@ -259,7 +259,7 @@ class _Manager:
     async def _without_crd(self, kinds: Sequence[Kind]) -> list[Kind]:
         try:
             return [kind for kind in kinds if not await self._client.serves(kind.resource)]
-        except (ApiError, OSError, TimeoutError):
+        except ApiError, OSError, TimeoutError:
             return self._unserved
 
     async def _work(self) -> None:

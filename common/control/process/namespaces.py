@@ -81,7 +81,7 @@ class WatchedNamespaces:
             await self._source.resync(self._client, [name])
         except NotFound:  # a CRD was deleted; the other kinds were listed
             pass
-        except (ApiError, OSError, TimeoutError):
+        except ApiError, OSError, TimeoutError:
             return False
         return name not in self._source.denied
 

@@ -140,7 +140,7 @@ class Bookkeeper:
             patch = {"metadata": {"uid": meta.uid, "annotations": annotations}}
             try:
                 response = await self._client.merge_patch(resource, meta.namespace, meta.name, patch)
-            except (NotFound, Conflict):
+            except NotFound, Conflict:
                 continue
             except ApiError as error:
                 self._denied(key, error)
@@ -162,7 +162,7 @@ class Bookkeeper:
             record = {core_keys.PENDING_MOVE: desired or None}
             try:
                 await annotate_pvc(self._client, self._world.store(PVC), meta.namespace, meta.name, meta.uid, record)
-            except (NotFound, Conflict):
+            except NotFound, Conflict:
                 continue
             except ApiError as error:
                 self._denied(key, error)

@@ -5,17 +5,14 @@ from __future__ import annotations
 import asyncio
 from collections import deque
 from collections.abc import Hashable
-from typing import Generic, TypeVar
 
 from common.control.metrics import QUEUE_ADDS, QUEUE_DEPTH, QUEUE_RETRIES
-
-K = TypeVar("K", bound=Hashable)
 
 INITIAL_BACKOFF_SECONDS = 0.005  # as in client-go's DefaultControllerRateLimiter
 MAX_BACKOFF_SECONDS = 30.0  # no watch reports that a request would now succeed, and remediation waits meanwhile
 
 
-class WorkQueue(Generic[K]):
+class WorkQueue[K: Hashable]:
     """Keys to reconcile. A key is queued at most once and never processed concurrently. Use from one event loop."""
 
     def __init__(self, name: str) -> None:

@@ -23,7 +23,7 @@ from common.kube.json_types import JsonDict
 from common.limits.compression import decompress
 from common.resources.decode import decode_spec, with_isolation, with_recorded_fields
 from common.resources.fields import doc
-from common.resources.kind import CustomResource, Kind, SpecT
+from common.resources.kind import CustomResource, Kind
 from common.workload.manifests import decode_or_none
 
 FIELD = "lastAcceptedSpec"
@@ -145,7 +145,7 @@ def spec_to_store(resource: CustomResource) -> str | None:
     return encoded
 
 
-def spec_before_edit(resource: CustomResource[SpecT]) -> SpecT | None:
+def spec_before_edit[SpecT](resource: CustomResource[SpecT]) -> SpecT | None:
     """Return the last accepted spec if the one in effect is about to replace it, or else None."""
     before = fallback(resource) if resource.submitted is None else None
     return None if before is None else before.spec
@@ -186,7 +186,7 @@ def _digest(encoded: str) -> str:
 def _decompressed(encoded: str) -> bytes:
     try:
         return decompress(base64.b64decode(encoded), MAX_SPEC_BYTES)
-    except (ValueError, zlib.error):
+    except ValueError, zlib.error:
         return b""
 
 

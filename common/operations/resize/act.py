@@ -28,7 +28,7 @@ async def act_on_resize(call: ResizeCall, namespace: str, world: World, client: 
     """Execute a call. Its failure keeps no other step from running."""
     try:
         await _execute(call, namespace, world, client)
-    except (NotFound, Conflict):
+    except NotFound, Conflict:
         return  # the pod's watch event causes another reconcile
     except (Forbidden, Invalid) as error:
         existing = {pod.metadata.uid for pod in world.store(POD).all()}

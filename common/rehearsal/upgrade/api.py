@@ -65,4 +65,6 @@ def _parse(settings_text: str, check_text: str) -> RehearsalSettings | str:
     check = parse_yaml(check_text, _StrictCheck) if check_text else None
     if isinstance(check, str):
         return f"Annotation {user_keys.REHEARSAL_CHECK}: {check} Use a value such as {{image: example.com/check}}."
-    return RehearsalSettings(**msgspec.structs.asdict(settings) | {"check": check})
+    fields = msgspec.structs.asdict(settings)
+    fields["check"] = check
+    return RehearsalSettings(**fields)

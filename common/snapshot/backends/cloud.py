@@ -69,7 +69,7 @@ class CloudStorage(RemoteStorage):
         try:
             transport = Transport(self._secret.text(CA))
             self._sign = self._signer(transport)
-        except (ValueError, TypeError):  # its text may quote the Secret
+        except ValueError, TypeError:  # its text may quote the Secret
             problem = f"The credentials or the CA for {self._about} are malformed"
             raise Failure(failure.CREDENTIALS_MISSING, f"{problem}; check the destination's Secret") from None
         self._transport = transport

@@ -10,7 +10,6 @@ from contextlib import closing, contextmanager
 from datetime import UTC, datetime
 from functools import partial
 from io import SEEK_END, BytesIO
-from typing import TypeVar
 from urllib.parse import urlsplit
 
 from common.kube.json_types import JsonDict
@@ -42,7 +41,6 @@ from common.snapshot.transfer.storage import (
 )
 
 _OFFLINE_CLASSES = ("GLACIER", "DEEP_ARCHIVE")
-V = TypeVar("V")
 
 
 class Bucket(RemoteStorage):
@@ -71,7 +69,7 @@ class Bucket(RemoteStorage):
         self._locks = LockReader(self._client, self.name)
         self._secret_digest = secret_digest
 
-    def _call(self, request: Callable[[], V], key: str = "", retrier: Retrier | None = None) -> V:
+    def _call[V](self, request: Callable[[], V], key: str = "", retrier: Retrier | None = None) -> V:
         def attempt() -> V:
             with self.translate_errors(key):
                 return request()
@@ -166,7 +164,7 @@ class Bucket(RemoteStorage):
         head: JsonDict = self._inspect(partial(self._client.head_object, Bucket=self.name, Key=key), key)
         return head
 
-    def _inspect(self, request: Callable[[], V], key: str) -> V:
+    def _inspect[V](self, request: Callable[[], V], key: str) -> V:
         """Send a HEAD. Its 404 has no error code, so a GET decides about one that may be a proxy's."""
         from botocore.exceptions import ClientError
 

@@ -47,7 +47,7 @@ class BearerSigner:
             return self._issue()
         except ServiceError as refused:
             error = refused
-        except (ValueError, LookupError, TypeError):  # its text may quote a token
+        except ValueError, LookupError, TypeError:  # its text may quote a token
             error = ServiceError(ValueError("the response has no token"))
         error.getting_token = True
         raise error

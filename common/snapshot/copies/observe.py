@@ -20,7 +20,7 @@ from common.snapshot.formats.report import CopyResult
 from common.snapshot.formats.result import decode_result
 from common.snapshot.schedules.copy_names import COPY_APPLICATION, COPY_LABEL
 from common.snapshot.schedules.cron_times import cron_times
-from common.snapshot.schedules.observation import ObservedSnapshots, T
+from common.snapshot.schedules.observation import ObservedSnapshots, SnapshotEntry
 from common.snapshot.schedules.observe import (
     JOB_NAME,
     RESULT_LOST,
@@ -35,7 +35,7 @@ from common.workload.manifests import owner_reference
 from common.workload.payload import decode_spec
 
 
-def with_copies(
+def with_copies[T: SnapshotEntry](
     snapshots: ObservedSnapshots[T],
     resource: CustomResource,
     world: World,

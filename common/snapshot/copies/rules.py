@@ -16,7 +16,7 @@ from common.snapshot.copies.objects import copy_cron_job, identity_conflict
 from common.snapshot.failure import OBJECT_LOCKED, stored_failure
 from common.snapshot.formats.report import CHECKS_SKIPPED
 from common.snapshot.schedules.copy_names import COPIES_CONDITION
-from common.snapshot.schedules.observation import ObservedSnapshots, T
+from common.snapshot.schedules.observation import ObservedSnapshots, SnapshotEntry
 from common.snapshot.schedules.observed_copies import CopyRun, DesiredCopy, ObservedCopies
 from common.snapshot.schedules.risks import destination_risks, with_risks
 from common.snapshot.schedules.rules import INVALID_SCHEDULE, STUCK_SECONDS, destination_problems
@@ -26,7 +26,7 @@ from common.workload.schedule import is_never_due, schedule_error
 INVALID_COPY = "InvalidCopy"
 
 
-def copy_steps(snapshots: ObservedSnapshots[T], *, suspend: bool = False) -> tuple[Step, ...]:
+def copy_steps[T: SnapshotEntry](snapshots: ObservedSnapshots[T], *, suspend: bool = False) -> tuple[Step, ...]:
     """Apply a CronJob for each copy, and delete those of removed ones. That of an invalid copy keeps running."""
     copies = snapshots.copies
     applied = (
@@ -49,7 +49,7 @@ def copy_steps(snapshots: ObservedSnapshots[T], *, suspend: bool = False) -> tup
     return (*applied, *deleted)
 
 
-def with_copy_status(plan: Plan, snapshots: ObservedSnapshots[T], *, idle: bool = False) -> Plan:
+def with_copy_status[T: SnapshotEntry](plan: Plan, snapshots: ObservedSnapshots[T], *, idle: bool = False) -> Plan:
     """Add everything that the copies report. A hibernated or standby cluster is `idle`, and raises no alert."""
     copies = snapshots.copies
     if not copies.desired:
@@ -70,7 +70,7 @@ def with_copy_status(plan: Plan, snapshots: ObservedSnapshots[T], *, idle: bool 
     return replace(plan, conditions=(*plan.conditions, condition), metrics={**plan.metrics, **metrics})
 
 
-def copy_statuses(snapshots: ObservedSnapshots[T]) -> list[CopyStatus]:
+def copy_statuses[T: SnapshotEntry](snapshots: ObservedSnapshots[T]) -> list[CopyStatus]:
     """Return `status.copies`."""
     return [_status(snapshots.copies, copy) for copy in snapshots.copies.desired]
 
@@ -98,7 +98,7 @@ def _overlap(one: tuple[str, str], other: tuple[str, str]) -> bool:
     return one[0] == other[0] and inner.startswith(outer)
 
 
-def _findings(snapshots: ObservedSnapshots[T], copy: DesiredCopy) -> Iterator[SpecFinding]:
+def _findings[T: SnapshotEntry](snapshots: ObservedSnapshots[T], copy: DesiredCopy) -> Iterator[SpecFinding]:
     copies = snapshots.copies
     subject = f"Copy of schedule {copy.name}"
     for reason, problem, field in _spec_problems(copies, copy):
@@ -118,7 +118,7 @@ def _findings(snapshots: ObservedSnapshots[T], copy: DesiredCopy) -> Iterator[Sp
         yield SpecFinding(INVALID_SCHEDULE, f"{subject}: {problem}", f"{copy.field}.schedule", error=False)
 
 
-def _risks(snapshots: ObservedSnapshots[T]) -> Iterator[SpecFinding]:
+def _risks[T: SnapshotEntry](snapshots: ObservedSnapshots[T]) -> Iterator[SpecFinding]:
     for copy in snapshots.copies.desired:
         if copy.spec.suspend:
             continue
@@ -182,7 +182,7 @@ def _metrics(active: Sequence[CopyStatus], *, failed: bool) -> dict[str, float]:
     return metrics
 
 
-def _schedule_metrics(snapshots: ObservedSnapshots[T]) -> dict[str, float]:
+def _schedule_metrics[T: SnapshotEntry](snapshots: ObservedSnapshots[T]) -> dict[str, float]:
     copies = snapshots.copies
     metrics: dict[str, float] = {}
     for copy in copies.desired:

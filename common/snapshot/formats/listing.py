@@ -5,7 +5,6 @@ from __future__ import annotations
 import base64
 import zlib
 from collections.abc import Iterable
-from typing import TypeVar
 
 import msgspec
 from msgspec import Struct
@@ -26,7 +25,6 @@ ARCHIVED = "Archived"
 _MAX_LISTING_BYTES = 256 << 20
 _LINE_PREFIX = b"listing: "
 _LINE_BYTES = 4000  # container runtimes split longer lines, and can put a line of stderr between the parts
-S = TypeVar("S", bound=Struct)
 
 
 class StoredSnapshot(Struct, frozen=True, rename="camel", kw_only=True, omit_defaults=True):
@@ -169,10 +167,10 @@ def to_log(listing: Struct) -> bytes:
     return b"".join(_LINE_PREFIX + text[at : at + _LINE_BYTES] + b"\n" for at in range(0, len(text), _LINE_BYTES))
 
 
-def from_log(log: bytes, type_: type[S] = Listing) -> S | None:  # type: ignore[assignment]
+def from_log[S: Struct](log: bytes, type_: type[S] = Listing) -> S | None:  # type: ignore[assignment]
     """Return the listing in a log that also has other lines, or None if any part of it is missing."""
     text = b"".join(line.removeprefix(_LINE_PREFIX) for line in log.splitlines() if line.startswith(_LINE_PREFIX))
     try:
         return msgspec.json.decode(decompress(base64.b64decode(text), _MAX_LISTING_BYTES), type=type_)
-    except (ValueError, zlib.error, msgspec.MsgspecError):
+    except ValueError, zlib.error, msgspec.MsgspecError:
         return None

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from bisect import bisect_right
 from collections.abc import Callable, Sequence
-from typing import TypeVar
 
 import msgspec
 from msgspec import Struct
@@ -13,7 +12,6 @@ from common.workload.manifests import decode_or_none
 
 MAX_MESSAGE_BYTES = 4096
 MAX_LISTED_SNAPSHOTS = 20
-T = TypeVar("T")
 
 
 class BaseResult(Struct, frozen=True, omit_defaults=True, rename="camel", kw_only=True):
@@ -24,10 +22,7 @@ class BaseResult(Struct, frozen=True, omit_defaults=True, rename="camel", kw_onl
     message: str = ""
 
 
-E = TypeVar("E", bound=BaseResult)
-
-
-def decode_result(message: str, kind: type[T]) -> T | None:
+def decode_result[T](message: str, kind: type[T]) -> T | None:
     """Decode a termination message. Return None if it holds no result, as when the container was killed."""
     return decode_or_none(message, kind)
 
@@ -39,7 +34,7 @@ def shorten(text: str, max_bytes: int) -> str:
     return text[: bisect_right(lengths, max_bytes, key=lambda length: len(msgspec.json.encode(text[:length])))]
 
 
-def encode_with_newest(result: E, newest: Sequence[Struct]) -> bytes:
+def encode_with_newest[E: BaseResult](result: E, newest: Sequence[Struct]) -> bytes:
     """Encode a snapshot Job's result with as many of the newest snapshots as fit."""
     listed = tuple(newest)
     message = fit_message(

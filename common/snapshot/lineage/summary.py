@@ -73,7 +73,7 @@ def unpack(text: str) -> Inventory | None:
     """Return the inventory that `pack` has encoded; None if the text is damaged."""
     try:
         return msgspec.json.decode(decompress(base64.b85decode(text), MAX_UNPACKED_BYTES), type=Inventory)
-    except (ValueError, zlib.error, msgspec.MsgspecError):
+    except ValueError, zlib.error, msgspec.MsgspecError:
         return None
 
 

@@ -8,7 +8,7 @@ from msgspec import Meta, Struct
 
 from common.kube.resource import Resource
 from common.resources.fields import CompletionTime, Conditions, ObservedGeneration, StartTime, doc
-from common.resources.kind import AGE, Column, Kind, OneShot, Readiness, SpecT
+from common.resources.kind import AGE, Column, Kind, OneShot, Readiness
 from common.snapshot.api import Destination
 from common.snapshot.job_settings import CLUSTER_JOB_RESOURCES, JOB_RESOURCES
 
@@ -37,7 +37,7 @@ class BaseRunStatus(Struct, rename="camel", frozen=True, kw_only=True):
     observed_generation: ObservedGeneration = 0
 
 
-def run_kind(
+def run_kind[SpecT](
     family: Literal["snapshot", "restore"],
     resource: Resource,
     spec: type[SpecT],

@@ -16,12 +16,11 @@ from common.resources.kind import MAX_LABEL_LENGTH
 from common.snapshot.api import Destination
 from common.snapshot.failure import stored_failure
 from common.snapshot.schedules.observation import (
-    C,
     ObservedRun,
     OnDemandObservation,
     OnDemandSnapshot,
+    SnapshotEntry,
     SnapshotOutcome,
-    T,
 )
 from common.snapshot.schedules.operations import CLUSTER_HIBERNATED, STARTING, run_operation, waiting_reason
 from common.snapshot.workloads.jobs import JobTemplate, build_job
@@ -76,7 +75,7 @@ def missing_secret_message(name: str | None) -> str:
     return f"Secret {name} does not exist; create it"
 
 
-def analyze_on_demand_snapshot(
+def analyze_on_demand_snapshot[T: SnapshotEntry, C](
     observed: OnDemandSnapshot[T, C],
     product: str,
     job_template: Callable[[C, Destination], JobTemplate | Plan],
@@ -110,14 +109,14 @@ def analyze_on_demand_snapshot(
     return pending_plan(STARTING, "Creating the snapshot Job", step)
 
 
-def _gate(observed: OnDemandSnapshot[T, C]) -> Gate:
+def _gate[T: SnapshotEntry, C](observed: OnDemandSnapshot[T, C]) -> Gate:
     if observed.gate is not None:
         return observed.gate
     hibernation = Operation(OperationType.HIBERNATE, "hibernation", started=True)
     return Gate((hibernation,) if observed.cluster_hibernated else ())
 
 
-def running_plan(run: ObservedRun[T], started: float) -> Plan:
+def running_plan[T: SnapshotEntry](run: ObservedRun[T], started: float) -> Plan:
     """Report a snapshot Job that is running, or whose pod does not start."""
     code, message = ("DoesNotStart", run.complaint) if run.complaint else ("Running", f"Job {run.name} is running")
     return Plan(
@@ -127,7 +126,7 @@ def running_plan(run: ObservedRun[T], started: float) -> Plan:
     )
 
 
-def snapshot_job_plan(
+def snapshot_job_plan[T: SnapshotEntry](
     run: ObservedRun[T], extra_status: Callable[[SnapshotOutcome[T], T], Mapping[str, object]]
 ) -> Plan:
     """Report the progress or result of a snapshot Job. `extra_status` adds the application's own fields."""

@@ -8,7 +8,7 @@ import logging
 import time
 from collections.abc import Callable, Collection
 from pathlib import Path
-from typing import TypeVar, get_args
+from typing import get_args
 
 import msgspec
 from msgspec import Struct
@@ -30,8 +30,6 @@ EXIT_PERMANENT = 2
 """The Job's pod failure policy does not retry after this exit code."""
 MAX_MESSAGE_LENGTH = 1500
 """Bytes of a failure's message in JSON. The containers of a pod share 12 KiB for their termination messages."""
-S = TypeVar("S", bound=Struct)
-V = TypeVar("V")
 
 
 def run_job(
@@ -88,7 +86,7 @@ def run_restore_job(work: Callable[[], BaseResult], permanent_reasons: Collectio
     return run_job(lambda: msgspec.json.encode(work()), failed, permanent_reasons, termination_log)
 
 
-def retry_failures(call: Callable[[], V], timeout: float, reasons: Collection[str] | None = None) -> V:
+def retry_failures[V](call: Callable[[], V], timeout: float, reasons: Collection[str] | None = None) -> V:
     """Repeat a call every second until the timeout, while it fails for one of these reasons (default: any)."""
     deadline = time.monotonic() + timeout
     while True:
@@ -154,7 +152,7 @@ def owner_from(options: argparse.Namespace, cluster_id: str = "") -> Owner:
     return Owner(uid=options.owner_uid, namespace=namespace, name=name, cluster_id=cluster_id)
 
 
-def request_from(request_type: type[S], options: argparse.Namespace, **fields: object) -> S:
+def request_from[S: Struct](request_type: type[S], options: argparse.Namespace, **fields: object) -> S:
     """Build a request. `place` is the bucket; every other field that is not given comes from the option of its name."""
     values = vars(options) | {"place": bucket_config_from(options)} | fields
     selected = {name: values[name] for name in request_type.__struct_fields__}

@@ -6,7 +6,7 @@ from common.control.condition import timestamp
 from common.control.plan import SpecFinding
 from common.snapshot.api import SnapshotSchedule
 from common.snapshot.schedules.cron_times import last_common_success, success_deadline
-from common.snapshot.schedules.observation import ObservedSnapshots, T
+from common.snapshot.schedules.observation import ObservedSnapshots, SnapshotEntry
 from common.workload.schedule import is_never_due, schedule_error
 
 RUNS_MISSED = "RunsMissed"
@@ -14,7 +14,9 @@ GRACE_SECONDS = 120.0
 """A Job of a frequent schedule can take longer than one period, for example to pull its image."""
 
 
-def missed_runs_finding(snapshots: ObservedSnapshots[T], schedule: SnapshotSchedule, now: float) -> SpecFinding | None:
+def missed_runs_finding[T: SnapshotEntry](
+    snapshots: ObservedSnapshots[T], schedule: SnapshotSchedule, now: float
+) -> SpecFinding | None:
     """Return a finding if a schedule is past the deadline that its alert has too. A suspended one misses no run."""
     own = (cron_job.times for cron_job in snapshots.schedules if cron_job.schedule == schedule.name)
     cron_jobs = [times for times in own if times.changed and not times.suspended]
@@ -35,7 +37,9 @@ def missed_runs_finding(snapshots: ObservedSnapshots[T], schedule: SnapshotSched
     return SpecFinding(RUNS_MISSED, with_stranded_pod(message, snapshots, schedule), error=False)
 
 
-def with_stranded_pod(message: str, snapshots: ObservedSnapshots[T], schedule: SnapshotSchedule) -> str:
+def with_stranded_pod[T: SnapshotEntry](
+    message: str, snapshots: ObservedSnapshots[T], schedule: SnapshotSchedule
+) -> str:
     """Add the pod that may keep a schedule's PVC attached to a failed node, so that no other Job can mount it."""
     destination = schedule.destination
     if destination.volume is None or not snapshots.stranded_pod:

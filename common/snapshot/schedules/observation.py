@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any, Generic, Protocol, TypeVar
+from typing import Any, Protocol
 
 from msgspec import Struct
 
@@ -48,10 +48,7 @@ class SnapshotEntry(Protocol):
         """Bytes."""
 
 
-T = TypeVar("T", bound=SnapshotEntry)
-
-
-class SnapshotOutcome(Struct, Generic[T], frozen=True, kw_only=True):
+class SnapshotOutcome[T: SnapshotEntry](Struct, frozen=True, kw_only=True):
     """The result in a snapshot Job's termination message."""
 
     reason: str = ""
@@ -67,7 +64,7 @@ class SnapshotOutcome(Struct, Generic[T], frozen=True, kw_only=True):
     """The schedule's complete snapshots, newest first, as many as fit in the message."""
 
 
-class ObservedRun(Struct, Generic[T], frozen=True, kw_only=True, metaclass=RenamedFields):
+class ObservedRun[T: SnapshotEntry](Struct, frozen=True, kw_only=True, metaclass=RenamedFields):
     """A snapshot Job."""
 
     name: str
@@ -95,10 +92,7 @@ class ObservedRun(Struct, Generic[T], frozen=True, kw_only=True, metaclass=Renam
         return not self.ended
 
 
-R = TypeVar("R", bound=BaseResult)
-
-
-class ObservedJob(Struct, Generic[R], frozen=True, kw_only=True):
+class ObservedJob[R: BaseResult](Struct, frozen=True, kw_only=True):
     """A restore Job and the result that it reported."""
 
     name: str = ""
@@ -120,7 +114,7 @@ class ObservedCronJob(Struct, frozen=True):
     times: CronTimes = CronTimes()
 
 
-class ObservedSnapshots(Struct, Generic[T], frozen=True, kw_only=True, metaclass=RenamedFields):
+class ObservedSnapshots[T: SnapshotEntry](Struct, frozen=True, kw_only=True, metaclass=RenamedFields):
     """The snapshots, snapshot Jobs and CronJobs of one cluster."""
 
     catalogue: tuple[T, ...] = ()
@@ -238,10 +232,7 @@ class OnDemandObservation(Struct, frozen=True, kw_only=True):
     now: float = 0.0
 
 
-C = TypeVar("C")
-
-
-class OnDemandSnapshot(OnDemandObservation, Generic[T, C], frozen=True, kw_only=True):
+class OnDemandSnapshot[T: SnapshotEntry, C](OnDemandObservation, frozen=True, kw_only=True):
     """A resource that requests one snapshot of a cluster, with that cluster and the Job."""
 
     spec: Any

@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from typing import Generic, Protocol, TypeVar
+from typing import Protocol
 
 import msgspec
 from msgspec import Struct
@@ -23,22 +23,20 @@ from common.kube.resource import CRON_JOB, JOB, POD, PVC, STATEFUL_SET
 from common.operations.gate import Gate
 from common.resources.kind import CustomResource, Kind
 from common.snapshot.api import StorageLocation
-from common.snapshot.formats.result import MAX_LISTED_SNAPSHOTS, decode_result
+from common.snapshot.formats.result import MAX_LISTED_SNAPSHOTS, BaseResult, decode_result
 from common.snapshot.schedules.backup_volumes import ClaimState
 from common.snapshot.schedules.cron_times import cron_times
 from common.snapshot.schedules.observation import (
     ON_DEMAND_LABEL,
     SCHEDULE_LABEL,
     SNAPSHOTS_CONDITION,
-    C,
     ObservedCronJob,
     ObservedJob,
     ObservedRun,
     ObservedSnapshots,
     OnDemandSnapshot,
-    R,
+    SnapshotEntry,
     SnapshotOutcome,
-    T,
 )
 from common.snapshot.schedules.observe_volumes import claim_states, reclaim_risks
 from common.snapshot.workloads.jobs import on_demand_job_name
@@ -49,7 +47,7 @@ from common.workload.registry import DEFAULT_OPERATOR_IMAGE, IMAGE_VARIABLE
 RESULT_LOST = "ResultLost"
 
 
-class SnapshotJobFormat(Struct, Generic[T], frozen=True):
+class SnapshotJobFormat[T: SnapshotEntry](Struct, frozen=True):
     """How to find an application's snapshot Jobs and decode their results."""
 
     application: str
@@ -59,10 +57,7 @@ class SnapshotJobFormat(Struct, Generic[T], frozen=True):
     """Decodes a termination message, given the schedule's name. Returns None if it holds no result."""
 
 
-S_co = TypeVar("S_co", covariant=True)
-
-
-class _SnapshotResult(Protocol[S_co]):
+class _SnapshotResult[S_co](Protocol):
     @property
     def reason(self) -> str: ...
     @property
@@ -79,7 +74,9 @@ class _SnapshotResult(Protocol[S_co]):
     def newest(self) -> Sequence[S_co]: ...
 
 
-def snapshot_outcome(result: _SnapshotResult[S_co] | None, to_status: Callable[[S_co], T]) -> SnapshotOutcome[T] | None:
+def snapshot_outcome[S_co, T: SnapshotEntry](
+    result: _SnapshotResult[S_co] | None, to_status: Callable[[S_co], T]
+) -> SnapshotOutcome[T] | None:
     """Convert the result of a snapshot Job, with each listed snapshot in the form that the status has."""
     if result is None:
         return None
@@ -94,14 +91,16 @@ def snapshot_outcome(result: _SnapshotResult[S_co] | None, to_status: Callable[[
     )
 
 
-def observe_snapshot_request(key: Key, resource: CustomResource, job_suffix: str) -> OnDemandSnapshot[T, C]:
+def observe_snapshot_request[T: SnapshotEntry, C](
+    key: Key, resource: CustomResource, job_suffix: str
+) -> OnDemandSnapshot[T, C]:
     """Return what is known of an on-demand snapshot before its cluster is found."""
     meta = resource.metadata
     job_name = on_demand_job_name(resource.metadata, job_suffix)
     return OnDemandSnapshot(key=key, meta=meta, spec=resource.spec, status=resource.status, job_name=job_name)
 
 
-def observe_snapshot_run(
+def observe_snapshot_run[T: SnapshotEntry, C](
     observed: OnDemandSnapshot[T, C],
     cluster: Key,
     world: World,
@@ -118,7 +117,7 @@ def observe_snapshot_run(
     )
 
 
-def observe_snapshot_jobs(
+def observe_snapshot_jobs[T: SnapshotEntry](
     key: Key, resource: CustomResource, world: World, secrets: Iterable[str], job_format: SnapshotJobFormat[T]
 ) -> ObservedSnapshots[T]:
     """Observe the snapshots, snapshot Jobs and CronJobs of a resource."""
@@ -156,7 +155,7 @@ def _resumable_cron_jobs(key: Key, resource: CustomResource, world: World) -> fr
     )
 
 
-async def with_destinations(
+async def with_destinations[T: SnapshotEntry](
     snapshots: ObservedSnapshots[T],
     namespace: str,
     destinations: Iterable[StorageLocation],
@@ -216,13 +215,15 @@ def pending_resource_keys(world: World, kinds: Iterable[Kind], namespace: str) -
     ]
 
 
-def observe_runs(key: Key, world: World, job_format: SnapshotJobFormat[T]) -> tuple[ObservedRun[T], ...]:
+def observe_runs[T: SnapshotEntry](
+    key: Key, world: World, job_format: SnapshotJobFormat[T]
+) -> tuple[ObservedRun[T], ...]:
     """Return the resource's snapshot Jobs, newest first."""
     runs = [_observe_run(job, pods, job_format) for job, pods in jobs_with_pods(key, world, job_format.application)]
     return tuple(sorted(runs, key=lambda r: (r.started, r.name), reverse=True))
 
 
-def merge_catalog(reported: Sequence[T], runs: Sequence[ObservedRun[T]]) -> tuple[T, ...]:
+def merge_catalog[T: SnapshotEntry](reported: Sequence[T], runs: Sequence[ObservedRun[T]]) -> tuple[T, ...]:
     """Return the known snapshots. A schedule's newest listing replaces its entries from the previous status."""
     listed: dict[str, tuple[T, ...]] = {}
     single: list[T] = []
@@ -239,7 +240,7 @@ def merge_catalog(reported: Sequence[T], runs: Sequence[ObservedRun[T]]) -> tupl
     return tuple(sorted(found.values(), key=lambda s: (s.time, s.key), reverse=True)[:MAX_LISTED_SNAPSHOTS])
 
 
-def _observe_run(job: Job, pods: Sequence[Pod], job_format: SnapshotJobFormat[T]) -> ObservedRun[T]:
+def _observe_run[T: SnapshotEntry](job: Job, pods: Sequence[Pod], job_format: SnapshotJobFormat[T]) -> ObservedRun[T]:
     labels = job.metadata.labels
     schedule = labels.get(SCHEDULE_LABEL, "")
     outcome = termination_result(pods, lambda message: job_format.read(message, schedule))
@@ -271,7 +272,7 @@ def _observe_run(job: Job, pods: Sequence[Pod], job_format: SnapshotJobFormat[T]
     )
 
 
-def _reported_snapshots(resource: CustomResource, job_format: SnapshotJobFormat[T]) -> tuple[T, ...]:
+def _reported_snapshots[T: SnapshotEntry](resource: CustomResource, job_format: SnapshotJobFormat[T]) -> tuple[T, ...]:
     try:
         return tuple(msgspec.convert(s, job_format.taken) for s in resource.status.get("snapshots") or [])
     except msgspec.ValidationError:
@@ -284,7 +285,6 @@ def _reported_failures(resource: CustomResource) -> frozenset[str]:
 
 JOB_NAME = "batch.kubernetes.io/job-name"
 _STARTING = frozenset({"ContainerCreating", "PodInitializing"})
-X = TypeVar("X")
 
 
 def jobs_with_pods(key: Key, world: World, application: str) -> Iterator[tuple[Job, list[Pod]]]:
@@ -298,7 +298,7 @@ def jobs_with_pods(key: Key, world: World, application: str) -> Iterator[tuple[J
             yield job, pods.get(job.metadata.name, [])
 
 
-def observe_job(job: Job, pods: Sequence[Pod], result_type: type[R]) -> ObservedJob[R]:
+def observe_job[R: BaseResult](job: Job, pods: Sequence[Pod], result_type: type[R]) -> ObservedJob[R]:
     """Read a restore Job. One that failed without reporting a reason gets the reason that Kubernetes gives."""
     end = job.end
     result = read_result(pods, result_type)
@@ -313,12 +313,12 @@ def observe_job(job: Job, pods: Sequence[Pod], result_type: type[R]) -> Observed
     )
 
 
-def read_result(pods: Sequence[Pod], result_type: type[R]) -> R:
+def read_result[R: BaseResult](pods: Sequence[Pod], result_type: type[R]) -> R:
     """Return the result that the newest pod reported, or an empty result."""
     return termination_result(pods, lambda message: decode_result(message, result_type)) or result_type()
 
 
-def termination_result(pods: Sequence[Pod], read: Callable[[str], X | None]) -> X | None:
+def termination_result[X](pods: Sequence[Pod], read: Callable[[str], X | None]) -> X | None:
     """Return the decoded termination message of the newest pod that has one."""
     for pod in sorted(pods, key=lambda p: (p.metadata.creation_timestamp, p.metadata.name), reverse=True):
         for container in (*pod.status.container_statuses, *pod.status.init_container_statuses):

@@ -12,7 +12,7 @@ from common.kube.objects import ObjectMeta
 from common.operations.gate import Gate, waiting_message
 from common.operations.report import OPERATION_WAITS
 from common.resources.kind import CustomResource
-from common.snapshot.schedules.observation import ObservedRun, T
+from common.snapshot.schedules.observation import ObservedRun, SnapshotEntry
 
 CLUSTER_HIBERNATED = "ClusterHibernated"
 STARTING = "Starting"
@@ -26,7 +26,7 @@ def run_operation(type_: OperationType, meta: ObjectMeta, *, started: bool = Fal
     return Operation(type_, f"{type_.lower()} {meta.name}", started, obstacle, identity=identity)
 
 
-def snapshot_operations(
+def snapshot_operations[T: SnapshotEntry](
     runs: Iterable[ObservedRun[T]], requests: Iterable[CustomResource], now: float
 ) -> Iterator[Operation]:
     """Yield a cluster's running snapshot Jobs, and its on-demand snapshots that have no Job yet."""

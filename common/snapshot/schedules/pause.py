@@ -7,10 +7,10 @@ from collections.abc import Callable, Iterable
 from common.control.plan import Apply, Step
 from common.kube.resource import CRON_JOB
 from common.operations.gate import Gate
-from common.snapshot.schedules.observation import ObservedSnapshots, T
+from common.snapshot.schedules.observation import ObservedSnapshots, SnapshotEntry
 
 
-def resume_schedules(
+def resume_schedules[T: SnapshotEntry](
     snapshots: ObservedSnapshots[T], gate: Gate, schedule_steps: Callable[[], Iterable[Step]]
 ) -> tuple[Step, ...]:
     """Return those of the usual `schedule_steps` that resume a CronJob. They are built only if one may be resumed."""

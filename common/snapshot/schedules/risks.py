@@ -13,7 +13,7 @@ from common.control.checks.risks import consent_hint
 from common.control.plan import Condition, SpecFinding
 from common.control.verdict import MAX_MESSAGE_LENGTH, failing
 from common.snapshot.api import StorageLocation
-from common.snapshot.schedules.observation import ObservedSnapshots, T
+from common.snapshot.schedules.observation import ObservedSnapshots, SnapshotEntry
 from common.snapshot.schedules.reclaim import VOLUME_NOT_CHECKED, reclaim_finding
 from common.snapshot.secret_keys import CURRENT_KEY, MORE_RECIPIENTS
 
@@ -22,7 +22,9 @@ NO_RECOVERY_KEY = "NoRecoveryKey"
 BUCKET_EXPIRES_OBJECTS = "BucketExpiresObjects"
 
 
-def destination_risks(snapshots: ObservedSnapshots[T], to: StorageLocation, path: str) -> Iterator[SpecFinding]:
+def destination_risks[T: SnapshotEntry](
+    snapshots: ObservedSnapshots[T], to: StorageLocation, path: str
+) -> Iterator[SpecFinding]:
     """Yield why the backups in a destination, which is the field `path`, would be lost together with the data."""
     if to.volume is not None and to.name in snapshots.data_pvcs:
         problem = f"PVC {to.name} is a data volume of the cluster, so the backups on it would be lost with that data"
@@ -43,7 +45,7 @@ def destination_risks(snapshots: ObservedSnapshots[T], to: StorageLocation, path
         yield SpecFinding(NO_RECOVERY_KEY, message, f"{path}.clientEncryption.secretName", error=False)
 
 
-def expiry_risks(snapshots: ObservedSnapshots[T], schedule: str, path: str) -> Iterator[SpecFinding]:
+def expiry_risks[T: SnapshotEntry](snapshots: ObservedSnapshots[T], schedule: str, path: str) -> Iterator[SpecFinding]:
     """Yield the lifecycle rule that a schedule's last Job has found in its destination, which is the field `path`."""
     run = snapshots.last_finished_run(schedule)
     expiry = run.outcome.expiry if run is not None and run.outcome is not None else ""

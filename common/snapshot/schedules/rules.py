@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from itertools import count, takewhile
-from typing import TypeVar
 
 import msgspec
 from msgspec import Struct
@@ -24,7 +23,7 @@ from common.snapshot.schedules.observation import (
     ObservedDrills,
     ObservedRun,
     ObservedSnapshots,
-    T,
+    SnapshotEntry,
 )
 from common.snapshot.schedules.risks import destination_risks, expiry_risks, with_risks
 from common.snapshot.secret_keys import KEYS_PROBLEMS, encryption_keys_problem
@@ -36,7 +35,9 @@ STUCK_SECONDS = 120.0
 """How long a pod may fail to start before that is reported."""
 
 
-def delete_obsolete_cron_jobs(snapshots: ObservedSnapshots[T], namespace: str, kept: set[str]) -> tuple[Step, ...]:
+def delete_obsolete_cron_jobs[T: SnapshotEntry](
+    snapshots: ObservedSnapshots[T], namespace: str, kept: set[str]
+) -> tuple[Step, ...]:
     """Delete the CronJobs that are not in `kept`. It includes invalid schedules, whose CronJobs keep running."""
     obsolete = [c for c in snapshots.schedules if c.name not in kept]
     return tuple(
@@ -45,7 +46,7 @@ def delete_obsolete_cron_jobs(snapshots: ObservedSnapshots[T], namespace: str, k
     )
 
 
-def snapshot_condition(
+def snapshot_condition[T: SnapshotEntry](
     snapshots: ObservedSnapshots[T],
     schedules: Sequence[SnapshotSchedule],
     now: float,
@@ -73,7 +74,7 @@ def snapshot_condition(
     return with_risks(condition, risks)
 
 
-def _last_result(snapshots: ObservedSnapshots[T], active: Sequence[SnapshotSchedule]) -> Condition:
+def _last_result[T: SnapshotEntry](snapshots: ObservedSnapshots[T], active: Sequence[SnapshotSchedule]) -> Condition:
     last = next((s for s in snapshots.catalogue if s.schedule), None)
     if last is None:
         return Condition(SNAPSHOTS_CONDITION, "Unknown", "NoneYet", "No scheduled snapshot has been taken yet")
@@ -88,7 +89,7 @@ def _last_result(snapshots: ObservedSnapshots[T], active: Sequence[SnapshotSched
     return Condition(SNAPSHOTS_CONDITION, "True", next(iter(warnings.values())).reason, message[:1500])
 
 
-def retention_warning(run: ObservedRun[T] | None) -> Event | None:
+def retention_warning[T: SnapshotEntry](run: ObservedRun[T] | None) -> Event | None:
     """Return why a Job that stored its snapshot did not delete the expired ones."""
     if run is None or run.outcome is None or not run.outcome.warning:
         return None
@@ -98,7 +99,7 @@ def retention_warning(run: ObservedRun[T] | None) -> Event | None:
     return Event("Warning", "RetentionFailed", run.outcome.warning)
 
 
-def schedule_finding(
+def schedule_finding[T: SnapshotEntry](
     snapshots: ObservedSnapshots[T], schedule: SnapshotSchedule, path: str, sharers: str = ""
 ) -> SpecFinding | None:
     """Return why a schedule, which is the field `path`, can never take a snapshot."""
@@ -120,7 +121,7 @@ def schedule_finding(
     return None
 
 
-def destination_problems(
+def destination_problems[T: SnapshotEntry](
     snapshots: ObservedSnapshots[T], to: Destination, sharers: str
 ) -> Iterator[tuple[str, str, str]]:
     """Yield the reason, the message and the field of each problem."""
@@ -141,7 +142,9 @@ def destination_problems(
         yield unusable.code, unusable.message, "volume.claimName"
 
 
-def run_finding(snapshots: ObservedSnapshots[T], schedule: SnapshotSchedule, now: float) -> SpecFinding | None:
+def run_finding[T: SnapshotEntry](
+    snapshots: ObservedSnapshots[T], schedule: SnapshotSchedule, now: float
+) -> SpecFinding | None:
     """Return why the Jobs of a schedule do not start, or why the last one failed."""
     if schedule.suspend:
         return None
@@ -161,11 +164,13 @@ def run_finding(snapshots: ObservedSnapshots[T], schedule: SnapshotSchedule, now
     return SpecFinding(newest.reason, with_stranded_pod(message, snapshots, schedule), error=False)
 
 
-def _is_stuck(run: ObservedRun[T], now: float) -> bool:
+def _is_stuck[T: SnapshotEntry](run: ObservedRun[T], now: float) -> bool:
     return run.running and bool(run.complaint) and now - run.started > STUCK_SECONDS
 
 
-def snapshot_events(snapshots: ObservedSnapshots[T], described: Callable[[T], str]) -> tuple[Event, ...]:
+def snapshot_events[T: SnapshotEntry](
+    snapshots: ObservedSnapshots[T], described: Callable[[T], str]
+) -> tuple[Event, ...]:
     """Return an event for each Job that finished since the status was last written.
 
     The status records what was reported, so a restarted operator emits each missed event once.
@@ -183,13 +188,13 @@ def snapshot_events(snapshots: ObservedSnapshots[T], described: Callable[[T], st
     return tuple(events)
 
 
-def _is_unreported_failure(snapshots: ObservedSnapshots[T], run: ObservedRun[T]) -> bool:
+def _is_unreported_failure[T: SnapshotEntry](snapshots: ObservedSnapshots[T], run: ObservedRun[T]) -> bool:
     """Only scheduled Jobs count: an on-demand resource reports its own failure."""
     over = not run.running and not run.succeeded
     return over and bool(run.schedule) and run.name not in snapshots.reported_failures
 
 
-def snapshot_status(snapshots: ObservedSnapshots[T]) -> dict[str, object]:
+def snapshot_status[T: SnapshotEntry](snapshots: ObservedSnapshots[T]) -> dict[str, object]:
     """Return the status fields that list the snapshots."""
     last = snapshots.last
     return {
@@ -198,7 +203,7 @@ def snapshot_status(snapshots: ObservedSnapshots[T]) -> dict[str, object]:
     }
 
 
-def snapshot_metrics(snapshots: ObservedSnapshots[T]) -> Mapping[str, float]:
+def snapshot_metrics[T: SnapshotEntry](snapshots: ObservedSnapshots[T]) -> Mapping[str, float]:
     """Return the time and size of the newest snapshot, and whether it lacks data, as metrics."""
     last = snapshots.last
     if last is None:
@@ -222,7 +227,7 @@ class PendingSnapshot(Struct, frozen=True):
     """The Job to create, if one is needed now."""
 
 
-def require_snapshot(
+def require_snapshot[T: SnapshotEntry](
     snapshots: ObservedSnapshots[T], now: float, name: Callable[[int], str], job: Callable[[str], Manifest | None]
 ) -> PendingSnapshot | None:
     """Return the snapshot to wait for, or None once an attempt has succeeded.
@@ -253,10 +258,9 @@ def require_snapshot(
 
 
 DRILL_CONDITION = "DrillFailed"
-S = TypeVar("S", bound=ScheduleWithDrill)
 
 
-def schedules_with_drills(schedules: Sequence[S]) -> tuple[S, ...]:
+def schedules_with_drills[S: ScheduleWithDrill](schedules: Sequence[S]) -> tuple[S, ...]:
     """Return the schedules that have a valid drill schedule."""
     return tuple(s for s in schedules if s.drill is not None and not schedule_error(s.drill, s.time_zone))
 

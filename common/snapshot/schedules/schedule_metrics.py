@@ -11,7 +11,7 @@ from msgspec import Struct
 
 from common.snapshot.api import ScheduleWithDrill, SnapshotSchedule
 from common.snapshot.schedules.cron_times import CronTimes, last_common_success, success_deadline
-from common.snapshot.schedules.observation import ObservedCronJob, ObservedSnapshots, T
+from common.snapshot.schedules.observation import ObservedCronJob, ObservedSnapshots, SnapshotEntry
 from common.snapshot.schedules.rules import run_finding, schedule_finding
 from common.workload.schedule import is_never_due, schedule_error
 
@@ -42,7 +42,7 @@ class ScheduledTask(Struct, frozen=True, kw_only=True):
         return {f"{gauge}/{self.task}/{self.name}": value for gauge, value in gauges.items()}
 
 
-def schedule_metrics(
+def schedule_metrics[T: SnapshotEntry](
     snapshots: ObservedSnapshots[T], schedules: Sequence[SnapshotSchedule], now: float
 ) -> dict[str, float]:
     """Return the gauges of the scheduled snapshots."""

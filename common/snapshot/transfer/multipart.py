@@ -12,7 +12,7 @@ from contextlib import suppress
 from functools import partial
 from io import BytesIO
 from itertools import cycle
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 from msgspec import Struct
 
@@ -23,7 +23,6 @@ from common.snapshot.transfer.storage import PART_BYTES
 
 CLEANUP_SECONDS = 10.0
 """How long a failed upload waits for its parts, and then for its abort. Both fit in a pod's grace period."""
-V = TypeVar("V")
 
 
 class MultipartStorage(Protocol):
@@ -146,7 +145,7 @@ def _consists_of(bucket: MultipartStorage, key: str, parts: Sequence[_Part]) -> 
     return all(content_md5(bucket.read(key, n * part_bytes, part.size)) == part.md5 for n, part in enumerate(parts))
 
 
-def _in_thread(call: Callable[[], V]) -> Future[V]:
+def _in_thread[V](call: Callable[[], V]) -> Future[V]:
     """Unlike an executor's thread, this one does not delay the process's exit while a server is silent."""
     future: Future[V] = Future()
 

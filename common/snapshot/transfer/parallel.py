@@ -7,7 +7,6 @@ from collections import deque
 from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import contextmanager
-from typing import TypeVar
 
 from common.snapshot.transfer.storage import part_bytes_for
 
@@ -15,11 +14,9 @@ MAX_REQUESTS = 16
 MAX_SNAPSHOTS = 3
 """How many whole snapshots are transferred at once."""
 _BUFFER_BYTES = 48 << 20
-T = TypeVar("T")
-R = TypeVar("R")
 
 
-def in_parallel(
+def in_parallel[T, R](
     function: Callable[[T], R], items: Iterable[T], workers: int = MAX_REQUESTS, queued: int = 16
 ) -> Iterator[R]:
     """Yield the results in order, with up to `queued` items a worker read ahead. After an error, no call starts."""

@@ -10,7 +10,6 @@ from collections.abc import Callable, Iterator
 from concurrent.futures import Future, wait
 from contextlib import contextmanager
 from contextvars import ContextVar
-from typing import TypeVar
 
 from common.snapshot.failure import Failure, Unavailable
 from common.snapshot.runtime.termination import sigterm_count
@@ -32,7 +31,6 @@ FIRST_DELAY_SECONDS = 0.05
 MAX_DELAY_SECONDS = 8.0
 _POLL_SECONDS = 0.2
 _guards: ContextVar[tuple[Callable[[], object], ...]] = ContextVar("guards", default=())
-V = TypeVar("V")
 
 
 class Retrier:
@@ -45,7 +43,7 @@ class Retrier:
         self._connected = False
         self._gave_up = False
 
-    def call(self, request: Callable[[], V]) -> V:
+    def call[V](self, request: Callable[[], V]) -> V:
         """Repeat a request while it raises Unavailable."""
         backoff = Backoff(self)
         while True:
@@ -124,7 +122,7 @@ def while_waiting(guard: Callable[[], object]) -> Iterator[None]:
         _guards.reset(token)
 
 
-def guarded_result(future: Future[V]) -> V:
+def guarded_result[V](future: Future[V]) -> V:
     """Return a future's result, and call this thread's guards until it has one."""
     while not wait([future], _POLL_SECONDS).done:
         _run_guards()

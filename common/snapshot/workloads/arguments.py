@@ -6,7 +6,6 @@ Credentials are passed as files, because anyone who can read a Job can read its 
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from typing import TypeVar
 
 from common.control.condition import epoch, timestamp
 from common.snapshot.api import Destination, SnapshotSchedule, StorageLocation
@@ -20,7 +19,6 @@ S3_CREDENTIALS_DIRECTORY = f"{SECRETS_DIRECTORY}/s3"
 TARGET_MOUNT = "target"
 TARGET_CREDENTIALS_DIRECTORY = f"{SECRETS_DIRECTORY}/{TARGET_MOUNT}"
 """Likewise for the destination of a copy."""
-V = TypeVar("V")
 
 
 def default_destination(schedules: Iterable[SnapshotSchedule]) -> Destination | None:
@@ -43,7 +41,7 @@ def format_args(options: Mapping[str, object]) -> list[str]:
     return arguments
 
 
-def without_empty(values: Mapping[str, V]) -> dict[str, V]:
+def without_empty[V](values: Mapping[str, V]) -> dict[str, V]:
     """Drop the options or labels whose value is empty or zero."""
     return {name: value for name, value in values.items() if value}
 
@@ -63,7 +61,7 @@ def _release_time(text: str) -> str | None:
     """An invalid time must not stop the backups. The warning then stays, and shows the right value."""
     try:
         return timestamp(epoch(text)) if text else None
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return None
 
 

@@ -35,7 +35,7 @@ def parse_sequence(text: str, actions: Collection[str]) -> list[TimedAction]:
     has_timings = len(timings) == len(names) > 1 and all(one in TIMINGS or _DELAY.fullmatch(one) for one in timings)
     if not has_timings or any(ENDINGS.get(name, name) not in actions for name in names):
         raise ValueError(f"{text} is not a sequence of the adapter's actions, such as hibernate.during.upgrade")
-    return list(map(TimedAction, names, timings))
+    return list(map(TimedAction, names, timings, strict=True))
 
 
 def format_sequence(steps: Sequence[TimedAction]) -> str:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Mapping
-from typing import TypeVar
 
 import msgspec
 
@@ -18,10 +17,9 @@ from common.testing.kubernetes.api import NAMESPACE, Actor, Api
 from common.testing.kubernetes.documents import at, copied, selects
 
 ACCESS = ClientConfig(server="https://kubernetes.invalid")
-ClientT = TypeVar("ClientT", bound=Client)
 
 
-def connect(client: ClientT, api: Api, actor: Actor) -> ClientT:
+def connect[ClientT: Client](client: ClientT, api: Api, actor: Actor) -> ClientT:
     """Give a client the fake's transport and clock."""
     vars(client).update(_transport=_FakeTransport(api, actor), now=api.now)
     return client

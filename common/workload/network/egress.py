@@ -166,7 +166,7 @@ def _common_addresses(first: JsonMapping, second: JsonMapping) -> JsonDict | Non
     try:
         networks = [ip_network(block["cidr"], strict=False) for block in blocks]
         excluded = [ip_network(cidr, strict=False) for block in blocks for cidr in block.get("except") or ()]
-    except (KeyError, ValueError):
+    except KeyError, ValueError:
         return None
     if not networks[0].overlaps(networks[1]):
         return None

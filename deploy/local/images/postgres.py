@@ -55,8 +55,7 @@ def operator() -> Image:
     files = sorted(path for path in PACKAGE.iterdir() if path.is_file())
 
     def driver(scratch: Path) -> Iterator[Entry]:
-        python = f"--python-version={operators.python_version(base.layers[0])}"
-        install = [sys.executable, "-m", "pip", "install", "--quiet", "--no-compile", "--only-binary=:all:", python]
+        install = [sys.executable, "-m", "pip", "install", "--quiet", "--no-compile", "--only-binary=:all:"]
         run([*install, "--no-deps", "--target", scratch / "lib", *requirements], timeout=600)
         yield from folder_entries(scratch / "lib", operators.LIBRARIES)
 

@@ -25,7 +25,7 @@ async def closed_indices(key: Key, cluster: CustomResource, world: World) -> lis
     try:
         async with connect(addresses, await current_credentials(key, cluster, world)) as client:
             return sorted(copy.index for copy in await client.unallocated_closed_indices(()))
-    except (Unreachable, Unauthorized, RequestFailed):
+    except Unreachable, Unauthorized, RequestFailed:
         return None
 
 

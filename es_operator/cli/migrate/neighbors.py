@@ -66,7 +66,7 @@ def _read_record(context: Context, release: str) -> ReleaseRecord | None:
         secrets = context.api.list_(SECRET, context.namespace, record_selector(release))
         name = newest_record({found["metadata"]["name"]: found["metadata"]["labels"] for found in secrets})
         return decode_record(context.secret(name)) if name else None
-    except (Forbidden, UnreadableRecord):
+    except Forbidden, UnreadableRecord:
         return None
 
 

@@ -65,7 +65,7 @@ class TreeWriter:
     def leaves(self, elements: Iterable[Element], min_bytes: int = 0) -> list[tuple[bytes, int]]:
         """Write only leaves, and return the first key and the page number of each."""
         nodes = filter(None, self._nodes(elements, LEAF, min_bytes))
-        return [(node[0][0], *_PAGE_NUMBER.unpack(self._append(node, LEAF, 0))) for node in nodes]
+        return [(node[0][0], _PAGE_NUMBER.unpack(self._append(node, LEAF, 0))[0]) for node in nodes]
 
     def branches(self, leaves: Sequence[tuple[bytes, int]]) -> bytes:
         """Write the tree above leaves that are in the file, and return the encoded number of its root page."""

@@ -85,7 +85,7 @@ class LocalCopy:
             generation = msgspec.msgpack.decode(self._file(head.generation, "base").read_bytes(), type=Generation)
             if self._file(head.generation, "keys").stat().st_size >= head.pages * generation.page_bytes:
                 self.state = generation, head
-        except (FileNotFoundError, msgspec.MsgspecError):
+        except FileNotFoundError, msgspec.MsgspecError:
             pass  # it is loaded again
 
     def current(self) -> tuple[Generation, Head]:

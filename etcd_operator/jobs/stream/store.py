@@ -8,7 +8,6 @@ from collections.abc import Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from itertools import dropwhile
-from typing import TypeVar
 
 import msgspec
 from msgspec import Struct
@@ -30,7 +29,6 @@ REVISIONS_PER_FOLDER = 100_000
 _TIMELINE_ID = re.compile(r"(\d+)-[0-9a-f]+")
 _SEGMENT_NAME = re.compile(r"(\d{19})-(\d+)-(\d+)\.seg(\.age)?")
 _BASE_NAME = re.compile(r"(\d{19})-(.+)\.base")
-T = TypeVar("T")
 
 
 class Timeline(Struct, frozen=True, rename="camel", kw_only=True):
@@ -243,7 +241,7 @@ class StreamStore:
     def _segment_folder(self, timeline: str, merged: bool) -> str:
         return self._folder(timeline, "merged" if merged else "recent")
 
-    def _read(self, decoder: msgspec.json.Decoder[T], key: str) -> T | None:
+    def _read[T](self, decoder: msgspec.json.Decoder[T], key: str) -> T | None:
         try:
             return decoder.decode(self.bucket.read(key))
         except msgspec.MsgspecError as error:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from functools import cache
-from typing import Any, TypeVar
+from typing import Any
 
 from msgspec import Struct
 from msgspec.structs import FieldInfo, fields, replace
@@ -17,8 +17,6 @@ from common.sdk import Version
 from prom_operator.api import alertmanager, notifiers
 from prom_operator.api.alertmanager_config import Route
 from prom_operator.api.shared import OAuth2, SafeTlsConfig
-
-Part = TypeVar("Part", bound=Struct)
 
 NEWEST_KNOWN = (0, 35)
 """Later releases may have template functions and feature flags that we do not know."""
@@ -52,7 +50,7 @@ _SINCE: Mapping[type, Mapping[str, tuple[int, int]]] = {
 }  # fmt: skip
 
 
-def supported(part: Part, version: Version) -> Part:
+def supported[Part: Struct](part: Part, version: Version) -> Part:
     """Return a struct without those of its own fields that the version lacks."""
     too_new = {name for name, since in _SINCE.get(type(part), {}).items() if version < since}
     return replace(part, **{f.name: default for f, default in _defaults(type(part)) if f.name in too_new})

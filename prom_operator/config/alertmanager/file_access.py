@@ -41,5 +41,5 @@ def loaded_references(secret_data: bytes | msgspec.Raw) -> frozenset[FileReferen
     try:
         text = published_text(secret_data, GENERATED_KEY)
         return frozenset(reference for _, reference in file_references(load_yaml(text, GENERATED_KEY)["receivers"]))
-    except (LookupError, TypeError, AttributeError, ConfigError):
+    except LookupError, TypeError, AttributeError, ConfigError:
         return frozenset()

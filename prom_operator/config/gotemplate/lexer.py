@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from prom_operator.config.gotemplate.literals import is_number, is_one_character, unquote
+from prom_operator.config.letters import has_unknown_letter
 
 MAX_QUOTED_CHARS = 40  # how much of a token a message includes
 _SPACE = r"[ \t\r\n]"
@@ -29,15 +30,6 @@ _TOKEN = re.compile(
 )
 """A number extends over everything that could continue it: whatever Go would split off is an error there too."""
 _VISIBLE = re.compile(r"[\S\x1c-\x1f]")  # unlike Python, Go does not count the four separators as whitespace
-_UNICODE_14_SINCE = (1, 21)
-_UNICODE_14_LETTER = (
-    r"[\u0870-\u088e\u08b5\u08c8-\u08c9\u0c5d\u0cdd\u170d\u171f\u1b4c\u2c2f\u2c5f\u9ffd-\u9fff\ua7c0-\ua7c1"
-    r"\ua7d0-\ua7f4\U00010570-\U000105bc\U00010780-\U000107ba\U00010f70-\U00010f81\U00011071-\U00011075"
-    r"\U00011740-\U00011746\U00011ab0-\U00011abf\U00012f90-\U00012ff0\U00016a70-\U00016ac9\U0001aff0-\U0001affe"
-    r"\U0001b11f-\U0001b122\U0001df00-\U0001df1e\U0001e290-\U0001e2ad\U0001e7e0-\U0001e7fe\U0002a6de-\U0002a6df"
-    r"\U0002b735-\U0002b738]"
-)
-"""The letters and digits that Python 3.11 knows and older Go releases do not."""
 
 
 class TemplateError(Exception):
@@ -121,6 +113,6 @@ def _problem(token: Token, go: tuple[int, int]) -> str | None:
 
 
 def _is_name(text: str, go: tuple[int, int]) -> bool:
-    if go < _UNICODE_14_SINCE and re.search(_UNICODE_14_LETTER, text):
+    if has_unknown_letter(text, go):
         return False
     return all(character == "_" or character.isalpha() or character.isdecimal() for character in text)

@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 from functools import cached_property
 
+from prom_operator.config.letters import has_unknown_letter
 from prom_operator.config.promql.dialect import Dialect, Feature, Syntax
 
 END = ""
@@ -80,7 +81,7 @@ class Tokens:
         """Whether a token is a metric name or a keyword."""
         if token.isascii():
             return token[:1].isalpha() or token.startswith(("_", ":"))
-        return self._pattern is _UTF8_NAMES and _ASCII_PART.sub("", token).isalpha()
+        return self._pattern is _UTF8_NAMES and _ASCII_PART.sub("", token).isalpha() and not has_unknown_letter(token)
 
     def require(self, feature: Feature, index: int | None = None) -> None:
         """Raise an error at a token, by default the next one, unless the dialect has a feature."""

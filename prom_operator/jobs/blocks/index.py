@@ -79,7 +79,7 @@ def decode_index(key: str, body: bytes) -> BlockIndex:
     """Decode the index that is stored under a key. Raises Failure."""
     try:
         return _DECODER.decode(body)
-    except (msgspec.MsgspecError, UnicodeDecodeError):
+    except msgspec.MsgspecError, UnicodeDecodeError:
         raise Failure(CHECKSUM_MISMATCH, f"{key} is damaged, or was written by a later release") from None
 
 

@@ -190,7 +190,7 @@ async def write_binding(
     patch = {"metadata": {"resourceVersion": live.metadata.resource_version}, "status": status}
     try:
         await client.merge_patch(resource, ref.namespace, ref.name, patch, "status")
-    except (NotFound, Forbidden, Invalid):  # no status subresource or no permission: a retry would fail too
+    except NotFound, Forbidden, Invalid:  # no status subresource or no permission: a retry would fail too
         _cache_binding(key, ref, state, cache)
     else:
         remembered.pop(ref, None)

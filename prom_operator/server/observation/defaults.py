@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import TypeVar
-
 from msgspec.structs import replace
 
 from prom_operator.api.alertmanager import AlertmanagerSpec
@@ -14,9 +12,6 @@ from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.config.version import image_tag
 from prom_operator.server.observation.selectors import is_config_unmanaged
 from prom_operator.settings import Settings
-
-Imaged = TypeVar("Imaged", PrometheusSpec, AlertmanagerSpec, ThanosSidecar)
-Unpacking = TypeVar("Unpacking", PrometheusSpec, AlertmanagerSpec)
 
 _NO_MONITOR = LabelSelector(match_expressions=(SelectorRequirement("", "In"),))
 
@@ -44,7 +39,7 @@ def ruler_defaults(spec: ThanosRulerSpec, settings: Settings) -> ThanosRulerSpec
     return replace(spec, containers=[{"name": "config-reloader", **patch}, *spec.containers]) if patch else spec
 
 
-def _with_image(spec: Imaged, base: str) -> Imaged:
+def _with_image[Imaged: (PrometheusSpec, AlertmanagerSpec, ThanosSidecar)](spec: Imaged, base: str) -> Imaged:
     if not base or spec.image or spec.base_image:
         return spec
     return replace(spec, image=base) if _is_pinned(base) else replace(spec, base_image=base)
@@ -55,7 +50,7 @@ def _is_pinned(image: str) -> bool:
     return ":" in image.rpartition("/")[2]
 
 
-def _with_reloaders(spec: Unpacking, settings: Settings) -> Unpacking:
+def _with_reloaders[Unpacking: (PrometheusSpec, AlertmanagerSpec)](spec: Unpacking, settings: Settings) -> Unpacking:
     """Put the patches first, so that the spec's patches of the same containers are merged over them."""
     if not (patch := _reloader_patch(settings)):
         return spec

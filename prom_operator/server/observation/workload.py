@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from functools import cached_property
-from typing import Any, ClassVar, TypeVar
+from typing import Any, ClassVar
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -352,9 +352,6 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     def awaits_adoption(self, shard: Shard) -> bool:
         """Whether a recreated StatefulSet has yet to adopt its pods, so that it is unknown which are outdated."""
         return not shard.pods and any(pod.name.rpartition("-")[0] == shard.name for pod in self.pods)
-
-
-Observed = TypeVar("Observed", bound=Workload)
 
 
 def pod_version(labels: Mapping[str, str]) -> str:

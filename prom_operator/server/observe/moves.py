@@ -66,7 +66,7 @@ def _observe_move(staging: PersistentVolumeClaim, world: World) -> ReplicaMove |
     meta = staging.metadata
     try:
         record = msgspec.json.decode(meta.annotations[moves.RECORD_ANNOTATION], type=MoveRecord)
-    except (KeyError, msgspec.MsgspecError):
+    except KeyError, msgspec.MsgspecError:
         return None
     if meta.name != moves.staging_name(record.pvc):
         return None

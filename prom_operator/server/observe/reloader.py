@@ -90,7 +90,7 @@ async def read_metrics(address: str, listener: Listener, path: str = "/metrics",
         raise Unreachable(str(error)) from None
     except TimeoutError:
         raise Unreachable(f"no answer on port {listener.port}") from None
-    except (aiohttp.ClientError, OSError):
+    except aiohttp.ClientError, OSError:
         raise Unreachable(f"cannot connect to port {listener.port}") from None
 
 
@@ -99,7 +99,7 @@ async def probe(address: str, port: int) -> Response:
     try:
         async with asyncio.timeout(TIMEOUT_SECONDS):
             await _get(f"http://{_host(address, port)}/-/healthy")
-    except (Unreachable, ResponseTooLarge):
+    except Unreachable, ResponseTooLarge:
         return Response.ANSWERED
     except TimeoutError:
         return Response.NONE

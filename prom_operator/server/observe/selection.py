@@ -19,7 +19,7 @@ from prom_operator.server.observation.selectors import (
 )
 from prom_operator.server.observation.workload import ServerSpec
 from prom_operator.server.observe.references import ReferenceCache
-from prom_operator.server.observe.views import Decoded, SelectableView
+from prom_operator.server.observe.views import SelectableView
 from prom_operator.settings import settings_of
 
 
@@ -34,7 +34,7 @@ class Selection:
         self.unreadable: list[tuple[ResourceRef, ConfigError]] = []
         """The resources that `decoded` has skipped."""
 
-    def matching(self, *views: type[SelectableView[Decoded]]) -> Iterator[SelectableView[Decoded]]:
+    def matching[Decoded](self, *views: type[SelectableView[Decoded]]) -> Iterator[SelectableView[Decoded]]:
         """Yield the selected objects of each kind in turn, sorted by namespace and name."""
         settings = settings_of(self._world)
         for resource in (view.KIND.resource for view in views):
@@ -49,7 +49,7 @@ class Selection:
                 found = (item for item in live if matches(selector, item.metadata.labels))
                 yield from sorted(found, key=lambda item: item.metadata.name)
 
-    def decoded(self, items: Iterable[SelectableView[Decoded]]) -> tuple[Decoded, ...]:
+    def decoded[Decoded](self, items: Iterable[SelectableView[Decoded]]) -> tuple[Decoded, ...]:
         """Return the decoded objects, and add the others to `unreadable`."""
         found = []
         for item in items:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from functools import cached_property
-from typing import ClassVar, Generic, TypeVar
+from typing import ClassVar
 
 import msgspec
 from msgspec import Raw
@@ -23,8 +23,6 @@ from prom_operator.config.prometheus.fragment import Monitor
 from prom_operator.config.references import ReferenceKind
 from prom_operator.config.rule_files.generate import SelectedRule
 from prom_operator.server.observation.bindings import Binding, decode_bindings
-
-Decoded = TypeVar("Decoded", covariant=True)
 
 # Secrets and ConfigMaps under separate names: the operator caches its own in full, and only the identity of others.
 REFERENCED_SECRET = Resource("", "v1", "ReferredSecret", "secrets")
@@ -56,7 +54,7 @@ def find_referenced(source: ReferenceKind, namespace: str, name: str, world: Wor
     return next((item for item in found if item is not None), None)
 
 
-class SelectableView(Object, Generic[Decoded], kw_only=True, dict=True, eq=False):
+class SelectableView[Decoded](Object, kw_only=True, dict=True, eq=False):
     """A resource that servers select. Its spec is decoded lazily, once per resourceVersion."""
 
     KIND: ClassVar[Kind]

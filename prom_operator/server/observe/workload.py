@@ -36,7 +36,7 @@ from prom_operator.server import names
 from prom_operator.server.observation import workload
 from prom_operator.server.observation.owned import GoverningService, OwnedFile
 from prom_operator.server.observation.versions import DATA_VERSION_ANNOTATION
-from prom_operator.server.observation.workload import Observed
+from prom_operator.server.observation.workload import Workload
 from prom_operator.server.observe.moves import has_static_class
 from prom_operator.server.observe.references import ReferenceCache, value_in_file
 from prom_operator.server.observe.shards import observe_shards
@@ -67,7 +67,7 @@ def has_status_of_0_1_0(resource: CustomResource) -> bool:
     return bool(resource.condition("ConfigurationComplete")) and not resource.condition(accepted_spec.CONDITION)
 
 
-async def observe_workload(
+async def observe_workload[Observed: Workload](
     observed: Observed, resource: CustomResource, world: World, cache: ReferenceCache, references: Iterable[Reference]
 ) -> Observed:
     """Add the fields that are observed in the same way for all kinds of servers."""
@@ -168,7 +168,7 @@ def _observe_pod(pod: Pod) -> workload.RunningPod:
     )
 
 
-async def _with_pvcs(observed: Observed, world: World) -> Observed:
+async def _with_pvcs[Observed: Workload](observed: Observed, world: World) -> Observed:
     """Add the PVCs of the desired replicas to the observation, and whether they can be expanded."""
     template = observed.pvc_template
     if template is None:

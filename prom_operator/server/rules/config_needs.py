@@ -99,7 +99,7 @@ def _is_below(pattern: str, path: str) -> bool:
     """Whether a glob pattern can match a path, or a file below it."""
     wanted = posixpath.normpath(pattern).split("/")
     parts = path.split("/")
-    return len(wanted) >= len(parts) and all(map(fnmatchcase, parts, wanted))
+    return len(wanted) >= len(parts) and all(map(fnmatchcase, parts, wanted, strict=False))
 
 
 def _errors(plan: Plan, observed: Workload) -> set[str]:

@@ -29,22 +29,15 @@ LIBRARIES = "opt/patroni"
 def api_server_image(reference):
     program = kubernetes_program("kube-apiserver").resolve()
     layer = cached_layer("kube-apiserver", [str(program)], lambda _: [Entry("usr/local/bin/kube-apiserver", program)])
-    return Image((reference,), (_debian_python(), layer))
+    return Image((reference,), (operators.python_layer(), layer))
 
 
 def patroni_image(reference):
-    python = _debian_python()
-
     def entries(scratch):
-        version = f"--python-version={operators.python_version(python)}"
-        install = [sys.executable, "-m", "pip", "install", "--quiet", "--no-deps", version]
+        install = [sys.executable, "-m", "pip", "install", "--quiet", "--no-deps"]
         run([*install, "--target", scratch / "lib", *PATRONI], timeout=600)
         return folder_entries(scratch / "lib", LIBRARIES)
 
     base = postgres.postgres(postgres.VERSIONS[-1])
-    layers = (python, *base.layers, cached_layer("patroni", PATRONI, entries))
+    layers = (operators.python_layer(), *base.layers, cached_layer("patroni", PATRONI, entries))
     return Image((reference,), layers, environment={**base.environment, "PYTHONPATH": f"/{LIBRARIES}"})
-
-
-def _debian_python():
-    return operators.make().layers[0]

@@ -166,7 +166,7 @@ class HealthMonitor(threading.Thread):
             try:
                 health = self._rest.ask("GET", "/_cluster/health?timeout=1s", timeout=3)
                 state = self._rest.ask("GET", "/_cluster/state/version", timeout=3)
-            except (RequestError, URLError, OSError):
+            except RequestError, URLError, OSError:
                 self.colours["no answer"] += 1
                 continue
             self.colours[health["status"]] += 1

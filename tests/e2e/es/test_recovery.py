@@ -83,7 +83,7 @@ def retrying_client(search, orders):
                 orders.add(write(rest, "orders"))
                 assert rest.ask("GET", "/customers/_count")["count"] == DOCUMENTS
                 served.set()
-            except (OSError, HTTPException):
+            except OSError, HTTPException:
                 continue
 
     with ThreadPoolExecutor() as pool:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Awaitable, Callable
-from typing import Any, TypeVar
+from typing import Any
 
 from aetcd import rpc
 
@@ -15,14 +15,13 @@ from tests.e2e.restricted import restricted
 from tests.support.clients.connection import Attempt, Dial
 from tests.support.clients.connection import Session as Connection
 
-X = TypeVar("X")
 TIMEOUT_SECONDS = 5.0 * TIMEOUT_FACTOR
 """The operator's shorter timeouts rely on its next reconcile. A test asks once, on cores that other tests share."""
 LIMITS = Attempt(TIMEOUT_SECONDS, True)
 SHELL_IMAGE = "docker.io/library/busybox:1.36"
 
 
-def ask(etcd: Etcd, pod: str, question: Callable[[Session], Awaitable[X]]) -> X:
+def ask[X](etcd: Etcd, pod: str, question: Callable[[Session], Awaitable[X]]) -> X:
     """Send a request to the member in a pod."""
 
     async def asked() -> X:

@@ -66,7 +66,7 @@ def has_access(etcd: Etcd, credentials: Any) -> bool:
                 response_deserializer=rpc.RangeResponse.FromString,
             )
             get(rpc.RangeRequest(key=b"x"), timeout=3)
-        except (grpc.RpcError, grpc.FutureTimeoutError):
+        except grpc.RpcError, grpc.FutureTimeoutError:
             return False
         return True
 

@@ -78,7 +78,7 @@ def contains(stored: object, given: object) -> bool:
     if isinstance(given, Mapping):
         return isinstance(stored, Mapping) and all(contains(stored.get(key), value) for key, value in given.items())
     if isinstance(given, list):
-        return isinstance(stored, list) and len(stored) == len(given) and all(map(contains, stored, given))
+        return isinstance(stored, list) and len(stored) == len(given) and all(map(contains, stored, given, strict=True))
     return stored == given or (isinstance(given, str) and stored == mirrored(given))
 
 

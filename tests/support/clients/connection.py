@@ -14,7 +14,7 @@ import asyncio
 import time
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from aetcd import rpc
 
@@ -22,8 +22,7 @@ from tests.support.clients.metrics import ClientMetrics
 
 CLOSE_SECONDS = 0.2
 LOGIN_SECONDS = 10.0
-Answer = TypeVar("Answer")
-Request = Callable[["Session", "Attempt"], Awaitable[Answer]]
+type Request[Answer] = Callable[[Session, Attempt], Awaitable[Answer]]
 """One attempt of a request on a session."""
 
 OPTIONS = (
@@ -150,7 +149,7 @@ class Client:
         if old is not None:
             await old.close()
 
-    async def ask(self, request: Request[Answer], *, writes: bool = False) -> tuple[Answer, int]:
+    async def ask[Answer](self, request: Request[Answer], *, writes: bool = False) -> tuple[Answer, int]:
         """Return the response and the number of attempts. Raises RequestFailed if the retry fails too."""
         began = time.monotonic()
         for tries, limits in enumerate(ATTEMPTS, 1):

@@ -114,7 +114,7 @@ class Proxy:
             if info.verb == "watch":
                 return await self._watch(request, info, faults)
             return await self._exchange(request, info, faults)
-        except (CutOff, aiohttp.ClientConnectionError):
+        except CutOff, aiohttp.ClientConnectionError:
             return _cut(request)
         finally:
             self._connections.discard(connection)
@@ -180,7 +180,7 @@ class Proxy:
             try:
                 await response.prepare(request)
                 await self._send_events(upstream.content, response, request, faults)
-            except (ConnectionError, aiohttp.ClientError):
+            except ConnectionError, aiohttp.ClientError:
                 raise CutOff from None
             finally:
                 # A graceful TLS shutdown waits for the API server, and nothing would wait for it to finish.

@@ -50,7 +50,7 @@ async def _value(variable: Json, pod: Json, address: str, read: Read) -> str | N
             wanted = source[field]
             try:
                 return (await _content(plural, wanted["name"], read))[wanted["key"]].decode()
-            except (KeyError, MissingReference):
+            except KeyError, MissingReference:
                 if wanted.get("optional"):
                     return None
                 raise MissingReference(f"{plural} {wanted['name']} has no {wanted['key']}") from None

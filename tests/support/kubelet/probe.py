@@ -35,7 +35,7 @@ class Prober:
                 return await self._answers(self._probe["httpGet"])
             if "tcpSocket" in self._probe:
                 return await self._listens(self._probe["tcpSocket"])
-        except (aiohttp.ClientError, OSError):  # a TimeoutError is an OSError
+        except aiohttp.ClientError, OSError:  # a TimeoutError is an OSError
             return False
         return True
 

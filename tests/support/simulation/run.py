@@ -10,16 +10,17 @@ from typing import Any
 import msgspec
 
 from common.workload.templates import Templates
-from tests.support.simulation.scenario import Scenario, W, run_seed
+from tests.support.simulation.scenario import Scenario, run_seed
+from tests.support.simulation.world import World
 
 
-def run(scenario: Scenario[W], seeds: Iterable[int], steps: int, stop_at: int = 20) -> dict[int, Exception]:
+def run[W: World](scenario: Scenario[W], seeds: Iterable[int], steps: int, stop_at: int = 20) -> dict[int, Exception]:
     """Run the seeds and return the failures by seed."""
     with cached_builders():
         return asyncio.run(_run(scenario, seeds, steps, stop_at))
 
 
-async def _run(scenario: Scenario[W], seeds: Iterable[int], steps: int, stop_at: int) -> dict[int, Exception]:
+async def _run[W: World](scenario: Scenario[W], seeds: Iterable[int], steps: int, stop_at: int) -> dict[int, Exception]:
     broken: dict[int, Exception] = {}
     for seed in seeds:
         try:
@@ -31,7 +32,7 @@ async def _run(scenario: Scenario[W], seeds: Iterable[int], steps: int, stop_at:
     return broken
 
 
-def replay(scenario: Scenario[W], seed: int, steps: int) -> tuple[str, Exception | None]:
+def replay[W: World](scenario: Scenario[W], seed: int, steps: int) -> tuple[str, Exception | None]:
     """Run one seed with tracing, and return the trace and the failure, if any."""
     try:
         with cached_builders():

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Generic, TypeVar
 
 from tests.support.simulation.invariants import InvariantViolation
 from tests.support.simulation.world import World
@@ -13,11 +12,9 @@ MAX_ROUNDS = 1000  # until the cluster must have converged
 QUIET_SECONDS = 70.0  # without a write; longer than two periodic health checks
 TIMEOUT_SECONDS = 7200.0  # simulated time
 
-W = TypeVar("W", bound=World)
-
 
 @dataclass(frozen=True)
-class Scenario(Generic[W]):
+class Scenario[W: World]:
     """The world of one application and the faults that can occur in it."""
 
     name: str
@@ -35,7 +32,7 @@ class Scenario(Generic[W]):
     """Takes the manual action that the status asks for, after the faults have ended."""
 
 
-async def run_seed(scenario: Scenario[W], seed: int, steps: int, tracing: bool = False) -> W:
+async def run_seed[W: World](scenario: Scenario[W], seed: int, steps: int, tracing: bool = False) -> W:
     """Run one seed. Raises InvariantViolation, with the world in the exception's `world` attribute."""
     world = scenario.world(seed, tracing)
     try:
@@ -54,7 +51,7 @@ async def run_seed(scenario: Scenario[W], seed: int, steps: int, tracing: bool =
     return world
 
 
-async def _step(scenario: Scenario[W], world: W) -> None:
+async def _step[W: World](scenario: Scenario[W], world: W) -> None:
     rng = world.rng
     chance = rng.random()
     if chance < 0.40:
@@ -77,7 +74,7 @@ def _operator_outage(world: World) -> None:
         world.pass_time(40.0)
 
 
-def interlude(scenario: Scenario[W], world: W) -> None:
+def interlude[W: World](scenario: Scenario[W], world: W) -> None:
     """Pass time between two steps: a moment with at most one fault, or a long operator freeze with several."""
     frozen = world.rng.random() < 0.3
     if frozen:
@@ -88,7 +85,7 @@ def interlude(scenario: Scenario[W], world: W) -> None:
             world.rng.choice(scenario.mid_reconcile_faults)(world)
 
 
-def end_of_faults(scenario: Scenario[W], world: W) -> None:
+def end_of_faults[W: World](scenario: Scenario[W], world: W) -> None:
     """Stop injecting faults and revert the active ones. Lost data stays lost."""
     world.trace.log("-- no more faults from here on")
     for node in world.kubernetes.nodes.values():
@@ -106,7 +103,7 @@ def end_of_faults(scenario: Scenario[W], world: W) -> None:
         world.edit_spec(paused=False)
 
 
-async def converge(scenario: Scenario[W], world: W) -> None:
+async def converge[W: World](scenario: Scenario[W], world: W) -> None:
     """Advance time, reconciling only when triggered, until the cluster has converged."""
     quiet_since = world.api.now
     writes = world.gate.writes

@@ -6,7 +6,7 @@ import random
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import AbstractContextManager
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 import msgspec
 
@@ -20,10 +20,9 @@ from tests.support.simulation.operator import OperatorDefinition, OperatorProces
 from tests.support.simulation.trace import Trace
 
 NODES = 7
-C = TypeVar("C", bound=InvariantChecker)
 
 
-class World(ABC, Generic[C]):
+class World[C: InvariantChecker](ABC):
     """One cluster and its environment, derived from a seed. Subclasses create `kubernetes` and `checker`."""
 
     kubernetes: Kubernetes

@@ -54,7 +54,7 @@ def test_demo_names_every_problem_and_the_alternative(host):
     host.set_system("debian", uid=1000)
     host.set_free_gigabytes(3)
     message = refusal(preflight.check, "demo")
-    expected = ["needs root", "Go 1.26", "needs 8 GB", "needs 8 GB", "Docker is not", "kind is not"]
+    expected = ["needs root", "python, Go 1.27", "needs 8 GB", "needs 8 GB", "Docker is not", "kind is not"]
     assert all(text in problem for text, problem in zip(expected, problems(message), strict=True))
     assert "micromamba" in message
 
@@ -63,7 +63,7 @@ def test_demo_on_macos_asks_for_python_docker_and_kind_only(host, monkeypatch):
     host.set_system("macOS", uid=501)
     monkeypatch.setattr(machine, "has_supported_python", lambda: False)
     python, docker, kind = problems(refusal(preflight.check, "demo"))
-    assert python.startswith("Python 3.11 or later is required")
+    assert python.startswith("Python 3.15 or later is required")
     assert (docker, kind) == ("Docker is not installed.", "kind is not installed.")
 
 
@@ -81,7 +81,7 @@ def test_make_test_names_every_problem(host):
     assert "needs Debian" in system
     assert "needs root" in root
     assert all(program in installed for program in programs.INSTALLED)
-    assert all(name in downloads for name in ("conda client", "rclone", "Node.js 20", "Go 1.26"))
+    assert all(name in downloads for name in ("conda client", "rclone", "Node.js 26", "Go 1.27"))
 
 
 def test_make_test_asks_for_nothing_that_is_cached(host):
@@ -112,13 +112,18 @@ def test_unusable_choice_is_refused(host, monkeypatch, variables, text):
 
 
 @pytest.mark.parametrize(
-    ("version", "switching", "is_usable"),
-    [("go1.26.8", "local", True), ("go1.24.4", "auto", True), ("go1.24.4", "local", False), ("go1.19.8", "", False)],
+    ("version", "switching", "is_usable", "compiler"),
+    [
+        ("go1.27.1", "local", True, "go1.27.1"),
+        ("go1.24.4", "auto", True, "go1.27.5"),
+        ("go1.26.8", "local", False, "go1.27.5"),
+        ("go1.19.8", "", False, "go1.27.5"),
+    ],
 )
-def test_installed_go_is_used_if_it_can_build_the_modules(host, version, switching, is_usable):
+def test_installed_go_is_used_if_it_can_build_the_modules(host, version, switching, is_usable, compiler):
     host.script("go", f"echo {version}; echo {switching}")
     assert toolchains.GO.is_installed() == is_usable
-    assert toolchains.go_version() == (version if is_usable else "go1.26.3")
+    assert toolchains.go_version() == compiler
 
 
 def test_missing_toolchain_is_downloaded_once_and_only_its_programs_are_exposed(host, monkeypatch):
@@ -142,7 +147,7 @@ def test_maven_and_the_jdk_come_from_debian_without_a_conda_client(host):
     toolchains.JDK.provide()
     installed = [line.split()[-1] for line in (host.folder / "apt.log").read_text().splitlines()]
     assert installed == ["maven", "default-jdk-headless"]
-    with pytest.raises(Trouble, match=r"Node\.js 20 or later is not installed"):
+    with pytest.raises(Trouble, match=r"Node\.js 26 or later is not installed"):
         toolchains.NODE.provide()
 
 
@@ -189,10 +194,10 @@ def make(target, environment, *options):
 def test_old_python_gets_one_message(old_python, target):
     done = make(target, old_python, "--keep-going")
     assert done.returncode != 0
-    assert done.stderr.count("Python 3.11 or later is required") == 1
+    assert done.stderr.count("Python 3.15 or later is required") == 1
     assert "Traceback" not in done.stderr
 
 
 def test_newer_python_on_the_path_is_used(old_python, tmp_path):
-    (tmp_path / "python3.12").symlink_to(sys.executable)
-    assert "python3.12 -m deploy.version" in make("version", old_python, "--dry-run").stdout
+    (tmp_path / "python3.15").symlink_to(sys.executable)
+    assert "python3.15 -m deploy.version" in make("version", old_python, "--dry-run").stdout

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Awaitable, Callable, Iterator, Sequence
 from itertools import groupby
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 from urllib.parse import urlencode
 
 import msgspec
@@ -33,7 +33,6 @@ WINDOW_SECONDS = 300
 QUERY_TIMEOUT_SECONDS = 20.0
 
 ObserveServer = Callable[[Key, CustomResource, World], Awaitable[Observation]]
-_Data = TypeVar("_Data")
 
 
 class _Response(Struct):
@@ -59,7 +58,7 @@ class Server(NamedTuple):
     listener: Listener
     route: str = ""
 
-    async def get(self, path: str, type_: type[_Data], **parameters: object) -> _Data:
+    async def get[Data](self, path: str, type_: type[Data], **parameters: object) -> Data:
         """Return the data of a response, or raise Unreachable."""
         url = f"{self.route}/api/v1/{path}?{urlencode(parameters)}"
         body = await read_metrics(self.address, self.listener, url, QUERY_TIMEOUT_SECONDS)

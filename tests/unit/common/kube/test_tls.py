@@ -1,13 +1,10 @@
 """The API server's certificate is verified as kubectl verifies it, on every Python version."""
 
 import asyncio
-import ssl
 from contextlib import closing
 from datetime import UTC, datetime, timedelta
-from functools import partial
 
 import pytest
-import urllib3.connection
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
@@ -47,21 +44,6 @@ def legacy_certificate(name, issuer=None, *, ca):
     )
     private = key.private_bytes(pem, serialization.PrivateFormat.PKCS8, serialization.NoEncryption())
     return KeyPair(certificate.public_bytes(pem), private)
-
-
-@pytest.fixture(autouse=True)
-def strict_by_default(monkeypatch):
-    """Give every Python version the default of 3.13."""
-
-    def strict(create, *arguments, **options):
-        context = create(*arguments, **options)
-        context.verify_flags |= ssl.VERIFY_X509_STRICT
-        return context
-
-    monkeypatch.setattr(ssl, "create_default_context", partial(strict, ssl.create_default_context))
-    monkeypatch.setattr(
-        urllib3.connection, "create_urllib3_context", partial(strict, urllib3.util.create_urllib3_context)
-    )
 
 
 @pytest.fixture(params=[None, CA], ids=["root", "intermediate"])

@@ -57,6 +57,7 @@ def test_invalid_template(text: str, message: str) -> None:
 def test_letters_depend_on_the_unicode_version_of_go() -> None:
     assert template_error("{{ .\u0870 }}", (), go=(1, 21)) is None
     assert "invalid character" in str(template_error("{{ .\u0870 }}", (), go=(1, 19)))
+    assert "invalid character" in str(template_error("{{ .\u1c89 }}", (), go=(1, 25)))
 
 
 @pytest.mark.parametrize("depth", [MAX_DEPTH, MAX_DEPTH + 1])

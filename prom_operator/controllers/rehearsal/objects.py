@@ -7,6 +7,7 @@ them: see controllers/prometheus/objects/rehearsal.py.
 from __future__ import annotations
 
 import json
+from typing import cast
 
 from common.keys import prom_keys, user_keys
 from common.rehearsal.isolation import CopySpec, Isolation
@@ -104,11 +105,10 @@ def _limit_selection(spec: JsonDict, isolation: Isolation) -> None:
 
 def _decoded(spec: JsonMapping) -> PrometheusSpec:
     """The schema does not validate a template."""
-    typed: PrometheusSpec
     typed, problem = decode_spec(v1.KIND, spec, root=("spec", "template"))
     if problem is not None:
         raise Refused("InvalidTemplate", problem.message, field=problem.field)
-    return typed
+    return cast("PrometheusSpec", typed)
 
 
 def _volume_name(spec: PrometheusSpec, isolation: Isolation) -> str | None:

@@ -11,7 +11,7 @@ import signal, time
 from deploy.install.images import in_background
 
 signal.signal(signal.SIGHUP, signal.SIG_DFL)
-with in_background(["sh", "-c", "sleep 30; echo survived"]):
+with in_background(["sh", "-c", "(sleep 30 && echo survived) & wait"]):
     print("started", flush=True)
     time.sleep(60)
 """

@@ -13,7 +13,8 @@ from deploy.install.images import in_background
 signal.signal(signal.SIGHUP, signal.SIG_DFL)
 with in_background(["sh", "-c", "(sleep 30 && echo survived) & wait"]):
     print("started", flush=True)
-    time.sleep(60)
+    for _ in range(600):  # a signal that arrives just before a sleep is handled after it
+        time.sleep(0.1)
 """
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import base64
 import ssl
 import tempfile
+import weakref
 from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
@@ -53,6 +54,7 @@ class Login:
     @cached_property
     def _ca_file(self) -> Any:
         file = tempfile.NamedTemporaryFile("w", suffix=".crt")  # noqa: SIM115 - lives as long as self
+        weakref.finalize(self, file.close)
         file.write(self.ca_bundle)
         file.flush()
         return file

@@ -219,13 +219,13 @@ def agent(pod: Pod, server: MinIO, monkeypatch: pytest.MonkeyPatch) -> Iterator[
 
 @pytest.mark.usefixtures("agent")
 def test_pod_identity_reads_the_token_again_for_each_renewal(pod: Pod) -> None:
-    pod.token.write_text(SIGNER.token(lifetime=300))  # boto3 renews credentials with less than ten minutes left
+    lifetime = round(4 * TIMEOUT_FACTOR)
+    pod.token.write_text(SIGNER.token(lifetime=lifetime))
+    expired = time.time() + lifetime + 1
     bucket = pod.bucket(web_identity=False)
     claim_prefix(bucket, "db", Owner(uid="u"))
-    pod.token.write_text(SIGNER.token(lifetime=-60))
-    with pytest.raises(Failure, match="TokenExpired"):
-        bucket.list_("")
     pod.token.write_text(SIGNER.token())
+    time.sleep(max(0, expired - time.time()))  # the first token has expired, and so have its credentials
     assert [stored.key for stored in bucket.list_("")] == ["db/.owner.json"]
 
 

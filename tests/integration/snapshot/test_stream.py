@@ -67,14 +67,16 @@ def test_an_outage_of_s3_with_large_values_loses_nothing_and_needs_little_memory
     relay, url = rig.relay(rig.s3.url)
     streamer = rig.streamer(s3_endpoint=url, max_replay=40, merge_interval=1)
     timeline = streamer.wait_until_recoverable(1).timeline
+    at_rest = streamer.peak_memory()
     relay.disconnect()
-    rig.fill(50, os.urandom(1_400_000))
+    value = os.urandom(1_400_000)
+    rig.fill(50, value)
     report = streamer.wait_for(lambda report: report.cluster_revision == 51 and not report.streaming)
     assert (report.reason, report.lag_revisions) == ("EndpointUnreachable", 50)
     relay.reconnect()
     streamer.wait_until_recoverable(51)
     eventually(lambda: len(rig.store.bases(timeline)) == 2, streamer.report, 60)
-    assert streamer.peak_memory() < 100e6
+    assert streamer.peak_memory() - at_rest < 50 * len(value) / 2
     rig.assert_stored(timeline, 1)
 
 

@@ -108,7 +108,7 @@ def _decoded(spec: JsonMapping) -> PrometheusSpec:
     typed, problem = decode_spec(v1.KIND, spec, root=("spec", "template"))
     if problem is not None:
         raise Refused("InvalidTemplate", problem.message, field=problem.field)
-    return cast("PrometheusSpec", typed)
+    return cast(PrometheusSpec, typed)
 
 
 def _volume_name(spec: PrometheusSpec, isolation: Isolation) -> str | None:

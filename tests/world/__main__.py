@@ -9,6 +9,7 @@ import time
 import traceback
 from concurrent.futures import ProcessPoolExecutor
 from itertools import repeat
+from multiprocessing import get_context
 from typing import Any
 
 from tests.support.simulation.es.scenario import ES
@@ -49,7 +50,7 @@ def _replay(scenario: Scenario[Any], seed: int, steps: int) -> int:
 def _run_seeds(scenario: Scenario[Any], seeds: range, steps: int) -> int:
     began = time.perf_counter()
     processes = os.cpu_count() or 1
-    with ProcessPoolExecutor(processes) as pool:
+    with ProcessPoolExecutor(processes, get_context("fork")) as pool:  # other workers do not import `__main__`
         shares = [seeds[i::processes] for i in range(processes)]
         broken = {
             k: v

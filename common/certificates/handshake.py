@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import asyncio
+import ctypes
 import hashlib
 import os
+import platform
 import socket
 import ssl
 import tempfile
@@ -17,6 +19,7 @@ from common.kube.address import endpoint, timeout_for
 from common.kube.tls import unverified_context
 
 HANDSHAKE_TIMEOUT_SECONDS = 2.0
+_MFD_CLOEXEC = 1
 ALERT_TIMEOUT_SECONDS = 1.0
 
 
@@ -83,15 +86,23 @@ def _context(client_pair: KeyPair | None) -> ssl.SSLContext:
     return context
 
 
+def _memory_file() -> int:
+    """Builds of Python for an old glibc, such as conda-forge's, lack `os.memfd_create`."""
+    descriptor: int = ctypes.CDLL(None, use_errno=True).memfd_create(b"pair", _MFD_CLOEXEC)
+    if descriptor < 0:
+        raise OSError(ctypes.get_errno(), os.strerror(ctypes.get_errno()))
+    return descriptor
+
+
 def load_key_pair(context: ssl.SSLContext, pair: KeyPair) -> None:
     """Make a TLS context present a certificate."""
     pem = pair.certificate + b"\n" + pair.key
-    if not hasattr(os, "memfd_create"):  # the command line also runs on macOS
+    if platform.system() != "Linux":  # the command line also runs on macOS
         with tempfile.NamedTemporaryFile(prefix="triad-", buffering=0) as private:
             private.write(pem)
             context.load_cert_chain(private.name)
         return
-    memory = os.memfd_create("pair")  # ssl loads keys only from files; this keeps the key off the disk
+    memory = _memory_file()  # ssl loads keys only from files; this keeps the key off the disk
     try:
         os.write(memory, pem)
         context.load_cert_chain(f"/proc/self/fd/{memory}")

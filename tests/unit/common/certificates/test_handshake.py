@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import asyncio
 import os
+import platform
 import ssl
+import tempfile
 import time
 from pathlib import Path
 
@@ -12,11 +14,13 @@ import pytest
 
 from common.certificates import handshake
 from common.certificates.generate import generate_ca, issue_certificate
+from common.certificates.handshake import load_key_pair
 from common.certificates.handshake_error import Cause
 from common.certificates.observation import ObservedCertificate
 from common.certificates.parse import parse_certificate
-from common.certificates.spec import Subject
+from common.certificates.spec import KeyPair, Subject
 from common.kube.address import pod_address
+from common.kube.tls import unverified_context
 from tests.support.tls_server import tls_server
 
 
@@ -44,10 +48,19 @@ async def test_pods_with_outdated_certificates_are_reported(tmp_path: Path) -> N
         ) == ("db-1",)
 
 
-@pytest.mark.parametrize("has_memfd", [True, False], ids=["Linux", "macOS"])
-async def test_handshakes_use_the_forwarded_port(has_memfd: bool, monkeypatch: pytest.MonkeyPatch) -> None:
-    if not has_memfd:
-        monkeypatch.delattr(os, "memfd_create", raising=False)
+@pytest.mark.skipif(platform.system() != "Linux", reason="other systems use a temporary file")
+def test_a_key_is_loaded_on_a_read_only_file_system(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.delattr(os, "memfd_create", raising=False)
+    monkeypatch.setattr(tempfile, "tempdir", "/nonexistent")
+    pair, other = (generate_ca(name, time.time()) for name in "ab")
+    load_key_pair(unverified_context(), pair)
+    with pytest.raises(ssl.SSLError, match="KEY_VALUES_MISMATCH"):
+        load_key_pair(unverified_context(), KeyPair(pair.certificate, other.key))
+
+
+@pytest.mark.parametrize("system", sorted({platform.system(), "Darwin"}))
+async def test_handshakes_use_the_forwarded_port(system: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(platform, "system", lambda: system)
     now = time.time()
     ca = generate_ca("db", now)
     pair = issue_certificate(ca, Subject(common_name="db", names=("db",), server=True, client=True), now, 3600)

@@ -49,9 +49,9 @@ async def test_pods_with_outdated_certificates_are_reported(tmp_path: Path) -> N
 
 
 @pytest.mark.skipif(platform.system() != "Linux", reason="other systems use a temporary file")
-def test_a_key_is_loaded_on_a_read_only_file_system(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_key_is_loaded_on_a_read_only_file_system(monkeypatch, tmp_path):
     monkeypatch.delattr(os, "memfd_create", raising=False)
-    monkeypatch.setattr(tempfile, "tempdir", "/nonexistent")
+    monkeypatch.setattr(tempfile, "tempdir", str(tmp_path / "missing"))
     pair, other = (generate_ca(name, time.time()) for name in "ab")
     load_key_pair(unverified_context(), pair)
     with pytest.raises(ssl.SSLError, match="KEY_VALUES_MISMATCH"):

@@ -44,7 +44,7 @@ def test_program_that_only_a_node_installs_is_refused(tmp_path):
 
 
 def test_make_test_runs_the_unit_tests_between_its_checks_and_its_downloads():
-    planned = subprocess.check_output(["make", "--dry-run", "test"], cwd=TREE, text=True)
+    planned = subprocess.check_output(["make", "--dry-run", "--no-print-directory", "test"], cwd=TREE, text=True)
     before, _, after = planned.partition(" tests/unit ")
     assert "-m tests.prerequisites" in before.splitlines()[0]
     assert "tests.integration.programs" not in before

@@ -3,23 +3,18 @@
 from __future__ import annotations
 
 import asyncio
-import ctypes
 import hashlib
-import os
-import platform
 import socket
 import ssl
-import tempfile
 from collections.abc import Mapping
 
 from common.certificates.handshake_error import Cause, HandshakeError, find_handshake_error
 from common.certificates.observation import ObservedCertificate
 from common.certificates.spec import KeyPair
 from common.kube.address import endpoint, timeout_for
-from common.kube.tls import unverified_context
+from common.kube.tls import load_certificate, unverified_context
 
 HANDSHAKE_TIMEOUT_SECONDS = 2.0
-_MFD_CLOEXEC = 1
 ALERT_TIMEOUT_SECONDS = 1.0
 
 
@@ -86,25 +81,6 @@ def _context(client_pair: KeyPair | None) -> ssl.SSLContext:
     return context
 
 
-def _memory_file() -> int:
-    """Builds of Python for an old glibc, such as conda-forge's, lack `os.memfd_create`."""
-    descriptor: int = ctypes.CDLL(None, use_errno=True).memfd_create(b"pair", _MFD_CLOEXEC)
-    if descriptor < 0:
-        raise OSError(ctypes.get_errno(), os.strerror(ctypes.get_errno()))
-    return descriptor
-
-
 def load_key_pair(context: ssl.SSLContext, pair: KeyPair) -> None:
     """Make a TLS context present a certificate."""
-    pem = pair.certificate + b"\n" + pair.key
-    if platform.system() != "Linux":  # the command line also runs on macOS
-        with tempfile.NamedTemporaryFile(prefix="triad-", buffering=0) as private:
-            private.write(pem)
-            context.load_cert_chain(private.name)
-        return
-    memory = _memory_file()  # ssl loads keys only from files; this keeps the key off the disk
-    try:
-        os.write(memory, pem)
-        context.load_cert_chain(f"/proc/self/fd/{memory}")
-    finally:
-        os.close(memory)
+    load_certificate(context, pair.certificate, pair.key)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 import ssl
-import tempfile
 import time
 from collections.abc import Mapping
 from pathlib import Path
@@ -13,7 +12,7 @@ import msgspec
 
 from common.kube.exec_plugin import ExecPlugin
 from common.kube.kubeconfig import Cluster, ConfigError, User, load
-from common.kube.tls import verify_like_kubectl
+from common.kube.tls import load_certificate, verify_like_kubectl
 
 SERVICE_ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
 TOKEN_REFRESH_SECONDS = 60.0  # as in client-go; the kubelet renews a token at 80% of its lifetime
@@ -170,16 +169,12 @@ def client_config_for(cluster: Cluster, user: User, namespace: str) -> ClientCon
 
 
 def _load_pair(context: ssl.SSLContext, certificate: bytes, key: bytes) -> None:
-    # ssl loads keys only from files, so use a private temporary file.
-    with tempfile.NamedTemporaryFile(prefix="triad-") as pair:
-        pair.write(certificate + b"\n" + key)
-        pair.flush()
-        try:
-            context.load_cert_chain(pair.name)
-        except ssl.SSLError:
-            raise ConfigError(
-                "The client certificate and key from the kubeconfig or its exec plugin must be a matching PEM pair"
-            ) from None
+    try:
+        load_certificate(context, certificate, key)
+    except ssl.SSLError:
+        raise ConfigError(
+            "The client certificate and key from the kubeconfig or its exec plugin must be a matching PEM pair"
+        ) from None
 
 
 def operator_namespace(default: str) -> str:

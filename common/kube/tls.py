@@ -1,11 +1,16 @@
-"""TLS settings: certificate verification like that of kubectl, and buffer sizes."""
+"""TLS settings: certificate verification like that of kubectl, client certificates, and buffer sizes."""
 
 from __future__ import annotations
 
+import ctypes
+import os
+import platform
 import ssl
+import tempfile
 from asyncio.sslproto import SSLProtocol
 
 READ_BUFFER_BYTES = 32 * 1024  # twice the largest TLS record
+_MFD_CLOEXEC = 1
 
 
 def verify_like_kubectl(context: ssl.SSLContext) -> ssl.SSLContext:
@@ -25,6 +30,30 @@ def unverified_context() -> ssl.SSLContext:
     context.check_hostname = False
     context.verify_mode = ssl.CERT_NONE
     return context
+
+
+def load_certificate(context: ssl.SSLContext, certificate: bytes, key: bytes) -> None:
+    """Make the context present a PEM certificate."""
+    pem = certificate + b"\n" + key
+    if platform.system() != "Linux":  # the command line also runs on macOS
+        with tempfile.NamedTemporaryFile(prefix="triad-", buffering=0) as private:
+            private.write(pem)
+            context.load_cert_chain(private.name)
+        return
+    memory = _memory_file()  # ssl loads keys only from files; this keeps the key off the disk
+    try:
+        os.write(memory, pem)
+        context.load_cert_chain(f"/proc/self/fd/{memory}")
+    finally:
+        os.close(memory)
+
+
+def _memory_file() -> int:
+    """Builds of Python for an old glibc, such as conda-forge's, lack `os.memfd_create`."""
+    descriptor: int = ctypes.CDLL(None, use_errno=True).memfd_create(b"pair", _MFD_CLOEXEC)
+    if descriptor < 0:
+        raise OSError(ctypes.get_errno(), os.strerror(ctypes.get_errno()))
+    return descriptor
 
 
 def shrink_read_buffers() -> None:

@@ -41,6 +41,8 @@ from common.snapshot.transfer.storage import (
 )
 
 _OFFLINE_CLASSES = ("GLACIER", "DEEP_ARCHIVE")
+EXPIRED_CODES = ("ExpiredToken", "InvalidAccessKeyId")
+"""What AWS and MinIO answer to expired credentials."""
 
 
 class Bucket(RemoteStorage):
@@ -77,6 +79,18 @@ class Bucket(RemoteStorage):
         return (retrier or self._retrier).call(attempt)
 
     @contextmanager
+    def _explain_expiry(self) -> Iterator[None]:
+        """boto3 keeps a role's expired credentials if it cannot renew them. A new session raises the cause."""
+        from botocore.exceptions import ClientError
+
+        try:
+            yield
+        except ClientError as error:
+            if ServerError(error.response).code in EXPIRED_CODES and not self._secret.static_keys:
+                S3Clients(self._config, self._secret, CONNECT_SECONDS, READ_SECONDS).fetch_credentials()
+            raise
+
+    @contextmanager
     def translate_errors(self, what: str = "") -> Iterator[None]:
         """Convert boto3's exceptions to Failure. `what` names the object in the message."""
         from botocore import exceptions as boto
@@ -84,7 +98,8 @@ class Bucket(RemoteStorage):
         from urllib3.exceptions import HTTPError
 
         try:
-            yield
+            with self._explain_expiry():
+                yield
         except boto.ClientError as error:
             static_keys = bool(self._secret.static_keys)
             raise bucket_failure(ServerError(error.response), self._about, what, static_keys=static_keys) from None

@@ -43,6 +43,11 @@ class S3Clients:
             self._for_large_bodies = self._for_large_bodies or self._create(self._read_seconds)
         return self._for_large_bodies
 
+    def fetch_credentials(self) -> None:
+        """Get the credentials now instead of with the first request."""
+        if credentials := self._session.get_credentials():
+            credentials.get_frozen_credentials()
+
     def _create(self, connect_seconds: float) -> Any:
         from botocore.config import Config
 

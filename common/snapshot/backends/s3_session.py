@@ -1,7 +1,7 @@
 """A boto3 session with the keys from the destination's Secret, or else with the pod's identity.
 
 boto3's own chain finds web identity (IRSA), container credentials (EKS Pod Identity) and instance roles. It renews
-them before each request as needed and reads the token file again, so they never expire during an upload.
+them before each request as needed and reads the token file again, so an upload can outlast them.
 """
 
 from __future__ import annotations

@@ -229,6 +229,20 @@ def test_pod_identity_reads_the_token_again_for_each_renewal(pod: Pod) -> None:
     assert [stored.key for stored in bucket.list_("")] == ["db/.owner.json"]
 
 
+@pytest.mark.parametrize("web_identity", [True, False], ids=["webIdentity", "Pod Identity"])
+def test_a_token_that_expires_with_its_credentials_is_reported(pod: Pod, web_identity: bool, request) -> None:
+    if not web_identity:
+        request.getfixturevalue("agent")
+    lifetime = round(4 * TIMEOUT_FACTOR)
+    pod.token.write_text(SIGNER.token(lifetime=lifetime))
+    bucket = pod.bucket(web_identity=web_identity)
+    claim_prefix(bucket, "db", Owner(uid="u"))
+    pod.token.write_text(SIGNER.token(lifetime=-60))
+    time.sleep(lifetime + 1)
+    with pytest.raises(Failure, match="TokenExpired"):
+        bucket.list_("")
+
+
 @pytest.mark.usefixtures("agent")
 def test_pod_identity_failures_have_their_own_remedies(pod: Pod) -> None:
     pod.token.write_text(SIGNER.token("other"))

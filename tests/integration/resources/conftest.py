@@ -5,6 +5,8 @@ from __future__ import annotations
 import asyncio
 import dataclasses
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
+from contextlib import suppress
+from itertools import count
 from typing import Any
 
 import pytest
@@ -12,6 +14,7 @@ from kubernetes import config as official_config
 
 from common.kube.client import Client
 from common.kube.config import load_client_config
+from common.kube.errors import NotFound
 from common.kube.resource import CRD, Resource
 from common.resources.crd import build_crds
 from common.resources.register import register
@@ -53,8 +56,16 @@ def registered(kubeconfig: str) -> Iterator[None]:
 
 
 async def remove(client: Client, crd: str) -> None:
-    """Delete a CRD and wait until it is gone."""
+    """Delete a CRD and wait until it is gone.
+
+    The finalizer fails while the storage of a new CRD initializes, and then backs off. An edit wakes it.
+    """
     await client.delete(CRD, None, crd)
     async with asyncio.timeout(20):
-        while await client.get(CRD, None, crd) is not None:  # noqa: ASYNC110
+        for attempt in count(1):
+            if await client.get(CRD, None, crd) is None:
+                return
             await asyncio.sleep(0.05)
+            if attempt % 40 == 0:
+                with suppress(NotFound):
+                    await client.merge_patch(CRD, None, crd, {"metadata": {"annotations": {"attempt": str(attempt)}}})

@@ -57,6 +57,7 @@ def test_the_last_writes_are_stored_if_the_streamer_stops_after_the_members(rig:
     streamer = rig.streamer(flush_interval=5)
     timeline = streamer.wait_until_recoverable(1).timeline
     rig.fill(200)
+    time.sleep(2)  # the watch delivers them, and the flush interval has not ended
     rig.etcd.stop(signal.SIGTERM)
     streamer.stop(signal.SIGTERM)
     rig.assert_stored(timeline, 1)

@@ -37,7 +37,7 @@ etcd: [
   RoleRevokePermission, UserAdd, UserChangePassword, UserDelete, UserGet, UserGrantRole, UserList, UserRevokeRole,
 ]
 Elasticsearch: [
-  Elasticsearch, OpenSearch, Bitnami, Elastic, ConnectException, InvalidAccessKeyId, NoSuchBucket, SignatureDoesNotMatch,
+  Elasticsearch, OpenSearch, Bitnami, Elastic, ConnectException, ExpiredToken, InvalidAccessKeyId, NoSuchBucket, SignatureDoesNotMatch,
   UnknownHostException,
 ]
 Prometheus: [Desired, Replicas, Underscores, VerifyClientCertIfGiven]

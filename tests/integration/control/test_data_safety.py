@@ -166,9 +166,8 @@ def test_a_deleted_crd_is_registered_again_and_its_kind_is_served(user, operator
     crd = ("apiextensions.k8s.io/v1", "CustomResourceDefinition", None, f"vaults.{GROUP}")
     user.cluster.delete(*crd)
     eventually(lambda: user.cluster.get(*crd) is None)
-    eventually(
-        lambda: user.cluster.get(*crd), operator.log.read_text, seconds=90
-    )  # a cache may still serve the old one
+    # The API server's cache can still serve the deleted kind, so the list alone does not prove that the CRD is back.
+    eventually(lambda: user.cluster.get(*crd), operator.log.read_text, seconds=90)
     eventually(lambda: user.get(VAULT.resource, name=None))  # the list
     user.create(VAULT.resource, "again", spec={"size": 3})
     eventually(lambda: user.get(STATEFUL_SET, "again"), operator.log.read_text, seconds=60)

@@ -202,7 +202,6 @@ nav:
       - The triad command: reference/triad.md
       - Operator commands: reference/cli.md
       - SDK: reference/sdk.md
-      - Python API: reference/python.md
       - Continuous backup format: etcd/stream-format.md
       - Glossary: glossary.md
   - Develop:

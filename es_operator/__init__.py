@@ -1,3 +1,1 @@
 """The Elasticsearch operator."""
-
-import common  # noqa: F401 - installs the aliases of released names

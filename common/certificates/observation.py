@@ -6,8 +6,6 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from msgspec import Struct, field
 
-from common.resources.renamed import RenamedFields
-
 EXPIRY_WARNING_SECONDS = 30 * 86400.0
 """How long before expiry to warn. For short-lived certificates, the last sixth of the lifetime applies instead."""
 
@@ -123,7 +121,7 @@ class ObservedCertificates(Struct, frozen=True, kw_only=True):
         return ((c.not_before, c.not_after) for c in certificates if c is not None and c.not_after)
 
 
-class RotationContext(Struct, frozen=True, kw_only=True, metaclass=RenamedFields):
+class RotationContext(Struct, frozen=True, kw_only=True):
     """The cluster state that certificate rules depend on."""
 
     now: float

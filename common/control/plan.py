@@ -9,7 +9,6 @@ import msgspec
 
 from common.control.admission import Admission, Operation, OperationStatus
 from common.kube.json_types import JsonMapping
-from common.resources.renamed import RenamedFields
 
 Manifest = JsonMapping
 """A Kubernetes object, or a part of one, as plain values."""
@@ -115,7 +114,7 @@ class Event(msgspec.Struct, frozen=True):
     note: str
 
 
-class Plan[StatusT = JsonMapping](msgspec.Struct, frozen=True, repr_omit_defaults=True, metaclass=RenamedFields):
+class Plan[StatusT = JsonMapping](msgspec.Struct, frozen=True, repr_omit_defaults=True):
     """The result of analyzing a cluster in one reconcile."""
 
     steps: tuple[Step, ...] = ()
@@ -132,10 +131,6 @@ class Plan[StatusT = JsonMapping](msgspec.Struct, frozen=True, repr_omit_default
     """True if manual action is required, which the first reason describes."""
     provisional: bool = False
     """The spec can be validated only after these steps, so it is not recorded as accepted yet."""
-    # These earlier names are declared to keep their released positions.
-    look_again: object = msgspec.UNSET
-    news: object = msgspec.UNSET
-    figures: object = msgspec.UNSET
     annotations: Mapping[str, str | None] = msgspec.field(default_factory=dict)
     """Annotations of the resource itself, recorded before the steps unless it is new. None removes one."""
     unready_pods: tuple[str, ...] = ()

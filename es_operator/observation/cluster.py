@@ -9,7 +9,6 @@ from msgspec import Struct, field
 from common.operations import balance
 from common.operations.moves import Move, recorded_moves
 from common.operations.resize.observation import Resizes
-from common.resources.renamed import RenamedFields
 from common.sdk import Key, ObjectMeta, Operation, Operations, OperationType, Resource
 from common.snapshot.recovery.search import BackupSearch
 from common.snapshot.schedules.observation import ObservedDrills
@@ -37,11 +36,8 @@ from es_operator.observation.volume_move import MoveProgress, decode_progress
 from es_operator.observation.workloads import Pod, Pvc, Workload
 
 
-class Observation(Struct, frozen=True, kw_only=True, dict=True, metaclass=RenamedFields):
-    """The observed state of one cluster.
-
-    Released fields cannot be renamed, because `msgspec.structs.replace` accepts no alias.
-    """
+class Observation(Struct, frozen=True, kw_only=True, dict=True):
+    """The observed state of one cluster."""
 
     key: Key
     resource: Resource

@@ -8,7 +8,6 @@ from msgspec import Struct, field
 
 from common.kube.quantity import to_bytes
 from common.operations.moves import VolumeSpec
-from common.resources.renamed import RenamedFields
 from common.sdk import ObservedPVC
 from common.workload.volume_refresh import VolumeRefresh
 from es_operator.api.versions import Version
@@ -74,7 +73,7 @@ class Workload(Struct, frozen=True):
         return f"{self.name}-{ordinal}"
 
 
-class Pod(Struct, frozen=True, metaclass=RenamedFields):
+class Pod(Struct, frozen=True):
     """A pod of the cluster. Times are in seconds since the epoch."""
 
     name: str

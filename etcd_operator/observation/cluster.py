@@ -12,7 +12,6 @@ from common.control.objects import inventory
 from common.control.objects.closed_service import ServiceState
 from common.operations.balance import Imbalance
 from common.operations.resize.observation import Resizes
-from common.resources.renamed import RenamedFields
 from common.sdk import CustomResource, Key, ObjectMeta, Operation, Operations, OperationType, Resource
 from common.snapshot.recovery.search import BackupSearch
 from common.workload.manifests import owner_reference
@@ -46,7 +45,7 @@ MIN_CONNECTED_SECONDS = 8.0
 """
 
 
-class Observation(Struct, frozen=True, kw_only=True, metaclass=RenamedFields):
+class Observation(Struct, frozen=True, kw_only=True):
     """The state of one cluster at one point in time."""
 
     key: Key
@@ -86,7 +85,6 @@ class Observation(Struct, frozen=True, kw_only=True, metaclass=RenamedFields):
     alike: tuple[int, ...] = ()
     """During a CORRUPT alarm, the members of that majority."""
     maintenance_state: MaintenanceState = MaintenanceState()
-    """The released name of `maintenance_state`."""
     expandable: bool | None = None
     """Whether undersized PVCs can be expanded; None if there are none or it is unknown."""
     missing_secrets: tuple[str, ...] = ()

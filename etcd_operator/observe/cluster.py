@@ -20,7 +20,6 @@ from common.kube.address import pod_address
 from common.kube.lookup import Lookup
 from common.kube.resource import CRD, POD_MONITOR
 from common.operations.observe import observe_imbalance, observe_operations
-from common.resources.renamed import RenamedFields
 from common.sdk import (
     CONFIG_MAP,
     POD,
@@ -84,7 +83,7 @@ from etcd_operator.rules.state.record import volume_state
 POD_MONITOR_CRD = f"{POD_MONITOR.plural}.{POD_MONITOR.group}"
 
 
-class OwnedObjects(Struct, metaclass=RenamedFields):
+class OwnedObjects(Struct):
     """The Kubernetes objects of one cluster."""
 
     stateful_set: StatefulSet | None = None

@@ -33,7 +33,7 @@ def registered(package: str) -> Iterator[tuple[str, str, str, str]]:
     registry = import_module(STREAMER if package == STREAMER else "common.control.metrics").REGISTRY
     values = _EveryValue({f"{name}/task/schedule": 0.0 for name in SCHEDULE_METRIC_HELP})
     for collector in registry._collector_to_names:
-        if update := getattr(collector, "update", None) or getattr(collector, "show", None):
+        if update := getattr(collector, "update", None):
             update(("kind", "namespace", "name"), values)  # it omits families without samples
         for family in () if isinstance(collector, ProcessCollector) else collector.collect():
             labels = getattr(family, "_labelnames", None) or getattr(collector, "_labelnames", ())

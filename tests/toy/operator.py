@@ -6,15 +6,16 @@ from typing import Annotated, Any
 
 import msgspec
 
-from common.control.operator import Key, Operator, World, owner_key
+from common.control.key import Key, owner_key
+from common.control.operator import Operator, World
 from common.control.plan import Apply, Call, Condition, Plan, Reason, Refused, Step
 from common.kube.client import Client
 from common.kube.informer import Watch
-from common.kube.objects import Body
+from common.kube.objects import RawObject
 from common.kube.resource import CONFIG_MAP, Resource
 from common.resources.kind import AGE, Column, CustomResource, Kind
 from common.workload import names
-from common.workload.owner import owner_reference
+from common.workload.manifests import owner_reference
 
 MANAGED = "app.kubernetes.io/managed-by"
 NAME = "box-operator"
@@ -64,7 +65,7 @@ class Seen(msgspec.Struct, frozen=True):
     """A box as it is."""
 
     resource: CustomResource
-    contents: tuple[Body, ...]
+    contents: tuple[RawObject, ...]
 
 
 async def observe(key: Key, resource: CustomResource, world: World) -> Seen:
@@ -109,7 +110,7 @@ async def act(call: Call, key: Key, world: World, client: Client) -> None:
 OPERATOR = Operator(
     name=NAME,
     kinds=(BOX, OLD_BOX),
-    watches=(Watch(CONFIG_MAP, Body, f"{MANAGED}={NAME}", owner_key),),
+    watches=(Watch(CONFIG_MAP, RawObject, f"{MANAGED}={NAME}", owner_key),),
     observe=observe,
     analyze=analyze,
     act=act,

@@ -1,4 +1,4 @@
-"""Frozen CRDs, workloads and Python names of each release, which the unit tests compare the working tree with.
+"""Frozen CRDs and workloads of each release, which the unit tests compare the working tree with.
 
 Releases are named by commit. To record one, write tests/golden/pods/<commit>/<operator>.yaml with cases for its
 defaults and its new features, and run `python -m tests.upgrade.baseline COMMIT`. Recorded files never change.
@@ -17,7 +17,8 @@ import yaml
 
 from tests.upgrade.release import ROOT, extract
 
-CRDS, PODS, PYTHON = (ROOT / "tests/golden" / folder for folder in ("crds", "pods", "python"))
+CRDS = ROOT / "tests/golden/crds"
+PODS = ROOT / "tests/golden/pods"
 OPERATORS = ("etcd_operator", "es_operator", "prom_operator", "sdk_operator")
 RELEASED_IMAGE = "localhost/triad:released"
 # Operators compare these with the live workload to decide on a rollout or a recreation.
@@ -97,13 +98,8 @@ def record_crds(commit, tree):
         _write_lines(CRDS / commit / f"{operator}.jsonl", map(_without_descriptions, crds))
 
 
-def record_python(commit, tree):
-    names = _run(tree, ROOT / "tests/upgrade/surface.py")
-    _write_lines(PYTHON / f"{commit}.jsonl", map(json.loads, names.splitlines()))
-
-
 if __name__ == "__main__":
-    recorders = {"pods": record_pods, "crds": record_crds, "python": record_python}
+    recorders = {"pods": record_pods, "crds": record_crds}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("commit")
     parser.add_argument("--only", nargs="+", choices=recorders, default=("pods", "crds"))

@@ -38,7 +38,6 @@ from common.workload.registry import Registry
 log = logging.getLogger(__name__)
 
 RESYNC_SECONDS = 600.0
-LOG_IN_SECONDS = 600.0  # unused; public since 0.1.0
 CANCEL_INTERVAL_SECONDS = 0.5
 KOPF_IDLE_SECONDS = 0.1  # kopf keeps a task and the last event of each changed resource this long; its default is 5
 _EXCLUDED_PACKAGES = ("kubernetes", "kubernetes_asyncio", "pykube")

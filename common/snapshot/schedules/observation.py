@@ -14,7 +14,6 @@ from common.keys import label_keys
 from common.kube.json_types import JsonDict
 from common.kube.objects import ObjectMeta
 from common.operations.gate import Gate
-from common.resources.renamed import RenamedFields
 from common.snapshot.api import Destination
 from common.snapshot.formats.result import MAX_LISTED_SNAPSHOTS, BaseResult
 from common.snapshot.schedules.backup_volumes import ClaimState
@@ -64,7 +63,7 @@ class SnapshotOutcome[T: SnapshotEntry](Struct, frozen=True, kw_only=True):
     """The schedule's complete snapshots, newest first, as many as fit in the message."""
 
 
-class ObservedRun[T: SnapshotEntry](Struct, frozen=True, kw_only=True, metaclass=RenamedFields):
+class ObservedRun[T: SnapshotEntry](Struct, frozen=True, kw_only=True):
     """A snapshot Job."""
 
     name: str
@@ -114,7 +113,7 @@ class ObservedCronJob(Struct, frozen=True):
     times: CronTimes = CronTimes()
 
 
-class ObservedSnapshots[T: SnapshotEntry](Struct, frozen=True, kw_only=True, metaclass=RenamedFields):
+class ObservedSnapshots[T: SnapshotEntry](Struct, frozen=True, kw_only=True):
     """The snapshots, snapshot Jobs and CronJobs of one cluster."""
 
     catalogue: tuple[T, ...] = ()
@@ -200,7 +199,7 @@ class ObservedDrill(Struct, frozen=True, kw_only=True):
     """The data that it could not compare, such as the indices that it skipped."""
 
 
-class ObservedDrills(Struct, frozen=True, kw_only=True, metaclass=RenamedFields):
+class ObservedDrills(Struct, frozen=True, kw_only=True):
     """The restore drills of one cluster."""
 
     cron_jobs: tuple[ObservedCronJob, ...] = ()

@@ -7,7 +7,6 @@ from functools import cached_property
 
 from msgspec import Raw, Struct
 
-from common.resources.renamed import RenamedFields
 from common.sdk import JobSettings, JsonDict, ObjectMeta, Version
 from common.snapshot.recovery.search import BackupSearch
 from prom_operator.api.v1 import DEFAULT_VERSION, PrometheusSpec
@@ -63,11 +62,10 @@ class CopySource(Struct, frozen=True, kw_only=True):
     """The size of the original's largest PVC, which may have outgrown the template."""
 
 
-class Observation(Workload, frozen=True, kw_only=True, dict=True, metaclass=RenamedFields):
+class Observation(Workload, frozen=True, kw_only=True, dict=True):
     """One Prometheus or PrometheusAgent, with the monitors and rules that it selects."""
 
     DEFAULT_VERSION = DEFAULT_VERSION
-    GOVERNING_SERVICE = ""  # unused; public since 0.1.0
 
     names: PrometheusNames = SERVER
     spec: PrometheusSpec

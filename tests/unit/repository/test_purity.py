@@ -22,7 +22,6 @@ ALLOWED = {
     ("prom_operator.config.certificates", "cryptography"),
     ("prom_operator.config.certificates", "cryptography.hazmat.primitives.serialization"),
 }
-SETUP = {"common", "common.compat"}  # The import hook runs once, before any rule.
 RULES = (
     "etcd_operator.rules.membership.scaling",
     "es_operator.rules.drain",
@@ -47,7 +46,7 @@ IMPURITIES = {
 
 
 def check(changes):
-    return violations({**MODULES, **dict.fromkeys(SETUP, ""), **changes}, ALLOWED)
+    return violations({**MODULES, **changes}, ALLOWED)
 
 
 def test_the_pure_modules_are_pure():
@@ -55,7 +54,7 @@ def test_the_pure_modules_are_pure():
 
 
 def test_every_allowance_is_needed():
-    found = violations({**MODULES, **dict.fromkeys(SETUP, "")})
+    found = violations(MODULES)
     assert {(line.split(":")[0].split()[-1], line.split()[-1]) for line in found} == ALLOWED
 
 

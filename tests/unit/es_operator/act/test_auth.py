@@ -175,6 +175,6 @@ def test_reserved_user_names_are_rejected() -> None:
 def test_wait_for_a_new_operator_password_is_bounded(seconds: int, reason: str) -> None:
     observed = running(rejected=True)
     refreshed = tuple(
-        msgspec.structs.replace(p, told=VolumeRefresh("x", 1, observed.now - seconds)) for p in observed.pods
+        msgspec.structs.replace(p, refresh=VolumeRefresh("x", 1, observed.now - seconds)) for p in observed.pods
     )
     assert waits_for(replaced(observed, cluster=None, pods=refreshed)) == reason

@@ -8,7 +8,8 @@ from ipaddress import ip_address
 from typing import TYPE_CHECKING
 
 from common.certificates.parse import as_pem, find_extension
-from common.certificates.spec import BACKDATE_SECONDS, KeyPair, Subject, is_ip_address
+from common.certificates.spec import BACKDATE_SECONDS, KeyPair, Subject
+from common.kube.address import is_ip_address
 
 if TYPE_CHECKING:
     from cryptography import x509

@@ -10,7 +10,6 @@ import msgspec
 
 from common.certificates.observation import CertificateInfo, ObservedCA, ObservedCertificate, PreviousCA
 from common.control.condition import timestamp
-from common.keys import PREFIX as PREFIX
 from common.keys import core_keys, user_keys
 from common.workload.manifests import decode_or_none
 

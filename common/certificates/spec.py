@@ -8,8 +8,6 @@ from collections.abc import Mapping
 import msgspec
 from msgspec import Struct
 
-from common.kube.address import is_ip_address as is_ip_address
-
 MAX_COMMON_NAME_LENGTH = 64
 """The limit ub-common-name of RFC 5280."""
 

@@ -14,7 +14,6 @@ from common.kube.client import Client
 from common.kube.compare import APPLIED_HASH, Manifest, difference_digests, differs, with_applied_hash
 from common.kube.errors import Forbidden, Invalid
 from common.kube.objects import RawObject
-from common.kube.ownership import OWN_API_GROUP as OWN_API_GROUP
 from common.kube.ownership import may_delete, write_owned
 from common.kube.resource import Resource, resource_of
 from common.kube.store import HasMeta, Store

@@ -8,9 +8,7 @@ from msgspec import Meta
 
 from common.keys import user_keys
 from common.resources.fields import Quantity, doc
-from common.workload.maintenance_window import MAX_WINDOW_SECONDS as MAX_WINDOW_SECONDS
-from common.workload.maintenance_window import MIN_WINDOW_SECONDS as MIN_WINDOW_SECONDS
-from common.workload.maintenance_window import MaintenanceWindow as MaintenanceWindow
+from common.workload.maintenance_window import MaintenanceWindow
 
 WINDOWS_ANNOTATION = user_keys.MAINTENANCE_WINDOWS
 HIBERNATED_ANNOTATION = user_keys.HIBERNATED

@@ -13,12 +13,7 @@ from msgspec.structs import replace
 
 from common.control.plan import Reason
 from common.kube.json_types import JsonMapping
-from common.workload.move_record import ANNOTATION as ANNOTATION
-from common.workload.move_record import Move as Move
-from common.workload.move_record import VolumeSpec as VolumeSpec
-from common.workload.move_record import awaits_move
-from common.workload.move_record import moves_annotation as moves_annotation
-from common.workload.move_record import recorded_moves as recorded_moves
+from common.workload.move_record import Move, VolumeSpec, awaits_move
 from common.workload.pvc import ObservedPVC
 
 MOVING_VOLUMES = "MovingVolumes"

@@ -8,7 +8,6 @@ from msgspec import Struct
 
 from common.control.admission import OperationType
 from common.control.annotations.check import invalid_value
-from common.control.annotations.values import MAX_WINDOWS_LENGTH as MAX_WINDOWS_LENGTH
 from common.control.annotations.values import parse_windows
 from common.control.condition import epoch
 from common.control.plan import Plan, SpecFinding
@@ -17,11 +16,11 @@ from common.control.verdict import HIBERNATED
 from common.keys import user_keys
 from common.kube.objects import HIBERNATED_REPLICAS, StatefulSet
 from common.kube.quantity import to_bytes
-from common.operations import api
 from common.operations.hibernation import Hibernation
 from common.operations.repair import Outage, read_outage
 from common.operations.window import Window, window_at, with_window
 from common.resources.kind import CustomResource
+from common.workload.maintenance_window import MaintenanceWindow
 
 
 class Operations(Struct, frozen=True, kw_only=True):
@@ -47,7 +46,7 @@ def read_operations(
         return Operations(outage=read_outage(resource, now))
     reader = _Annotations(resource.metadata.annotations)
     spec = resource.spec
-    windows: Sequence[api.MaintenanceWindow] | None
+    windows: Sequence[MaintenanceWindow] | None
     if resource.kind.operations == "spec":
         windows = spec.maintenance_windows
         hibernated = spec.hibernated
@@ -101,7 +100,7 @@ class _Annotations:
             return None
         return self._annotations.get(key, "")
 
-    def windows(self) -> Sequence[api.MaintenanceWindow] | None:
+    def windows(self) -> Sequence[MaintenanceWindow] | None:
         text = self.valid(user_keys.MAINTENANCE_WINDOWS)
         found = None if text is None else parse_windows(text or "[]")
         return found if isinstance(found, tuple) else None

@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from common.control.condition import timestamp
 from common.control.plan import Condition, Plan, Reason
 from common.control.verdict import MAINTENANCE_PENDING
-from common.operations.api import MaintenanceWindow
+from common.workload.maintenance_window import MaintenanceWindow
 from common.workload.schedule import next_due
 
 EXPIRY_MARGIN_SECONDS = 7 * 86400.0

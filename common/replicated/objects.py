@@ -10,16 +10,15 @@ from common.certificates.secret_keys import certificate_volume
 from common.certificates.spec import DesiredCertificates, Subject, dns_names
 from common.control.key import Key
 from common.control.objects.closed_service import closing_selector, must_be_closed
-from common.control.objects.pvc_protection import PRUNE_PROTECTION
 from common.control.plan import Manifest
 from common.copies.spec import part
+from common.helm.keep import PRUNE_PROTECTION
 from common.keys import core_keys
 from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import ObjectMeta
 from common.kube.quantity import to_bytes
 from common.kube.resource import CONFIG_MAP, PVC, SERVICE, STATEFUL_SET, Resource
 from common.operations.growth import MEBIBYTE, grown_volume_bytes
-from common.operations.moves import VolumeSpec
 from common.rehearsal.pod_isolation import separate_pod_spec
 from common.replicated import job_context
 from common.replicated.application import DATA_DIRECTORY, TLS_DIRECTORY, ReplicatedApplication
@@ -41,6 +40,7 @@ from common.snapshot.workloads.jobs import JobTemplate, SecretMount
 from common.workload import manifests, names
 from common.workload.client_service import ClientService, with_service_settings
 from common.workload.common_metadata import entries_of, with_pod_metadata
+from common.workload.move_record import VolumeSpec
 from common.workload.pod_template import merge_pod_template
 from common.workload.registry import image_tag
 from common.workload.spreading import preferred_anti_affinity

@@ -6,10 +6,11 @@ import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.operations.moves import Move, next_move
+from common.operations.moves import next_move
 from common.replicated import objects
 from common.replicated.observation import ClusterObservation, Member, RecordState
 from common.workload.manifests import decode_or
+from common.workload.move_record import Move
 from common.workload.pvc import ObservedPVC
 
 KEY = "TRIAD_VOLUMES"

@@ -10,17 +10,16 @@ from msgspec import Meta, Struct
 
 from common.resources.fields import (
     LABEL_PATTERN,
+    CronSchedule,
     Label,
     ObjectName,
     Period,
+    TimeZone,
     doc,
     duration_seconds,
     go_duration,
     matching,
 )
-from common.resources.fields import CronSchedule as CronSchedule
-from common.resources.fields import TimeZone as TimeZone
-from common.resources.fields import ZoneName as ZoneName
 
 Provider = Literal["s3", "azure", "gcs", "volume"]
 BUCKET_PATTERN = r"[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]"

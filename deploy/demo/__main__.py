@@ -83,7 +83,7 @@ def _removal_hint(kubeconfig: str) -> str:
 
 def _parser() -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser("python -m deploy.demo", description=__doc__)
-    parser.add_argument("--timeout", "--patience", type=float, default=TIMEOUT_SECONDS, help="seconds to wait per step")
+    parser.add_argument("--timeout", type=float, default=TIMEOUT_SECONDS, help="seconds to wait per step")
     parser.add_argument("--full", action="store_true", help="show legacy kinds, alerts, upgrades and disaster recovery")
     parser.add_argument("--brief", action="store_true", help="like --full, but skip the slow Elasticsearch steps")
     return parser

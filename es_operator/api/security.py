@@ -10,8 +10,7 @@ from msgspec.structs import force_setattr
 from common.resources.fields import EmbeddedList, ObjectName, PasswordSource, Period, Text, go_duration, keyed
 from common.sdk import doc
 from common.users.api import AllowedNamespace
-from es_operator.api.user_permissions import ClusterPrivileges, IndexGrants, Permissions, RoleNames
-from es_operator.api.user_permissions import UserName as UserName
+from es_operator.api.user_permissions import ClusterPrivileges, IndexGrants, Permissions, RoleNames, UserName
 
 Names = Annotated[list[Text], Meta(max_length=128)]
 

@@ -6,10 +6,9 @@ from typing import Annotated
 
 from msgspec import Meta, Struct, field
 
-from common.resources.fields import ObjectName, Timestamp
+from common.resources.fields import CronSchedule, ObjectName, Timestamp
 from common.sdk import Destination, Label, doc, matching
 from common.snapshot.api import (
-    CronSchedule,
     OptionalRestore,
     ScheduleName,
     ScheduleWithDrill,

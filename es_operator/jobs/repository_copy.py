@@ -9,7 +9,8 @@ from common.sdk import Failure
 from common.snapshot.failure import ACCESS_DENIED, OBJECT_LOCKED, OBJECT_MISSING, STORAGE_FULL, Ignoring
 from common.snapshot.formats.listing import COMPLETE, LATEST, StoredSnapshot, select
 from common.snapshot.formats.report import Check
-from common.snapshot.programs.copying import COPY_DIFFERS, VERIFIED_EARLIER, Copier
+from common.snapshot.programs.copy_writer import COPY_DIFFERS
+from common.snapshot.programs.copying import VERIFIED_EARLIER, Copier
 from common.snapshot.transfer.object_lock import Lock, describe_locks
 from es_operator.jobs.listing import stored_snapshots
 from es_operator.jobs.repository_cleanup import Cleanup

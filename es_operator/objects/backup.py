@@ -18,16 +18,8 @@ from common.snapshot.workloads.arguments import (
     s3_mounts,
     without_empty,
 )
-from common.snapshot.workloads.job_pods import inherited_patch, with_container_user
-from common.snapshot.workloads.jobs import (
-    JobTemplate,
-    Manifest,
-    SecretMount,
-    build_cron_job,
-    build_job,
-    cron_job_name,
-    job_name,
-)
+from common.snapshot.workloads.job_pods import Manifest, inherited_patch, with_container_user
+from common.snapshot.workloads.jobs import JobTemplate, SecretMount, build_cron_job, build_job, cron_job_name, job_name
 from common.workload import names
 from common.workload.assigned_uids import without_fixed_ids
 from common.workload.manifests import owner_reference

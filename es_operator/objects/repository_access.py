@@ -10,8 +10,8 @@ from msgspec.structs import replace
 
 from common.sdk import BackupVolume, Destination, JsonDict, JsonMapping
 from common.snapshot.recovery.search import Location, listing_template
-from common.snapshot.workloads.job_pods import AZURE_IDENTITY_LABEL, backup_volume
-from common.snapshot.workloads.jobs import Manifest, build_job, job_name
+from common.snapshot.workloads.job_pods import AZURE_IDENTITY_LABEL, Manifest, backup_volume
+from common.snapshot.workloads.jobs import build_job, job_name
 from common.workload import names
 from common.workload.pod_template import as_mapping, as_mappings, merge_pod_template
 from common.workload.rehearsal_copy import is_rehearsal_copy

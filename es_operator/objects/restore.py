@@ -12,7 +12,8 @@ from common.certificates.secret_keys import CERTIFICATE, KEY
 from common.keys import label_keys
 from common.snapshot.schedules.observation import SCHEDULE_LABEL
 from common.snapshot.workloads.arguments import bucket_options, without_empty
-from common.snapshot.workloads.jobs import JobTemplate, Manifest, SecretMount, build_cron_job, drill_name
+from common.snapshot.workloads.job_pods import Manifest
+from common.snapshot.workloads.jobs import JobTemplate, SecretMount, build_cron_job, drill_name
 from common.workload.manifests import container_security
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.snapshots import IndexSchedule

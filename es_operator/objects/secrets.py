@@ -6,7 +6,7 @@ from collections.abc import Mapping
 
 import msgspec
 
-from common.control.objects.pvc_protection import PRUNE_PROTECTION
+from common.helm.keep import PRUNE_PROTECTION
 from common.kube.compare import PREEXISTING
 from common.sdk import CustomResource, Key, ObjectMeta
 from common.workload.manifests import object_metadata, owner_reference, secret_object

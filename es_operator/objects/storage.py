@@ -7,8 +7,8 @@ from contextlib import suppress
 
 from common.kube.quantity import QuantityError, to_bytes
 from common.operations.growth import grown_volume_bytes, recovery_volume_bytes
-from common.operations.moves import VolumeSpec
 from common.sdk import Manifest
+from common.workload.move_record import VolumeSpec
 from es_operator.objects.metadata import TEMPLATES
 from es_operator.objects.names import OPERATOR
 from es_operator.observation.cluster import Observation

@@ -9,14 +9,14 @@ from typing import NamedTuple
 import msgspec
 from msgspec.structs import replace
 
-from common.control.objects.pvc_protection import PRUNE_PROTECTION
 from common.control.spec import retained
+from common.helm.keep import PRUNE_PROTECTION
 from common.keys import core_keys, es_keys
-from common.operations.moves import VolumeSpec
 from common.operations.resize.sizes import with_sizes
 from common.sdk import JsonDict, Manifest
 from common.workload.common_metadata import with_pod_metadata
 from common.workload.manifests import container_security, json_digest, pod_security
+from common.workload.move_record import VolumeSpec
 from common.workload.pod_template import merge_pod_template
 from common.workload.spreading import preferred_anti_affinity
 from es_operator.api.distribution import DISTRIBUTIONS

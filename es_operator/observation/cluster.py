@@ -7,11 +7,11 @@ from functools import cached_property
 from msgspec import Struct, field
 
 from common.operations import balance
-from common.operations.moves import Move, recorded_moves
 from common.operations.resize.observation import Resizes
 from common.sdk import Key, ObjectMeta, Operation, Operations, OperationType, Resource
 from common.snapshot.recovery.search import BackupSearch
 from common.snapshot.schedules.observation import ObservedDrills
+from common.workload.move_record import Move, recorded_moves
 from es_operator.api.v1 import ElasticsearchClusterSpec
 from es_operator.api.versions import (
     OLDEST_OPENSEARCH,

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from msgspec import field
 
 from common.certificates.handshake_error import HandshakeError
-from common.certificates.spec import is_ip_address
+from common.kube.address import is_ip_address
 from common.sdk import Call, ObservedCertificates
 from es_operator.observation.state import TLS_OFF, TlsConfig
 

@@ -7,8 +7,8 @@ from typing import Literal
 from msgspec import Struct, field
 
 from common.kube.quantity import to_bytes
-from common.operations.moves import VolumeSpec
 from common.sdk import ObservedPVC
+from common.workload.move_record import VolumeSpec
 from common.workload.volume_refresh import VolumeRefresh
 from es_operator.api.versions import Version
 from es_operator.observation.state import TLS_OFF, InitialRestore, TlsConfig

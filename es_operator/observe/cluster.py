@@ -249,11 +249,6 @@ def _has_tls_traces(observed: Observation, world: World) -> bool:
     return on_pvcs or observed.layout.secrets.users in secrets
 
 
-def is_tls_enabled(key: Key, resource: CustomResource, world: World) -> bool:
-    """Whether the cluster uses TLS and authentication."""
-    return current_tls_config(observe_cached(key, resource, world), world).secured
-
-
 async def current_credentials(key: Key, resource: CustomResource, world: World) -> Credentials | None:
     """Return the operator's credentials, or None without TLS. Raises Unreachable if they do not exist yet."""
     observed = observe_cached(key, resource, world)

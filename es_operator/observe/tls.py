@@ -16,7 +16,8 @@ from common.certificates.overlap import due_for_removal
 from common.certificates.parse import InvalidCertificate, parse_certificate
 from common.certificates.publication import is_unpublished
 from common.certificates.secret_keys import CERTIFICATE, KEY
-from common.certificates.spec import BACKDATE_SECONDS, KeyPair, Subject, is_ip_address
+from common.certificates.spec import BACKDATE_SECONDS, KeyPair, Subject
+from common.kube.address import is_ip_address
 from common.sdk import SERVICE, CustomResource, Key, ObservedCertificate, World
 from es_operator.api.security import TLS
 from es_operator.objects.names import cluster_labels

@@ -11,10 +11,10 @@ from common.control.condition import epoch
 from common.control.objects.pvc_protection import template_annotations
 from common.keys import core_keys, es_keys
 from common.kube import objects as kube
-from common.operations.moves import VolumeSpec
 from common.workload import volume_refresh
 from common.workload.full_volumes import exited_on_full_volume
 from common.workload.manifests import decode_or
+from common.workload.move_record import VolumeSpec
 from common.workload.payload import TemplateMeta, WorkloadSpec, decode_spec
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.versions import Version, image_tag, parse_version

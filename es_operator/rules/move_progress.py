@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.operations.moves import MOVING_VOLUMES, fit_problem, moves_annotation
+from common.operations.moves import MOVING_VOLUMES, fit_problem
 from common.sdk import Operation, OperationType, Plan, Reason, format_names
+from common.workload.move_record import moves_annotation
 from es_operator.objects.storage import desired_volume
 from es_operator.observation.cluster import Observation
 from es_operator.observation.layout import NodeGroup

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from common.kube.quantity import QuantityError
-from common.operations.moves import Move, next_move
+from common.operations.moves import next_move
+from common.workload.move_record import Move
 from es_operator.objects.storage import desired_volume, group_pvcs
 from es_operator.observation.cluster import Observation
 from es_operator.observation.layout import NodeGroup

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from common.certificates.spec import is_ip_address
+from common.kube.address import is_ip_address
 from common.resources.fields import SUBDOMAIN_PATTERN, duration_seconds
 from common.sdk import Refused
 from es_operator.api.security_plugin import OLDEST_WITH_HOT_RELOAD, unsupported_auth

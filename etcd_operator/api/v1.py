@@ -13,6 +13,7 @@ from common.operations.api import Hibernated, MaintenanceWindows, MaxSize, Rebal
 from common.resources.fields import (
     SUBDOMAIN_PATTERN,
     CertificatesExpire,
+    CronSchedule,
     GoDuration,
     Image,
     ObjectName,
@@ -43,7 +44,6 @@ from common.sdk import (
 )
 from common.snapshot.api import (
     CopyStatuses,
-    CronSchedule,
     DrillStatus,
     LastSnapshotTime,
     OptionalRestore,

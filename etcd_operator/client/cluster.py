@@ -30,8 +30,7 @@ from etcd_operator.client.http import fails_health_check
 from etcd_operator.client.limits import LIMIT_OPTION, check_error, checked
 from etcd_operator.client.login import LoginChannel, token_of
 from etcd_operator.client.raft_log import parse_probe_error, probe_target, probe_that_excludes_3_4
-from etcd_operator.client.responses import MemberListEntry as MemberListEntry
-from etcd_operator.client.responses import MemberStatus as MemberStatus
+from etcd_operator.client.responses import MemberListEntry, MemberStatus
 from etcd_operator.observation.login import PasswordCredentials
 from etcd_operator.observation.members import Alarm
 from etcd_operator.observation.tls import Credentials

@@ -18,7 +18,8 @@ from msgspec.structs import replace
 from common.certificates.handshake_error import HandshakeError
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.api.versions import AUTH_LOG_CHANGED_IN, REPORTS_DOWNGRADE_SINCE, parse_version
-from etcd_operator.client.cluster import EtcdError, MemberListEntry, MemberStatus, Session, fetch_statuses, session
+from etcd_operator.client.cluster import EtcdError, Session, fetch_statuses, session
+from etcd_operator.client.responses import MemberListEntry, MemberStatus
 from etcd_operator.observation.members import CORRUPT, Alarm, ClusterProtocol
 from etcd_operator.observation.tls import Credentials
 

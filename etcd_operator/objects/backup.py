@@ -20,11 +20,10 @@ from common.snapshot.workloads.arguments import (
     s3_mounts,
     without_empty,
 )
-from common.snapshot.workloads.job_pods import with_container_user
+from common.snapshot.workloads.job_pods import Manifest, with_container_user
 from common.snapshot.workloads.jobs import (
     SECRETS_DIRECTORY,
     JobTemplate,
-    Manifest,
     SecretMount,
     build_cron_job,
     build_job,

@@ -13,9 +13,9 @@ from common.certificates.spec import (
     Subject,
     bundle_config_map_name,
     dns_names,
-    is_ip_address,
 )
 from common.keys import etcd_keys
+from common.kube.address import is_ip_address
 from common.sdk import Key
 from common.snapshot.workloads.arguments import without_empty
 from etcd_operator.api.ports import CLIENT_PORT

@@ -5,7 +5,8 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.kube.quantity import QuantityError
-from common.operations.moves import Move, VolumeSpec, needs_new_volumes, next_move, recorded_moves, resumed_move
+from common.operations.moves import needs_new_volumes, next_move, resumed_move
+from common.workload.move_record import Move, VolumeSpec, recorded_moves
 from etcd_operator.api import v1
 from etcd_operator.api.versions import LEARNERS_SINCE
 from etcd_operator.observation.cluster import Observation

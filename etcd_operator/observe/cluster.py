@@ -48,8 +48,8 @@ from etcd_operator.api import v1
 from etcd_operator.api.hub import hub_of
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.api.versions import AUTH_LOG_CHANGED_IN, parse_version
-from etcd_operator.client.cluster import MemberListEntry
 from etcd_operator.client.members import ClusterReport, query_cluster
+from etcd_operator.client.responses import MemberListEntry
 from etcd_operator.objects.names import APPLICATION, DATA_VOLUME, object_labels
 from etcd_operator.objects.secrets import pod_template_secrets, snapshot_secrets
 from etcd_operator.objects.tls import desired_certificates

@@ -14,11 +14,12 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from common.certificates.handshake_error import describe_handshake_errors
-from common.certificates.spec import is_ip_address
+from common.kube.address import is_ip_address
 from common.sdk import format_names
 from etcd_operator.api.ports import CLIENT_PORT
-from etcd_operator.client.cluster import EtcdError, MemberListEntry, MemberStatus, fetch_statuses, session
+from etcd_operator.client.cluster import EtcdError, fetch_statuses, session
 from etcd_operator.client.login import token_of
+from etcd_operator.client.responses import MemberListEntry, MemberStatus
 from etcd_operator.observation.live_import import SourceAddress
 from etcd_operator.observation.login import PasswordCredentials
 from etcd_operator.observation.members import Alarm

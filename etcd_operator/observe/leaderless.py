@@ -15,9 +15,10 @@ from msgspec import Struct, field
 from msgspec.structs import replace
 
 from etcd_operator.api.ports import METRICS_PORT, PEER_PORT
-from etcd_operator.client.cluster import READ_TIMEOUT_SECONDS, MemberListEntry, MemberStatus
+from etcd_operator.client.cluster import READ_TIMEOUT_SECONDS
 from etcd_operator.client.http import http_get
 from etcd_operator.client.members import ClusterReport
+from etcd_operator.client.responses import MemberListEntry, MemberStatus
 from etcd_operator.observation.tls import PeerCredentials
 from etcd_operator.observe.member_metrics import read_metrics
 

@@ -13,9 +13,10 @@ from etcd_operator.api.ports import METRICS_PORT
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.api.v1_import import ImportFrom
 from etcd_operator.api.versions import parse_version
-from etcd_operator.client.cluster import READ_TIMEOUT_SECONDS, MemberStatus
+from etcd_operator.client.cluster import READ_TIMEOUT_SECONDS
 from etcd_operator.client.http import fails_health_check
 from etcd_operator.client.members import ClusterReport
+from etcd_operator.client.responses import MemberStatus
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.live_import import ImportState, SourceObservation, annotated_import_state
 from etcd_operator.observation.members import Member

@@ -7,13 +7,13 @@ from msgspec.structs import replace
 from common.operations.balance import with_balance
 from common.operations.gate import PAUSE
 from common.operations.growth import usage_metrics
-from common.operations.moves import moves_annotation
 from common.operations.resize.rules import with_resize_condition
 from common.operations.settings import with_operations
 from common.sdk import Condition, Gate, Plan, Reason, with_gate
 from common.snapshot.copies.rules import with_copy_status
 from common.snapshot.schedules.rules import snapshot_events, snapshot_metrics
 from common.snapshot.schedules.schedule_metrics import drill_metrics, schedule_metrics
+from common.workload.move_record import moves_annotation
 from etcd_operator.api import v1
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.resize import RESIZE

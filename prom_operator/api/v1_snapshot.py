@@ -9,7 +9,7 @@ from typing import Annotated, Literal
 
 from msgspec import Struct
 
-from common.resources.fields import ObjectName, StatusMessage
+from common.resources.fields import CronSchedule, ObjectName, StatusMessage, TimeZone
 from common.sdk import (
     Column,
     CopySchedule,
@@ -21,15 +21,7 @@ from common.sdk import (
     SnapshotSchedule,
     doc,
 )
-from common.snapshot.api import (
-    CopyStatuses,
-    CronSchedule,
-    DrillStatus,
-    LastSnapshotTime,
-    SnapshotTime,
-    StatusBucket,
-    TimeZone,
-)
+from common.snapshot.api import CopyStatuses, DrillStatus, LastSnapshotTime, SnapshotTime, StatusBucket
 from common.snapshot.one_time.kinds import MESSAGE, PHASE, BaseRunStatus, run_kind
 
 

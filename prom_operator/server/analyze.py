@@ -8,8 +8,8 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from common.operations.moves import moves_annotation
 from common.sdk import STATEFUL_SET, Apply, Condition, Delete, Operation, Plan, Refused, Step
+from common.workload.move_record import moves_annotation
 from prom_operator.server.observation.versions import VERSIONS_ANNOTATION
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.admission import Decision, admit_changes, waiting_reason, without_configuration

@@ -18,7 +18,7 @@ from typing import Any
 
 import pytest
 
-from common.control.objects.pvc_protection import PRUNE_PROTECTION
+from common.helm.keep import PRUNE_PROTECTION
 from deploy.demo.applications import Application
 from deploy.demo.full import EXAMPLES, FullDemo
 from deploy.install.cluster import Cluster, manifests_of, pod_is_ready

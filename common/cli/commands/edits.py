@@ -198,7 +198,8 @@ def maintain(session: Session, name: str, seconds: float, dry_run: bool, yes: bo
     from common.cli import editing
     from common.cli.clusters import find_cluster
     from common.control.condition import timestamp
-    from common.operations.api import MAX_WINDOW_SECONDS, OPEN_UNTIL_ANNOTATION
+    from common.operations.api import OPEN_UNTIL_ANNOTATION
+    from common.workload.maintenance_window import MAX_WINDOW_SECONDS
 
     if seconds > MAX_WINDOW_SECONDS:
         raise click.BadParameter("a window lasts at most 744h", param_hint="--for")

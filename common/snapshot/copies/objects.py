@@ -12,8 +12,8 @@ from common.snapshot.recovery.search import Location, listing_template
 from common.snapshot.schedules.copy_names import COPY_APPLICATION, COPY_LABEL
 from common.snapshot.schedules.observed_copies import DesiredCopy, ObservedCopies
 from common.snapshot.workloads.arguments import TARGET_CREDENTIALS_DIRECTORY, TARGET_MOUNT, lineage_options
-from common.snapshot.workloads.job_pods import access_patch
-from common.snapshot.workloads.jobs import JobTemplate, Manifest, SecretMount, build_cron_job, copy_name
+from common.snapshot.workloads.job_pods import Manifest, access_patch
+from common.snapshot.workloads.jobs import JobTemplate, SecretMount, build_cron_job, copy_name
 from common.workload import names
 
 DEADLINE_SECONDS = 21600.0

@@ -30,10 +30,8 @@ from common.snapshot.programs.catalog import (
     read_manifests,
 )
 from common.snapshot.programs.cleanup import snapshot_keys
-from common.snapshot.programs.copy_marker import COPY_MARKER as COPY_MARKER
 from common.snapshot.programs.copy_retention import CopyRetention
-from common.snapshot.programs.copy_writer import COPY_DIFFERS as COPY_DIFFERS
-from common.snapshot.programs.copy_writer import CopyWriter
+from common.snapshot.programs.copy_writer import COPY_DIFFERS, CopyWriter
 from common.snapshot.programs.verification import Contents, check_contents, failed_check, shows_damage
 from common.snapshot.transfer.object_lock import describe_locks
 from common.snapshot.transfer.parallel import MAX_SNAPSHOTS, in_parallel

@@ -115,16 +115,6 @@ def _report_newest(bucket: Storage, options: argparse.Namespace, inventory: Inve
     return newest
 
 
-def newest_backup(listing: Listing, prefix: str, owner_uid: str, running_since: str) -> NewestBackup:
-    """Return the `search_result` of a listing without records."""
-    windows = [w for w in listing.windows if not running_since or epoch(w.first_time) <= epoch(running_since)]
-    ends = [
-        StoredSnapshot(name="", prefix=prefix, time=window.last_time, state=COMPLETE, timeline=window.timeline)
-        for window in windows
-    ]
-    return search_result(Inventory(backups=(*listing.snapshots, *ends)), prefix, owner_uid, running_since)
-
-
 def search_result(inventory: Inventory, prefix: str, owner_uid: str = "", running_since: str = "") -> NewestBackup:
     """Return the summary of an inventory, except what a cluster that is already running has stored itself.
 

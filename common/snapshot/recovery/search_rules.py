@@ -35,7 +35,8 @@ from common.snapshot.recovery.search import (
     Origin,
     listing_template,
 )
-from common.snapshot.workloads.jobs import Manifest, build_job
+from common.snapshot.workloads.job_pods import Manifest
+from common.snapshot.workloads.jobs import build_job
 from common.workload import names
 
 STALE_SECONDS = 2 * DEADLINE_SECONDS

@@ -12,8 +12,7 @@ from common.kube.json_types import JsonMapping
 from common.kube.objects import ObjectMeta
 from common.snapshot.api import StorageLocation
 from common.snapshot.job_settings import JobSettings
-from common.snapshot.workloads.job_pods import Manifest as Manifest
-from common.snapshot.workloads.job_pods import fit_job_pod
+from common.snapshot.workloads.job_pods import Manifest, fit_job_pod
 from common.workload.manifests import container_security, pod_security
 from common.workload.schedule import DEFAULT_TIME_ZONE, cron_job_schedule
 from common.workload.templates import Templates

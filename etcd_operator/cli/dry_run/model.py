@@ -14,7 +14,6 @@ from common.cli.revisions import is_equivalent
 from common.control.objects.storage import GrowClaim
 from common.kube.objects import HIBERNATED_REPLICAS
 from common.kube.quantity import to_bytes
-from common.operations.moves import VolumeSpec
 from common.sdk import (
     CONFIG_MAP,
     POD,
@@ -27,6 +26,7 @@ from common.sdk import (
     OperationType,
     StatefulSet,
 )
+from common.workload.move_record import VolumeSpec
 from etcd_operator.api.versions import AUTH_LOG_CHANGED_IN, Version
 from etcd_operator.cli.dry_run import certificates
 from etcd_operator.cli.dry_run.known_calls import InertCall, KnownCall, MembershipCall

@@ -23,7 +23,6 @@ from etcd_operator.observation.login import (
     requests_password_login,
     verifies_client_certificate,
 )
-from etcd_operator.rules.security.auth_diff import diff_auth as diff_auth
 from etcd_operator.rules.security.auth_mistakes import auth_mistakes
 from etcd_operator.rules.security.auth_ownership import resolve_ownership
 from etcd_operator.rules.security.auth_update import AuthUpdate, plan_update

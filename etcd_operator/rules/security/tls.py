@@ -14,8 +14,9 @@ from common.certificates import overlap, rules
 from common.certificates.handshake_error import HANDSHAKE_FAILED, Cause, describe_handshake_errors
 from common.certificates.observation import RotationContext
 from common.certificates.report import with_deadlines
-from common.certificates.spec import DesiredCertificates, is_ip_address, matches_hostname
+from common.certificates.spec import DesiredCertificates, matches_hostname
 from common.control.outcome import join_names
+from common.kube.address import is_ip_address
 from common.resources.fields import SUBDOMAIN_PATTERN
 from common.sdk import Exemption, Operation, OperationType, Plan, Reason, Refused, Step, format_names, wait
 from etcd_operator.api.v1_security import TLS

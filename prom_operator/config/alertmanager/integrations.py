@@ -9,10 +9,10 @@ from collections.abc import Mapping
 from typing import NamedTuple
 
 from common.sdk import JsonMapping, Version
+from common.workload.mounts import NOT_READ
 from prom_operator.config.alertmanager.compat import URL_TEMPLATES_SINCE, requirement
 from prom_operator.config.alertmanager.templates import plain_template_error
 from prom_operator.config.errors import ConfigError
-from prom_operator.config.references import NOT_READ
 from prom_operator.config.strict.connections import (
     check_http,
     check_sigv4,

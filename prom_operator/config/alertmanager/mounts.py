@@ -10,8 +10,9 @@ import msgspec
 from msgspec import Struct
 
 from common.sdk import JsonMapping
+from common.workload.mounts import NOT_READ
 from common.workload.pod_template import find_container
-from prom_operator.config.references import ALL_KEYS, NOT_READ, Reference, ReferenceKind, Value, decode_all_keys
+from prom_operator.config.references import ALL_KEYS, Reference, ReferenceKind, Value, decode_all_keys
 
 
 class _Item(Struct, frozen=True):

@@ -7,12 +7,12 @@ from collections.abc import Mapping
 from functools import partial
 
 from common.sdk import JsonMapping
+from common.workload.mounts import NOT_READ
 from prom_operator.config.alertmanager import routes, time_intervals
 from prom_operator.config.alertmanager.context import AlertmanagerContext
 from prom_operator.config.alertmanager.matcher_syntax import matchers_error
 from prom_operator.config.alertmanager.templates import go_release
 from prom_operator.config.errors import ConfigError
-from prom_operator.config.references import NOT_READ
 from prom_operator.config.strict.connections import check_tls
 from prom_operator.config.strict.decode import INVALID, Rule
 from prom_operator.config.syntax import regex_error

@@ -11,11 +11,11 @@ from functools import lru_cache
 import yaml
 
 from common.sdk import JsonDict, JsonMapping, SpecFinding
+from common.workload.mounts import NOT_READ
 from common.workload.yaml_loader import Loader
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.prometheus import raw_jobs, sharding
 from prom_operator.config.prometheus.context import PrometheusContext
-from prom_operator.config.references import NOT_READ
 from prom_operator.config.strict.decode import LOADER, NOT_CHECKED, Format
 from prom_operator.config.yaml_text import PlainScalar, compose_yaml, dump_items, load_yaml, scalar
 

@@ -6,12 +6,12 @@ from collections.abc import Mapping
 from functools import partial
 
 from common.sdk import JsonMapping
+from common.workload.mounts import NOT_READ
 from prom_operator.api.shared import RelabelConfig
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.prometheus import limits, raw_discovery, relabeling
 from prom_operator.config.prometheus.compat import NEWEST_KNOWN
 from prom_operator.config.prometheus.context import PrometheusContext
-from prom_operator.config.references import NOT_READ
 from prom_operator.config.strict.connections import check_http, check_sigv4, check_tls, has_credentials
 from prom_operator.config.strict.decode import INVALID, Rule
 from prom_operator.config.syntax import duration_ms

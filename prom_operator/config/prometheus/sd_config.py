@@ -12,6 +12,7 @@ from typing import Any
 from msgspec import Struct
 
 from common.sdk import JsonDict
+from common.workload.mounts import NOT_READ
 from prom_operator.api import discoveries as sd
 from prom_operator.api.shared import SecretKey
 from prom_operator.config.errors import ConfigError, crd_name
@@ -20,7 +21,6 @@ from prom_operator.config.prometheus.context import JobSource
 from prom_operator.config.prometheus.http_client import client_config
 from prom_operator.config.prometheus.kubernetes_sd import NODE_METADATA_SINCE
 from prom_operator.config.prometheus.remote import UUID
-from prom_operator.config.references import NOT_READ
 
 SD_SINCE: Mapping[str, tuple[int, int]] = {
     "http_sd_configs": (2, 28), "digitalocean_sd_configs": (2, 20), "docker_sd_configs": (2, 20),

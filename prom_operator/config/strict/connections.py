@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 
 from common.sdk import JsonMapping
+from common.workload.mounts import NOT_READ
 from prom_operator.config.errors import ConfigError
-from prom_operator.config.references import NOT_READ
 from prom_operator.config.syntax import parse_url
 
 _SECTIONS = ("basic_auth", "oauth2", "authorization")

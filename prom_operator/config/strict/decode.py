@@ -17,8 +17,8 @@ import yaml
 
 from common.resources.spelling import nearest
 from common.sdk import JsonDict, JsonMapping, Version
+from common.workload.mounts import NOT_READ
 from prom_operator.config.errors import ConfigError
-from prom_operator.config.references import NOT_READ
 from prom_operator.config.strict.scalars import TYPES, Scalar
 
 INVALID = "InvalidConfiguration"

@@ -9,8 +9,8 @@ from common.control.spec import accepted_spec
 from common.keys import core_keys
 from common.kube.lookup import LookupForbidden
 from common.kube.resource import STORAGE_CLASS
-from common.operations.moves import recorded_moves
 from common.sdk import POD, PVC, CustomResource, Key, PersistentVolumeClaim, World
+from common.workload.move_record import recorded_moves
 from common.workload.pvc import observe_pvc
 from common.workload.pvc_expansion import NO_PROVISIONER, StorageClass
 from prom_operator.server.observation import moves

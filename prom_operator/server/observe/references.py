@@ -12,8 +12,9 @@ from msgspec import Raw, field
 from common.kube.store import parse_resource_version
 from common.sdk import Key, Object, RawObject
 from common.workload.manifests import decode_or
+from common.workload.mounts import NOT_READ
 from prom_operator.config.errors import ResourceRef
-from prom_operator.config.references import ALL_KEYS, NOT_READ, Reference, ReferenceKind, Value
+from prom_operator.config.references import ALL_KEYS, Reference, ReferenceKind, Value
 from prom_operator.server.observation.bindings import BindingState
 
 

@@ -27,11 +27,12 @@ from common.sdk import (
 from common.workload import volume_refresh
 from common.workload.assigned_uids import uses_assigned_uids
 from common.workload.copies import is_copy
+from common.workload.mounts import NOT_READ
 from common.workload.names import KIND
 from common.workload.payload import stored_data
 from common.workload.pvc import observe_pvc
 from common.workload.pvc_expansion import can_expand_to
-from prom_operator.config.references import NOT_READ, Reference, Value
+from prom_operator.config.references import Reference, Value
 from prom_operator.server import names
 from prom_operator.server.observation import workload
 from prom_operator.server.observation.owned import GoverningService, OwnedFile

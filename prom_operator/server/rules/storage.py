@@ -10,9 +10,10 @@ from collections.abc import Collection, Iterator
 from msgspec.structs import replace
 
 from common.control.objects.storage import await_expansion, expansion_unsupported, start_expansion
-from common.operations.moves import Move, VolumeSpec, next_move, recorded_moves, resumed_move
+from common.operations.moves import next_move, resumed_move
 from common.sdk import POD, STATEFUL_SET, Apply, Delete, Manifest, Plan, Reason, Refused, Step
 from common.workload.manifests import json_digest
+from common.workload.move_record import Move, VolumeSpec, recorded_moves
 from prom_operator.server.names import TEMPLATE_ANNOTATION
 from prom_operator.server.observation.calls import ConfirmClaims, KeepPods, PauseRollout, ResumeRollout, ScaleShard
 from prom_operator.server.observation.shards import is_on_delete

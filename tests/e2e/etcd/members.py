@@ -9,7 +9,8 @@ from typing import Any
 from aetcd import rpc
 
 from deploy.install.waiting import TIMEOUT_FACTOR, State, eventually
-from etcd_operator.client.cluster import EtcdError, MemberStatus, Session, UnhealthyClusterError, session
+from etcd_operator.client.cluster import EtcdError, Session, UnhealthyClusterError, session
+from etcd_operator.client.responses import MemberStatus
 from tests.e2e.etcd.conftest import CLIENT_PORT, Etcd
 from tests.e2e.restricted import restricted
 from tests.support.clients.connection import Attempt, Dial

@@ -1,6 +1,6 @@
 """A pruned PVC and an invalid edit cost a running Prometheus neither its data nor its reconciliation."""
 
-from common.control.objects.pvc_protection import PRUNE_PROTECTION
+from common.helm.keep import PRUNE_PROTECTION
 from deploy.install.waiting import State, eventually
 from tests.e2e.prom.test_prom import ITSELF, STORAGE, up
 from tests.e2e.recreation import backup

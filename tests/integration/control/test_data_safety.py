@@ -2,9 +2,9 @@
 
 import pytest
 
-from common.control.objects.pvc_protection import PRUNE_PROTECTION
 from common.control.reporting import one_shot
 from common.control.spec import accepted_spec
+from common.helm.keep import PRUNE_PROTECTION
 from common.kube.resource import CONFIG_MAP, EVENT, PVC, STATEFUL_SET
 from common.workload import names
 from deploy.install.cluster import Cluster

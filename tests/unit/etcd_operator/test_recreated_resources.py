@@ -8,8 +8,8 @@ from msgspec.structs import replace
 
 from common.control.key import Key
 from common.control.objects import inventory
-from common.control.objects.pvc_protection import PRUNE_PROTECTION
 from common.control.reporting import one_shot
+from common.helm.keep import PRUNE_PROTECTION
 from common.kube.objects import ObjectMeta, OwnerReference, RawObject, StatefulSet
 from common.kube.resource import CONFIG_MAP
 from common.resources.decode import decode

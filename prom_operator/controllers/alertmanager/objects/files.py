@@ -9,6 +9,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from common.sdk import Manifest, Refused, SpecFinding
+from common.workload.mounts import NOT_READ
 from prom_operator.config.alertmanager.base import base_config
 from prom_operator.config.alertmanager.context import AlertmanagerContext
 from prom_operator.config.alertmanager.file_access import GENERATED_KEY
@@ -18,7 +19,7 @@ from prom_operator.config.alertmanager.integrations import UNREAD_GLOBALS
 from prom_operator.config.errors import ConfigError, Skipped, as_config_error
 from prom_operator.config.packing import MAX_SECRET_BYTES, compress, pack_files, size_warning
 from prom_operator.config.published import published_text
-from prom_operator.config.references import NOT_READ, references_in
+from prom_operator.config.references import references_in
 from prom_operator.config.strict.decode import NOT_CHECKED
 from prom_operator.config.yaml_text import dump_yaml
 from prom_operator.controllers.alertmanager.objects.arguments import CLUSTER_TLS_FILE

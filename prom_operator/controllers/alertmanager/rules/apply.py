@@ -8,9 +8,9 @@ from functools import partial
 from msgspec.structs import replace
 
 from common.sdk import STATEFUL_SET, Apply, Condition, Delete, Manifest, Plan, Refused, SpecFinding
+from common.workload.mounts import NOT_READ
 from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.config.alertmanager.file_access import GENERATED_KEY
-from prom_operator.config.references import NOT_READ
 from prom_operator.controllers.alertmanager.objects.files import (
     AlertmanagerFiles,
     build_files,

@@ -9,8 +9,8 @@ from __future__ import annotations
 from common.keys import prom_keys
 from common.sdk import JsonDict
 from common.workload.manifests import json_digest
+from common.workload.mounts import NOT_READ
 from common.workload.pod_template import merge_pod_template
-from prom_operator.config.references import NOT_READ
 from prom_operator.controllers.prometheus.objects.sidecar import secret_references
 from prom_operator.controllers.prometheus.observation import Observation
 

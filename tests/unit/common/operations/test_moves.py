@@ -4,8 +4,8 @@ import pytest
 from msgspec.structs import replace
 
 from common.kube.objects import ObjectMeta
-from common.operations.moves import ANNOTATION, VolumeSpec, moves_annotation, next_move, recorded_moves
-from common.workload.move_record import pending_move_record
+from common.operations.moves import next_move
+from common.workload.move_record import ANNOTATION, VolumeSpec, moves_annotation, pending_move_record, recorded_moves
 from common.workload.pvc import ObservedPVC
 
 DEFAULT = VolumeSpec("", 8)

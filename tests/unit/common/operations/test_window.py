@@ -5,8 +5,8 @@ import pytest
 from common.control.condition import epoch, timestamp
 from common.control.outcome import wait
 from common.control.plan import Condition, Plan
-from common.operations.api import MaintenanceWindow
 from common.operations.window import Window, defer, select_rule, window_at, with_window
+from common.workload.maintenance_window import MaintenanceWindow
 
 SATURDAY = MaintenanceWindow(schedule="0 2 * * sat", duration="4h", time_zone="Europe/Berlin")
 

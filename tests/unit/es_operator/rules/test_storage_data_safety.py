@@ -3,9 +3,9 @@
 import msgspec
 import pytest
 
-from common.control.objects.pvc_protection import PRUNE_PROTECTION
 from common.control.operator import World
 from common.control.plan import Delete
+from common.helm.keep import PRUNE_PROTECTION
 from es_operator.analyze import analyze
 from es_operator.api.versions import Version
 from es_operator.objects.names import settings_file

@@ -6,8 +6,8 @@ from msgspec.structs import replace
 from common.kube.objects import ContainerState, ContainerStates, ContainerStatus, ObjectMeta, Pod, PodStatus
 from etcd_operator.act.preconditions import unmet_precondition, unmet_restore_precondition
 from etcd_operator.analyze import analyze
-from etcd_operator.client.cluster import MemberListEntry
 from etcd_operator.client.members import ClusterReport
+from etcd_operator.client.responses import MemberListEntry
 from etcd_operator.observation.calls import ConfirmClaimsStay, ConfirmLoss, ConfirmRestore, RemoveMember, RestartMember
 from etcd_operator.observation.members import DataFault, VolumeState
 from etcd_operator.observation.state import decode_record

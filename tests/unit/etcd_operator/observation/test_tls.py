@@ -7,8 +7,8 @@ from typing import Any
 import msgspec
 import pytest
 
-from common.control.objects.pvc_protection import PRUNE_PROTECTION
 from common.control.plan import Refused
+from common.helm.keep import PRUNE_PROTECTION
 from etcd_operator.analyze import analyze
 from etcd_operator.api.v1_security import TLS
 from etcd_operator.api.versions import parse_version

@@ -17,8 +17,8 @@ from common.workload.names import labels
 from common.workload.pvc_expansion import StorageClass
 from etcd_operator.analyze import analyze
 from etcd_operator.api import coreos_v1beta2, v1
-from etcd_operator.client.cluster import MemberListEntry, MemberStatus
 from etcd_operator.client.members import ClusterReport
+from etcd_operator.client.responses import MemberListEntry, MemberStatus
 from etcd_operator.observation.state import ClusterRecord, MemberVolume, encode_record
 from etcd_operator.observe.cluster import _observe_members, observe, observe_live, pod_for_peer_url
 from etcd_operator.observe.pods import is_crash_looping

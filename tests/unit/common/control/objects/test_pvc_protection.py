@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import msgspec
 
-from common.control.objects.pvc_protection import PRUNE_PROTECTION, template_annotations
+from common.control.objects.pvc_protection import template_annotations
+from common.helm.keep import PRUNE_PROTECTION
 from common.kube.objects import StatefulSet
 
 

@@ -42,7 +42,7 @@ from etcd_operator.observation.restore import (
 )
 from etcd_operator.observation.restore_result import RestoreResult, SelectedSnapshot
 from etcd_operator.observation.state import decode_record, encode_record
-from etcd_operator.rules.security.auth import diff_auth
+from etcd_operator.rules.security.auth_diff import diff_auth
 from etcd_operator.rules.state.record import desired_replicas, next_record, volume_state
 from tests.support.etcd.observations import applied, cluster, new, next_actions, reasons
 from tests.unit.etcd_operator.rules.restore.test_stages_new_cluster import FROM

@@ -36,7 +36,8 @@ from etcd_operator.observation.calls import (
     SetPassword,
     TakeRole,
 )
-from etcd_operator.rules.security.auth import describe_change, diff_auth
+from etcd_operator.rules.security.auth import describe_change
+from etcd_operator.rules.security.auth_diff import diff_auth
 from etcd_operator.rules.security.auth_ownership import refresh_managed_users
 
 ROOT_ONLY = LiveAuth(enabled=True, users={"root": frozenset({"root"})}, roles={"root": frozenset()})

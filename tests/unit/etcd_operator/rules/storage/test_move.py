@@ -3,7 +3,7 @@
 import pytest
 from msgspec.structs import replace
 
-from common.operations.moves import ANNOTATION
+from common.workload.move_record import ANNOTATION
 from etcd_operator.analyze import analyze
 from etcd_operator.api.v1 import Storage, pvc_spec
 from tests.support.etcd.observations import applied, cluster, next_actions, reasons, terminating

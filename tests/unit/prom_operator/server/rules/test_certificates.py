@@ -6,8 +6,9 @@ from types import SimpleNamespace
 import msgspec
 import pytest
 
+from common.workload.mounts import NOT_READ
 from prom_operator.api.alertmanager import AlertmanagerSpec
-from prom_operator.config.references import NOT_READ, Reference
+from prom_operator.config.references import Reference
 from prom_operator.server.rules.certificates import certificate_metrics
 from tests.support.certificates import certificate
 

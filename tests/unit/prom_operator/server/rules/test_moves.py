@@ -4,7 +4,7 @@ import pytest
 
 from common.control.plan import Delete
 from common.kube.errors import Conflict, Forbidden
-from common.operations.moves import ANNOTATION
+from common.workload.move_record import ANNOTATION
 from prom_operator.server.observation.moves import RECORD_ANNOTATION
 from tests.support.prom.deployed import CLOSED, SPECS, UNTIL_OPEN_SECONDS, actions, condition
 from tests.support.prom.simulated import PVC, Simulated, storage

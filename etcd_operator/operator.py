@@ -92,7 +92,7 @@ _DECLARED = Operator(
         watch_owned(NAME, kinds.SERVICE, RawObject),
         watch_owned(NAME, kinds.JOB, Job),
         watch_owned(NAME, kinds.CRON_JOB, CronJob),
-        Watch(kinds.DEPLOYMENT, Deployment, MANAGED_SELECTOR, owner_key, optional=True),  # not in the RBAC of 0.1.0
+        Watch(kinds.DEPLOYMENT, Deployment, MANAGED_SELECTOR, owner_key),
         informer.identities(kinds.SECRET, own=NAME, key_of=owner_key),
         Watch(kinds.CRD, Object, only_metadata=True, fallback=partial(informer.fallback_crds, _OPTIONAL_KINDS)),
     ),

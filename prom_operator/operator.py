@@ -86,7 +86,7 @@ WATCHES: tuple[Watch[Any], ...] = (
     watch_owned(names.OPERATOR, kinds.SECRET, RawObject),
     watch_owned(names.OPERATOR, kinds.CONFIG_MAP, RawObject),
     watch_owned(names.OPERATOR, kinds.SERVICE, RawObject),
-    Watch(kinds.DISRUPTION_BUDGET, RawObject, key_of=_namespace, optional=True),  # earlier roles lack it
+    Watch(kinds.DISRUPTION_BUDGET, RawObject, key_of=_namespace),
     Watch(kinds.SERVICE_MONITOR, views.ServiceMonitorView, key_of=_namespace),
     Watch(kinds.POD_MONITOR, views.PodMonitorView, key_of=_namespace),
     Watch(PROBE, views.ProbeView, key_of=_namespace),

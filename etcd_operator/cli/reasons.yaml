@@ -206,8 +206,6 @@
     TimelineConflict: Another streamer has started a newer timeline, which this one joins. | If it lasts, check that no
       other cluster streams to the prefix.
     RevisionSkipped: etcd's watch left out a revision. The streamer starts a new timeline with a full snapshot.
-    PermissionMissing: The operator may not list Deployments, so it cannot run the streamer. | Apply the RBAC objects of
-      this release, from its manifest or the Helm chart.
 - title: etcd standby clusters
   entries:
     Following: Every member has the end of the primary's continuous backup.

@@ -28,8 +28,6 @@ class ObservedStreams(Struct, frozen=True, kw_only=True):
     """The streamers of one cluster, and what the previous status said about them."""
 
     streamers: tuple[ObservedStreamer, ...] = ()
-    forbidden: bool = False
-    """True if the operator may not list Deployments, as with the RBAC of 0.1.0."""
     previous: tuple[ContinuousBackupStatus, ...] = ()
     previous_reason: str = ""
     unknown_since: float = 0.0

@@ -32,7 +32,6 @@ async def observe_streams(key: Key, spec: EtcdClusterSpec, status: JsonMapping, 
     condition: JsonMapping = next((c for c in status.get("conditions") or () if c.get("type") == STREAM_CONDITION), {})
     return ObservedStreams(
         streamers=tuple(await asyncio.gather(*(_observe_streamer(key, d, world) for d in deployments))),
-        forbidden=world.store(DEPLOYMENT).forbids(key.namespace),
         previous=_previous_status(status),
         previous_reason=condition.get("reason", ""),
         unknown_since=epoch(condition.get("lastTransitionTime")) if condition.get("status") == "Unknown" else 0.0,

@@ -14,7 +14,7 @@
     DisksHaveRoom: Appears when a server cannot write to its volume, or that cannot be checked. See
       [Full volumes](../prometheus/failure-modes.md#full-volumes).
     DisruptionBudgetApplied: Whether the operator maintains the PodDisruptionBudgets that the annotation
-      `triad.dev/disruption-budget` asks for. The default ones report only a missing permission. See [Disruption budgets](../prometheus/disruption-budgets.md).
+      `triad.dev/disruption-budget` asks for. See [Disruption budgets](../prometheus/disruption-budgets.md).
     StoragePersistent: Set to `False` when a server without `spec.storage` could not get the default PVC.
     RetentionFits: Set to `False` when a Prometheus keeps less than its retention, because its volume is too small.
     SpecRecorded: Holds a digest of the last accepted spec, which is stored in the annotation
@@ -95,7 +95,6 @@
     BudgetApplied: Each StatefulSet has a PodDisruptionBudget.
     OtherBudgetExists: Another PodDisruptionBudget selects the pods or has the same name, so the operator creates none. |
       Delete that budget, or remove the annotation `triad.dev/disruption-budget`.
-    BudgetsForbidden: The operator may not list PodDisruptionBudgets. | Apply the RBAC rules of this release.
     UsageNotKnown: The operator cannot tell how full the volumes are, so `triad.dev/storage-max-size` has no effect. |
       Follow the advice in the message, or remove the annotation.
     VolumeMoveFailed: A Job of a volume move failed, the move's PVC was used by something else, or the new PVCs may get

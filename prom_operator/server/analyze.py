@@ -148,7 +148,7 @@ def _reconcile(observed: Workload, submitted: Workload, apply: Callable[[Any], P
         move = _with_successors(observed, move_volumes(observed, observed.gate.including(*starting)), apply)
     expansion = expand_pvcs(submitted)
     growth = None if expansion is not None and expansion.steps else grow_full_volumes(submitted)
-    # Pods are deleted last, so that nothing else fails with the role of 0.1.0, which may not delete them.
+    # Pods are deleted last, because a denied deletion skips the steps after it.
     plan = reduce(combine_plans, (expansion, growth, deletions), plan)
     return Decision(combine_plans(_leave_to_move(observed, _protect(observed, plan)), move), operations)
 

@@ -30,7 +30,7 @@ def job_defaults(api: Api, application: Application, namespace: str) -> JobDefau
 
 
 def published_defaults(api: Api, application: Application) -> JobDefaults | None:
-    """Return the settings in OpenAPI. Release 0.1.0 publishes none, nor does one that installs no CRDs."""
+    """Return the settings in OpenAPI. An operator that installs no CRDs publishes none."""
     kind = application.snapshot
     try:
         document = api.json("GET", f"/openapi/v3/apis/{kind.api_version}")

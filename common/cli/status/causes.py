@@ -15,7 +15,6 @@ if TYPE_CHECKING:
     from common.cli.api import Object
 
 MAX_LOG_LINE_LENGTH = 400
-DENIAL_SECONDS = 720.0  # an operator retries every minute, and repeats an identical event after ten
 _STARTING = frozenset({"ContainerCreating", "PodInitializing"})
 _NO_ANSWER = frozenset({"NoLeader", "NotAnswering", "WaitingForMembers"})
 _ERROR_LINE = re.compile(r"error|fatal|panic|exception", re.IGNORECASE)
@@ -158,13 +157,6 @@ def creation_causes(kind: str, owner: Object, events: Events) -> Iterator[Cause]
     failures = [event for event in events.about(owner) if event.get("reason") == "FailedCreate"]
     if failures and not complete:
         yield _cause(f"{kind}/{owner['metadata']['name']}", failures[0])
-
-
-def denials(name: str, resource: Object, events: Events, now: float) -> Iterator[Cause]:
-    """Yield the request of the operator that the API server rejected last, if that was recent."""
-    last = next((event for event in events.about(resource) if event.get("action") == "Act"), None)
-    if last is not None and now - seconds(event_time(last)) < DENIAL_SECONDS:
-        yield _cause(name, last)
 
 
 def _is_pod_warning(event: Object) -> bool:

@@ -24,7 +24,6 @@ from common.cli.status.state import (
     Finding,
     State,
     cluster_state,
-    conditions,
     run_state,
     user_state,
     warnings,
@@ -176,8 +175,6 @@ def _causes(
         pods, stateful_sets, jobs, claims = pool.map(lambda query: reader.list_(*query) or [], queries)
     job_pods = (p for p in pods if not is_member(p) and (failed_jobs or p["status"].get("phase") != "Failed"))
     pods = [*(reader.members(owner) or ()), *job_pods]
-    if "ReconcileFailed" not in conditions(owner):  # earlier releases report a denial only as an event
-        yield from causes.denials(str(owner), owner.object, events, now)
     for kind, workloads in (("statefulset", stateful_sets), ("job", jobs)):
         yield from (cause for workload in workloads for cause in causes.creation_causes(kind, workload, events))
     mounted = {name for pod in pods for name in causes.claim_names(pod)}

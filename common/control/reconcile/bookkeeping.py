@@ -232,7 +232,7 @@ class Bookkeeper:
             return resource
         try:
             return await self._patch(resource, {"metadata": {"annotations": changed}})
-        except (Forbidden, Invalid) as error:  # the RBAC of 0.1.0, or an admission policy
+        except (Forbidden, Invalid) as error:  # an admission policy
             self._denied(resource_key(resource), error)
             return resource
 

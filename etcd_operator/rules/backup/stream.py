@@ -62,8 +62,6 @@ def stream_steps(observed: Observation) -> Iterator[Step]:
 
     Deletions come last, so that a renamed schedule keeps its streamer if the new one is rejected.
     """
-    if observed.streams.forbidden:
-        return
     active = {schedule.name: schedule for schedule in streaming_schedules(observed.spec.snapshots)}
     for name, schedule in active.items():
         why = f"Applying the continuous backup of schedule {name}"

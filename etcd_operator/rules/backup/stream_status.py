@@ -52,7 +52,7 @@ def with_stream_status(observed: Observation, plan: Plan, *, idle: bool = False)
 def _condition(observed: Observation) -> Condition | None:
     """Return the condition of the schedules that are worst off, or None if no streamer should run."""
     schedules = streaming_schedules(observed.spec.snapshots)
-    due = schedules if observed.streams.forbidden else [s for s in schedules if is_due(observed, s)]
+    due = [s for s in schedules if is_due(observed, s)]
     states = [(schedule.name, _state(observed, schedule)) for schedule in due]
     if not states:
         return None
@@ -64,13 +64,6 @@ def _condition(observed: Observation) -> Condition | None:
 def _state(observed: Observation, schedule: EtcdSchedule) -> Condition:
     streams = observed.streams
     secret = observed.snapshots.missing_secret(schedule.destination)
-    if streams.forbidden:
-        return _is(
-            "False",
-            "PermissionMissing",
-            "the operator may not list deployments.apps. Apply the RBAC objects of this release, from its manifest "
-            "or the Helm chart",
-        )
     if secret:
         return _is("False", "SecretMissing", f"Secret {secret} does not exist; create it")
     name = stream_name(observed.key.name, schedule.name)

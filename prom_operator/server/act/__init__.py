@@ -99,7 +99,7 @@ async def _remove_finalizer(finalizer: str, key: Key, world: World, client: Clie
         patch = {"metadata": {"resourceVersion": live["resourceVersion"], "finalizers": others}}
         try:
             await client.merge_patch(cached.kind.resource, key.namespace, key.name, patch)
-        except Forbidden as error:  # the role of 0.1.0; adoption does not depend on this
+        except Forbidden as error:  # an admission policy; adoption does not depend on this
             raise Tolerated from error
 
 

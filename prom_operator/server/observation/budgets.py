@@ -14,8 +14,6 @@ BUDGET_ANNOTATION = user_keys.DISRUPTION_BUDGET
 class Budgets(Struct, frozen=True, kw_only=True):
     """The server's own budgets, and those of others that take their place."""
 
-    forbidden: bool = False
-    """RBAC hides the budgets of the namespace."""
     own: Mapping[str, str] = {}
     """UIDs by name."""
     foreign: Mapping[str, str] = {}

@@ -23,9 +23,7 @@ class _BudgetSpec(Struct):
 
 def observe_budgets(observed: Workload, world: World) -> Budgets:
     """Return the budgets of a server. Those of others are compared with its pods only if it may get its own."""
-    store = world.store(DISRUPTION_BUDGET)
-    namespace = observed.key.namespace
-    found: list[RawObject] = store.of(namespace)
+    found: list[RawObject] = world.store(DISRUPTION_BUDGET).of(observed.key.namespace)
     own = {b.metadata.name: b.metadata.uid for b in found if owner_key(b) == observed.key and may_delete(b.metadata)}
     foreign = {}
     if observed.defaults.availability or BUDGET_ANNOTATION in observed.meta.annotations:
@@ -34,7 +32,7 @@ def observe_budgets(observed: Workload, world: World) -> Budgets:
             for name, selector in others.items():
                 if name == stateful_set or selects(selector, labels):
                     foreign[stateful_set] = name
-    return Budgets(forbidden=store.forbids(namespace), own=own, foreign=foreign)
+    return Budgets(own=own, foreign=foreign)
 
 
 def _pod_labels(observed: Workload, world: World) -> Iterator[tuple[str, Mapping[str, str]]]:

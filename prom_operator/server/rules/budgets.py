@@ -23,8 +23,6 @@ def reconcile_budgets(observed: Workload) -> Plan:
     by_default = observed.defaults.availability and replicas > 1
     value = observed.meta.annotations.get(BUDGET_ANNOTATION, "true" if by_default else "false")
     budgets = observed.budgets
-    if budgets.forbidden:
-        return Plan(conditions=tuple(filter(None, [_condition(observed, value)])))
     shards = {name: number for number, name in enumerate(observed.stateful_sets)}
     enabled = {"true": shards, "false": ()}.get(value, budgets.own)
     desired = [name for name in shards if name in enabled and name not in budgets.foreign]
@@ -58,9 +56,6 @@ def _condition(observed: Workload, value: str) -> Condition | None:
         return None
     if (invalid := invalid_value(BUDGET_ANNOTATION, observed.meta.annotations)) is not None:
         return failing(BUDGETED, [invalid])
-    if observed.budgets.forbidden:
-        message = "The operator may not list PodDisruptionBudgets. Apply the RBAC rules of this release"
-        return Condition(BUDGETED, "False", "BudgetsForbidden", message)
     if BUDGET_ANNOTATION not in observed.meta.annotations:  # the default gives way to another budget without a warning
         return None
     if foreign := {name: other for name, other in observed.budgets.foreign.items() if name in observed.stateful_sets}:

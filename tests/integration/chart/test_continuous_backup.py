@@ -3,8 +3,6 @@
 import json
 
 from deploy.install.empty_start import start_empty
-from tests.support.cli import Triad
-from tests.support.cli.reports import results
 
 V1 = "data.triad.dev/v1"
 NAME = "db-stream-hourly"
@@ -25,13 +23,10 @@ def earlier_deployment():
     return {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": NAME, "labels": labels}, "spec": spec}
 
 
-def test_continuous_backup_needs_only_a_permission_that_the_chart_grants(release, kubeconfig):
+def test_the_chart_grants_what_a_continuous_backup_needs(release):
     cluster = release.cluster
     team = release.create_namespace(**{"pod-security.kubernetes.io/enforce": "restricted"})
     release.install(watchNamespaces=[team])
-    role = ("rbac.authorization.k8s.io/v1", "Role", team, f"etcd-operator-{release.namespace}")
-    rules = cluster.get(*role)["rules"]
-    cluster.patch(*role, {"rules": [rule for rule in rules if rule["resources"] != ["deployments"]]})
     release.start("etcd-operator")
     resource = (V1, "EtcdCluster", team, "db")
     spec = {"size": 1, "version": "3.6.16", "snapshots": [SCHEDULE]}
@@ -42,13 +37,8 @@ def test_continuous_backup_needs_only_a_permission_that_the_chart_grants(release
         conditions = cluster.get(*resource).get("status", {}).get("conditions", ())
         return next((c["reason"] for c in conditions if c["type"] == "ContinuousBackupHealthy"), None)
 
-    release.eventually(lambda: reason() == "PermissionMissing")
     assert release.wait_for("batch/v1", "CronJob", team, "db-snapshot-hourly")
-    found = results(Triad(kubeconfig), "-n", team, "--no-jobs", code=1)
-    assert "failed: db: Schedule hourly: the operator may not list deployments.apps" in found["Continuous backup"]
-    assert "deployments" not in found["Operator RBAC"]
 
-    cluster.patch(*role, {"rules": rules})
     release.kubectl("create", "-n", team, "-f-", stdin=json.dumps(earlier_deployment()))
     (pod,) = release.eventually(lambda: cluster.pods(team, "app.kubernetes.io/name=etcd-stream"))
     assert pod["spec"]["containers"][0]["args"][:2] == ["etcd_operator", "stream"]

@@ -1,7 +1,7 @@
 import pytest
 
 from common.cli.features.values import seconds
-from common.cli.status.causes import Events, claim_causes, connection_causes, creation_causes, denials, pod_causes
+from common.cli.status.causes import Events, claim_causes, connection_causes, creation_causes, pod_causes
 
 NOW = seconds("2027-01-01T12:00:00Z")
 METADATA = {"name": "db-0", "namespace": "shop", "uid": "u"}
@@ -100,9 +100,3 @@ def test_a_pod_that_waits_for_the_deletion_of_its_pvc_is_not_blamed_on_a_quota()
     message = "create Pod db-0 in StatefulSet db failed error: pvc data-db-0 is being deleted"
     (cause,) = creation_causes("statefulset", owner, events((1, {"reason": "FailedCreate", "message": message})))
     assert "kubectl describe pvc data-db-0" in cause.remedy
-
-
-@pytest.mark.parametrize(("minute", "expected"), [(50, ["Forbidden: quota"]), (40, [])])
-def test_a_denied_request_is_a_cause_while_the_operator_repeats_it(minute, expected):
-    recorded = events((minute, {"action": "Act", "reason": "Forbidden", "message": "quota"}))
-    assert found(denials("etcd/db", {"metadata": METADATA}, recorded, NOW)) == expected

@@ -9,7 +9,6 @@ from common.control.reporting.events import step_object, step_reason
 from etcd_operator.analyze import analyze
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.recovery import RecoveryState
-from etcd_operator.observation.stream import ObservedStreams
 from etcd_operator.rules.backup.stream import stream_steps
 from tests.support.etcd.observations import applied, new
 from tests.support.etcd.operations import hibernated, hibernating
@@ -62,12 +61,6 @@ def test_a_paused_cluster_keeps_its_streamer():
 
 def test_an_invalid_cron_expression_does_not_stop_the_stream():
     assert steps(streaming(schedule(schedule="often"))) == [APPLIED]
-
-
-def test_without_the_permission_everything_else_continues():
-    observed = replace(streaming(), streams=ObservedStreams(forbidden=True))
-    assert steps(observed) == []
-    assert steps(observed, "CronJob")
 
 
 def test_two_streams_cannot_share_a_prefix():

@@ -143,8 +143,7 @@ def test_a_streamer_without_a_report_fails_after_two_minutes(streamers, reason, 
     assert text in condition(late).message
 
 
-def test_missing_permissions_and_secrets_are_named():
-    assert "may not list deployments.apps" in condition(plan(None, streamers=(), forbidden=True)).message
+def test_a_missing_secret_is_named():
     observed = streaming()
     result = analyze(replace(observed, snapshots=replace(observed.snapshots, missing_secrets=("s3",))))
     assert condition(result).message == "Schedule hourly: Secret s3 does not exist; create it"

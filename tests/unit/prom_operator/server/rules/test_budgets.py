@@ -115,14 +115,6 @@ def test_an_invalid_value_keeps_the_existing_budgets_and_adds_none():
     assert condition(plan, TYPE).reason == "InvalidAnnotation"
 
 
-def test_without_the_permission_everything_else_is_applied():
-    world = Deployed()
-    world.world.store(DISRUPTION_BUDGET).forbidden.add(None)
-    plan = world.annotate({BUDGET_ANNOTATION: "true"})
-    assert (budgets(plan), condition(plan, TYPE).reason) == ({}, "BudgetsForbidden")
-    assert condition(plan, "Reconciled").status == "True"
-
-
 def test_no_pod_is_evicted_while_a_pvc_is_being_deleted():
     world = budgeted()
     world.delete_pvc()

@@ -30,6 +30,7 @@ from es_operator.rules import (
     bootstrap,
     cluster_settings,
     companions,
+    earlier_formats,
     helm_release,
     hibernation,
     initial_restore,
@@ -200,7 +201,7 @@ def _plan_cluster(observed: Observation, gate: Gate) -> Plan:
     next_steps = remediation_steps(outcome) if rule in REMEDIATION_RULES else outcome.steps
     steps = (
         *apply_objects(observed, release),
-        *storage.retention_policy_steps(observed, outcome),
+        *earlier_formats.retention_policy_steps(observed, outcome),
         *next_steps,
         *_job_steps(observed, gate, release),
     )

@@ -60,22 +60,6 @@ def _staying_pvcs(observed: Observation, group: NodeGroup) -> list[Pvc]:
     return [pvc for pvc in group_pvcs(observed, group) if move is None or not move.replaces(pvc)]
 
 
-def retention_policy_steps(observed: Observation, after: Plan) -> tuple[Step, ...]:
-    """Reset the `whenScaled: Delete` that 0.1.0 set during a scale-down, once the drained nodes are gone.
-
-    The call confirms that with the API server: after a start the cache may lack the terminating pod, and Kubernetes
-    keeps its volume if the policy changes too early. If `after` removes the next node, that resets the policy itself.
-    """
-    continuing = {s.action.workload for s in after.steps if isinstance(s.action, calls.LowerReplicas)}
-    why = "Resetting the PVC retention policy: the drained nodes are gone"
-    return tuple(
-        Step(calls.KeepVolumes(w.name, w.uid, w.resource_version, w.replicas), why, quiet=True, healing=True)
-        for w in observed.workloads
-        if w.parting and w.replicas and not w.leaving and w.name not in continuing
-        if not scale_down_in_progress(w.name, w.replicas, observed.pods, observed.claims)
-    )
-
-
 def scale_down_in_progress(workload: str, replicas: int, pods: Iterable[Pod], claims: Iterable[Pvc]) -> bool:
     """Whether a removed node of the StatefulSet, or its volume, is still being deleted."""
     return any(p.group == workload and p.ordinal >= replicas for p in pods) or any(

@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 
 import msgspec
 
 from common.control.condition import epoch
 from common.control.errors.failures import FAILED
 from common.control.metadata.manifests import built_hash
-from common.control.reporting.one_shot import RUN, is_tool_managed, may_run
-from common.sdk import CONFIG_MAP, CustomResource, Destination, Job, JsonDict, Key, Pod, RawObject, StatefulSet, World
+from common.control.reporting.one_shot import may_run
+from common.sdk import CONFIG_MAP, CustomResource, Destination, Job, Key, Pod, RawObject, StatefulSet, World
 from common.snapshot.one_time.on_demand import FINAL_PHASES
 from common.snapshot.one_time.restore import CREATED_BY_RESTORE
 from common.snapshot.schedules.observation import SCHEDULE_LABEL, ObservedDrill, ObservedDrills
@@ -36,7 +36,7 @@ from etcd_operator.objects.restore import (
     RESTORE_PART_LABEL,
     RESTORE_SOURCE_LABEL,
 )
-from etcd_operator.observation.recovery import FinishedRecovery, RecoveryState, describe_selection
+from etcd_operator.observation.recovery import FinishedRecovery, describe_selection
 from etcd_operator.observation.restore import (
     SKIP_SAFETY_SNAPSHOT,
     Alternative,
@@ -52,6 +52,7 @@ from etcd_operator.observation.restore import (
 )
 from etcd_operator.observation.restore_result import RestoreResult
 from etcd_operator.observation.state import ClusterRecord, decode_record
+from etcd_operator.observe.earlier_formats import find_earlier_run, reported_drill
 from etcd_operator.observe.pods import is_stuck_terminating, pod_problem
 from etcd_operator.observe.resources import find_cluster
 
@@ -308,15 +309,6 @@ def observe_drill(run: ObservedRestoreJob) -> ObservedDrill:
     )
 
 
-def reported_drill(status: JsonDict) -> JsonDict | None:
-    """Return the last drill in a status. Up to release 0.3.0, only its message said what it had not compared."""
-    reported: JsonDict | None = status.get("drill")
-    if not reported or not reported.get("succeeded"):
-        return reported
-    _, start, rest = str(reported.get("message", "")).partition("Only the revision was compared")
-    return {**reported, "unchecked": start + rest} if start else reported
-
-
 def _is_scaled_to_zero(found: StatefulSet | None, stuck_pods: int) -> bool:
     """Whether the StatefulSet's controller reports zero replicas. The pod cache may lag, so it is not used."""
     if found is None:
@@ -324,25 +316,3 @@ def _is_scaled_to_zero(found: StatefulSet | None, stuck_pods: int) -> bool:
     status = found.status
     current = status.observed_generation >= found.metadata.generation
     return current and found.replicas == 0 and status.replicas <= stuck_pods
-
-
-def find_earlier_run(
-    resource: CustomResource, source: RestoreSource | None, progress: RecoveryState, existing: Collection[str]
-) -> FinishedRecovery | None:
-    """Return the finished restore that this resource would repeat. `existing` holds the namespace's restore IDs.
-
-    Release 0.1.0 recorded the snapshot but not the resource's name, so only the source can be compared.
-    """
-    if source is None or not is_tool_managed(resource) or resource.metadata.annotations.get(RUN):
-        return None
-    unclaimed = (done for done in progress.finished if done.snapshot and not done.asked_by and done.id not in existing)
-    return next((done for done in unclaimed if _could_have_selected(source, done)), None)
-
-
-def _could_have_selected(source: RestoreSource, done: FinishedRecovery) -> bool:
-    if source.target is not None:
-        return False
-    if source.key:
-        return source.key == done.source
-    within = source.before_revision is None or done.snapshot <= source.before_revision
-    return within and done.source.rpartition("/")[0] == source.prefix

@@ -21,6 +21,7 @@ from common.snapshot.failure import OBJECT_ARCHIVED, OBJECT_MISSING, Ignoring
 from common.snapshot.transfer.storage import Storage
 from prom_operator.jobs.capture import capture
 from prom_operator.jobs.coverage import History
+from prom_operator.jobs.earlier_formats import history_on_volume, id_on_volume
 from prom_operator.jobs.restore_volume import DONE_FILE
 from prom_operator.jobs.tsdb import WAL, DataFile
 from prom_operator.jobs.wal.records import SAMPLES
@@ -30,9 +31,6 @@ log = logging.getLogger(__name__)
 
 RECORD_PREFIX = ".volume-"
 MAX_STORED_MARKS = 16
-ID_FILE = "triad-volume-id"
-HISTORY_FILE = "triad-coverage.json"
-"""Releases up to 0.3.0 kept the ID and the history in these files of the data directory."""
 _AT_FDCWD = -100
 _STATX_BTIME = 0x800
 _STATX = struct.Struct("=I76xqI164x")
@@ -60,7 +58,9 @@ def recognize_volume(
 
     # Replicas that were restored together have the same blocks.
     matching = [record for record in _records(bucket, prefix) if shared(record) and record.id not in peer_uids]
-    known = max(matching, key=shared, default=None) or _record_on_volume(data)
+    known = max(matching, key=shared, default=None)
+    if known is None:
+        known = VolumeRecord(id=id_on_volume(data), history=history_on_volume(data))
     return VolumeRecord(id=known.id or pvc_uid, marks=tuple(marks[:MAX_STORED_MARKS]), history=known.history)
 
 
@@ -77,13 +77,6 @@ def _records(bucket: Storage, prefix: str) -> Iterator[VolumeRecord]:
     for stored in bucket.scan(f"{prefix}/{RECORD_PREFIX}", recursive=False):
         with suppress(msgspec.MsgspecError), Ignoring(OBJECT_MISSING, OBJECT_ARCHIVED):
             yield msgspec.json.decode(bucket.read(stored.key), type=VolumeRecord)
-
-
-def _record_on_volume(data: Path) -> VolumeRecord:
-    history = History()
-    with suppress(msgspec.MsgspecError):
-        history = msgspec.json.decode(_read_optional(data / HISTORY_FILE), type=History)
-    return VolumeRecord(id=_read_optional(data / ID_FILE).decode().strip(), history=history)
 
 
 def _marks(data: Path, owner: str) -> list[str]:

@@ -8,16 +8,14 @@ from __future__ import annotations
 
 import math
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
-from itertools import pairwise
+from collections.abc import Iterable
 from typing import NamedTuple
-
-from msgspec.structs import replace
 
 from common.control.condition import epoch
 from common.snapshot.formats.listing import StoredSnapshot, newest_first
 from common.snapshot.formats.manifest import Owner
-from common.snapshot.lineage.model import Ancestry, Branch, Fork, Inventory, OwnerRecord
+from common.snapshot.lineage.earlier_formats import with_owner_uid
+from common.snapshot.lineage.model import Ancestry, Branch, Fork, Inventory
 
 MAX_UIDS = 3
 Cluster = frozenset[str]
@@ -39,7 +37,7 @@ class Lineage:
         """Link the IDs in the inventories, and those of further `owners`."""
         self.backups = newest_first(backup for inventory in inventories for backup in inventory.backups)
         records = dict.fromkeys(branch for inventory in inventories for branch in inventory.branches)
-        named = [self._identify(branch, inventories) for branch in records]
+        named = [with_owner_uid(branch, inventories, self.backups) for branch in records]
         self.branches = sorted(named, key=lambda branch: epoch(branch.ancestry.time), reverse=True)
         self._remote = {uid for inventory in inventories for uid in inventory.remote}
         self._clusters: dict[str, Cluster] = {}
@@ -148,38 +146,3 @@ class Lineage:
     def _link(self, ids: Iterable[str]) -> None:
         cluster = self.cluster(*ids)
         self._clusters.update(dict.fromkeys(cluster, cluster))
-
-    def _identify(self, branch: Branch, inventories: Sequence[Inventory]) -> Branch:
-        """Give a record without a UID that of the same promotion, or of the next backup under its name."""
-        if branch.owner.uid:
-            return branch
-        time = branch.ancestry.time
-        records = (record for inventory in inventories for record in inventory.branches)
-        twins = (record.owner for record in records if record.ancestry.promoted and record.ancestry.time == time)
-        parent = {one for fork in branch.ancestry.forks for one in fork.ids}
-        # The record is in the prefix of the primary, whose namespace and name the standby may share.
-        parent.update(b.owner_uid for found in inventories if branch in found.branches for b in found.backups)
-        revision = max((fork.revision for fork in branch.ancestry.forks), default=0)
-        others = (b for b in reversed(self.backups) if parent.isdisjoint((b.owner_uid, b.cluster_id)))
-        later = (b.writer for b in others if b.taken >= epoch(time) and (b.revision is None or b.revision >= revision))
-        namesakes = (owner for owner in (*twins, *later) if owner.uid and str(owner) == str(branch.owner))
-        return replace(branch, owner=next(namesakes, replace(branch.owner, uid=f"{branch.owner}@{time}")))
-
-
-def derived_branches(marker: OwnerRecord, recorded: Iterable[Branch] = ()) -> list[Branch]:
-    """Return the restores that an owner marker implies, if they are not recorded.
-
-    The Job of an earlier release drops `has_branches` when it rewrites a marker, so each handover also has a record.
-    """
-    if marker.has_branches or not marker.predecessors:
-        return []
-    handovers = {(branch.previous_owner, branch.owner.uid) for branch in recorded}
-    uids = (*marker.predecessors, marker.uid)
-    return [
-        Branch(
-            owner=Owner(uid=child, namespace=marker.namespace, name=marker.name),
-            ancestry=Ancestry(forks=(Fork((parent,)),)),
-        )
-        for parent, child in pairwise(uids)
-        if (parent, child) not in handovers
-    ]

@@ -10,7 +10,8 @@ from msgspec.structs import asdict, replace
 
 from common.control.condition import epoch
 from common.snapshot.formats.manifest import Owner
-from common.snapshot.lineage.graph import Cluster, Lineage, derived_branches
+from common.snapshot.lineage.earlier_formats import derived_branches
+from common.snapshot.lineage.graph import Cluster, Lineage
 from common.snapshot.lineage.model import Branch, Inventory, OwnerRecord
 
 MAX_PREDECESSORS = 20

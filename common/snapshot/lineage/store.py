@@ -17,7 +17,8 @@ from common.snapshot import failure
 from common.snapshot.failure import Failure
 from common.snapshot.formats.listing import StoredSnapshot
 from common.snapshot.formats.manifest import MANIFEST_SUFFIX, Manifest, Owner
-from common.snapshot.lineage.graph import Lineage, derived_branches
+from common.snapshot.lineage.earlier_formats import derived_branches
+from common.snapshot.lineage.graph import Lineage
 from common.snapshot.lineage.model import Ancestry, Branch, Inventory, OwnerRecord
 from common.snapshot.lineage.ownership import Claim, judge_claim, next_marker
 from common.snapshot.lineage.site import local_site

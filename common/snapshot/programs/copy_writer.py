@@ -19,7 +19,8 @@ from common.snapshot.failure import (
     Failure,
     Ignoring,
 )
-from common.snapshot.lineage.graph import Lineage, derived_branches
+from common.snapshot.lineage.earlier_formats import derived_branches
+from common.snapshot.lineage.graph import Lineage
 from common.snapshot.lineage.model import Branch, Inventory, OwnerRecord
 from common.snapshot.lineage.ownership import Claim, judge_claim
 from common.snapshot.lineage.store import OWNER_MARKER, read_branches, read_owner, record_branch

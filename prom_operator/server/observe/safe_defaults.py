@@ -29,7 +29,8 @@ from prom_operator.server.observation.workload import (
     has_own_data_volume,
     requested_bytes,
 )
-from prom_operator.server.observe.workload import Observe, has_status_of_0_1_0, omits_ids
+from prom_operator.server.observe.earlier_formats import has_status_of_0_1_0
+from prom_operator.server.observe.workload import Observe, omits_ids
 
 
 def with_safe_defaults(observe: Observe) -> Observe:

@@ -17,7 +17,8 @@ from prom_operator.server import names
 from prom_operator.server.observation import versions
 from prom_operator.server.observation.versions import SIDECAR, VERSIONS_ANNOTATION
 from prom_operator.server.observation.workload import VERSION_LABEL, ServerSpec, Workload, pod_version
-from prom_operator.server.observe.workload import Observe, has_status_of_0_1_0, recorded_data_versions
+from prom_operator.server.observe.earlier_formats import has_status_of_0_1_0
+from prom_operator.server.observe.workload import Observe, recorded_data_versions
 
 _DEFAULTS = {
     "prometheus": v1.DEFAULT_VERSION,

@@ -38,6 +38,7 @@ from prom_operator.server.observation import workload
 from prom_operator.server.observation.owned import GoverningService, OwnedFile
 from prom_operator.server.observation.versions import DATA_VERSION_ANNOTATION
 from prom_operator.server.observation.workload import Workload
+from prom_operator.server.observe.earlier_formats import has_status_of_0_1_0
 from prom_operator.server.observe.moves import has_static_class
 from prom_operator.server.observe.references import ReferenceCache, value_in_file
 from prom_operator.server.observe.shards import observe_shards
@@ -61,11 +62,6 @@ def is_reconciled(resource: CustomResource) -> bool:
     reconciled = resource.condition("Reconciled")
     current = reconciled.get("observedGeneration") == resource.metadata.generation
     return current and reconciled.get("status") == "True" and not resource.status.get("paused")
-
-
-def has_status_of_0_1_0(resource: CustomResource) -> bool:
-    """Whether 0.1.0 was the last to apply the spec. Later releases record a spec when they apply it."""
-    return bool(resource.condition("ConfigurationComplete")) and not resource.condition(accepted_spec.CONDITION)
 
 
 async def observe_workload[Observed: Workload](

@@ -5,7 +5,7 @@ from msgspec.structs import replace
 
 from common.snapshot.formats.listing import CORRUPT, PARTIAL
 from common.snapshot.lineage.decision import Action, Intent, decide, latest
-from common.snapshot.lineage.graph import derived_branches
+from common.snapshot.lineage.earlier_formats import derived_branches
 from common.snapshot.lineage.model import Branch, OwnerRecord
 from tests.support.lineage.records import at, backup, branch, holding, owner
 

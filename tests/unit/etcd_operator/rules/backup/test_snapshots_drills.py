@@ -16,7 +16,8 @@ from etcd_operator.api.v1_stream import ContinuousBackupStatus
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.restore import ObservedRestoreJob, RestoreObservation
 from etcd_operator.observation.restore_result import RestoreResult, SelectedSnapshot
-from etcd_operator.observe.restore import observe_drill, reported_drill
+from etcd_operator.observe.earlier_formats import reported_drill
+from etcd_operator.observe.restore import observe_drill
 from tests.support.etcd import streams
 from tests.support.etcd.observations import applied, cluster
 

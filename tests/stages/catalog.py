@@ -109,6 +109,11 @@ RELEASE = (
     Stage("installation", "make install-test", ("tests/installation",)),
     Stage("package", "make package-test", _files("package", "etcd")),
     Stage(
+        "released-sdk",
+        ".venv/bin/python -m pytest -s tests/package/test_released_sdk.py",
+        _files("package", "released_sdk"),
+    ),
+    Stage(
         "dependencies",
         ".venv/bin/python -m pytest -s tests/package/test_dependencies.py",
         _files("package", "dependencies"),

@@ -202,6 +202,7 @@ nav:
       - The triad command: reference/triad.md
       - Operator commands: reference/cli.md
       - SDK: reference/sdk.md
+      - Stored formats: stored-formats.md
       - Continuous backup format: etcd/stream-format.md
       - Glossary: glossary.md
   - Develop:

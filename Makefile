@@ -1,4 +1,4 @@
-# `make` lists the targets. They use the cluster in KUBECONFIG if it is set, and otherwise start a local cluster.
+# `make` lists the main targets. Those that need a cluster use the one in KUBECONFIG, or else start a local cluster.
 # This file also works with GNU make 3.81 and bash 3.2, which macOS has. That make ignores .SHELLFLAGS.
 SHELL := bash -euo pipefail
 .DEFAULT_GOAL := help
@@ -70,9 +70,17 @@ unexport PYTHONDONTWRITEBYTECODE
 
 include deploy/local/local.mk
 
-.PHONY: help
-help: ## List the targets
-	@awk -F ':.*## ' '/^[a-z][a-z0-9-]*:.*## / {printf "  %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+MAIN_TARGETS := demo test lint format docs site-serve integration cluster cluster-down e2e
+# Prints the description of each target whose name matches the regular expression $(1).
+describe = awk -F ':.*\#\# ' -v names="^($(1))$$" 'NF == 2 && $$1 ~ names {printf "  %-20s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+
+.PHONY: help help-all
+help:
+	@for target in $(MAIN_TARGETS); do $(call describe,$$target); done
+	@echo 'Run `make help-all` for the other targets, such as those for installing, releases and benchmarks.'
+
+help-all:
+	@$(call describe,[a-z][a-z0-9-]*) | sort
 
 .PHONY: python
 python:
@@ -136,9 +144,17 @@ version: python ## Copy the version in common/version.py into the chart, the man
 # Runs tests that need no cluster, network or downloaded program.
 OFFLINE_PYTEST = env DECLARED_PROGRAMS= $(BIN)/python -m pytest -n auto --dist worksteal $(ARGS)
 
-.PHONY: unit
-unit: venv ## Run the unit tests, which need no cluster or network
+.PHONY: test
+test: venv ## Run the unit tests, the conformance suite and the simulations; needs only Python
 	$(OFFLINE_PYTEST) tests/unit tests/world tests/conformance
+
+.PHONY: pairs
+pairs: venv ## Run the conformance pairs that `make test` skips
+	$(OFFLINE_PYTEST) tests/pairs
+
+.PHONY: mutations
+mutations: venv ## Break each listed safety decision in turn, and expect a test of `make test` to fail
+	@env DECLARED_PROGRAMS= $(BIN)/python -m tests.mutations $(ARGS)
 
 .PHONY: world
 world: venv ## Test the etcd and Elasticsearch rules in SEEDS random simulations of STEPS steps
@@ -171,16 +187,14 @@ endef
 # Downloads and builds the programs of the integration tests, and prints their names. The tests can get no others.
 TEST_PROGRAMS := $(BIN)/python -m tests.integration.programs
 
-.PHONY: preflight-test test-programs
-preflight-test:
-	@$(CHECK) tests.prerequisites $(if $(filter integration,$(MAKECMDGOALS)),integration,test)
-
-test-programs: preflight-test
+.PHONY: integration-programs
+integration-programs:
+	@$(CHECK) tests.integration.prerequisites
 	@$(MAKE) -s --no-print-directory venv
 	@$(TEST_PROGRAMS) >/dev/null
 
 .PHONY: integration
-integration: test-programs ## Run the integration tests against a real API server without nodes
+integration: integration-programs ## Run the tests on a real API server and real databases; needs Debian and root
 	@$(call on_control_plane,$(INTEGRATION),DECLARED_PROGRAMS=$$($(TEST_PROGRAMS)); export DECLARED_PROGRAMS; $(call pytest_runs,run $(LOOP); run $(APPLICATIONS) -n $(WORKERS) --dist loadfile; run $(CORE); run $(INSTALLATION); run $(COMMAND) -n 2 --dist loadfile))
 
 .PHONY: faults
@@ -194,22 +208,6 @@ parity: venv ## Compare generated configuration with prometheus-operator, and te
 .PHONY: parity-record
 parity-record: venv ## Record the output of prometheus-operator for tests/parity/cases
 	@$(call on_control_plane,$(PARITY),$(BIN)/python -m tests.parity record && $(BIN)/python -m tests.parity.alertmanager)
-
-.PHONY: test test-unit test-overlapped test-conformance
-test: preflight-test ## Run the unit tests, then set up and run the integration tests
-	@$(MAKE) --no-print-directory -j 1 test-unit test-overlapped
-
-test-unit: venv
-	$(OFFLINE_PYTEST) tests/unit tests/world
-
-# The integration tests often wait. The conformance suite has a simulated clock, so it can use the CPU time that they leave.
-test-overlapped: test-programs
-	@echo integration test-conformance | xargs -n 1 -P 2 $(MAKE) --no-print-directory
-
-test-conformance: venv
-	@mkdir -p $(OUT)
-	@trap 'cat $(OUT)/conformance.log' EXIT; \
-	nice -n 19 $(OFFLINE_PYTEST) --timeout=1800 tests/conformance >$(OUT)/conformance.log 2>&1
 
 .PHONY: push
 push: ## Build the Dockerfile and push it as IMAGE (PLATFORMS, BASE_IMAGE, BUILDER)

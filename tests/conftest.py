@@ -3,6 +3,7 @@
 No time limit for examples, since a busy machine is not a failure. The same examples each time, so that no
 change is held up by what another one brought; FUZZ=1 takes new ones."""
 
+import gc
 import os
 import sys
 from pathlib import Path
@@ -50,7 +51,7 @@ def _refuse_unrepeated_tests(event: str, arguments: tuple) -> None:
 
 def pytest_configure(config: pytest.Config) -> None:
     """Enforce the declared programs, and record the outcomes for the stage runner."""
-    config.addinivalue_line("markers", "compiled: needs a program that `make test` does not compile")
+    config.addinivalue_line("markers", "compiled: needs a program that `make integration` does not compile")
     if declared.VARIABLE in os.environ:
         sys.addaudithook(_refuse_node_programs)
         sys.addaudithook(_refuse_unrepeated_tests)
@@ -60,7 +61,7 @@ def pytest_configure(config: pytest.Config) -> None:
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """In `make test`, leave the tests marked `compiled` to the release slice of that name."""
+    """In `make integration`, leave the tests marked `compiled` to the release slice of that name."""
     if declared.VARIABLE not in os.environ:
         return
     deferred = [item for item in items if item.get_closest_marker("compiled")]
@@ -69,3 +70,9 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     if recorder := config.pluginmanager.get_plugin(RECORDER):
         for item in deferred:
             recorder.defer(item)
+
+
+def pytest_collection_finish() -> None:
+    """Every full garbage collection would otherwise traverse all modules and collected tests again."""
+    gc.collect()
+    gc.freeze()

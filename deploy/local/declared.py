@@ -20,7 +20,7 @@ def check(name: str) -> None:
     """Raise Trouble unless the program is allowed. Call this before looking in the cache."""
     if not allows(name):
         raise Trouble(
-            f"`make test` does not set up {name}, so this test would fail on a new machine. "
+            f"This test run does not set up {name}, so this test would fail on a new machine. "
             "Integration tests declare their programs in tests/integration/programs.py, and those that need another "
             "compiled one are marked `compiled`. Unit tests may use none."
         )

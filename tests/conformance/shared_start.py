@@ -12,7 +12,7 @@ from common.testing.conformance.suite import check_pair, create_cluster, needs_c
 
 
 class SharedStart(ExitStack):
-    """Serves one adapter. `after_pair` checks what a fork has recorded, which ends with its process."""
+    """Keeps the cluster of the latest adapter. `after_pair` checks what a fork has recorded, before the fork exits."""
 
     def __init__(self, after_pair):
         super().__init__()
@@ -21,12 +21,13 @@ class SharedStart(ExitStack):
         self._scenario = None
 
     def check_pair(self, adapter, pair):
-        assert self._adapter in (None, adapter), "Give the pairs of each adapter their own test module"
-        self._adapter = adapter
-        if self._scenario is None:
+        if adapter is not self._adapter:
+            self.close()
+            self._adapter = None
             check_pair(adapter, pair)  # it also fills the caches and imports, which each fork would repeat
             scenario = self.enter_context(open_scenario(adapter))
             create_cluster(scenario)
+            self._adapter = adapter
             self._scenario = scenario
         elif not needs_cluster(self._scenario, pair):
             check_pair(adapter, pair)

@@ -31,8 +31,8 @@ def test_check_after_the_pair_fails_it(capfd):
     assert "an undeclared exception" in capfd.readouterr().err
 
 
-def test_second_adapter_is_refused():
+def test_second_adapter_gets_its_own_cluster():
     with SharedStart(lambda: None) as start:
         start.check_pair(Cache, PAIR)
-        with pytest.raises(AssertionError, match="their own test module"):
-            start.check_pair(Etcd, PAIR)
+        start.check_pair(Etcd, PAIR)
+        start.check_pair(Etcd, "pause.during.enable-tls")  # only etcd has this action

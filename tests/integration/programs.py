@@ -1,4 +1,4 @@
-"""Set up every program that `make test` runs, before any test's timeout starts, and print their names.
+"""Set up every program that `make integration` runs, before any test's timeout starts, and print their names.
 
 The Makefile passes the names to the tests, which then cannot get any other program. tests/support/versions.py
 says what they run in place of the releases that must be compiled.

@@ -45,8 +45,6 @@ def _simulations(name: str, seeds: int, *applications: str) -> Stage:
     return Stage(name, f"make world SEEDS={seeds} ARGS='{' '.join(applications)}'", output=output)
 
 
-COLD_TIMEOUT_SECONDS = 7200
-"""For a stage that downloads and builds its own programs."""
 INTEGRATION_FOLDERS = ("chart", "cli", "control", "es", "etcd", "kube", "prom", "resources", "snapshot", "tenancy")
 
 COMPILED_APPLICATION_TESTS = (
@@ -64,7 +62,7 @@ COMPILED_APPLICATION_TESTS = (
 )
 COMPILED_CHART_TEST = "tests/integration/chart/test_kube_prometheus_stack.py"
 COMPILED_TESTS = (*COMPILED_APPLICATION_TESTS, COMPILED_CHART_TEST)
-"""The files in which `make test` runs Debian's etcd, Prometheus or Alertmanager, or defers a test marked `compiled`."""
+"""The files in which CI runs Debian's etcd, Prometheus or Alertmanager, or defers a test marked `compiled`."""
 
 CI = (
     Stage(
@@ -79,21 +77,19 @@ CI = (
         ),
     ),
     Stage("site", "make site", output=("^No issues found", "^Build finished in ")),
+    Stage("test", "make test", ("tests/unit", "tests/world", "tests/conformance")),
     Stage(
-        "test",
-        "make --keep-going test",
+        "integration",
+        "make integration",
         tests=(
-            "tests/unit",
-            "tests/world",
-            "tests/conformance",
             *(f"tests/integration/{folder}" for folder in INTEGRATION_FOLDERS),
             *_files("integration/faults", "core kubelet"),
         ),
         may_defer=COMPILED_TESTS,
-        timeout_seconds=COLD_TIMEOUT_SECONDS,
     ),
-    Stage("smoke", "make smoke", ("tests/smoke",), timeout_seconds=COLD_TIMEOUT_SECONDS),
-    replace(_simulations("simulations", 500, "etcd", "es"), background=True),
+    Stage("smoke", "make smoke", ("tests/smoke",)),
+    Stage("pairs", "make pairs ARGS=--timeout=1800", ("tests/pairs",), background=True),
+    replace(_simulations("simulations", 100, "etcd", "es"), background=True),
 )
 
 RELEASE = (
@@ -228,9 +224,11 @@ RELEASE = (
     _simulations("es-simulations", 5000, "es"),
     Stage(
         "conformance",
-        "TRIAD_TIMINGS=during,with,after .venv/bin/python -m pytest tests/conformance -n auto --dist worksteal",
+        "TRIAD_TIMINGS=during,with,after .venv/bin/python -m pytest -n auto --dist worksteal"
+        " tests/conformance/test_pairs.py tests/pairs",
         output=(r"\d+ passed in",),
     ),
+    Stage("mutations", "make mutations", output=(r"^(\d+) of \1 mutations",)),
     Stage("histories", "make histories", output=("^histories: 32 passed, 0 failed",)),
     *(Stage(f"storm-{number}", "make storms RUNS=1", output=('after each fault": "held"',)) for number in (1, 2, 3)),
 )

@@ -1,7 +1,7 @@
 """The releases of etcd, Prometheus and Alertmanager that integration tests run.
 
-`make test` compiles none of them, and runs Debian's older builds in their place. Any other run, such as the release
-slice `compiled`, gets the releases that the tests name.
+`make integration` compiles none of them, and runs Debian's older builds in their place. Any other run, such as the
+release slice `compiled`, gets the releases that the tests name.
 """
 
 from deploy.local import builds, declared, packaged

@@ -1,4 +1,4 @@
-"""`make test` sets up its own programs, and a warm machine cannot hide one that it forgot."""
+"""`make integration` sets up its own programs, and a warm machine cannot hide one that it forgot."""
 
 import os
 import subprocess
@@ -40,13 +40,21 @@ def test_program_that_only_a_node_installs_is_refused(tmp_path):
     environment = {"PATH": os.environ["PATH"], "PYTHONPATH": str(TREE), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
     command = [sys.executable, "-m", "pytest", "-p", "tests.conftest"]
     done = subprocess.run(command, cwd=tmp_path, env=environment | {declared.VARIABLE: ""}, capture_output=True)
-    assert b"Trouble: `make test` does not set up busybox" in done.stdout
+    assert b"Trouble: This test run does not set up busybox" in done.stdout
 
 
-def test_make_test_runs_the_unit_tests_between_its_checks_and_its_downloads():
-    planned = subprocess.check_output(["make", "--dry-run", "--no-print-directory", "test"], cwd=TREE, text=True)
-    before, _, after = planned.partition(" tests/unit ")
-    assert "-m tests.prerequisites" in before.splitlines()[0]
-    assert "tests.integration.programs" not in before
-    assert "-m tests.integration.programs" in after.partition("-m pytest")[0]
-    assert planned.count(f"{declared.VARIABLE}=") == 3, "for the unit, integration and conformance tests"
+def planned_commands(target):
+    return subprocess.check_output(["make", "--dry-run", "--no-print-directory", target], cwd=TREE, text=True)
+
+
+def test_make_test_sets_up_no_program_and_may_use_none():
+    planned = planned_commands("test")
+    assert "tests.integration" not in planned
+    assert f"env {declared.VARIABLE}= " in planned.splitlines()[-1]
+
+
+def test_make_integration_checks_its_prerequisites_before_its_downloads():
+    first, *others = planned_commands("integration").splitlines()
+    assert "-m tests.integration.prerequisites" in first
+    assert any("-m tests.integration.programs" in command for command in others[:-1])
+    assert f"export {declared.VARIABLE};" in others[-1]

@@ -1,4 +1,4 @@
-"""`make test` runs Debian's builds, and every other run the releases that the tests name."""
+"""`make integration` runs Debian's builds, and every other run the releases that the tests name."""
 
 import os
 import subprocess
@@ -21,7 +21,7 @@ PRINT_DEFAULTS = "from tests.support.versions import *; print(ETCD_VERSION, PROM
         ({declared.VARIABLE: " ".join(COMPILED)}, ["3.5.16", "2.53.3", "0.28.1"]),
         ({}, ["3.6.16", builds.PROMETHEUS_VERSION, builds.ALERTMANAGER_VERSION]),
     ],
-    ids=["make test", "release slice"],
+    ids=["make integration", "release slice"],
 )
 def test_default_versions(variables, expected):
     environment = {name: value for name, value in os.environ.items() if name != declared.VARIABLE} | variables

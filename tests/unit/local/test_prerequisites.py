@@ -1,4 +1,4 @@
-"""`make demo` and `make test` name all that they lack in one message, and fetch the rest."""
+"""`make demo` and `make integration` name all that they lack in one message, and fetch the rest."""
 
 import ast
 import os
@@ -11,8 +11,7 @@ import pytest
 from deploy.install import preflight
 from deploy.local import builds, conda, declared, machine, settings, toolchains
 from deploy.local.shell import Trouble
-from tests import prerequisites
-from tests.integration import programs
+from tests.integration import prerequisites, programs
 
 FAKE_CONDA = """
 [ "$1 $2 $3 $4 $5 $6" = "create --yes --override-channels --channel conda-forge --prefix" ] || exit 2
@@ -32,7 +31,7 @@ def problems(message):
     return [line.removeprefix("- ") for line in message.splitlines() if line.startswith("- ")]
 
 
-@pytest.mark.parametrize(("check", "target"), [(preflight.check, "demo"), (prerequisites.check, "test")])
+@pytest.mark.parametrize(("check", "target"), [(preflight.check, "demo"), (prerequisites.check, "integration")])
 def test_conda_client_is_all_that_root_needs_on_debian(host, check, target):
     assert "Install micromamba" in refusal(check, target)
     host.script("micromamba", "exit 1")
@@ -67,17 +66,17 @@ def test_demo_on_macos_asks_for_python_docker_and_kind_only(host, monkeypatch):
     assert (docker, kind) == ("Docker is not installed.", "kind is not installed.")
 
 
-def test_make_test_on_macos_names_make_unit(host):
+def test_make_integration_on_macos_names_make_test(host):
     host.set_system("macOS", uid=501)
-    message = refusal(prerequisites.check, "test")
+    message = refusal(prerequisites.check, "integration")
     assert problems(message) == ["The local cluster needs Debian, whose packages it uses, but this system is macOS."]
-    assert "`make unit`" in message
+    assert "`make test`" in message
 
 
-def test_make_test_names_every_problem(host):
+def test_make_integration_names_every_problem(host):
     host.set_system("fedora", uid=1000)
     (host.bin / "apt-get").unlink()
-    system, root, installed, downloads = problems(refusal(prerequisites.check, "test"))
+    system, root, installed, downloads = problems(refusal(prerequisites.check, "integration"))
     assert "needs Debian" in system
     assert "needs root" in root
     assert all(program in installed for program in programs.INSTALLED)
@@ -159,7 +158,8 @@ def test_maven_comes_from_debian_even_with_a_conda_client(host):
 
 def test_checks_import_only_what_python_3_9_can_run():
     script = (
-        "import sys, tests.prerequisites; print(*(getattr(m, '__file__', '') for m in sys.modules.values()), sep='\\n')"
+        "import sys, tests.integration.prerequisites\n"
+        "print(*(getattr(m, '__file__', '') for m in sys.modules.values()), sep='\\n')"
     )
     loaded = subprocess.check_output([sys.executable, "-S", "-c", script], cwd=settings.TREE, text=True).splitlines()
     own = [name for name in loaded if name.startswith(str(settings.TREE))]
@@ -189,7 +189,7 @@ def make(target, environment, *options):
 
 @pytest.mark.parametrize(
     "target",
-    "demo test integration install unit version lock cluster cluster-down cluster-status image programs".split(),  # noqa: SIM905
+    "demo test integration install pairs version lock cluster cluster-down cluster-status image programs".split(),  # noqa: SIM905
 )
 def test_old_python_gets_one_message(old_python, target):
     done = make(target, old_python, "--keep-going")

@@ -131,11 +131,11 @@ def test_every_test_file_is_in_exactly_one_stage():
 
 def test_gate_runs_in_full_every_file_that_ci_may_defer():
     (compiled,) = (stage for stage in RELEASE if stage.name == "compiled")
-    (test,) = (stage for stage in (*CI, *RELEASE) if stage.may_defer)
+    (integration,) = (stage for stage in (*CI, *RELEASE) if stage.may_defer)
     assert compiled.name in GATE
-    assert test.name == "test"
-    assert compiled.test_files(TREE) == set(test.may_defer) == set(COMPILED_TESTS)
-    assert compiled.test_files(TREE) <= test.test_files(TREE)
+    assert integration.name == "integration"
+    assert compiled.test_files(TREE) == set(integration.may_defer) == set(COMPILED_TESTS)
+    assert compiled.test_files(TREE) <= integration.test_files(TREE)
 
 
 @pytest.mark.parametrize("stage", [*CI, *RELEASE], ids=lambda stage: stage.name)

@@ -8,6 +8,7 @@ import struct
 import zlib
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
+from functools import cache
 from typing import Any
 
 import msgspec
@@ -36,6 +37,7 @@ from tests.support.kube.api_server import ApiServer
 
 KEY = Key(v1.KIND.key, "ns", "c")
 SCHEDULE = {"name": "hourly", "schedule": "@hourly", "destination": {"bucket": "backups", "secretName": "s3"}}
+derive_key = cache(hashlib.pbkdf2_hmac)  # it takes 0.1 s, and a process uses one salt for each format
 
 
 def opened(file: bytes, form: int) -> dict[str, str]:
@@ -55,7 +57,7 @@ def opened(file: bytes, form: int) -> dict[str, str]:
         at += 4 + length
     assert at == len(file) - 16
     salt, iv, sealed = parts
-    key = hashlib.pbkdf2_hmac("sha512", b"", salt, 210_000 if form >= 6 else 10_000, bits)
+    key = derive_key("sha512", b"", salt, 210_000 if form >= 6 else 10_000, bits)
     plain = AESGCM(key).decrypt(iv, sealed, salt)
     entries = {}
     at = 4

@@ -1,14 +1,9 @@
+"""Sequences of more than two actions. Each is read from right to left."""
+
 import pytest
 
 from common.sdk import check_sequence
-from common.testing.conformance.suite import conformance_pairs
 from tests.conformance.replicated.adapter import Cache
-
-
-@pytest.mark.parametrize("pair", conformance_pairs(Cache))
-def test_pair(pair, shared_start):
-    shared_start.check_pair(Cache, pair)
-
 
 SEQUENCES = [
     "scale-down.with.hibernate.during.upgrade",

@@ -9,7 +9,7 @@ from deploy.install.preflight import refuse
 from deploy.local import builds, conda, machine, settings, toolchains
 from deploy.local.shell import Trouble
 
-UNIT_TESTS = "`make unit` runs the unit tests, which need only Python 3.15 or later."
+OTHER_TESTS = "`make test` runs the other tests, which need only Python 3.15 or later."
 
 
 def problems() -> list[machine.Problem]:
@@ -37,11 +37,11 @@ def problems() -> list[machine.Problem]:
 def check(target: str) -> None:
     """Exit with all problems, if there are any."""
     if found := [*machine.python_problems(), *problems()]:
-        refuse(target, found, f"The integration tests need all of this. {UNIT_TESTS}")
+        refuse(target, found, f"The integration tests need all of this. {OTHER_TESTS}")
 
 
 if __name__ == "__main__":
     try:
-        check(sys.argv[1])
+        check("integration")
     except Trouble as error:
         sys.exit(str(error))

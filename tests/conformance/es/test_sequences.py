@@ -1,14 +1,9 @@
-"""Every ordered pair of user actions keeps the invariants."""
+"""Sequences of more than two actions, and pairs in other timings. Each is read from right to left."""
 
 import pytest
 
-from common.sdk import check_sequence, conformance_pairs
+from common.sdk import check_sequence
 from tests.conformance.es.adapter import ElasticsearchAdapter
-
-
-@pytest.mark.parametrize("pair", conformance_pairs(ElasticsearchAdapter))
-def test_pair(pair, shared_start):
-    shared_start.check_pair(ElasticsearchAdapter, pair)
 
 
 @pytest.mark.parametrize(

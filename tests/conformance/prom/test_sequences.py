@@ -1,15 +1,9 @@
-"""Every ordered pair of actions on a Prometheus."""
+"""Sequences of more than two actions, and pairs in other timings. Each is read from right to left."""
 
 import pytest
 
 from common.sdk import check_sequence
-from common.testing.conformance.suite import conformance_pairs
 from tests.conformance.prom.adapter import Prometheus
-
-
-@pytest.mark.parametrize("pair", conformance_pairs(Prometheus))
-def test_pair(pair, shared_start):
-    shared_start.check_pair(Prometheus, pair)
 
 
 @pytest.mark.parametrize(

@@ -9,7 +9,7 @@ from typing import Any
 from kubernetes import client as official
 
 from tests.integration.prom.conftest import Process, Space, found
-from tests.support.prom.simulated import storage
+from tests.support.prom.deployed import storage
 from tests.support.waiting import eventually
 
 Start = Callable[..., Process]

@@ -22,6 +22,12 @@ SPECS = {
 }
 
 
+def storage(size="1Gi", storage_class="standard", **fields):
+    """Return `spec.storage`. The fields are those of a PVC's spec."""
+    spec = {"storageClassName": storage_class, "resources": {"requests": {"storage": size}}, **fields}
+    return {"volumeClaimTemplate": {"spec": spec}}
+
+
 class Deployed(Cluster):
     """The resource `x` with two ready replicas, each on a PVC."""
 

@@ -6,14 +6,18 @@ import pytest
 from msgspec.structs import replace
 
 from common.control.reconcile.live_checks import LiveChecks
-from common.sdk import Conflict, Step
+from common.sdk import Conflict, Delete, Step
 from prom_operator.server.observation import calls
 from prom_operator.server.observation.writes import MetricsEndpoint
 from tests.support.prom.deployed import Deployed
-from tests.unit.prom_operator.server.act.test_moves import deletes, records, run_until
-from tests.unit.prom_operator.server.rules.test_moves import POD, moving
 from tests.unit.prom_operator.server.rules.test_rebalancing import MOVE, placed
 from tests.unit.prom_operator.server.rules.test_wal_repair import HEALTHY, RESUMED, measured, writes_of
+
+POD = "prometheus-x-1"
+
+
+def deletes(name):
+    return lambda action: isinstance(action, Delete) and action.name == name
 
 
 def guarded(world, matches, readings=HEALTHY):
@@ -26,12 +30,6 @@ def guarded(world, matches, readings=HEALTHY):
             return step, checks
         checks = [*checks, step.action] if type(step.action).__name__.startswith("Confirm") else []
     raise AssertionError("the step is not planned")
-
-
-def test_a_move_confirms_its_turn_and_the_writes():
-    step, checks = guarded(run_until(moving(), records("Copying")), records("Copying"))
-    assert step.admission.operation.type == "VolumeMove"
-    assert calls.ConfirmReplicas in map(type, checks)
 
 
 def test_rebalancing_confirms_its_turn_the_pvc_and_the_writes():

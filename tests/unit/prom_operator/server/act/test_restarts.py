@@ -2,28 +2,41 @@
 
 import asyncio
 import socket
+import time
 
 import pytest
 from aiohttp import web
 from aiohttp.test_utils import RawTestServer
 
-from common.sdk import Conflict
+from common.kube.client import Client
+from common.sdk import POD, Conflict
+from common.testing.kubernetes.api import Api
+from common.testing.kubernetes.transport import ACCESS, connect
 from prom_operator.server.act.restarts import confirm_restart
 from prom_operator.server.observation.calls import ConfirmReplicas
 from prom_operator.server.observation.writes import MetricsEndpoint, PodWrites, WriteCounters
 from prom_operator.server.observe import reloader
-from tests.support.prom.deployed import actions
-from tests.support.prom.simulated import Simulated
+from tests.support.prom.deployed import Deployed, actions
 
 
 @pytest.fixture
 def world():
-    found = Simulated()
+    found = Deployed()
     found.edit(logLevel="debug")
     return found
 
 
-async def test_rollout_does_not_start_if_a_write_has_failed_since_the_last_reading(world):
+@pytest.fixture
+def api():
+    return Api(time.time)
+
+
+@pytest.fixture
+def client(api):
+    return connect(Client(ACCESS), api, "operator")
+
+
+async def test_rollout_does_not_start_if_a_write_has_failed_since_the_last_reading(world, client):
     failed = 0
 
     async def metrics(request):
@@ -35,18 +48,22 @@ async def test_rollout_does_not_start_if_a_write_has_failed_since_the_last_readi
         writes = PodWrites("prometheus-x-0", endpoint=endpoint).answered(WriteCounters(0, 5))
         plan = await asyncio.to_thread(world.plan_with, writes=(writes,))
         (call,) = (call for call in actions(plan, ConfirmReplicas) if call.writes)
-        await confirm_restart(call, world.key, world.world, world)
+        await confirm_restart(call, world.key, world.world, client)
         failed = 1
         with pytest.raises(Conflict, match="Writes have failed in pod prometheus-x-0"):
-            await confirm_restart(call, world.key, world.world, world)
+            await confirm_restart(call, world.key, world.world, client)
 
 
-async def test_replica_does_not_restart_while_another_is_gone(world):
+async def test_replica_does_not_restart_while_another_is_gone(world, api, client):
+    api.create(
+        {"metadata": {"name": "prometheus-x-1"}, "spec": {"containers": [{"name": "server", "image": "i"}]}}, POD
+    )
+    api.set_status(POD, "prometheus-x-1", {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]})
     call = ConfirmReplicas((), ready=("prometheus-x-1",))
-    await confirm_restart(call, world.key, world.world, world)
-    world.remove("Pod", "prometheus-x-1")
+    await confirm_restart(call, world.key, world.world, client)
+    api.delete(POD, "prometheus-x-1")
     with pytest.raises(Conflict, match="prometheus-x-1 is not ready"):
-        await confirm_restart(call, world.key, world.world, world)
+        await confirm_restart(call, world.key, world.world, client)
 
 
 async def test_any_http_status_is_an_answer_and_a_closed_port_is_a_refusal():

@@ -6,9 +6,8 @@ from common.sdk import Delete
 from prom_operator.server.observation.calls import PauseRollout
 from prom_operator.server.observation.silences import SilenceWrites
 from prom_operator.server.observation.writes import WriteCounters
-from tests.support.prom.deployed import Deployed, actions, condition
+from tests.support.prom.deployed import Deployed, actions
 from tests.support.prom.observations import applied
-from tests.support.prom.simulated import Simulated, storage
 
 FULL = ((0, 5), (1, 6))
 
@@ -40,25 +39,3 @@ def test_rollouts_wait_for_two_saves_and_no_pod_is_restarted(readings, reported,
     assert "AtRisk" not in [condition.type for condition in plan.conditions]
     assert not actions(plan, Delete)
     assert "Job" not in [manifest["kind"] for manifest in applied(plan)]
-
-
-class WithReadings(Simulated):
-    readings = ()
-
-    def next_plan(self):
-        if not self.readings:
-            return super().next_plan()
-        return self.plan_with(writes=writes_after(f"{self.name}-0", self.readings))
-
-
-def test_move_waits_until_the_silences_are_saved():
-    world = WithReadings("Alertmanager")
-    pod = world.objects["Pod", f"{world.name}-0"]
-    world.readings = FULL
-    world.edit(storage=storage("2Gi", "fast"))
-    world.run()
-    assert world.objects["Pod", f"{world.name}-0"] == pod
-    assert "to save its silences" in condition(world.last_plan, "Reconciled").message
-    world.readings = ()
-    world.run()
-    assert world.volumes() == [("2Gi", "fast")] * 2

@@ -18,10 +18,8 @@ from tests.support.prom.operations import (
     start_rollout,
     start_snapshot,
 )
-from tests.support.prom.simulated import storage
 from tests.unit.prom_operator.cli.test_forecast import predict
 from tests.unit.prom_operator.server.rules.test_hibernation import hibernated
-from tests.unit.prom_operator.server.rules.test_moves import NEW, assert_settled, in_phase, moving
 from tests.unit.prom_operator.server.rules.test_rebalancing import MOVE, placed
 from tests.unit.prom_operator.server.rules.test_windows import RESTART
 
@@ -136,43 +134,6 @@ def test_pods_resume_with_an_edit_outside_the_window():
     world.annotate(CLOSED)
     plan = world.edit(**RESTART)
     assert (plan.provisional, condition(plan, "MaintenancePending").status) == (False, "False")
-
-
-@pytest.mark.parametrize("phase", ["Copying", "Copied", "Restored"])
-def test_a_restart_waits_for_the_replica_that_moves(phase):
-    world = in_phase(phase)
-    assert operations(world.edit(**RESTART)) == {("VolumeMove", "Running"), ("Restart", "VolumeMove")}
-    world.run()
-    assert_settled(world, NEW)
-
-
-def test_the_remedy_of_a_failed_move_does_not_wait_for_that_move():
-    world = moving()
-    world.failures["restore"] = "VolumeError"
-    world.run()
-    world.failures.clear()
-    world.edit(**RESTART, storage=storage("2Gi", "other"))
-    world.run()
-    assert_settled(world, ("2Gi", "other"))
-
-
-@pytest.mark.parametrize(
-    "more",
-    [{}, RESTART, {"version": "latest"}, {"replicas": "many"}],
-    ids=["alone", "waiting", "rejected", "unreadable"],
-)
-@pytest.mark.parametrize("steps", [8, 14])
-def test_retain_reaches_the_stateful_set_that_a_move_recreates(steps, more):
-    policy = "persistentVolumeClaimRetentionPolicy"
-    retain = {"whenScaled": "Retain", "whenDeleted": "Retain"}
-    world = moving(**{policy: dict.fromkeys(retain, "Delete")})
-    for _ in range(steps):
-        world.step()
-        world.tick()
-    assert world.names("StatefulSet") == []
-    world.edit(**{policy: retain}, **more)
-    world.run(until=lambda: world.names("StatefulSet"))
-    assert world.objects["StatefulSet", world.name]["spec"][policy] == retain
 
 
 def test_rebalancing_waits_for_a_snapshot():

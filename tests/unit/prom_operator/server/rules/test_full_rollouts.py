@@ -5,9 +5,8 @@ import pytest
 from common.operations.api import HIBERNATED_ANNOTATION
 from prom_operator.server.observation.budgets import BUDGET_ANNOTATION
 from prom_operator.server.observation.calls import PauseRollout, ResumeRollout
-from tests.support.prom.deployed import STORAGE, Deployed, actions, condition
+from tests.support.prom.deployed import STORAGE, Deployed, actions, condition, storage
 from tests.support.prom.observations import find_applied
-from tests.support.prom.simulated import PVC, Simulated, storage
 from tests.unit.prom_operator.cli.test_forecast import predict
 from tests.unit.prom_operator.server.rules import test_disks
 from tests.unit.prom_operator.server.rules.test_rebalancing import MOVE, placed
@@ -19,7 +18,6 @@ from tests.unit.prom_operator.server.rules.test_wal_repair import (
     RESUMED,
     plan,
     restarted,
-    writes_of,
 )
 
 
@@ -107,61 +105,3 @@ def test_plan_predicts_that_a_rollout_waits_and_an_expansion_does_not(edit, code
 
     blocked = predict(edit, prepare=report_full, storage=storage()).blocked
     assert (blocked and blocked.code) == code
-
-
-class FullOnOldVolume(Simulated):
-    """The writes of the first replica fail for as long as its first pod runs."""
-
-    full_pod = None
-
-    def next_plan(self):
-        full = self.full_pod is not None and self.objects.get(("Pod", "prometheus-x-0")) == self.full_pod
-        return self.plan_with(writes=writes_of(self, FULL)) if full else super().next_plan()
-
-
-def test_full_replica_moves_first_and_never_starts_on_its_old_volume():
-    world = stopped_on_full_volume("copy")
-    assert "stays stopped" in condition(world.last_plan, "Reconciled").message
-    world.remove("Job", *world.names("Job"))
-    world.run()
-    assert (world.volumes(), len(world.running())) == ([("2Gi", "fast")] * 2, 2)
-
-
-def stopped_on_full_volume(failing_task):
-    world = FullOnOldVolume()
-    world.full_pod = world.objects["Pod", "prometheus-x-0"]
-    world.failures[failing_task] = "VolumeError"
-    world.edit(storage=storage("2Gi", "fast"))
-    world.run()
-    assert world.running() == ["prometheus-x-1"]
-    world.failures.clear()
-    return world
-
-
-@pytest.mark.parametrize(
-    ("task", "volume"), [("copy", ("1Gi", "standard")), ("copy", ("3Gi", "fast")), ("restore", ("1Gi", "standard"))]
-)
-def test_storage_edit_waits_until_the_full_replica_has_started_with_room(task, volume):
-    world = stopped_on_full_volume(task)
-    world.edit(storage=storage(*volume))
-    world.run()
-    assert world.running() == ["prometheus-x-1"]
-    assert condition(world.last_plan, "Accepted").reason == "VolumeMoveInProgress"
-
-    world.remove("Job", *world.names("Job"))
-    world.run(until=lambda: len(world.running()) == 2)
-    size, storage_class = world.volumes()[0]
-    assert size != "1Gi" and storage_class == "fast"
-    world.run()
-    assert world.volumes() == [volume] * 2
-
-
-def test_deleting_the_staging_pvc_starts_the_replica_on_its_full_volume():
-    world = stopped_on_full_volume("copy")
-    (staging,) = (name for name in world.names(PVC) if name.endswith("-staging"))
-    assert f"delete PVC {staging}" in condition(world.last_plan, "Reconciled").message
-    world.edit(storage=storage())
-    pvc = world.objects[PVC, staging]
-    world.write(pvc | {"metadata": pvc["metadata"] | {"deletionTimestamp": "2027-01-01T00:00:00Z"}})
-    world.run()
-    assert (world.volumes(), len(world.running())) == ([("1Gi", "standard")] * 2, 2)

@@ -5,10 +5,9 @@ import pytest
 from common.control.objects import inventory
 from prom_operator.server.observation.budgets import BUDGET_ANNOTATION
 from prom_operator.server.observation.writes import PodWrites, WriteCounters
-from tests.support.prom.deployed import NO_BUDGET, SPECS, Deployed, condition
+from tests.support.prom.deployed import NO_BUDGET, SPECS, Deployed, condition, storage
 from tests.support.prom.observations import Cluster, find_applied, prometheus
 from tests.support.prom.operations import HIBERNATE, accepted, disrupted, operations, recreate_stateful_set
-from tests.support.prom.simulated import storage
 from tests.unit.prom_operator.server.observation import test_silences
 from tests.unit.prom_operator.server.rules.test_hibernation import hibernated
 from tests.unit.prom_operator.server.rules.test_windows import RESTART

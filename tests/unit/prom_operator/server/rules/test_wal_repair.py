@@ -6,9 +6,8 @@ from common.control.objects.storage import GrowClaim
 from common.operations.api import MAX_SIZE_ANNOTATION
 from common.sdk import Condition, Delete, timestamp
 from prom_operator.server.observation.writes import PodWrites, WriteCounters
-from tests.support.prom.deployed import CLOSED, Deployed, actions, condition
+from tests.support.prom.deployed import CLOSED, Deployed, actions, condition, storage
 from tests.support.prom.observations import applied
-from tests.support.prom.simulated import storage
 
 KINDS = ("Prometheus", "PrometheusAgent", "ThanosRuler")
 HEALTHY = ((0, 5),)

@@ -1,1 +1,1 @@
-"""A fake Kubernetes with one namespace and a virtual clock, on which the real controller runs."""
+"""A fake Kubernetes with a virtual clock, on which the real controller runs."""

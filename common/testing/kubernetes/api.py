@@ -10,20 +10,25 @@ from random import Random
 from typing import Literal, NamedTuple
 
 from common.control.condition import timestamp
-from common.kube.errors import Conflict, NotFound
+from common.kube.errors import Conflict, Forbidden, NotFound
 from common.kube.json_types import JsonDict
+from common.kube.resource import NAMESPACE as NAMESPACES
 from common.kube.resource import POD, PVC, STORAGE_CLASS, Resource, resource_of
-from common.testing.kubernetes import admission
-from common.testing.kubernetes.documents import applied, at, is_terminating, merged, name_of, owners_of
+from common.testing.kubernetes import admission, managed_fields
+from common.testing.kubernetes.documents import at, is_terminating, merged, name_of, namespace_of, owners_of
 from common.testing.kubernetes.resizes import resized, resources_of
 
 NAMESPACE = "default"
+"""The namespace of every call that names none."""
 Actor = Literal["user", "operator", "kubernetes", "garbage collector"]
 _FOREGROUND = "foregroundDeletion"
 _ORPHAN = "orphan"
 KUBELET_FINALIZER = "fake/kubelet"
 """Stands for the grace period of a pod."""
 PVC_FINALIZER = "kubernetes.io/pvc-protection"
+_NAMESPACE_FINALIZER = "fake/namespace"
+"""Stands for `spec.finalizers` of a namespace."""
+_SYSTEM_FIELDS = ("uid", "resourceVersion", "creationTimestamp", "generation", "deletionTimestamp")
 
 
 class Change(NamedTuple):
@@ -59,12 +64,14 @@ class Api:
         self.listeners: list[Callable[[Change], None]] = []
         self.policies: list[Callable[[JsonDict], JsonDict]] = []
         """Admission policies, which rewrite a new object or raise Forbidden."""
+        self.update_policies: list[Callable[[JsonDict], JsonDict]] = []
+        """The same for an updated object."""
         self.resize_policies: list[Callable[[JsonDict], JsonDict]] = []
         """The same for a resized pod."""
         self._actor: Actor = "user"
-        self._objects: dict[tuple[str, str], dict[str, JsonDict]] = defaultdict(dict)
-        self._by_uid: dict[str, tuple[Resource, str]] = {}
-        self._applied: dict[tuple[str, str], JsonDict] = {}
+        self._objects: dict[tuple[str, str, str], dict[str, JsonDict]] = defaultdict(dict)
+        self._by_uid: dict[str, tuple[Resource, str, str]] = {}
+        self._managers: dict[str, managed_fields.Managers] = {}
         self._may_have_garbage = False
         self._random = Random(0)  # noqa: S311 - repeatable UIDs
 
@@ -78,178 +85,274 @@ class Api:
         finally:
             self._actor = previous
 
-    def _of(self, resource: Resource) -> dict[str, JsonDict]:
-        return self._objects[resource.group, resource.plural]
+    def _of(self, resource: Resource, namespace: str = NAMESPACE) -> dict[str, JsonDict]:
+        return self._objects[resource.group, resource.plural, namespace if resource.namespaced else ""]
 
-    def get(self, resource: Resource, name: str) -> JsonDict | None:
+    def get(self, resource: Resource, name: str, namespace: str = NAMESPACE) -> JsonDict | None:
         """Return an object, or None."""
-        return self._of(resource).get(name)
+        return self._of(resource, namespace).get(name)
 
-    def require(self, resource: Resource, name: str) -> JsonDict:
+    def require(self, resource: Resource, name: str, namespace: str = NAMESPACE) -> JsonDict:
         """Return an object. Raises NotFound."""
-        if (found := self.get(resource, name)) is None:
+        if (found := self.get(resource, name, namespace)) is None:
             raise NotFound(404, "NotFound", f'{resource.plural} "{name}" not found')
         return found
 
-    def all(self, resource: Resource) -> list[JsonDict]:
-        """Return the objects of a kind, the oldest first."""
-        return list(self._of(resource).values())
+    def all(self, resource: Resource, namespace: str | None = NAMESPACE) -> list[JsonDict]:
+        """Return the objects of a kind, the oldest of a namespace first. None stands for all namespaces."""
+        if namespace is None and resource.namespaced:
+            return [found for name in self._of(NAMESPACES) for found in self.all(resource, name)]
+        return list(self._of(resource, namespace or "").values())
 
     def owned(self, resource: Resource, owner: JsonDict) -> list[JsonDict]:
         """Return the objects of a kind that have this owner."""
         uid = owner["metadata"]["uid"]
-        return [found for found in self._of(resource).values() for one in owners_of(found) if one["uid"] == uid]
+        candidates = self.all(resource, owner["metadata"].get("namespace"))
+        return [found for found in candidates for one in owners_of(found) if one["uid"] == uid]
 
     def create(self, manifest: JsonDict, resource: Resource | None = None, *, dry_run: bool = False) -> JsonDict:
         """Create an object. Raises Conflict if it exists, but only after admission."""
-        resource = resource or resource_of(manifest)
-        metadata = {
-            "namespace": NAMESPACE if resource.namespaced else None,
-            "uid": str(uuid.UUID(int=self._random.getrandbits(128))),
-            "creationTimestamp": timestamp(self.now()),
-            "generation": 1,
-        }
-        if resource == PVC:
-            manifest = merged(manifest, {"metadata": {"finalizers": [PVC_FINALIZER]}})
-        new = merged(manifest, {"apiVersion": resource.api_version, "kind": resource.kind, "metadata": metadata})
-        new.pop("status", None)
-        if resource in (POD, PVC):
-            new["status"] = {"phase": "Pending"}
-        for policy in self.policies:
-            new = policy(new)
-        if self.get(resource, name_of(manifest)) is not None:
-            raise Conflict(409, "AlreadyExists", f'{resource.plural} "{name_of(manifest)}" already exists')
-        return self._write(resource, None, new, dry_run)
+        fields = _writable(manifest)
+        managers = managed_fields.after_update({}, {}, fields)
+        return self._create(resource or resource_of(manifest), fields, managers, dry_run)
 
     def apply(
-        self, manifest: JsonDict, manager: str, resource: Resource | None = None, *, dry_run: bool = False
+        self,
+        manifest: JsonDict,
+        manager: str,
+        resource: Resource | None = None,
+        *,
+        dry_run: bool = False,
+        force: bool = True,
     ) -> JsonDict:
-        """Create or update an object with a forced server-side apply."""
+        """Create or update an object with a server-side apply."""
         resource = resource or resource_of(manifest)
-        old = self.get(resource, name_of(manifest))
-        unmanaged = dict.fromkeys(("uid", "resourceVersion", "creationTimestamp", "generation"))
-        fields = merged({}, merged(manifest, {"metadata": unmanaged, "status": None}))
-        if old is not None:
-            _check_update(old, manifest)
-            previous = self._applied.get((old["metadata"]["uid"], manager), {})
-            new = self._write(resource, old, applied(old, previous, fields), dry_run)
-        elif manifest["metadata"].get("uid"):
-            raise Conflict(409, "Conflict", f"uid mismatch: no existing object {name_of(manifest)} was found")
-        else:
-            new = self.create(fields, resource, dry_run=dry_run)
-        if not dry_run:
-            self._applied[new["metadata"]["uid"], manager] = fields
-        return new
+        old = self.get(resource, name_of(manifest), namespace_of(manifest) or NAMESPACE)
+        fields = _writable(manifest)
+        if old is None:
+            if manifest["metadata"].get("uid"):
+                raise Conflict(409, "Conflict", f"uid mismatch: no existing object {name_of(manifest)} was found")
+            new, managers = managed_fields.applied({"metadata": {}}, {}, fields, manager, force=force)
+            return self._create(resource, new, managers, dry_run)
+        managers = self._managers[old["metadata"]["uid"]]
+        new, managers = managed_fields.applied(old, managers, fields, manager, force=force)
+        _check_update(old, manifest)
+        return self._update(resource, old, new, managers, dry_run)
 
-    def patch(self, resource: Resource, name: str, patch: JsonDict, subresource: str | None = None) -> JsonDict:
+    def replace(self, resource: Resource, manifest: JsonDict) -> JsonDict:
+        """Replace all of an object except its status."""
+        old = self.require(resource, name_of(manifest), namespace_of(manifest) or NAMESPACE)
+        _check_update(old, manifest)
+        kept: JsonDict = {field: old[field] for field in ("apiVersion", "kind", "status") if field in old}
+        kept["metadata"] = {field: old["metadata"].get(field) for field in ("namespace", *_SYSTEM_FIELDS)}
+        return self._edit(resource, old, merged(_writable(manifest), kept))
+
+    def patch(
+        self, resource: Resource, name: str, patch: JsonDict, subresource: str | None = None, namespace: str = NAMESPACE
+    ) -> JsonDict:
         """Apply a JSON merge patch to an object or to its status."""
-        old = self.require(resource, name)
+        old = self.require(resource, name, namespace)
+        if subresource == "status" and admission.is_custom(resource):
+            patch = merged(patch, {"metadata": {"uid": None}})  # the stored metadata is restored before validation
         _check_update(old, patch)
-        fields = {field: value for field, value in patch.items() if (field == "status") == (subresource == "status")}
-        new = merged(old, fields)
+        if subresource == "status":
+            new = merged(old, {"status": patch.get("status", {})})
+            return old if new == old else self._store(resource, old, new)
+        fields = {field: value for field, value in patch.items() if field != "status"}
+        system = {field: old["metadata"].get(field) for field in _SYSTEM_FIELDS}
+        new = merged(merged(old, fields), {"metadata": system})
         if resource == POD and "spec" in fields and resources_of(new) != resources_of(old):
             raise admission.invalid(old, "resources change only by a strategic merge patch of the resize subresource")
-        return self._write(resource, old, new)
+        return self._edit(resource, old, new)
 
-    def resize(self, name: str, patch: JsonDict) -> JsonDict:
+    def resize(self, name: str, patch: JsonDict, namespace: str = NAMESPACE) -> JsonDict:
         """Apply a strategic merge patch to the `resize` subresource of a pod."""
-        old = self.require(POD, name)
+        old = self.require(POD, name, namespace)
         _check_update(old, patch)
         new = resized(old, patch)
         for policy in self.resize_policies:
             new = policy(new)
-        return self._write(POD, old, new)
+        return self._edit(POD, old, new)
 
-    def set_status(self, resource: Resource, name: str, status: JsonDict) -> None:
+    def set_status(self, resource: Resource, name: str, status: JsonDict, namespace: str = NAMESPACE) -> None:
         """Replace the status of an object."""
-        old = self.require(resource, name)
+        old = self.require(resource, name, namespace)
         if old.get("status") != status:
             self._store(resource, old, {**old, "status": status})
 
     def delete(
-        self, resource: Resource, name: str, propagation: str = "Background", preconditions: JsonDict | None = None
+        self,
+        resource: Resource,
+        name: str,
+        propagation: str = "Background",
+        preconditions: JsonDict | None = None,
+        namespace: str = NAMESPACE,
     ) -> None:
         """Delete an object, which stays while it has finalizers. Raises NotFound or Conflict."""
-        old = self.require(resource, name)
+        old = self.require(resource, name, namespace)
         meta = old["metadata"]
         for field, expected in (preconditions or {}).items():
             if meta[field] != expected:
                 raise Conflict(409, "Conflict", f"Precondition failed: {field} of {name} is not {expected}")
-        if is_terminating(old):
+        present = meta.get("finalizers", [])
+        if KUBELET_FINALIZER in present:
             return
-        finalizers = list(meta.get("finalizers", ()))
+        finalizers = [one for one in present if one not in (_ORPHAN, _FOREGROUND)]
         if propagation != "Background":
             finalizers.append(_ORPHAN if propagation == "Orphan" else _FOREGROUND)
+        if is_terminating(old):
+            if set(finalizers) != set(present):  # the latest propagation policy counts
+                self._store(resource, old, merged(old, {"metadata": {"finalizers": finalizers}}))
+            return
         if resource == POD and old["spec"].get("nodeName") and old["status"]["phase"] in ("Pending", "Running"):
             finalizers.append(KUBELET_FINALIZER)
+        if resource == NAMESPACES:
+            finalizers.append(_NAMESPACE_FINALIZER)
         deletion = {"finalizers": finalizers, "deletionTimestamp": timestamp(self.now())}
-        self._store(resource, old, merged(old, {"metadata": deletion}))
+        self._store(resource, old, _next_generation(merged(old, {"metadata": deletion})))
 
-    def finalize(self, resource: Resource, name: str, finalizer: str) -> None:
+    def finalize(self, resource: Resource, name: str, finalizer: str, namespace: str = NAMESPACE) -> None:
         """Remove a finalizer."""
-        remaining = [one for one in self.require(resource, name)["metadata"]["finalizers"] if one != finalizer]
-        self.patch(resource, name, {"metadata": {"finalizers": remaining}})
+        finalizers = self.require(resource, name, namespace)["metadata"].get("finalizers", ())
+        remaining = [one for one in finalizers if one != finalizer]
+        self.patch(resource, name, {"metadata": {"finalizers": remaining}}, namespace=namespace)
 
     def set_owners(self, resource: Resource, found: JsonDict, owners: list[JsonDict]) -> None:
         """Replace the owner references of an object."""
         if owners != owners_of(found):
-            self.patch(resource, name_of(found), {"metadata": {"ownerReferences": owners or None}})
+            patch = {"metadata": {"ownerReferences": owners}}
+            self.patch(resource, name_of(found), patch, namespace=namespace_of(found))
 
-    def _write(self, resource: Resource, old: JsonDict | None, new: JsonDict, dry_run: bool = False) -> JsonDict:
+    def _create(
+        self, resource: Resource, fields: JsonDict, managers: managed_fields.Managers, dry_run: bool
+    ) -> JsonDict:
+        namespace = namespace_of(fields) or NAMESPACE
+        if resource.namespaced and is_terminating(self.require(NAMESPACES, namespace)):
+            message = f"unable to create new content in namespace {namespace} because it is being terminated"
+            raise Forbidden(403, "Forbidden", message)
+        uid = str(uuid.UUID(int=self._random.getrandbits(128)))
+        metadata = {
+            "name": fields["metadata"].get("name") or fields["metadata"]["generateName"] + uid[:5],
+            "namespace": namespace if resource.namespaced else None,
+            "uid": uid,
+            "creationTimestamp": timestamp(self.now()),
+            "generation": 1 if admission.has_generation(resource) else None,
+        }
+        if resource == PVC:
+            metadata["finalizers"] = list(dict.fromkeys([*fields["metadata"].get("finalizers", ()), PVC_FINALIZER]))
+        new = merged(fields, {"apiVersion": resource.api_version, "kind": resource.kind, "metadata": metadata})
+        if resource in (POD, PVC):
+            new["status"] = {"phase": "Pending"}
+        new = self._admit(None, new, self.policies)
+        if self.get(resource, name_of(new), namespace) is not None:
+            raise Conflict(409, "AlreadyExists", f'{resource.plural} "{name_of(new)}" already exists')
+        if dry_run:
+            return new
+        self._managers[uid] = managers
+        return self._store(resource, None, new)
+
+    def _edit(self, resource: Resource, old: JsonDict, new: JsonDict) -> JsonDict:
+        managers = managed_fields.after_update(self._managers[old["metadata"]["uid"]], old, new)
+        return self._update(resource, old, new, managers, dry_run=False)
+
+    def _update(
+        self, resource: Resource, old: JsonDict, new: JsonDict, managers: managed_fields.Managers, dry_run: bool
+    ) -> JsonDict:
+        new = self._admit(old, new, self.update_policies)
+        if old.get("spec") != new.get("spec"):
+            new = _next_generation(new)
+        if dry_run:
+            return new
+        self._managers[old["metadata"]["uid"]] = managers
+        return old if new == old else self._store(resource, old, new)
+
+    def _admit(self, old: JsonDict | None, new: JsonDict, policies: list[Callable[[JsonDict], JsonDict]]) -> JsonDict:
+        for policy in policies:
+            new = policy(new)
         new = admission.with_defaults(new)
         admission.validate(old, new, self._of(STORAGE_CLASS))
-        if old is not None and old.get("spec") != new.get("spec"):
-            new = merged(new, {"metadata": {"generation": old["metadata"]["generation"] + 1}})
-        return new if dry_run or new == old else self._store(resource, old, new)
+        return new
 
     def _store(self, resource: Resource, old: JsonDict | None, new: JsonDict) -> JsonDict:
         self.version += 1
         meta = {**new["metadata"], "resourceVersion": str(self.version)}
         new = {**new, "metadata": meta}
+        namespace = meta.get("namespace", "")
         is_gone = is_terminating(new) and not meta.get("finalizers")
         if is_gone:
-            del self._of(resource)[meta["name"]]
+            del self._of(resource, namespace)[meta["name"]]
             del self._by_uid[meta["uid"]]
+            del self._managers[meta["uid"]]
         else:
-            self._of(resource)[meta["name"]] = new
-            self._by_uid[meta["uid"]] = (resource, meta["name"])
-        if is_terminating(new) or any(owner["uid"] not in self._by_uid for owner in owners_of(new)):
+            self._of(resource, namespace)[meta["name"]] = new
+            self._by_uid[meta["uid"]] = (resource, meta["name"], namespace)
+        if is_terminating(new) or not all(self._exists(owner, namespace) for owner in owners_of(new)):
             self._may_have_garbage = True
         change = Change(resource, old, None if is_gone else new, self._actor)
         for listener in self.listeners:
             listener(change)
         return new
 
+    def _exists(self, owner: JsonDict, namespace: str) -> bool:
+        """An owner in another namespace counts as absent."""
+        location = self._by_uid.get(owner["uid"])
+        return location is not None and location[2] in ("", namespace)
+
     def collect_garbage(self) -> None:
-        """Delete the objects whose owners are gone, and carry out orphaning and foreground deletions."""
+        """Delete the objects whose owners are gone, and finish orphaning, foreground and namespace deletions."""
         while self._may_have_garbage:
             self._may_have_garbage = False
             with self.acting_as("garbage collector"):
-                for resource, name in list(self._by_uid.values()):
-                    if (found := self.get(resource, name)) is not None:
-                        self._collect(resource, found)
+                for location in list(self._by_uid.values()):
+                    if (found := self.get(*location)) is not None:
+                        self._collect(location[0], found)
 
     def _collect(self, resource: Resource, found: JsonDict) -> None:
-        owners = [owner for owner in owners_of(found) if owner["uid"] in self._by_uid]
-        if owners:
-            self.set_owners(resource, found, owners)
-        elif owners_of(found):
-            self.delete(resource, name_of(found))
-        for finalizer in found["metadata"].get("finalizers", ()):
+        namespace = namespace_of(found)
+        if not is_terminating(found):
+            owners = [owner for owner in owners_of(found) if self._exists(owner, namespace)]
+            if owners:
+                self.set_owners(resource, found, owners)
+            elif owners_of(found):
+                self.delete(resource, name_of(found), namespace=namespace)
+            return
+        for finalizer in found["metadata"]["finalizers"]:
             if finalizer in (_ORPHAN, _FOREGROUND):
                 self._release_dependents(resource, found, finalizer)
+            elif finalizer == _NAMESPACE_FINALIZER:
+                self._empty_namespace(name_of(found))
 
     def _release_dependents(self, resource: Resource, owner: JsonDict, finalizer: str) -> None:
-        kinds = dict.fromkeys(kind for kind, _ in self._by_uid.values())
+        uid = owner["metadata"]["uid"]
+        kinds = dict.fromkeys(kind for kind, _, _ in self._by_uid.values())
         dependents = [(kind, found) for kind in kinds for found in self.owned(kind, owner)]
         for kind, found in dependents:
-            others = [one for one in owners_of(found) if one["uid"] != owner["metadata"]["uid"]]
-            if finalizer == _ORPHAN or others:
+            others = [one for one in owners_of(found) if one["uid"] != uid]
+            if finalizer == _ORPHAN or (others and not is_terminating(found)):
                 self.set_owners(kind, found, others)
-            else:
-                self.delete(kind, name_of(found), "Foreground")
-        if not any(self.owned(kind, owner) for kind in kinds):
-            self.finalize(resource, name_of(owner), finalizer)
+            elif not is_terminating(found):
+                self.delete(kind, name_of(found), "Foreground", namespace=namespace_of(found))
+        references = [one for kind in kinds for found in self.owned(kind, owner) for one in owners_of(found)]
+        if not any(one["uid"] == uid and one.get("blockOwnerDeletion") for one in references):
+            self.finalize(resource, name_of(owner), finalizer, namespace_of(owner))
+
+    def _empty_namespace(self, namespace: str) -> None:
+        contents = [(resource, name) for resource, name, home in self._by_uid.values() if home == namespace]
+        for resource, name in contents:
+            self.delete(resource, name, namespace=namespace)
+        if not contents:
+            self.finalize(NAMESPACES, namespace, _NAMESPACE_FINALIZER)
+
+
+def _writable(manifest: JsonDict) -> JsonDict:
+    """Return a manifest without nulls, and without the fields that only the API server or a subresource sets."""
+    fields: JsonDict = merged({}, merged(manifest, {"metadata": dict.fromkeys(_SYSTEM_FIELDS), "status": None}))
+    return fields
+
+
+def _next_generation(found: JsonDict) -> JsonDict:
+    meta = found["metadata"]
+    return {**found, "metadata": {**meta, "generation": meta["generation"] + 1}} if "generation" in meta else found
 
 
 def _check_update(old: JsonDict, update: JsonDict) -> None:

@@ -11,6 +11,7 @@ import msgspec
 from common.kube.json_types import JsonDict, JsonMapping
 
 _TERM = re.compile(r"(!?)([\w./-]+)\s*(?:(!=|==?|\bin\b|\bnotin\b)\s*(\([^)]*\)|[^,]*))?")
+_FIELD_TERM = re.compile(r"([\w.]+)(!=|==?)([^,]*)")
 
 
 def copied(value: object) -> Any:
@@ -33,6 +34,11 @@ def name_of(found: JsonMapping) -> str:
     return str(found["metadata"]["name"])
 
 
+def namespace_of(found: JsonMapping) -> str:
+    """Return the namespace of an object, which is empty for a cluster-scoped one."""
+    return str(found["metadata"].get("namespace", ""))
+
+
 def is_terminating(found: JsonMapping) -> bool:
     """Whether an object is being deleted."""
     return "deletionTimestamp" in found["metadata"]
@@ -51,7 +57,8 @@ def owners_of(found: JsonMapping) -> list[JsonDict]:
 def reference_to(owner: JsonMapping) -> JsonDict:
     """Return the owner reference that a controller sets."""
     identity = {"name": name_of(owner), "uid": owner["metadata"]["uid"]}
-    return {"apiVersion": owner["apiVersion"], "kind": owner["kind"], **identity, "controller": True}
+    flags = {"controller": True, "blockOwnerDeletion": True}
+    return {"apiVersion": owner["apiVersion"], "kind": owner["kind"], **identity, **flags}
 
 
 def merged(old: Any, patch: Any) -> Any:
@@ -67,31 +74,19 @@ def merged(old: Any, patch: Any) -> Any:
     return result
 
 
-def applied(live: JsonDict, previous: JsonDict, manifest: JsonDict) -> JsonDict:
-    """Return the result of a forced server-side apply. Of all lists, only owner references are merged by key."""
-    result: JsonDict = merged(_without_dropped(live, previous, manifest), manifest)
-    managed = {owner["uid"] for one in (previous, manifest) if one for owner in owners_of(one)}
-    owners = [owner for owner in owners_of(live) if owner["uid"] not in managed] + owners_of(manifest)
-    result["metadata"] = merged(result["metadata"], {"ownerReferences": owners or None})
-    return result
-
-
-def _without_dropped(live: JsonDict, previous: JsonDict, manifest: JsonDict) -> JsonDict:
-    """A field that another writer has changed since the previous apply belongs to that writer, and stays."""
-    result = dict(live)
-    for name, value in previous.items():
-        if manifest.get(name) is None and live.get(name) == value:
-            result.pop(name, None)
-        elif isinstance(value, dict) and isinstance(live.get(name), dict):
-            result[name] = _without_dropped(live[name], value, manifest.get(name) or {})
-    return result
-
-
 def selects(selector: str, found: JsonMapping) -> bool:
     """Whether an object matches a label selector."""
     labels: Mapping[str, str] = found["metadata"].get("labels") or {}
     for negation, label, operator, values in _TERM.findall(selector):
         matches = labels.get(label) in re.split(r",\s*", values.strip("()")) if operator else label in labels
         if matches == (bool(negation) or operator in ("!=", "notin")):
+            return False
+    return True
+
+
+def selects_fields(selector: str, found: JsonMapping) -> bool:
+    """Whether an object matches a field selector. An absent field counts as empty."""
+    for path, operator, value in _FIELD_TERM.findall(selector):
+        if ((at(found, *path.split(".")) or "") == value) == (operator == "!="):
             return False
     return True

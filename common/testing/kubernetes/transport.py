@@ -1,9 +1,10 @@
-"""Connects a real Client to the fake API server."""
+"""Answers the requests of the REST API from the fake API server, and connects a real Client to it."""
 
 from __future__ import annotations
 
 import asyncio
 from collections.abc import Mapping
+from typing import Any, NamedTuple
 
 import msgspec
 
@@ -13,10 +14,64 @@ from common.kube.errors import NotFound
 from common.kube.json_types import JsonDict
 from common.kube.resource import Resource
 from common.kube.transport import JSON, Transport
-from common.testing.kubernetes.api import NAMESPACE, Actor, Api
-from common.testing.kubernetes.documents import at, copied, selects
+from common.testing.kubernetes.api import Actor, Api
+from common.testing.kubernetes.documents import copied, name_of, namespace_of, selects, selects_fields
 
 ACCESS = ClientConfig(server="https://kubernetes.invalid")
+
+
+class Request(NamedTuple):
+    """A request other than a watch."""
+
+    method: str
+    resource: Resource
+    namespace: str | None
+    name: str | None
+    subresource: str | None
+    query: Mapping[str, str]
+    body: Any
+    content_type: str
+    accept: str | None
+
+    def selects(self, found: JsonDict) -> bool:
+        """Whether an object matches the namespace and the selectors."""
+        return (
+            (not self.resource.namespaced or self.namespace in (None, namespace_of(found)))
+            and selects(self.query.get("labelSelector", ""), found)
+            and selects_fields(self.query.get("fieldSelector", ""), found)
+        )
+
+    def view(self, found: JsonDict) -> JsonDict:
+        """Return an object in the form that was asked for."""
+        return only_metadata(found) if "as=PartialObjectMetadata" in (self.accept or "") else found
+
+
+def respond(api: Api, request: Request) -> JsonDict:
+    """Execute a request, and return the response body. A list is not paginated. Raises ApiError."""
+    resource = request.resource
+    namespace = request.namespace or ""
+    name = request.name
+    body = request.body
+    dry_run = "dryRun" in request.query
+    if name is None:
+        return _list(api, request) if request.method == "GET" else api.create(body, resource, dry_run=dry_run)
+    if request.method == "GET":
+        return api.require(resource, name, namespace)
+    if request.method == "DELETE":
+        api.delete(resource, name, body["propagationPolicy"], body["preconditions"], namespace)
+        return {"kind": "Status", "status": "Success"}
+    if request.content_type == APPLY_PATCH:
+        force = request.query.get("force") == "true"
+        return api.apply(body, request.query["fieldManager"], resource, dry_run=dry_run, force=force)
+    if request.subresource == "resize" and request.content_type == STRATEGIC_PATCH:
+        return api.resize(name, body, namespace)
+    return api.patch(resource, name, body, request.subresource, namespace)
+
+
+def _list(api: Api, request: Request) -> JsonDict:
+    items = list(filter(request.selects, api.all(request.resource, request.namespace)))
+    items.sort(key=lambda found: f"{namespace_of(found)}/{name_of(found)}")
+    return {"metadata": {"resourceVersion": str(api.version)}, "items": list(map(request.view, items))}
 
 
 def connect[ClientT: Client](client: ClientT, api: Api, actor: Actor) -> ClientT:
@@ -51,32 +106,9 @@ class _FakeTransport(Transport):
     ) -> bytes:
         await asyncio.sleep(0)  # concurrent reconciles interleave at each request
         self._url(resource, namespace, name, subresource, query)  # rejects an invalid name
-        if not resource.plural or (resource.namespaced and namespace not in (None, NAMESPACE)):
+        if not resource.plural:
             raise NotFound(404, "NotFound", f"The fake does not serve {resource.path(namespace, name)}")
-        api = self._api
-        query = query or {}
-        if method == "GET":
-            return msgspec.json.encode(api.require(resource, name) if name else self._list(resource, query, accept))
         sent = msgspec.json.decode(body) if isinstance(body, bytes) else copied(body)
-        response: JsonDict = {}
-        with api.acting_as(self._actor):
-            if name is None:
-                response = api.create(sent, resource, dry_run="dryRun" in query)
-            elif method == "DELETE":
-                api.delete(resource, name, sent["propagationPolicy"], sent["preconditions"])
-            elif content_type == APPLY_PATCH:
-                response = api.apply(sent, query["fieldManager"], resource, dry_run="dryRun" in query)
-            elif subresource == "resize" and content_type == STRATEGIC_PATCH:
-                response = api.resize(name, sent)
-            else:
-                response = api.patch(resource, name, sent, subresource)
-        return msgspec.json.encode(response)
-
-    def _list(self, resource: Resource, query: Mapping[str, str], accept: str | None) -> JsonDict:
-        items = [found for found in self._api.all(resource) if selects(query.get("labelSelector", ""), found)]
-        for term in filter(None, query.get("fieldSelector", "").split(",")):
-            path, _, value = term.partition("=")
-            items = [found for found in items if at(found, *path.split(".")) == value]
-        if accept:
-            items = list(map(only_metadata, items))
-        return {"metadata": {"resourceVersion": str(self._api.version)}, "items": items}
+        request = Request(method, resource, namespace, name, subresource, query or {}, sent, content_type, accept)
+        with self._api.acting_as(self._actor):
+            return msgspec.json.encode(respond(self._api, request))

@@ -171,7 +171,7 @@ class Server:
         self.scenario.settle()
         assert self.volumes() == [volume] * self.adapter.replicas
         assert self.jobs() == []
-        assert MOVES_ANNOTATION not in self.user.cluster["metadata"]["annotations"]
+        assert MOVES_ANNOTATION not in self.user.cluster["metadata"].get("annotations", {})
         assert self.condition("Reconciled")["status"] == "True"
 
 

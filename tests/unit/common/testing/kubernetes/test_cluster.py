@@ -107,7 +107,7 @@ def test_only_the_spec_counts_as_a_generation_and_claim_templates_are_immutable(
     ],
 )
 def test_update_strategies(cluster, strategy, updated, after_deletion):
-    cluster.deploy()
+    cluster.deploy(updateStrategy=strategy)
     cluster.deploy("v2", updateStrategy=strategy)
     assert cluster.images() == updated
     cluster.api.delete(POD, "db-0")

@@ -96,11 +96,11 @@ async def test_changes_to_a_users_object_are_reported_also_across_a_relist(opera
         await api.put(plural, unrelated(name))
     async with informed(api, operator, watch) as store:
         store.on_change.append(lambda old, new: changes.append((old.metadata.name, new is not None)))
-        await api.put(plural, unrelated("edited"))
+        await api.put(plural, unrelated("edited") | {"data": {"k": "MQ=="}})
         await until(lambda: changes)
         api.cut_watches()
         await api.remove(plural, "a", "deleted")
-        api.compacted = api.version
+        api.compact()
         await until(lambda: len(store) == 2)
     assert changes == [("edited", True), ("deleted", False)]
 

@@ -112,6 +112,6 @@ def _words(step: Step) -> str:
 @asynccontextmanager
 async def stage(spec: dict[str, Any] | None = None, kind: str = "v1") -> AsyncIterator[Stage]:
     found = resource(spec or spec_of(), kind)
-    api = ApiServer()
+    api = ApiServer("ns")
     async with api.client() as client:
         yield Stage(api, client, found, kind)

@@ -137,6 +137,6 @@ async def tls_harness(**tls: Any) -> AsyncIterator[TlsHarness]:
     }
     resource = decode(v1.KIND, manifest)
     assert resource.problem is None, resource.problem
-    api = ApiServer()
+    api = ApiServer(KEY.namespace)
     async with api.client() as client:
         yield TlsHarness(api, client, resource)

@@ -1,10 +1,10 @@
-"""A minimal fake API server with paginated lists, watches, writes and fault injection."""
+"""An HTTP front of the in-memory API server: routes, pages, watches, a record of requests, and fault injection."""
 
 from __future__ import annotations
 
 import asyncio
 import json
-from collections import defaultdict, deque
+from collections import deque
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
 from typing import Any
@@ -12,27 +12,42 @@ from typing import Any
 from aiohttp import web
 from aiohttp.test_utils import TestServer
 
-from common.kube.client import MERGE_PATCH, Client
+from common.kube import resource as kinds
+from common.kube.client import Client
 from common.kube.config import ClientConfig
+from common.kube.errors import ApiError, Gone, NotFound
+from common.kube.resource import Resource
+from common.testing.kubernetes.api import Change
+from common.testing.kubernetes.documents import copied, merged, name_of, namespace_of
+from common.testing.kubernetes.transport import Request, respond
+from tests.support.kube.in_memory import new_api, put
+from tests.support.vault.operator import OPERATOR as VAULT_OPERATOR
+from tests.toy.operator import OPERATOR as TOY_OPERATOR
 
 Json = dict[str, Any]
+SERVED = (
+    *(value for value in vars(kinds).values() if isinstance(value, Resource)),
+    *(kind.resource for operator in (TOY_OPERATOR, VAULT_OPERATOR) for kind in operator.kinds),
+)
 
 
 class ApiServer:
-    """Serves every resource under /api and /apis. Set its attributes to inject faults."""
+    """Serves `storage`, which starts with the given namespaces or `a`. Set its attributes to inject faults."""
 
-    def __init__(self) -> None:
-        self.version = 100
-        self.objects: dict[str, dict[tuple[str, str], Json]] = defaultdict(dict)
-        self.history: list[tuple[int, str, str, Json]] = []
+    def __init__(self, *namespaces: str) -> None:
+        self.storage = new_api(*namespaces or ["a"])
+        self.served = list(SERVED)
+        self.objects = _Objects(self)
+        self.changes: list[tuple[int, Change]] = []
+        """Every write, with its resourceVersion."""
         self.requests: list[tuple[str, str]] = []
         self.headers: list[dict[str, str]] = []
         self.bodies: list[bytes] = []
         self.answers: deque[web.Response] = deque()
         """Canned responses that replace the real ones, one per request. Watches do not consume them."""
-        self.compacted = 0
+        self.compacted = self.version
         """Watches from before this resourceVersion get 410."""
-        self.gone_in_band = False
+        self.gone_in_band = True
         """Reports an expired watch with an ERROR event instead of the HTTP status."""
         self.mutate: Callable[[Json], None] = lambda written: None
         """A mutating webhook."""
@@ -44,8 +59,15 @@ class ApiServer:
         self.watch_lines: deque[str] = deque()
         """Raw lines that the next watch sends before it ends."""
         self.watching = asyncio.Event()
-        self._changed = asyncio.Condition()
-        self._watches: set[asyncio.Task[Any]] = set()
+        self._watches: dict[asyncio.Task[Any], tuple[Request, asyncio.Queue[bytes]]] = {}
+        self._continuations: list[Json] = []
+        self.storage.listeners.append(self._on_change)
+        self.storage.policies.append(self._call_webhook)
+        self.storage.update_policies.append(self._call_webhook)
+
+    @property
+    def version(self) -> int:
+        return self.storage.version
 
     @asynccontextmanager
     async def client(self, **access: Any) -> AsyncIterator[Client]:
@@ -56,155 +78,160 @@ class ApiServer:
                 yield client
             self.cut_watches()
 
+    def resource(self, name: str) -> Resource:
+        """Return the first served resource with a plural or a qualified name, as kubectl does."""
+        return next(resource for resource in self.served if name in (resource.plural, resource.qualified_name))
+
+    async def put(self, plural: str, manifest: Json) -> Json:
+        """Write an object and its status as another client would."""
+        return put(self.storage, self.resource(plural), manifest)
+
+    async def remove(self, plural: str, namespace: str, name: str) -> None:
+        self.storage.delete(self.resource(plural), name, namespace=namespace)
+
+    def history(self, plural: str) -> list[Json]:
+        """Return every state that the objects of a resource were written in."""
+        return [change.new for _, change in self.changes if change.new and change.resource.plural == plural]
+
     def cut_watches(self) -> None:
         for task in self._watches:
             task.cancel()
 
-    async def put(self, plural: str, obj: Json, kind: str | None = None) -> Json:
-        """Write an object as another client would."""
-        meta = obj["metadata"]
-        at = (meta.get("namespace", ""), meta["name"])
-        old = self.objects[plural].get(at)
-        self.version += 1
-        self.mutate(obj)
-        meta["resourceVersion"] = str(self.version)
-        meta.setdefault("uid", old["metadata"]["uid"] if old else f"uid-{self.version}")
-        self.objects[plural][at] = obj
-        await self._happened(plural, kind or ("MODIFIED" if old else "ADDED"), obj)
-        return obj
+    def compact(self) -> None:
+        """End all watches, and expire every version before the current one. Undelivered events are lost."""
+        self.compacted = self.version
+        self.cut_watches()
 
-    async def remove(self, plural: str, namespace: str, name: str) -> None:
-        obj = json.loads(json.dumps(self.objects[plural].pop((namespace, name))))
-        self.version += 1
-        obj["metadata"]["resourceVersion"] = str(self.version)
-        await self._happened(plural, "DELETED", obj)
+    def inject_event(self, plural: str, type_: str, body: Json) -> None:
+        """Send an event that no write caused to the open watches of a resource."""
+        for request, lines in self._watches.values():
+            if request.resource.plural == plural:
+                lines.put_nowait(line(type_, body))
 
-    async def _happened(self, plural: str, kind: str, obj: Json) -> None:
-        self.history.append((self.version, plural, kind, json.loads(json.dumps(obj))))
-        async with self._changed:
-            self._changed.notify_all()
+    def _call_webhook(self, written: Json) -> Json:
+        written = copied(written)
+        self.mutate(written)
+        return written
 
-    async def _serve(self, request: web.Request) -> web.StreamResponse:
-        parts = request.path.strip("/").split("/")
-        parts = parts[2:] if parts[0] == "api" else parts[3:]
-        namespace = ""
-        if parts[0] == "namespaces" and len(parts) > 2:
-            namespace = parts[1]
-            parts = parts[2:]
-        plural = parts[0]
-        name = parts[1] if len(parts) > 1 else ""
-        body = await request.read()
-        self.headers.append(dict(request.headers))
+    def _on_change(self, change: Change) -> None:
+        self.changes.append((self.version, change))
+        for request, lines in self._watches.values():
+            if event := _event(request, self.version, change):
+                lines.put_nowait(event)
+
+    async def _serve(self, http: web.Request) -> web.StreamResponse:
+        body = await http.read()
+        is_watch = "watch" in http.query
+        self.headers.append(dict(http.headers))
         self.bodies.append(body)
-        if "watch" in request.query:
-            self.requests.append(("WATCH", request.path_qs))
-            return await self._watch(request, plural, namespace)
-        self.requests.append((request.method, request.path_qs))
-        if plural in self.hung:
-            await asyncio.sleep(3600)
-        if self.answers:
-            return self.answers.popleft()
-        if parts[2:] == ["status"] and plural in self.without_status:
-            return failure(404, "NotFound", "the server could not find the requested resource")
-        match request.method:
-            case "GET" if not name:
-                return self._list(request, plural, namespace)
-            case "GET":
-                found = self.objects[plural].get((namespace, name))
-                return failure(404, "NotFound") if found is None else web.json_response(found)
-            case "DELETE":
-                return await self._delete(plural, namespace, name, json.loads(body))
-            case "PATCH" if request.content_type == MERGE_PATCH and (namespace, name) not in self.objects[plural]:
-                return failure(404, "NotFound")  # only an apply creates
-        return await self._write(request.method, plural, namespace, name, json.loads(body))
+        self.requests.append(("WATCH" if is_watch else http.method, http.path_qs))
+        try:
+            request = self._route(http, body)
+            if is_watch:
+                return await self._watch(http, request)
+            if request.resource.plural in self.hung:
+                await asyncio.Event().wait()
+            if self.answers:
+                return self.answers.popleft()
+            if request.method == "GET" and request.name is None:
+                return web.json_response(self._page(request))
+            return web.json_response(respond(self.storage, request))
+        except ApiError as error:
+            return failure(error.status, error.reason, error.message)
 
-    async def _write(self, method: str, plural: str, namespace: str, name: str, sent: Json) -> web.Response:
-        at = (namespace, name or sent["metadata"]["name"])
-        old = self.objects[plural].get(at)
-        if method == "POST" and old is not None:
-            return failure(409, "AlreadyExists")
-        expected = sent.get("metadata", {}).get("resourceVersion")
-        if expected and old is not None and old["metadata"]["resourceVersion"] != expected:
-            return failure(409, "Conflict")
-        if method == "PATCH" and (uid := sent.get("metadata", {}).get("uid")):
-            if old is None:
-                return failure(409, "Conflict", "uid mismatch")
-            if old["metadata"]["uid"] != uid:
-                return failure(422, "Invalid", "metadata.uid: field is immutable")
-        merged = merge(json.loads(json.dumps(old or {})), sent)
-        if merged != old:
-            merged = await self.put(plural, merged)
-        return web.json_response(merged)
+    def _route(self, http: web.Request, body: bytes) -> Request:
+        root, *parts = http.path.strip("/").split("/")
+        group_length = 1 if root == "api" else 2
+        api_version = "/".join(parts[:group_length])
+        parts = parts[group_length:]
+        namespace = None
+        if len(parts) > 2 and parts[0] == "namespaces":
+            _, namespace, *parts = parts
+        plural, name, subresource = [*parts, None, None, None][:3]
+        resource = next((one for one in self.served if (one.api_version, one.plural) == (api_version, plural)), None)
+        if resource is None or (subresource == "status" and plural in self.without_status):
+            raise NotFound(404, "NotFound", "the server could not find the requested resource")
+        sent = json.loads(body) if body else None
+        accept = http.headers.get("Accept")
+        return Request(http.method, resource, namespace, name, subresource, http.query, sent, http.content_type, accept)
 
-    async def _delete(self, plural: str, namespace: str, name: str, options: Json) -> web.Response:
-        found = self.objects[plural].get((namespace, name))
-        if found is None:
-            return failure(404, "NotFound")
-        for field, value in options.get("preconditions", {}).items():
-            if found["metadata"][field] != value:
-                return failure(409, "Conflict")
-        await self.remove(plural, namespace, name)
-        return web.json_response({"kind": "Status", "status": "Success"})
-
-    def _list(self, request: web.Request, plural: str, namespace: str) -> web.Response:
-        whole = [o for (ns, _), o in sorted(self.objects[plural].items()) if not namespace or ns == namespace]
-        start = int(request.query.get("continue", "0"))
-        limit = int(request.query.get("limit", "0")) or len(whole) or 1
-        meta: Json = {"resourceVersion": str(self.version)}
-        if start + limit < len(whole):
-            meta["continue"] = str(start + limit)
-        answer = web.json_response({"metadata": meta, "items": whole[start : start + limit]})
+    def _page(self, request: Request) -> Json:
+        token = request.query.get("continue")
+        listing = respond(self.storage, request) if token is None else self._continuations[int(token)]
+        items = listing["items"]
+        limit = int(request.query.get("limit", "0"))
+        if 0 < limit < len(items):
+            self._continuations.append({**listing, "items": items[limit:]})
+            metadata = {**listing["metadata"], "continue": str(len(self._continuations) - 1)}
+            listing = {"metadata": metadata, "items": items[:limit]}
         self.on_page()
-        return answer
+        return listing
 
-    async def _watch(self, request: web.Request, plural: str, namespace: str) -> web.StreamResponse:
+    async def _watch(self, http: web.Request, request: Request) -> web.StreamResponse:
         since = int(request.query["resourceVersion"])
-        too_old = since < self.compacted
-        if too_old and not self.gone_in_band:
-            return failure(410, "Expired")
+        if since < self.compacted and not self.gone_in_band:
+            raise Gone(410, "Expired", "too old resource version")
         response = web.StreamResponse()
-        await response.prepare(request)
-        if too_old:
-            status = {"kind": "Status", "code": 410, "reason": "Expired", "message": "too old resource version"}
-            await response.write(line("ERROR", status))
-            return response
+        await response.prepare(http)
         if self.watch_lines:
             while self.watch_lines:
                 await response.write(self.watch_lines.popleft().encode())
                 await asyncio.sleep(0.02)  # deliver each line separately
-            return response
+        elif since < self.compacted:
+            await response.write(line("ERROR", _status(410, "Expired", "too old resource version")))
+        else:
+            await self._stream(request, since, response)
+        return response
+
+    async def _stream(self, request: Request, since: int, response: web.StreamResponse) -> None:
+        lines: asyncio.Queue[bytes] = asyncio.Queue()
+        for version, change in self.changes:
+            if version > since and (event := _event(request, version, change)):
+                lines.put_nowait(event)
         task = asyncio.current_task()
-        assert task is not None
-        self._watches.add(task)
+        self._watches[task] = (request, lines)
         self.watching.set()
         try:
             while True:
-                for version, of, kind, obj in list(self.history):
-                    if version > since and of == plural and namespace in ("", obj["metadata"].get("namespace", "")):
-                        await response.write(line(kind, obj))
-                since = max([since, *(v for v, *_ in self.history)])
-                async with self._changed:
-                    await self._changed.wait()
+                await response.write(await lines.get())
         finally:
-            self._watches.discard(task)
+            del self._watches[task]
             self.watching.clear()
+
+
+class _Objects:
+    """A view of what is stored: `objects[plural][namespace, name]`."""
+
+    def __init__(self, server: ApiServer) -> None:
+        self._server = server
+
+    def __getitem__(self, plural: str) -> dict[tuple[str, str], Json]:
+        stored = self._server.storage.all(self._server.resource(plural), None)
+        return {(namespace_of(found), name_of(found)): copied(found) for found in stored}
+
+
+def _event(request: Request, version: int, change: Change) -> bytes | None:
+    """Return how a watch reports a change. An object that leaves its selectors counts as deleted."""
+    if change.resource.qualified_name != request.resource.qualified_name:
+        return None
+    was_selected = change.old is not None and request.selects(change.old)
+    if change.new is not None and request.selects(change.new):
+        return line("MODIFIED" if was_selected else "ADDED", request.view(change.new))
+    if was_selected:
+        return line("DELETED", request.view(merged(change.old, {"metadata": {"resourceVersion": str(version)}})))
+    return None
 
 
 def line(kind: str, obj: Json) -> bytes:
     return json.dumps({"type": kind, "object": obj}, separators=(",", ":")).encode() + b"\n"
 
 
+def _status(code: int, reason: str, message: str) -> Json:
+    return {"kind": "Status", "status": "Failure", "code": code, "reason": reason, "message": message}
+
+
 def failure(code: int, reason: str, message: str = "", **extra: Any) -> web.Response:
-    status = {"kind": "Status", "status": "Failure", "code": code, "reason": reason, "message": message} | extra
-    return web.json_response(status, status=code)
-
-
-def merge(old: Json, new: Json) -> Json:
-    for key, value in new.items():
-        old[key] = merge(old.get(key) or {}, value) if isinstance(value, dict) else value
-        if value is None:
-            del old[key]
-    return old
+    return web.json_response(_status(code, reason, message) | extra, status=code)
 
 
 def config_map(name: str, namespace: str = "a", **data: str) -> Json:

@@ -63,9 +63,9 @@ async def test_external_change_is_reverted() -> None:
     async with api.client() as client:
         applier = Applier(client, "m", {CONFIG_MAP: store})
         await applier.apply(config_map("x", k="1"))
-        drifted = json.loads(json.dumps(api.objects["configmaps"]["a", "x"]))
+        drifted = api.objects["configmaps"]["a", "x"]
         drifted["data"]["k"] = "hacked"
-        await api.put("configmaps", drifted)
+        drifted = await api.put("configmaps", drifted)
         store.put(codec_for(RawObject).decode(json.dumps(drifted).encode()))
         assert applier.needed(config_map("x", k="1"))
         assert await applier.apply(config_map("x", k="1"))
@@ -105,7 +105,7 @@ async def test_other_drift_is_reverted_despite_a_webhook_override(key: str) -> N
     async with api.client() as client:
         applier = Applier(client, "m", {CONFIG_MAP: store})
         await applier.apply(config_map("x", k="ours", other="1"))
-        drifted = json.loads(json.dumps(api.objects["configmaps"]["a", "x"]))
+        drifted = api.objects["configmaps"]["a", "x"]
         drifted["data"][key] = "2"
         drifted["metadata"]["resourceVersion"] = "9999"
         store.put(codec_for(RawObject).decode(json.dumps(drifted).encode()))
@@ -119,7 +119,7 @@ async def test_tolerated_drift_does_not_carry_over_to_a_recreated_object() -> No
     async with api.client() as client:
         applier = Applier(client, "m", {CONFIG_MAP: store})
         await applier.apply(config_map("x", k="ours"))
-        recreated = json.loads(json.dumps(api.objects["configmaps"]["a", "x"]))
+        recreated = api.objects["configmaps"]["a", "x"]
         recreated["metadata"] |= {"uid": "another", "resourceVersion": "9999"}
         store.put(codec_for(RawObject).decode(json.dumps(recreated).encode()))
         assert applier.needed(config_map("x", k="ours"))

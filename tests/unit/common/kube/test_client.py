@@ -6,6 +6,7 @@ import time
 from datetime import UTC, datetime
 from email.utils import format_datetime
 from pathlib import Path
+from typing import Literal
 
 import msgspec
 import pytest
@@ -19,7 +20,7 @@ from common.kube.client import Client, yaml_safe
 from common.kube.codec import WatchEvent
 from common.kube.config import ClientConfig
 from common.kube.errors import ApiError, Conflict, Forbidden, Gone, Invalid, TooManyRequests, Unreachable
-from common.kube.objects import Object, RawObject
+from common.kube.objects import Object, ObjectMeta, RawObject
 from common.kube.resource import CONFIG_MAP, LEASE, SECRET
 from tests.support.kube.api_server import ApiServer, config_map, failure, until
 
@@ -60,10 +61,10 @@ async def test_list_is_paginated(monkeypatch: pytest.MonkeyPatch) -> None:
     api = ApiServer()
     async with api.client() as client:
         for name in "abcde":
-            await api.put("configmaps", config_map(name))
+            await api.put("configmaps", {"metadata": {"name": name, "namespace": "a", "labels": {"app": "x"}}})
         items, version = await client.list_(CONFIG_MAP, "a", Object, "app in (x, y)")
         assert [o.metadata.name for o in items] == list("abcde")
-        assert version == "105"
+        assert version == str(api.version)
         assert len(api.requests) == 3
         assert "labelSelector=app%20in%20%28x%2C%20y%29" in api.requests[0][1]
         assert "resourceVersion" not in api.requests[0][1]
@@ -86,14 +87,17 @@ async def test_expired_list_is_retried_without_pagination(monkeypatch: pytest.Mo
         assert "limit" not in api.requests[-1][1]
 
 
+class Switches(msgspec.Struct):
+    metadata: ObjectMeta
+    data: dict[str, Literal["on", "off"]]
+
+
 async def test_undecodable_object_is_skipped_and_reported() -> None:
     api = ApiServer()
     async with api.client() as client:
-        await api.put("configmaps", config_map("good"))
-        odd = config_map("odd")
-        odd["metadata"]["labels"] = {"a": 1}
-        await api.put("configmaps", odd)
-        items, _ = await client.list_(CONFIG_MAP, None, Object)
+        await api.put("configmaps", config_map("good", switch="on"))
+        await api.put("configmaps", config_map("odd", switch="broken"))
+        items, _ = await client.list_(CONFIG_MAP, None, Switches)
         assert [o.metadata.name for o in items] == ["good"]
 
 
@@ -253,10 +257,11 @@ async def test_impersonation_is_sent() -> None:
 
 async def test_watch_yields_changes_and_drops_an_incomplete_line() -> None:
     api = ApiServer()
+    since = str(api.version)
     async with api.client() as client:
         whole = json.dumps({"type": "ADDED", "object": config_map("x")})
         api.watch_lines.extend([whole[:30], whole[30:] + "\n", whole[:40]])
-        events = [event async for event in client.watch(CONFIG_MAP, None, Object, "1")]
+        events = [event async for event in client.watch(CONFIG_MAP, None, Object, since)]
         assert [type(e) for e in events] == [WatchEvent]
         assert "timeoutSeconds" in api.requests[0][1]
         assert "allowWatchBookmarks=1" not in api.requests[0][1]
@@ -266,17 +271,19 @@ async def test_silent_watch_times_out(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("common.kube.client.WATCH_SECONDS", (0, 0))
     monkeypatch.setattr(transport, "WATCH_GRACE_SECONDS", 0.2)
     api = ApiServer()
+    since = str(api.version)
     async with api.client() as client:
         with pytest.raises(Unreachable, match="WATCH /api/v1/configmaps"):
-            async for _ in client.watch(CONFIG_MAP, None, Object, "1"):
+            async for _ in client.watch(CONFIG_MAP, None, Object, since):
                 pass
 
 
 async def test_watches_do_not_block_requests() -> None:
     api = ApiServer()
+    since = str(api.version)
     async with api.client() as client:
         await api.put("configmaps", config_map("x"))
-        watches = [client.watch(CONFIG_MAP, None, Object, "1") for _ in range(transport.MAX_CONCURRENT_REQUESTS + 5)]
+        watches = [client.watch(CONFIG_MAP, None, Object, since) for _ in range(transport.MAX_CONCURRENT_REQUESTS + 5)]
         async with asyncio.timeout(10):
             await asyncio.gather(*(anext(w) for w in watches))
             assert await client.get(CONFIG_MAP, "a", "x") is not None

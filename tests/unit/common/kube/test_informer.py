@@ -5,7 +5,6 @@ import json
 from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
 from dataclasses import dataclass
-from typing import Any
 
 import msgspec
 import pytest
@@ -89,14 +88,11 @@ async def test_410_causes_a_relist_that_reports_deletions(in_band: bool) -> None
     async with running_informer(api) as (informer, changes):
         await until(lambda: api.watching.is_set())
         api.gone_in_band = in_band
-        api.compacted = api.version + 3
         changes.clear()
-        del api.objects["configmaps"]["a", "x"]  # no event is delivered
-        api.version += 2
-        await asyncio.sleep(0)
-        api.objects["configmaps"]["a", "y"]["metadata"]["resourceVersion"] = str(api.version)
-        api.version += 1
         api.cut_watches()
+        await api.remove("configmaps", "a", "x")  # no event is delivered
+        await api.put("configmaps", config_map("y", k="2"))
+        api.compact()
         await until(lambda: len(changes) == 2)
         assert sorted(changes) == [("*", "y"), ("-", "x")]
         assert names(informer) == ["y", "z"]
@@ -131,18 +127,15 @@ async def test_bookmarks_advance_the_resource_version() -> None:
 
 async def test_undecodable_object_does_not_hide_others() -> None:
     api = ApiServer()
-    await api.put("configmaps", config_map("odd"))
-    async with running_informer(api) as (informer, changes):
-        odd: dict[str, Any] = json.loads(json.dumps(config_map("odd")))
-        odd["metadata"]["labels"] = {"a": 1}
-        await api.put("configmaps", odd)
-        await api.put("configmaps", config_map("x"))
+    await api.put("configmaps", config_map("odd", size="1"))
+    async with running_informer(api, watch=Watch(CONFIG_MAP, Box, decode=decode_box)) as (informer, changes):
+        await api.put("configmaps", config_map("odd", size="huge"))
+        await api.put("configmaps", config_map("x", size="1"))
         await until(lambda: ("+", "x") in changes)
         assert names(informer) == ["odd", "x"]  # its last known state is kept
-        api.compacted = api.version + 1
-        api.version += 1
-        await api.put("configmaps", config_map("y"))
         api.cut_watches()
+        await api.put("configmaps", config_map("y", size="1"))
+        api.compact()
         await until(lambda: ("+", "y") in changes)
         assert names(informer) == ["odd", "x", "y"]  # also after a relist
 
@@ -152,15 +145,11 @@ async def test_outdated_event_is_ignored() -> None:
     async with running_informer(api) as (informer, changes):
         await api.put("configmaps", config_map("x"))
         await until(lambda: changes)
-        api.version += 5
         decode = informer.store.decode
         assert decode is not None
-        clock_skew = config_map("x", k="written")
-        clock_skew["metadata"]["resourceVersion"] = str(api.version)
-        informer.store.put(decode(json.dumps(clock_skew).encode()))
-        stale = config_map("x", k="stale")
-        stale["metadata"]["resourceVersion"] = str(api.version - 1)
-        api.history.append((api.version - 1, "configmaps", "MODIFIED", stale))
+        await api.put("configmaps", config_map("x", k="stale"))
+        written = await api.put("configmaps", config_map("x", k="written"))
+        informer.store.put(decode(json.dumps(written).encode()))  # before either event arrives
         await api.put("configmaps", config_map("y"))
         await until(lambda: ("+", "y") in changes)
         assert changes == [("+", "x"), ("*", "x"), ("+", "y")]
@@ -180,16 +169,15 @@ async def test_object_written_during_a_list_is_kept() -> None:
             informer.store.put(decode(json.dumps(made).encode()))
 
         api.on_page = written_meanwhile
-        api.compacted = api.version + 1
-        api.version += 1
-        del api.objects["configmaps"]["a", "old"]
         api.cut_watches()
+        await api.remove("configmaps", "a", "old")
+        api.compact()
         await until(lambda: ("-", "old") in changes)
         assert names(informer) == ["made"]
 
 
 async def test_namespaces_share_a_store_and_are_watched_independently() -> None:
-    api = ApiServer()
+    api = ApiServer("a", "b", "c")
     for namespace in ("a", "b", "c"):
         await api.put("configmaps", config_map("x", namespace))
     async with running_informer(api, ["a", "b", "a"]) as (informer, changes):

@@ -1,7 +1,6 @@
 from __future__ import annotations
 
 import asyncio
-import json
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Any
@@ -47,7 +46,7 @@ def spec(api: ApiServer) -> dict[str, Any]:
 
 
 async def test_leader_renews_with_one_request() -> None:
-    api = ApiServer()
+    api = ApiServer("home")
     async with api.client() as client:
         one = Replica(client, "one")
         async with running(one):
@@ -61,7 +60,7 @@ async def test_leader_renews_with_one_request() -> None:
 
 
 async def test_standby_takes_over_immediately_when_the_leader_exits() -> None:
-    api = ApiServer()
+    api = ApiServer("home")
     async with api.client() as client:
         one = Replica(client, "one", lease_seconds=60)
         two = Replica(client, "two", lease_seconds=60)
@@ -80,7 +79,7 @@ async def test_standby_takes_over_immediately_when_the_leader_exits() -> None:
 
 
 async def test_dead_leader_is_replaced_after_expiry_on_the_local_clock() -> None:
-    api = ApiServer()
+    api = ApiServer("home")
     dead = {
         "metadata": {"name": "op", "namespace": "home"},
         # The holder's clock is years ahead. Only the absence of renewals matters.
@@ -97,7 +96,7 @@ async def test_dead_leader_is_replaced_after_expiry_on_the_local_clock() -> None
 
 
 async def test_renewing_leader_is_never_replaced() -> None:
-    api = ApiServer()
+    api = ApiServer("home")
     async with api.client() as client:
         one, two = (Replica(client, name, lease_seconds=2, renew_seconds=1.5) for name in ("one", "two"))
         async with running(one):
@@ -109,7 +108,7 @@ async def test_renewing_leader_is_never_replaced() -> None:
 
 
 async def test_leader_that_cannot_renew_steps_down_before_expiry() -> None:
-    api = ApiServer()
+    api = ApiServer("home")
     async with api.client() as client:
         one = Replica(client, "one", lease_seconds=5, renew_seconds=1)
         async with running(one) as (task,):
@@ -123,7 +122,7 @@ async def test_leader_that_cannot_renew_steps_down_before_expiry() -> None:
 
 
 async def test_leader_survives_a_short_outage() -> None:
-    api = ApiServer()
+    api = ApiServer("home")
     async with api.client() as client:
         one = Replica(client, "one", lease_seconds=3, renew_seconds=2)
         async with running(one):
@@ -137,7 +136,7 @@ async def test_leader_survives_a_short_outage() -> None:
 
 async def test_leader_survives_one_hung_request() -> None:
     """If one of several API servers dies silently, the next request goes to another."""
-    api = ApiServer()
+    api = ApiServer("home")
     async with api.client() as client:
         one = Replica(client, "one", lease_seconds=3, renew_seconds=1)
         async with running(one):
@@ -154,15 +153,17 @@ async def test_leader_survives_one_hung_request() -> None:
 class Failing(ApiServer):
     """Executes one write, responds late, and then stops responding."""
 
-    async def _write(self, *request: Any, **more: Any) -> web.Response:
-        answer = await super()._write(*request, **more)
-        await asyncio.sleep(1)
-        self.answers.extend(failure(500, "InternalError") for _ in range(100))
+    async def _serve(self, http: web.Request) -> web.StreamResponse:
+        version = self.version
+        answer = await super()._serve(http)
+        if self.version != version:
+            await asyncio.sleep(1)
+            self.answers.extend(failure(500, "InternalError") for _ in range(100))
         return answer
 
 
 async def test_late_response_does_not_extend_the_renewal_deadline() -> None:
-    api = Failing()
+    api = Failing("home")
     async with api.client() as client:
         one = Replica(client, "one", lease_seconds=3, renew_seconds=2.4)
         clock = asyncio.get_running_loop().time
@@ -174,7 +175,7 @@ async def test_late_response_does_not_extend_the_renewal_deadline() -> None:
 
 
 async def test_deleted_lease_is_recreated() -> None:
-    api = ApiServer()
+    api = ApiServer("home")
     async with api.client() as client:
         one = Replica(client, "one")
         async with running(one):
@@ -187,12 +188,12 @@ async def test_deleted_lease_is_recreated() -> None:
 
 
 async def test_stolen_lease_is_lost_immediately() -> None:
-    api = ApiServer()
+    api = ApiServer("home")
     async with api.client() as client:
         one = Replica(client, "one", lease_seconds=60, renew_seconds=50)
         async with running(one) as (task,):
             await until(lambda: one.leads)
-            taken = json.loads(json.dumps(api.objects["leases"]["home", "op"]))
+            taken = api.objects["leases"]["home", "op"]
             taken["spec"]["holderIdentity"] = "thief"
             await api.put("leases", taken)
             await asyncio.wait_for(task, 10)
@@ -201,12 +202,12 @@ async def test_stolen_lease_is_lost_immediately() -> None:
 
 
 async def test_unrelated_update_does_not_affect_leadership() -> None:
-    api = ApiServer()
+    api = ApiServer("home")
     async with api.client() as client:
         one = Replica(client, "one")
         async with running(one):
             await until(lambda: one.leads)
-            touched = json.loads(json.dumps(api.objects["leases"]["home", "op"]))
+            touched = api.objects["leases"]["home", "op"]
             touched["metadata"]["labels"] = {"a": "b"}
             await api.put("leases", touched)
             before = spec(api)["renewTime"]
@@ -215,12 +216,13 @@ async def test_unrelated_update_does_not_affect_leadership() -> None:
 
 
 async def test_lease_is_released_after_a_cancelled_renewal() -> None:
-    api = ApiServer()
+    api = ApiServer("home")
     async with api.client() as client:
         one = Replica(client, "one", lease_seconds=60, renew_seconds=50, retry_seconds=20)
         async with running(one) as (task,):
             await until(lambda: one.leads)
-            renewed = json.loads(json.dumps(api.objects["leases"]["home", "op"]))
+            renewed = api.objects["leases"]["home", "op"]
+            renewed["spec"]["renewTime"] = "2099-01-01T00:00:00.000000Z"
             await api.put("leases", renewed)
             task.cancel()
             await asyncio.gather(task, return_exceptions=True)
@@ -228,7 +230,7 @@ async def test_lease_is_released_after_a_cancelled_renewal() -> None:
 
 
 async def test_exactly_one_concurrent_candidate_leads() -> None:
-    api = ApiServer()
+    api = ApiServer("home")
     async with api.client() as client:
         replicas = [Replica(client, f"r{n}") for n in range(8)]
         async with running(*replicas):

@@ -2,22 +2,19 @@
 
 import pytest
 
-from common.kube.errors import Forbidden, NotFound
+from common.kube.errors import Forbidden
 from common.kube.lookup import Lookup
 from common.workload.default_class import provisions_by_default
+from tests.support.kube.in_memory import client_of, new_api
 
 
-class Api:
-    def __init__(self, error):
-        self.error = error
-
-    async def apply(self, manifest, field_manager, dry_run):
-        raise self.error
+def exceed_quota(_):
+    raise Forbidden(403, "Forbidden", "exceeded quota")
 
 
 @pytest.mark.parametrize("is_preview", [False, True])
-@pytest.mark.parametrize(
-    "error", [NotFound(404, "NotFound", 'namespaces "shop" not found'), Forbidden(403, "Forbidden", "exceeded quota")]
-)
-async def test_only_a_preview_assumes_a_default_class(error, is_preview):
-    assert await provisions_by_default("shop", "1Gi", Lookup(Api(error)), is_preview=is_preview) is is_preview
+@pytest.mark.parametrize("namespace", ["absent", "shop"])
+async def test_only_a_preview_assumes_a_default_class(namespace, is_preview):
+    api = new_api("shop")
+    api.policies.append(exceed_quota)
+    assert await provisions_by_default(namespace, "1Gi", Lookup(client_of(api)), is_preview=is_preview) is is_preview

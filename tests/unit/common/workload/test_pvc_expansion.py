@@ -2,31 +2,27 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 import msgspec
 import pytest
 
-from common.kube.objects import ObjectMeta, PersistentVolumeClaim
+from common.kube.objects import PersistentVolumeClaim
+from common.kube.resource import PVC, STORAGE_CLASS
 from common.kube.store import Store
 from common.workload.pvc import observe_pvc
 from common.workload.pvc_expansion import expand_pvc
-
-
-class Kubernetes:
-    """A fake client that accepts every patch."""
-
-    async def merge_patch(self, _resource: Any, namespace: str, name: str, patch: Any) -> bytes:
-        meta = {"name": name, "namespace": namespace, "resourceVersion": "2", **patch["metadata"]}
-        return msgspec.json.encode({"metadata": meta, "spec": patch["spec"]})
+from tests.support.kube.in_memory import client_of, new_api, put
 
 
 async def test_an_expansion_is_cached_before_the_watch_event() -> None:
     """Otherwise a reconcile in between would pick another PVC to expand first."""
+    api = new_api("ns")
+    put(api, STORAGE_CLASS, {"metadata": {"name": "fast"}, "allowVolumeExpansion": True})
+    spec = {"storageClassName": "fast", "resources": {"requests": {"storage": "10Gi"}}}
+    status = {"phase": "Bound", "capacity": {"storage": "10Gi"}}
+    pvc = put(api, PVC, {"metadata": {"name": "data-0", "namespace": "ns"}, "spec": spec, "status": status})
     known: Store[PersistentVolumeClaim] = Store()
-    known.put(PersistentVolumeClaim(metadata=ObjectMeta(name="data-0", namespace="ns", uid="u", resource_version="1")))
-    kubernetes: Any = Kubernetes()
-    await expand_pvc(kubernetes, known, "ns", "data-0", "u", "20Gi")
+    known.put(msgspec.convert(pvc, PersistentVolumeClaim))
+    await expand_pvc(client_of(api), known, "ns", "data-0", pvc["metadata"]["uid"], "20Gi")
     found = known.get("ns", "data-0")
     assert found is not None
     assert found.spec.resources.requests["storage"] == "20Gi"

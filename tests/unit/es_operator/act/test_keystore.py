@@ -178,7 +178,7 @@ class Stage:
 @asynccontextmanager
 async def stage(monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Stage]:
     monkeypatch.setattr("es_operator.act.keystore.SECRET_PROPAGATION_SECONDS", 0.0)
-    api = ApiServer()
+    api = ApiServer("ns")
     async with api.client() as client:
         yield Stage(api, client)
 

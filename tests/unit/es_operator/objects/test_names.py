@@ -1,7 +1,5 @@
 """Object names and the layout of node groups."""
 
-from typing import Any
-
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -9,7 +7,7 @@ from common.control.key import Key
 from common.control.operator import World
 from common.control.reconcile.planner import compute_plan
 from common.kube.lookup import Lookup
-from common.kube.objects import Object, ObjectMeta
+from common.kube.resource import STATEFUL_SET
 from es_operator.objects.names import cluster_labels, distribute, duplicate_group_name
 from es_operator.objects.services import services
 from es_operator.observation.cluster import Observation
@@ -17,6 +15,7 @@ from es_operator.operator import OPERATOR
 from es_operator.rules.scaling import desired_workloads
 from es_operator.rules.upgrade import target_release
 from tests.support.es.observations import NOW, asks_for, new, node_set, pod, replaced, resource, running, spec_of
+from tests.support.kube.in_memory import api_with, client_of
 
 OLD = {
     "master-node-replicas": 2, "data-node-replicas": 4, "client-node-replicas": 3,
@@ -85,19 +84,12 @@ def test_data_of_legacy_images_is_found() -> None:
 async def test_cluster_of_the_legacy_operator_is_not_changed() -> None:
     """Its selectors are immutable, and its Services would be taken over."""
     world = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: NOW)
-    server: Any = LegacyClient()
-    world.lookup = Lookup(server)
+    metadata = {"name": "es-master-c-us-east-1c", "namespace": "ns", "labels": {"component": "elasticsearch-c"}}
+    world.lookup = Lookup(client_of(api_with((STATEFUL_SET, {"metadata": metadata, "spec": {}}))))
     found = resource(OLD, "2017")
     plan = await compute_plan(OPERATOR, Key(found.kind.key, "ns", "c"), found, world)
     assert "es-master-c-us-east-1c belongs to the legacy operator" in plan.reasons[0].message
     assert plan.requeue_after, "no watch reports its deletion"
-
-
-class LegacyClient:
-    """A fake client that returns one StatefulSet."""
-
-    async def get_as(self, _: Any, __: Any, name: str, ___: Any) -> Object:
-        return Object(metadata=ObjectMeta(name=name, labels={"component": "elasticsearch-c"}))
 
 
 def test_node_sets_by_zone() -> None:

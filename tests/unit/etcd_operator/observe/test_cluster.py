@@ -10,7 +10,7 @@ import pytest
 from common.control.operator import World
 from common.control.plan import Plan
 from common.kube.lookup import Lookup
-from common.kube.objects import ObjectMeta, PersistentVolumeClaim, Pod, PVCSpec, RawObject, Requests
+from common.kube.objects import ObjectMeta, Pod, RawObject
 from common.kube.resource import CONFIG_MAP, POD, PVC, SERVICE, STORAGE_CLASS, Resource
 from common.resources.decode import decode
 from common.workload.names import labels
@@ -26,6 +26,7 @@ from etcd_operator.operator import OPERATOR
 from etcd_operator.watches import affected
 from tests.support.etcd.observations import KEY, cluster, next_actions
 from tests.support.etcd.resources import Cluster
+from tests.support.kube.in_memory import api_with, client_of
 
 NOW = "1970-01-01T00:00:00Z"
 
@@ -196,32 +197,25 @@ async def test_older_cluster_wins_a_service_name_conflict(older: str, younger: s
     assert KEY._replace(name=younger) in affected(SERVICE, service, None, there.world), "it may go on then"
 
 
-class Server:
-    """A fake Client with one PVC and a StorageClass that may allow expansion."""
-
-    def __init__(self) -> None:
-        self.grows = False
-
-    async def list_(self, resource: Any, *_: Any, **__: Any) -> tuple[list[PersistentVolumeClaim], str]:
-        if resource != PVC:
-            return [], "1"
-        spec = PVCSpec("fast", resources=Requests(requests={"storage": "1Gi"}))
-        return [PersistentVolumeClaim(metadata=ObjectMeta(name="data-db-0"), spec=spec)], "1"
-
-    async def get_as(self, resource: Any, *_: Any) -> StorageClass | None:
-        if resource != STORAGE_CLASS:
-            return None
-        return StorageClass(metadata=ObjectMeta(name="fast"), allow_volume_expansion=self.grows)
-
-
 async def test_live_observation_ignores_cached_lookups() -> None:
     world = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: 0.0, offline=True)
-    server: Any = Server()
+    spec = {"storageClassName": "fast", "resources": {"requests": {"storage": "1Gi"}}}
+    metadata = {
+        "name": "data-db-0",
+        "namespace": "default",
+        "labels": {
+            "triad.dev/kind": KEY.kind,
+            "app.kubernetes.io/instance": KEY.name,
+            "app.kubernetes.io/managed-by": OPERATOR.name,
+        },
+    }
+    api = api_with((STORAGE_CLASS, {"metadata": {"name": "fast"}}), (PVC, {"metadata": metadata, "spec": spec}))
+    server = client_of(api)
     world.lookup = Lookup(server)
     resource = decode(v1.KIND, {"metadata": {"name": "db", "namespace": "default", "uid": "u"},
                                 "spec": {"version": "3.6.16", "storage": {"size": "2Gi"}}})  # fmt: skip
     assert await world.lookup.get(STORAGE_CLASS, None, "fast", StorageClass) is not None
-    server.grows = True
+    api.patch(STORAGE_CLASS, "fast", {"allowVolumeExpansion": True})
     assert (await observe_live(KEY, resource, world, server)).expandable is True
 
 

@@ -109,9 +109,11 @@ async def test_failed_renewal_is_requested_again_only_after_a_while():
         await create_certificate(play, READY)
         for _ in range(2):
             assert await request_renewal(play) == [f"{PEER}/status", PEER]
-            ready, issuing = play.api.objects["certificates"][KEY.namespace, PEER]["status"]["conditions"]
+            certificate = play.api.objects["certificates"][KEY.namespace, PEER]
+            ready, issuing = certificate["status"]["conditions"]
             assert (ready, issuing["type"], issuing["status"]) == (READY, "Issuing", "True")
             issuing["status"] = "False"
+            await play.api.put("certificates", certificate)
             assert await request_renewal(play) == []
             play.now += MIN_RENEWAL_INTERVAL_SECONDS
 

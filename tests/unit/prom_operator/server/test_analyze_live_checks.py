@@ -9,6 +9,7 @@ from common.control.reconcile.live_checks import LiveChecks
 from common.sdk import Conflict, Delete, Step
 from prom_operator.server.observation import calls
 from prom_operator.server.observation.writes import MetricsEndpoint
+from tests.support.kube.in_memory import client_of, new_api
 from tests.support.prom.deployed import Deployed
 from tests.unit.prom_operator.server.rules.test_rebalancing import MOVE, placed
 from tests.unit.prom_operator.server.rules.test_wal_repair import HEALTHY, RESUMED, measured, writes_of
@@ -59,16 +60,12 @@ def test_a_wal_repair_confirms_its_own_writes_and_the_other_replica():
 def test_the_executor_reads_pvcs_that_have_only_the_labels_of_the_selector(call):
     """Those of prometheus-operator have no others."""
 
-    class FakeClient:
-        async def get(self, resource, namespace, name):
-            return None
-
     async def execute():
         async with checks.confirmed(world.key, Step(call, "")):
             pass
 
     world = Deployed()
-    checks = LiveChecks(world.operator, world.world, FakeClient())
+    checks = LiveChecks(world.operator, world.world, client_of(new_api()))
     checks.begin(world.key)
     with pytest.raises(Conflict, match="was deleted"):
         asyncio.run(execute())

@@ -48,6 +48,7 @@ from tests.support.kube.api_server import ApiServer, config_map, until
 WRITE = Match(verbs=frozenset({"apply", "create", "patch", "delete"}))
 LIST = Match(verbs=frozenset({"list"}))
 WATCH = Match(verbs=frozenset({"watch"}))
+FIRST_VERSION = str(ApiServer().version)
 
 
 @pytest.fixture(autouse=True)
@@ -75,7 +76,7 @@ async def names(client: Client) -> list[str]:
 async def seen(client: Client, most: int = 100) -> list[str]:
     """Return the object names in the events of one watch from the beginning."""
     told = []
-    async for event in client.watch(CONFIG_MAP, "a", Object, "100"):
+    async for event in client.watch(CONFIG_MAP, "a", Object, FIRST_VERSION):
         assert not isinstance(event, Bookmark)
         told.append(event.object.metadata.name)
         if len(told) == most:
@@ -200,7 +201,7 @@ async def test_every_watch_ending(by: Ending, error: type[ApiError] | None) -> N
     async with proxied(api, Rule(WATCH, End(by, events=3))) as (_, client):
         told: list[str] = []
         try:
-            async for event in client.watch(CONFIG_MAP, "a", Object, "100"):
+            async for event in client.watch(CONFIG_MAP, "a", Object, FIRST_VERSION):
                 assert not isinstance(event, Bookmark)
                 told.append(event.object.metadata.name)
         except ApiError as raised:

@@ -48,7 +48,7 @@ async def leading(api: ApiServer, operator: Operator) -> AsyncIterator[tuple[Con
 
 
 async def break_kopf(api: ApiServer, caplog: pytest.LogCaptureFixture) -> None:
-    await api.put("boxes", box() | {"code": 500, "message": "unable to decode an event"}, "ERROR")
+    api.inject_event("boxes", "ERROR", {"code": 500, "message": "unable to decode an event"})
     await until(lambda: "kopf exited" in caplog.text, 20)
 
 
@@ -131,8 +131,8 @@ async def test_on_shutdown_does_not_see_the_resources_of_another_installation():
     async def on_shutdown(world):
         seen.extend(resource.metadata.name for resource in world.custom[BOX.key])
 
-    theirs = box("theirs")
-    theirs["metadata"] |= {"uid": "1", "annotations": {"triad.dev/installation": "b/1"}}
+    theirs = await api.put("boxes", box("theirs"))
+    theirs["metadata"]["annotations"] = {"triad.dev/installation": f"b/{theirs['metadata']['uid']}"}
     for resource in (box("ours"), theirs):
         await api.put("boxes", resource)
     async with leading(api, replace(OPERATOR, kinds=(BOX,), on_shutdown=on_shutdown)) as (_, running):

@@ -15,7 +15,7 @@ from common.kube.resource import CONFIG_MAP
 from common.resources.decode import decode
 from common.workload.rehearsal_copy import REHEARSAL_UID, copy_name
 from tests.support.kube.api_server import ApiServer, until
-from tests.support.vault.builders import CREATED, accepted, key_of
+from tests.support.vault.builders import accepted, key_of
 from tests.support.vault.operator import OPERATOR, RESTORE, VAULT
 from tests.toy.operator import BOX, Ring
 from tests.unit.common.control.reconcile.test_controller import KEY, RECONCILED, box, running_controller
@@ -24,7 +24,9 @@ HEALTHY = {"replicas": 3, "observedGeneration": 1, "conditions": [{"type": "Avai
 
 
 async def submit(api, controller, world, kind, spec, status, **more):
-    metadata = {"name": "db", "namespace": "a", "generation": 2, "creationTimestamp": CREATED, **more}
+    """Enqueue a resource at generation 2."""
+    metadata = {"name": "db", "namespace": "a", **more}
+    await api.put(kind.resource.plural, {"metadata": metadata})
     manifest = await api.put(kind.resource.plural, {"metadata": metadata, "spec": spec, "status": status})
     found = decode(kind, json.dumps(manifest).encode())
     world.custom[kind.key].put(found)

@@ -6,7 +6,6 @@ import asyncio
 import json
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
-from copy import deepcopy
 from dataclasses import replace
 from functools import partial
 from typing import Any
@@ -28,6 +27,7 @@ from common.kube.resource import CONFIG_MAP, SERVICE
 from common.resources.decode import decode
 from common.workload.names import MANAGED_BY
 from tests.support.kube.api_server import ApiServer, config_map, until
+from tests.support.kube.in_memory import NOW
 from tests.toy.operator import BOX, OLD_BOX, OPERATOR, Ring, rung
 
 KEY = Key(BOX.key, "a", "x")
@@ -123,7 +123,7 @@ async def test_a_resource_that_adopts_objects_does_not_overwrite_one_that_the_ca
         world.custom[BOX.key].put(resource)
         controller.queue.add(KEY)
         await until(lambda: "ownerReferences" in api.objects["configmaps"]["a", "record"]["metadata"])
-        assert {found["data"]["state"] for _, plural, _, found in api.history if plural == "configmaps"} == {"kept"}
+        assert {found["data"]["state"] for found in api.history("configmaps")} == {"kept"}
 
 
 async def test_a_reconcile_that_applied_objects_writes_no_stale_status() -> None:
@@ -133,8 +133,7 @@ async def test_a_reconcile_that_applied_objects_writes_no_stale_status() -> None
         world.custom[BOX.key].put(decode(BOX, json.dumps(await api.put("boxes", box())).encode()))
         controller.queue.add(KEY)
         await until(lambda: "observedGeneration" in api.objects["boxes"]["a", "x"]["status"])
-        writes = [kind for _, plural, kind, obj in api.history if plural == "boxes" and obj["status"]]
-        assert writes == ["MODIFIED"]
+        assert len([found for found in api.history("boxes") if found.get("status")]) == 1
         assert api.objects["boxes"]["a", "x"]["status"]["conditions"][0]["reason"] == "Full"
 
 
@@ -149,9 +148,8 @@ async def test_an_edit_that_cannot_be_applied_keeps_the_observed_generation() ->
         controller.queue.add(KEY)
         await until(lambda: "observedGeneration" in api.objects["boxes"]["a", "x"]["status"])
         api.mutate = refuse
-        edited = json.loads(json.dumps(api.objects["boxes"]["a", "x"]))
+        edited = api.objects["boxes"]["a", "x"]
         edited["spec"] = {"size": 2}
-        edited["metadata"]["generation"] = 2
         world.custom[BOX.key].put(decode(BOX, json.dumps(await api.put("boxes", edited)).encode()))
         tried = len(api.requests)
         controller.queue.add(KEY)
@@ -200,7 +198,7 @@ FOREIGN_SERVICE: dict[str, Any] = {"apiVersion": "v1", "kind": "Service", "metad
 
 async def reconcile_with_service_conflict(api: ApiServer, controller: Controller, world: World) -> None:
     world.custom[BOX.key].put(decode(BOX, json.dumps(await api.put("boxes", box())).encode()))
-    await api.put("services", deepcopy(FOREIGN_SERVICE))
+    await api.put("services", FOREIGN_SERVICE)
     controller.queue.add(KEY)
     await until(lambda: [e for e in api.objects["events"].values() if e["reason"] == "NameTaken"])
     assert "spec" not in api.objects["services"]["a", "x"]
@@ -297,9 +295,7 @@ async def test_no_call_is_made_for_a_stale_spec() -> None:
     async with running_controller(api) as (controller, world):
         earlier = await api.put("boxes", box(**RECONCILED) | {"spec": {"size": 2, "ring": True}})
         world.custom[BOX.key].put(decode(BOX, json.dumps(earlier).encode()))
-        later = json.loads(json.dumps(earlier)) | {"spec": {"size": 3, "ring": True}}
-        later["metadata"]["generation"] = 2
-        await api.put("boxes", later)
+        await api.put("boxes", earlier | {"spec": {"size": 3, "ring": True}})
         controller.queue.add(KEY)
         await until(lambda: rung)
         assert rung[0] == 3
@@ -312,7 +308,8 @@ async def test_eviction_removes_a_deleted_resource_but_not_its_successor() -> No
         world.custom[BOX.key].put(observed)
         world.evict(observed)
         assert world.resource(KEY) is None
-        successor = decode(BOX, await api.put("boxes", box() | {"metadata": {**box()["metadata"], "uid": "other"}}))
+        await api.remove("boxes", "a", "x")
+        successor = decode(BOX, await api.put("boxes", box()))
         world.custom[BOX.key].put(successor)
         world.evict(observed)
         assert world.resource(KEY) is successor
@@ -324,8 +321,8 @@ async def test_eviction_enqueues_resources_that_wait_for_the_name() -> None:
     async with running_controller(api) as (_, world):
         holder = decode(BOX, json.dumps(await api.put("boxes", box())).encode())
         world.custom[BOX.key].put(holder)
-        younger = box() | {"metadata": box()["metadata"] | {"creationTimestamp": "2026-01-02T00:00:00Z"}}
-        world.custom[OLD_BOX.key].put(decode(OLD_BOX, json.dumps(await api.put("boxes", younger)).encode()))
+        api.storage.now = lambda: NOW + 1
+        world.custom[OLD_BOX.key].put(decode(OLD_BOX, await api.put(OLD_BOX.resource.qualified_name, box())))
         world.evict(holder)
         await until(lambda: config_maps(api) == ["x-contents"])
         assert api.objects["configmaps"]["a", "x-contents"]["metadata"]["labels"]["triad.dev/kind"] == OLD_BOX.key

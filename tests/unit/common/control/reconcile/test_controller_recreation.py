@@ -37,5 +37,5 @@ async def test_a_stateful_set_that_vanished_during_the_observation_is_not_recrea
         world.custom[BOX.key].put(decode(BOX, await api.put("boxes", box())))
         controller.queue.add(KEY)
         await until(lambda: api.objects["statefulsets"])
-    first = next(found for _, plural, _, found in api.history if plural == "statefulsets")
+    first = api.history("statefulsets")[0]
     assert first["metadata"]["labels"] == {"size": "new"}

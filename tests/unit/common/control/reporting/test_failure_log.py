@@ -120,7 +120,7 @@ async def test_restart_does_not_clear_a_lasting_failure():
     async with running_controller(api, failing([OSError()], calls)) as (controller, world):
         await submit_running(api, controller, world, conditions=[failed])
         await until(lambda: len(calls) > 2)
-    statuses = [found["status"] for _, plural, _, found in api.history if plural == VAULT.resource.plural]
+    statuses = [found["status"] for found in api.history(VAULT.resource.plural) if "status" in found]
     assert len(statuses) > 1
     assert all("ReconcileFailed" in json.dumps(status) for status in statuses)
 
@@ -132,7 +132,7 @@ async def test_programming_error_is_reported_without_its_text(monkeypatch):
         await submit_running(api, controller, world)
         await until(lambda: "ReconcileFailed" in conditions(api) and api.objects["events"])
     assert message(api).startswith("Step Ring (Ringing) failed with KeyError. ")
-    assert "hunter2" not in json.dumps(api.history)
+    assert "hunter2" not in json.dumps([change.object for _, change in api.changes])
 
 
 async def test_tolerated_denial_keeps_the_cluster_ready():

@@ -36,22 +36,24 @@ async def rejected_job(annotations=None, **status):
         "namespace": "a",
         "annotations": {APPLIED_HASH: "0"} if annotations is None else annotations,
     }
-    job = await api.put("jobs", {"metadata": metadata, "status": {"startTime": "2026-01-01T00:00:00Z", **status}})
+    job = await api.put(
+        "jobs", {"metadata": metadata, "spec": {}, "status": {"startTime": "2026-01-01T00:00:00Z", **status}}
+    )
     world.remember(JOB, json.dumps(job).encode())
-    await api.put("events", {"metadata": {"name": "job.1", "namespace": "a"}, "note": NOTE})
+    event = {"regarding": {"uid": job["metadata"]["uid"]}, "reason": "FailedCreate", "note": NOTE}
+    await api.put("events", {"metadata": {"name": "job.1", "namespace": "a"}, **event})
     async with api.client() as client:
         recorder = EventRecorder(client, "vault")
         failures = FailureLog(world, recorder)
         creation = PodCreation(world, client, failures)
 
-        async def check(generation=1, **spec):
+        async def check(size=1, **spec):
             """Check after the next retry is due, and return the messages of the failures."""
             clock[0] += RETRY_SECONDS
-            owner = {"metadata": {"name": "db", "namespace": "a", "generation": generation}, "spec": spec}
+            owner = {"metadata": {"name": "db", "namespace": "a"}, "spec": spec | {"size": size}}
             world.custom[VAULT.key].put(resource := decode(VAULT, await api.put("vaults", owner)))
             await creation.check(KEY, resource)
             await recorder.close()
-            api.objects["events"] = {at: e for at, e in api.objects["events"].items() if at[1] == "job.1"}
             return [found.message for found in failures.reported(KEY)]
 
         yield SimpleNamespace(api=api, check=check, job=lambda: api.objects["jobs"].get(("a", "job")))
@@ -64,14 +66,14 @@ async def test_job_is_retried_and_replaced_only_after_an_edit():
         cause = "it is forbidden: failed quota: team: must specify limits.cpu for: job"
         assert await case.check() == [f"Job job cannot create a pod: {cause}"]
         assert RETRY_ANNOTATION in case.job()["metadata"]["annotations"]
-        await case.check(generation=2)
+        await case.check(size=2)
         assert case.job() is None
 
 
 async def test_job_that_had_a_pod_is_never_deleted():
     async with rejected_job(failed=1) as case:
         await case.check()
-        assert await case.check(generation=2)
+        assert await case.check(size=2)
         assert case.job()
 
 
@@ -82,7 +84,7 @@ async def test_job_that_had_a_pod_is_never_deleted():
 )
 async def test_nothing_is_written_to_the_job_of_a_user_or_while_paused(annotations, spec):
     async with rejected_job(annotations) as case:
-        assert [await case.check(generation, **spec) for generation in (1, 2, 3)] == [[]] * 3
+        assert [await case.check(size, **spec) for size in (1, 2, 3)] == [[]] * 3
         assert not case.api.requests
 
 

@@ -5,7 +5,7 @@ import pytest
 from common.control.key import Key
 from common.control.plan import Apply, Delete
 from common.kube.errors import Conflict
-from common.kube.objects import Object, ObjectMeta
+from common.kube.resource import PVC
 from prom_operator.server.act import act
 from prom_operator.server.names import PAUSED_ROLLOUT
 from prom_operator.server.observation.calls import (
@@ -15,6 +15,7 @@ from prom_operator.server.observation.calls import (
     PauseRollout,
     ResumeRollout,
 )
+from tests.support.kube.in_memory import api_with, client_of
 from tests.support.prom.deployed import NO_BUDGET, SPECS, STORAGE, Deployed, actions, condition
 from tests.support.prom.handover import AdoptedCluster
 from tests.support.prom.observations import applied
@@ -114,15 +115,14 @@ def test_pvcs_are_read_live_before_pods_are_stopped(kind, edit):
 
 
 async def test_live_read_stops_the_plan_at_a_terminating_pvc():
-    class Api:
-        async def get_as(self, resource, namespace, name, view):
-            deleted = "2026-01-01T00:00:00Z" if name == "terminating" else None
-            return None if name == "missing" else Object(metadata=ObjectMeta(name=name, deletion_timestamp=deleted))
-
+    api = api_with(
+        *((PVC, {"metadata": {"name": name, "namespace": "default"}, "spec": {}}) for name in ("bound", "terminating"))
+    )
+    api.delete(PVC, "terminating")
     key = Key("Prometheus.monitoring.coreos.com", "default", "x")
-    await act(ConfirmClaims(("bound", "missing")), key, None, Api(), None)
+    await act(ConfirmClaims(("bound", "missing")), key, None, client_of(api), None)
     with pytest.raises(Conflict, match="PVC terminating"):
-        await act(ConfirmClaims(("bound", "terminating")), key, None, Api(), None)
+        await act(ConfirmClaims(("bound", "terminating")), key, None, client_of(api), None)
 
 
 @pytest.mark.parametrize("kind", ["Prometheus", "PrometheusAgent", "Alertmanager"])

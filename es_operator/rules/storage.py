@@ -239,5 +239,8 @@ def _is_retained(observed: Observation, pvc: Pvc) -> bool:
         return False
     if group is not None and group.node_set.storage.when_scaled_down == "Retain":
         return True
+    remaining = {other.node_set.storage.when_scaled_down for other in observed.layout.groups if not other.ephemeral}
+    if group is None and remaining == {"Retain"}:
+        return True  # a removed node set follows the others, also in a forecast, where its StatefulSet is not updated
     workload = observed.workload(pvc.group)
     return workload is not None and not workload.volumes_go

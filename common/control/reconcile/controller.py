@@ -102,9 +102,10 @@ class Controller:
             while True:
                 await slots.acquire()
                 key = await self.queue.get()
-                reconciles.create_task(self._reconcile_with_backoff(key)).add_done_callback(lambda _: slots.release())
+                reconciles.create_task(self.reconcile(key)).add_done_callback(lambda _: slots.release())
 
-    async def _reconcile_with_backoff(self, key: Key) -> None:
+    async def reconcile(self, key: Key) -> str:
+        """Reconcile a key that was taken from the queue, and return the `result` label of its metric."""
         started_at = time.perf_counter()
         try:
             with self._operator.instrumentation.reconcile(key):
@@ -138,6 +139,7 @@ class Controller:
             self.queue.done(key)
         metrics.RECONCILES.labels(self._operator.name, result).inc()
         metrics.RECONCILE_SECONDS.labels(self._operator.name).observe(time.perf_counter() - started_at)
+        return result
 
     async def _report_error(self, key: Key, error: Exception, seconds: float) -> None:
         """Report an error outside the steps. If it keeps the cluster from being observed, health becomes Unknown."""

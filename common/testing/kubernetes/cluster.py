@@ -22,21 +22,35 @@ REACTION_SECONDS = 0.01
 """How long the controllers take to notice a write."""
 
 
-class FakeKubernetes:
-    """One namespace, `default`. Its controllers react to each write."""
+class Cluster:
+    """One namespace, `default`, with nodes and StorageClasses. The caller decides when each controller runs."""
+
+    def __init__(self, api: Api) -> None:
+        self.api = api
+        self.volumes = Volumes(api)
+        self.kubelet = Kubelet(api, self.volumes)
+        self.nodes = Nodes(api, self.kubelet)
+        self.pods = self.kubelet.pods
+        """The scheduled pods that have not finished, by name."""
+        labels = {"kubernetes.io/metadata.name": NAMESPACE}
+        api.create({"metadata": {"name": NAMESPACE, "labels": labels}}, kinds.NAMESPACE)
+        for index in range(NODES):
+            self.nodes.add(f"node-{index}")
+        for name in STORAGE_CLASSES:
+            annotations = {"storageclass.kubernetes.io/is-default-class": str(name == DEFAULT_CLASS).lower()}
+            fields = {"provisioner": "fake", "allowVolumeExpansion": True, "volumeBindingMode": "Immediate"}
+            api.create({"metadata": {"name": name, "annotations": annotations}, **fields}, kinds.STORAGE_CLASS)
+
+
+class FakeKubernetes(Cluster):
+    """A cluster with a virtual clock, whose controllers react to each write."""
 
     def __init__(self) -> None:
         self.loop = VirtualLoop()
-        self.api = Api(self.loop.now)
-        self.volumes = Volumes(self.api)
-        self.kubelet = Kubelet(self.api, self.volumes)
-        self.nodes = Nodes(self.api, self.kubelet)
-        self.pods = self.kubelet.pods
-        """The scheduled pods that have not finished, by name."""
+        super().__init__(Api(self.loop.now))
         self.trace: list[str] = []
         self._jobs_due = math.inf
         self._is_dirty = False
-        self._populate()
         self.api.listeners.append(self._on_change)
 
     @property
@@ -84,15 +98,3 @@ class FakeKubernetes:
         if not self._is_dirty and not (change.actor == "operator" and change.only_status):
             self._is_dirty = True
             self.loop.call_later(REACTION_SECONDS, self.sync)
-
-    def _populate(self) -> None:
-        labels = {"kubernetes.io/metadata.name": NAMESPACE}
-        self.api.create({"metadata": {"name": NAMESPACE, "labels": labels}}, kinds.NAMESPACE)
-        for name in (f"node-{index}" for index in range(NODES)):
-            labels = {"kubernetes.io/hostname": name, "kubernetes.io/os": "linux"}
-            self.api.create({"metadata": {"name": name, "labels": labels}, "spec": {}}, kinds.NODE)
-            self.api.set_status(kinds.NODE, name, {"conditions": [{"type": "Ready", "status": "True"}]})
-        for name in STORAGE_CLASSES:
-            annotations = {"storageclass.kubernetes.io/is-default-class": str(name == DEFAULT_CLASS).lower()}
-            fields = {"provisioner": "fake", "allowVolumeExpansion": True, "volumeBindingMode": "Immediate"}
-            self.api.create({"metadata": {"name": name, "annotations": annotations}, **fields}, kinds.STORAGE_CLASS)

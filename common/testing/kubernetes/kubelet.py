@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 from collections import Counter
+from collections.abc import Callable
 from dataclasses import dataclass
 from ipaddress import IPv4Address
 
@@ -31,6 +32,7 @@ class _Run:
     """When the process starts, continues or has stopped."""
     program: Program | None = None
     stopping: bool = False
+    has_started: bool = False
     restarts: int = 0
     last_exit: JsonDict | None = None
     generation: int = 0
@@ -60,6 +62,12 @@ class Kubelet:
         """If False, it reports no resources, as before Kubernetes 1.33."""
         self.resize_refusals: dict[str, str] = {}
         """The pods that it does not resize, with Infeasible, Deferred, Error or no reason."""
+        self.broken_images: set[str] = set()
+        """The images that cannot be pulled."""
+        self.keeps_mounts = False
+        """If True, a container restarts although a ConfigMap or Secret that its pod has mounted is gone."""
+        self.choose_node: Callable[[list[str]], str] = self._least_loaded
+        """Picks one of the nodes that fit a pod."""
 
     @property
     def next_due(self) -> float:
@@ -81,6 +89,21 @@ class Kubelet:
                 self._stop(run)
                 run.due = run.resize_due = 0.0
 
+    def resume(self, node: str) -> None:
+        """Run the pods of a halted node again."""
+        self._halted.remove(node)
+
+    def crash(self, name: str, message: str) -> None:
+        """Report that the process of a pod has exited with an error."""
+        self._exit(self._runs[name], 1, message)
+
+    def force_delete(self, name: str) -> None:
+        """Kill the processes of a pod, and delete it without a grace period."""
+        self._api.delete(POD, name)
+        if name in self._runs:
+            self._stop(self._runs[name])
+            self.remove(name)
+
     def remove(self, name: str) -> None:
         """Complete the deletion of a pod."""
         self._forget(self.pods[name])
@@ -89,16 +112,20 @@ class Kubelet:
     def sync(self) -> None:
         """Take the next step for each pod."""
         for manifest in self._api.all(POD):
-            run = self._runs.get(name_of(manifest))
-            if run is not None:
-                run.pod.manifest = manifest
-                if manifest["spec"]["nodeName"] not in self._halted:
-                    self._sync_run(run)
-            elif manifest["status"]["phase"] == "Pending":
-                self._schedule(manifest)
+            self.sync_pod(manifest)
+
+    def sync_pod(self, manifest: JsonDict) -> None:
+        """Take the next step for one pod."""
+        run = self._runs.get(name_of(manifest))
+        if run is not None:
+            run.pod.manifest = manifest
+            if manifest["spec"]["nodeName"] not in self._halted:
+                self._sync_run(run)
+        elif manifest["status"]["phase"] == "Pending":
+            self._schedule(manifest)
 
     def _schedule(self, manifest: JsonDict) -> None:
-        """Choose the node with the fewest pods, or that of a required neighbor. Resources are ignored."""
+        """Choose a node that can mount the volumes, and has any required neighbor. Resources are ignored."""
         name = name_of(manifest)
         spec = manifest["spec"]
         if spec.get("schedulingGates"):
@@ -106,21 +133,25 @@ class Kubelet:
         volumes = {one["name"]: Volume() for one in spec.get("volumes", ()) if "emptyDir" in one}
         for volume_name, claim in claims_of(manifest).items():
             volume = self._volumes.of(claim)
-            if volume is None or is_terminating(self._api.require(PVC, claim)):
+            if volume is None or is_terminating(self._api.require(PVC, claim)) or self._api.now() < volume.available_at:
                 return self._report_unscheduled(manifest, f'persistentvolumeclaim "{claim}" is not available')
             volumes[volume_name] = volume
         nodes = [name_of(node) for node in self._api.all(NODE) if _fits(spec, node)]
         if neighbors := self._nodes_of_neighbors(spec):
             nodes = [node for node in neighbors if not at(self._api.get(NODE, node), "spec", "taints")]
+        nodes = [node for node in nodes if all(volume.node in ("", node) for volume in volumes.values())]
         if not nodes:
             return self._report_unscheduled(manifest, "No node is available")
-        load = Counter(pod.manifest["spec"]["nodeName"] for pod in self.pods.values())
-        node = spec.get("nodeName") or min(nodes, key=load.__getitem__)
+        node = spec.get("nodeName") or self.choose_node(nodes)
         self._address += 1
         pod = FakePod(self._api.patch(POD, name, {"spec": {"nodeName": node}}), str(self._address), volumes)
         self.pods[name] = pod
         self._runs[name] = _Run(pod, self._api.now() + self.processes.start_seconds(pod))
         return self._report(self._runs[name], "Pending", {"waiting": {"reason": "ContainerCreating"}})
+
+    def _least_loaded(self, nodes: list[str]) -> str:
+        load = Counter(pod.manifest["spec"]["nodeName"] for pod in self.pods.values())
+        return min(nodes, key=load.__getitem__)
 
     def _nodes_of_neighbors(self, spec: JsonDict) -> list[str]:
         term = at(spec, "affinity", "podAffinity", "requiredDuringSchedulingIgnoredDuringExecution", 0)
@@ -161,10 +192,11 @@ class Kubelet:
 
     def _start(self, run: _Run) -> None:
         pod = run.pod
-        if missing := missing_reference(self._api, pod.manifest):
-            reason, message = missing
+        if blocker := self._start_blocker(run):
+            reason, message = blocker
             self._report(run, "Pending", {"waiting": {"reason": reason, "message": message}})
             return
+        run.has_started = True
         _apply_resources(run)
         pod.env = environment(self._api, pod.container)
         if is_job_pod(pod.manifest):
@@ -173,6 +205,11 @@ class Kubelet:
             self.processes.start(pod)
         pod.running = True
         self._report(run, "Running", {"running": {"startedAt": timestamp(self._api.now())}})
+
+    def _start_blocker(self, run: _Run) -> tuple[str, str] | None:
+        if run.pod.container.get("image") in self.broken_images:
+            return "ImagePullBackOff", "the image cannot be pulled"
+        return missing_reference(self._api, run.pod.manifest, is_mounted=self.keeps_mounts and run.has_started)
 
     def _exit(self, run: _Run, code: int, message: str) -> None:
         run.pod.running = run.pod.ready = False

@@ -7,29 +7,17 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import replace
 from functools import partial
-from typing import Any
-
-import msgspec
 
 from common.control.key import Key
 from common.control.metrics import Instrumentation
 from common.control.operator import Operator, World
 from common.control.plan import Call, Plan
-from common.control.process.manager import DEBOUNCE_SECONDS
-from common.control.process.source import ResourceSource
-from common.control.reconcile.controller import Controller
-from common.control.reporting.events import EventRecorder
-from common.kube.apply import Applier
 from common.kube.client import Client
-from common.kube.informer import Watch
-from common.kube.lookup import Lookup
 from common.kube.resource import Resource
-from common.kube.secrets import SecretCache
-from common.resources.kind import CustomResource, Kind
 from common.testing.kubernetes.api import Change
 from common.testing.kubernetes.cluster import FakeKubernetes
-from common.testing.kubernetes.documents import copied, merged, name_of, selects
-from common.testing.kubernetes.transport import ACCESS, connect, only_metadata
+from common.testing.kubernetes.process import FakeProcess, stream_of
+from common.testing.kubernetes.transport import ACCESS, connect
 
 LAG_SECONDS = 0.2
 MAX_POLL_SECONDS = 60.0
@@ -37,13 +25,8 @@ MAX_RECONCILES_PER_SECOND = 200
 _BUGS = (AssertionError, AttributeError, LookupError, NameError, TypeError)
 
 
-class _NoEvents(EventRecorder):
-    def record(self, about: CustomResource, level: str, reason: str, action: str, note: str) -> None:
-        """Drop the event. The trace has the steps."""
-
-
 class FakeManager(Instrumentation):
-    """Stands in for the informers and kopf. There is no leader election, and `Operator.background` does not run."""
+    """Runs a FakeProcess on the virtual clock, and delivers its watch events."""
 
     def __init__(self, kubernetes: FakeKubernetes, operator: Operator, poll_seconds: float) -> None:
         self.plans: dict[Key, Plan] = {}
@@ -58,21 +41,17 @@ class FakeManager(Instrumentation):
         self._operator = operator
         self._poll_seconds = poll_seconds
         self._reconciled_at: deque[float] = deque([0.0], MAX_RECONCILES_PER_SECOND)
-        self._receivers: dict[tuple[str, str], list[Callable[[Change, str], None]]] = defaultdict(list)
         self._in_transit: dict[tuple[str, str], deque[tuple[Change, str]]] = defaultdict(deque)
         self._stalled_until: dict[Resource, float] = {}
-        client = connect(Client(ACCESS), kubernetes.api, "operator")
-        self.world = World(operator.kinds, operator.watches, clock=client.now, hold=operator.hold)
-        self.world.secrets = SecretCache(client)
-        self.world.lookup = Lookup(client, client.now)
-        applier = Applier(client, operator.name, self.world.stores, client.now)
         observed = replace(operator, instrumentation=self, act=self._act)
-        controller = Controller(observed, self.world, client, applier, _NoEvents(client, operator.name))
-        self._queue = controller.queue
-        vars(self._queue)["add_after"] = partial(self._add_after, self._queue.add_after)
-        self._source = ResourceSource(self.world, operator.kinds, self._queue.add)
-        self._watch()
-        self._task = kubernetes.loop.create_task(controller.run())
+        self._process = FakeProcess(observed, connect(Client(ACCESS), kubernetes.api, "operator"))
+        self.world = self._process.world
+        queue = self._process.controller.queue
+        vars(queue)["add_after"] = partial(self._add_after, queue.add_after)
+        for event in self._process.initial_events(kubernetes.api):
+            kubernetes.loop.call_soon(self._process.receive, *event)
+        kubernetes.api.listeners.append(self._send)
+        self._task = kubernetes.loop.create_task(self._process.controller.run())
 
     def stall_watch(self, resource: Resource, seconds: float) -> None:
         """Hold back the coming events of a kind."""
@@ -85,59 +64,19 @@ class FakeManager(Instrumentation):
             seconds = max(seconds, self._poll_seconds, min(2 * idle, MAX_POLL_SECONDS))
         add_after(key, seconds)
 
-    def _watch(self) -> None:
-        for watch in self._operator.watches:
-            store = self.world.store(watch.resource)
-            store.decode = watch.codec.decode
-            store.on_change.append(partial(self._enqueue, watch))
-            self._subscribe(watch.resource, partial(self._cache_object, watch, store.decode))
-        for kind in self._operator.kinds:
-            self._subscribe(kind.resource, partial(self._cache_resource, kind))
-        self._kubernetes.api.listeners.append(self._send)
-
-    def _subscribe(self, resource: Resource, receiver: Callable[[Change, str], None]) -> None:
-        self._receivers[resource.group, resource.plural].append(receiver)
-        for found in self._kubernetes.api.all(resource):
-            listed = Change(resource, None, found, "user")
-            self._kubernetes.loop.call_soon(receiver, listed, found["metadata"]["resourceVersion"])
-
     def _send(self, change: Change) -> None:
         now = self._kubernetes.now
         if change.actor != "operator" or not change.only_status:
             self.active_at = now
-        stream = (change.resource.group, change.resource.plural)
-        if stream in self._receivers:
+        if self._process.watches(change.resource):
+            stream = stream_of(change.resource)
             self._in_transit[stream].append((change, str(self._kubernetes.api.version)))
             lag = max(LAG_SECONDS, self._stalled_until.get(change.resource, now) - now)
             self._kubernetes.loop.call_later(lag, self._deliver, stream)
 
     def _deliver(self, stream: tuple[str, str]) -> None:
         """Timers that are due together fire in any order, so each delivers the oldest event."""
-        event = self._in_transit[stream].popleft()
-        for receiver in self._receivers[stream]:
-            receiver(*event)
-
-    def _cache_object(self, watch: Watch[Any], decode: Callable[[bytes], Any], change: Change, version: str) -> None:
-        store = self.world.store(watch.resource)
-        if change.new is not None and selects(watch.label_selector, change.new):
-            store.put(decode(msgspec.json.encode(only_metadata(change.new) if watch.only_metadata else change.new)))
-        elif change.old is not None and selects(watch.label_selector, change.old):
-            store.discard(change.old["metadata"].get("namespace", ""), name_of(change.old), version)
-
-    def _cache_resource(self, kind: Kind, change: Change, version: str) -> None:
-        cached = self.world.custom[kind.key].get(change.object["metadata"].get("namespace", ""), name_of(change.object))
-        if cached is None or int(cached.metadata.resource_version) < int(version):
-            body = copied(merged(change.object, {"metadata": {"resourceVersion": version}}))
-            self._source.event(kind, "MODIFIED" if change.new else "DELETED", body)
-
-    def _enqueue(self, watch: Watch[Any], old: object, new: object) -> None:
-        owners = {key for key in map(watch.key_of, filter(None, (old, new))) if isinstance(key, Key)}
-        affected = set(self._operator.affected(watch.resource, old, new, self.world))
-        for key in sorted(key for key in owners | affected if key.kind in self.world.custom):
-            if new is None or key in affected:
-                self._queue.add(key)
-            else:
-                self._queue.add_after(key, DEBOUNCE_SECONDS)
+        self._process.receive(*self._in_transit[stream].popleft())
 
     async def _act(self, call: Call, key: Key, world: World, client: Client) -> None:
         self.active_at = self._kubernetes.now

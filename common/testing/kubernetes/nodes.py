@@ -38,6 +38,27 @@ class Nodes:
         times += [self._eviction_time(pod) for node in self.off for pod in self.pods_on(node)]
         return min((due for due in times if due > self._api.now()), default=math.inf)
 
+    def add(self, node: str) -> None:
+        """Register a node that is ready."""
+        labels = {"kubernetes.io/hostname": node, "kubernetes.io/os": "linux"}
+        self._api.create({"metadata": {"name": node, "labels": labels}, "spec": {}}, NODE)
+        self._report(node, "True")
+
+    def delete(self, node: str) -> None:
+        """Delete a node, and its pods without a grace period."""
+        self.off.pop(node, None)
+        for pod in list(self.pods_on(node)):
+            self._kubelet.force_delete(name_of(pod))
+        self._api.delete(NODE, node)
+
+    def power_on(self, node: str) -> None:
+        """Start a node again. It restarts the pods that have not been evicted."""
+        del self.off[node]
+        self._kubelet.resume(node)
+        self._report(node, "True")
+        taints = [taint for taint in self._taints(node) if taint["key"] != UNREACHABLE]
+        self._api.patch(NODE, node, {"spec": {"taints": taints or None}})
+
     def power_off(self, node: str) -> None:
         """Kill the processes of a node. The API server does not learn of that."""
         self.off[node] = self._api.now()
@@ -64,10 +85,13 @@ class Nodes:
         for node, since in self.off.items():
             if self._api.now() < since + NOTICE_SECONDS:
                 continue
-            self._api.set_status(NODE, node, {"conditions": [{"type": "Ready", "status": "Unknown"}]})
+            self._report(node, "Unknown")
             self.taint(node, UNREACHABLE)
             for pod in list(self.pods_on(node)):
                 self._sync_pod(pod, is_out_of_service=self.has_taint(node, OUT_OF_SERVICE))
+
+    def _report(self, node: str, ready: str) -> None:
+        self._api.set_status(NODE, node, {"conditions": [{"type": "Ready", "status": ready}]})
 
     def _sync_pod(self, pod: JsonDict, *, is_out_of_service: bool) -> None:
         name = name_of(pod)

@@ -127,10 +127,10 @@ def environment(api: Api, container: JsonDict) -> dict[str, str]:
     return env
 
 
-def missing_reference(api: Api, pod: JsonDict) -> tuple[str, str] | None:
+def missing_reference(api: Api, pod: JsonDict, *, is_mounted: bool = False) -> tuple[str, str] | None:
     """Return the kubelet's reason and message if a pod needs a Secret, ConfigMap or key that does not exist."""
     for reason, resource, reference in _references(pod["spec"]):
-        if not reference or reference.get("optional"):
+        if not reference or reference.get("optional") or (is_mounted and reason == "ContainerCreating"):
             continue
         name = reference.get("secretName") or reference["name"]
         found = api.get(resource, name)

@@ -21,6 +21,10 @@ class Volume:
 
     data: Any = None
     """Whatever the application stores; None on a new volume."""
+    node: str = ""
+    """The only node that can mount a local volume; empty for network storage."""
+    available_at: float = 0.0
+    """The earliest time at which a pod can use it. A restored volume may take a while."""
 
 
 def claims_of(pod: JsonDict) -> dict[str, str]:
@@ -30,18 +34,26 @@ def claims_of(pod: JsonDict) -> dict[str, str]:
 
 
 class Volumes:
-    """Volumes are reachable from every node, and expand while they are in use."""
+    """Volumes expand while they are in use."""
 
     def __init__(self, api: Api) -> None:
         self._api = api
         self._contents: dict[str, Volume] = {}
         self.expansions: dict[str, float] = {}
         """When each expansion ends, by PVC name."""
+        self.reserved: dict[str, Volume] = {}
+        """The volumes that the next PVC of each name gets instead of an empty one."""
 
     def of(self, claim: str) -> Volume | None:
         """Return the volume of a PVC, if it is bound."""
         pvc = self._api.get(PVC, claim)
         return self._contents.get(at(pvc, "spec", "volumeName")) if at(pvc, "status", "phase") == "Bound" else None
+
+    def destroy(self, claim: str) -> None:
+        """Delete a PVC and its volume at once, even if a pod uses them."""
+        self._api.delete(PVC, claim)
+        self.expansions.pop(claim, None)
+        self._reclaim(self._api.require(PVC, claim))
 
     def sync(self) -> None:
         """Take the next step for each PVC."""
@@ -62,7 +74,7 @@ class Volumes:
         claim = {"namespace": NAMESPACE, "name": name_of(pvc), "uid": pvc["metadata"]["uid"]}
         if volume is None or any(at(volume, "spec", "claimRef", key) not in (None, claim[key]) for key in claim):
             return
-        self._contents.setdefault(name, Volume())
+        self._contents.setdefault(name, self.reserved.pop(name_of(pvc), Volume()))
         self._api.patch(PERSISTENT_VOLUME, name, {"spec": {"claimRef": claim}})
         self._api.set_status(PERSISTENT_VOLUME, name, {"phase": "Bound"})
         self._api.patch(PVC, name_of(pvc), {"spec": {"volumeName": name}})
@@ -96,8 +108,10 @@ class Volumes:
     def _release(self, pvc: JsonDict) -> None:
         """Every scheduled pod protects its PVCs, even one that has finished."""
         self.expansions.pop(name_of(pvc), None)
-        if any(pod["spec"].get("nodeName") for pod in self._users(pvc)):
-            return
+        if not any(pod["spec"].get("nodeName") for pod in self._users(pvc)):
+            self._reclaim(pvc)
+
+    def _reclaim(self, pvc: JsonDict) -> None:
         self._api.finalize(PVC, name_of(pvc), PVC_FINALIZER)
         volume = self._api.get(PERSISTENT_VOLUME, pvc["spec"].get("volumeName", ""))
         if volume is None or at(volume, "spec", "claimRef", "uid") != pvc["metadata"]["uid"]:

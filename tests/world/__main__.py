@@ -7,6 +7,7 @@ import os
 import sys
 import time
 import traceback
+from collections.abc import Sequence
 from concurrent.futures import ProcessPoolExecutor
 from itertools import repeat
 from multiprocessing import get_context
@@ -30,13 +31,19 @@ def main() -> int:
     parser.add_argument("--first", type=int, default=0, help="first seed")
     parser.add_argument("--steps", type=int, default=100, help="number of steps per seed")
     parser.add_argument("--seed", type=int, help="replay this seed and print its trace")
+    parser.add_argument("--faults", nargs="+", default=[], help="inject only these faults, by function name")
     given = parser.parse_args()
-    scenarios = [SCENARIOS[name] for name in given.scenario]
     if given.seed is not None:
+        scenarios = [SCENARIOS[name].focused(*given.faults) for name in given.scenario]
         return max([_replay(scenario, given.seed, given.steps) for scenario in scenarios])
-    return max(
-        [_run_seeds(scenario, range(given.first, given.first + given.seeds), given.steps) for scenario in scenarios]
-    )
+    seeds = range(given.first, given.first + given.seeds)
+    return max([_run_seeds(name, given.faults, seeds, given.steps) for name in given.scenario])
+
+
+def replay_command(name: str, seed: int, steps: int, faults: Sequence[str]) -> str:
+    """Return the command that prints the trace of a seed."""
+    command = f"python -m tests.world {name} --seed {seed} --steps {steps}"
+    return f"{command} --faults {' '.join(faults)}" if faults else command
 
 
 def _replay(scenario: Scenario[Any], seed: int, steps: int) -> int:
@@ -47,21 +54,22 @@ def _replay(scenario: Scenario[Any], seed: int, steps: int) -> int:
     return error is not None
 
 
-def _run_seeds(scenario: Scenario[Any], seeds: range, steps: int) -> int:
+def _run_seeds(name: str, faults: list[str], seeds: range, steps: int) -> int:
+    scenario = SCENARIOS[name].focused(*faults)
     began = time.perf_counter()
     processes = os.cpu_count() or 1
     with ProcessPoolExecutor(processes, get_context("fork")) as pool:  # other workers do not import `__main__`
         shares = [seeds[i::processes] for i in range(processes)]
         broken = {
             k: v
-            for share in pool.map(_run_batch, repeat(scenario.name), shares, repeat(steps))
+            for share in pool.map(_run_batch, repeat(name), repeat(faults), shares, repeat(steps))
             for k, v in share.items()
         }
     took = time.perf_counter() - began
     print(f"{scenario.name}: {len(seeds)} seeds of {steps} steps in {took:.1f} s; {len(broken)} broke an invariant")
     if broken:
         first = min(broken)
-        print(f"\nTrace of seed {first} (python -m tests.world {scenario.name} --seed {first} --steps {steps}):")
+        print(f"\nTrace of seed {first} ({replay_command(name, first, steps, faults)}):")
         print(replay(scenario, first, steps)[0])
         print(f"\n{len(broken)} of {len(seeds)} seeds broke an invariant:")
     for seed, error in sorted(broken.items())[:20]:
@@ -69,9 +77,10 @@ def _run_seeds(scenario: Scenario[Any], seeds: range, steps: int) -> int:
     return bool(broken)
 
 
-def _run_batch(scenario: str, seeds: range, steps: int) -> dict[int, str]:
+def _run_batch(name: str, faults: list[str], seeds: range, steps: int) -> dict[int, str]:
     """Return the failures by seed as text, because an error that holds its world cannot be pickled."""
-    return {seed: f"{type(e).__name__}: {e}" for seed, e in run(SCENARIOS[scenario], seeds, steps).items()}
+    broken = run(SCENARIOS[name].focused(*faults), seeds, steps)
+    return {seed: f"{type(error).__name__}: {error}" for seed, error in broken.items()}
 
 
 if __name__ == "__main__":

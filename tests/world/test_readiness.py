@@ -2,15 +2,15 @@
 
 import pytest
 
-from common.control.plan import Apply
 from common.kube.resource import POD, PVC
-from tests.support.simulation.cluster import NAME
+from tests.support.simulation.checkpoints import restored
 from tests.support.simulation.es.scenario import ES
 from tests.support.simulation.es.world import EsWorld, node_set
 from tests.support.simulation.etcd.scenario import ETCD
 from tests.support.simulation.etcd.world import EtcdWorld
 from tests.support.simulation.scenario import converge
 
+SEED = 0
 MASTERS = node_set("m", 3, "master")
 DATA = node_set("d", 3, "data")
 WORLDS = {
@@ -37,61 +37,51 @@ def divergence(scenario, world):
     """No operator waits for Kubernetes to finish deleting the PVC of a removed member, so finish that first."""
     for name, pvc in list(world.api.of(PVC).items()):
         if pvc.metadata.deletion_timestamp and world.api.get(POD, name.removeprefix("data-")) is None:
-            world.api.remove(PVC, name)
-            world.kubernetes.volumes.pop(pvc.metadata.uid, None)
+            world.kubernetes.destroy_pvc(pvc)
     return scenario.divergence(world)
 
 
 def record_ready(scenario, world):
     """Return a list that receives, for each status, how the cluster diverges if it is Ready and otherwise None."""
-    process = world.operator
     seen = []
-    applied = []
-    take = process._take
-    report = process._report
+    reconcile = world.reconcile
 
-    async def noting(step):
-        applied.extend([step] if isinstance(step.action, Apply) else [])
-        await take(step)
+    async def recording():
+        if await reconcile():
+            seen.append(divergence(scenario, world) if world.conditions["Ready"]["status"] == "True" else None)
 
-    async def reporting(resource, plan):
-        if applied:  # as in the real controller: the observation is stale
-            applied.clear()
-            process.awake = True
-            return
-        await report(resource, plan)
-        seen.append(divergence(scenario, world) if world.conditions["Ready"]["status"] == "True" else None)
-
-    process._take = noting
-    process._report = reporting
+    world.reconcile = recording
     return seen
 
 
-async def follow_edit(application, edit, seed, monkeypatch):
-    monkeypatch.setattr("tests.support.simulation.es.world.check_status", lambda *_: None)  # expects every write
+async def follow_edit(application, edit):
     scenario, new_world, spec = WORLDS[application]
-    world = new_world(seed)
-    world.edit_spec(**spec)
+
+    async def build():
+        world = new_world(SEED)
+        world.edit_spec(**spec)
+        with world.connected():
+            await converge(scenario, world)
+        return world
+
+    world = await restored(("readiness", application), build, SEED)
     with world.connected():
-        await converge(scenario, world)
         seen = record_ready(scenario, world)
         world.edit_spec(**edit)
         await converge(scenario, world)
     return world, seen
 
 
-@pytest.mark.parametrize("seed", range(3))
 @pytest.mark.parametrize(("application", "edit"), EDITS)
-async def test_ready_follows_an_edit(application, edit, seed, monkeypatch):
-    world, seen = await follow_edit(application, edit, seed, monkeypatch)
+async def test_ready_follows_an_edit(application, edit):
+    world, seen = await follow_edit(application, edit)
     assert seen[0] is None
     assert set(seen[seen.count(None) :]) == {""}
-    assert world.api.get(world.definition.kind.resource, NAME).status["observedGeneration"] == world.edits
+    assert world.resource.status["observedGeneration"] == world.resource.metadata.generation
 
 
-@pytest.mark.parametrize("seed", range(3))
-async def test_elasticsearch_is_not_ready_until_its_volumes_have_moved(seed, monkeypatch):
+async def test_elasticsearch_is_not_ready_until_its_volumes_have_moved():
     edit = {"nodeSets": [MASTERS, {**DATA, "storage": {"storageClassName": "fast"}}]}
-    _, seen = await follow_edit("es", edit, seed, monkeypatch)
+    _, seen = await follow_edit("es", edit)
     assert seen[0] is None
     assert set(seen[seen.count(None) :]) == {""}

@@ -7,13 +7,14 @@ from __future__ import annotations
 
 from collections.abc import AsyncIterator, Iterable, Iterator, Mapping
 from contextlib import asynccontextmanager, contextmanager
+from copy import copy
 from dataclasses import replace
 from typing import Any
 from unittest.mock import patch
 
 import msgspec
 
-from common.kube.resource import PVC
+from common.kube.resource import PVC, SECRET
 from etcd_operator.client.cluster import EtcdError, MemberListEntry, MemberStatus
 from etcd_operator.observation.state import INITIAL_CLUSTER, INITIAL_STATE
 from etcd_operator.observation.tls import TLS_ANNOTATION, Credentials
@@ -37,12 +38,17 @@ class TlsWorld(EtcdWorld):
         """The schemes of each member's peer URLs, if they are not just http."""
         self.was_denied = False
         self.network = TlsNetwork(self)
+        for name in ("peer", "server", "client"):
+            files = dict.fromkeys(("ca.crt", "tls.crt", "tls.key"), "placeholder")
+            self.api.server.create({"metadata": {"name": name}, "stringData": files}, SECRET)
         self._start_member, self.etcd.start = self.etcd.start, self._start_if_urls_match
 
     @contextmanager
     def connected(self) -> Iterator[None]:
         async def with_credentials(*arguments: Any) -> TlsAccess:
-            found = (await observe_tls(*arguments)).certificates
+            offline = copy(arguments[-1])
+            offline.secrets = None  # so that the placeholders are not parsed
+            found = (await observe_tls(*arguments[:-1], offline)).certificates
             return TlsAccess(found, CREDENTIALS if found.config.server else None)
 
         with super().connected(), patch("etcd_operator.observe.cluster.observe_tls", with_credentials):
@@ -50,7 +56,7 @@ class TlsWorld(EtcdWorld):
 
     def flags(self, process: Process) -> dict[str, str]:
         """Return the flags that a member was started with."""
-        (container,) = self.kubernetes.running[process.uid].template["spec"]["containers"]
+        container = self.kubernetes.pods[process.pod].container
         return dict(argument.removeprefix("--").partition("=")[::2] for argument in container["args"])
 
     def listens(self, process: Process, port: str) -> set[str]:
@@ -64,7 +70,7 @@ class TlsWorld(EtcdWorld):
     def work(self) -> None:
         super().work()
         voting = {peer.id for peer in self.checker.config().values() if not peer.learner}
-        running = [p for p in self.etcd.ensemble if p.member in voting and p.uid in self.kubernetes.running]
+        running = [p for p in self.etcd.ensemble if p.member in voting]
         for one in running:
             if not self.was_denied and "http" not in self.listens(one, "client"):
                 raise InvariantViolation(f"{one.pod} refuses plaintext clients")
@@ -76,8 +82,7 @@ class TlsWorld(EtcdWorld):
         return "http" in usable or bool(usable and "peer-cert-file" in self.flags(one))
 
     def _linked(self, one: Process, other: Process) -> bool:
-        running = one.uid in self.kubernetes.running and other.uid in self.kubernetes.running
-        return running and super()._linked(one, other) and self._can_dial(one, other) and self._can_dial(other, one)
+        return super()._linked(one, other) and self._can_dial(one, other) and self._can_dial(other, one)
 
     def _start_if_urls_match(self, pod: str, uid: str, url: str, data: Any, env: Mapping[str, str], *rest: Any) -> Any:
         listed = env.get(INITIAL_CLUSTER, "")

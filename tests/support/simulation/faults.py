@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from common.kube.objects import PersistentVolumeClaim
 from common.kube.resource import POD, PVC
-from tests.support.simulation.machines import Node
+from tests.support.simulation.cluster import Node
 from tests.support.simulation.world import World
 
 
@@ -44,10 +44,9 @@ def destroy(world: World, pvc: PersistentVolumeClaim) -> None:
     """Destroy a volume together with its PVC and its pod."""
     world.trace.log("!! the volume of {} is lost", pvc.metadata.name)
     pod = world.api.get(POD, pvc.metadata.name.removeprefix("data-"))
-    if pod is not None and world.kubernetes.running[pod.metadata.uid].volume == pvc.metadata.uid:
+    if pod is not None:
         world.kubernetes.vanish(pod)
-    world.api.remove(PVC, pvc.metadata.name)
-    world.kubernetes.volumes.pop(pvc.metadata.uid, None)
+    world.kubernetes.destroy_pvc(pvc)
     world.kubernetes.retained.pop(pvc.metadata.name, None)
 
 
@@ -68,18 +67,16 @@ def user_deletes_pvc(world: World) -> None:
 def node_down(world: World) -> None:
     """Stop a node."""
     node = some_node(world)
-    if node is not None and node.ready and not world.ephemeral:
+    if node is not None and node not in world.kubernetes.stopped_nodes and not world.ephemeral:
         world.trace.log("!! {} is down", node.name)
         world.kubernetes.node_down(node)
 
 
 def node_back(world: World) -> None:
     """Bring a stopped node back."""
-    for node in world.kubernetes.nodes.values():
-        if not node.ready:
-            world.trace.log("   {} is back", node.name)
-            world.kubernetes.node_up(node)
-            return
+    if stopped := world.kubernetes.stopped_nodes:
+        world.trace.log("   {} is back", stopped[0].name)
+        world.kubernetes.node_up(stopped[0])
 
 
 def node_gone(world: World) -> None:
@@ -93,8 +90,7 @@ def node_gone(world: World) -> None:
     if len(lost) > 1 or any(not world.may_lose(uid) for uid in lost):
         return
     world.trace.log("!! {} is permanently lost", node.name)
-    world.kubernetes.node_gone(node)
-    world.new_node()
+    world.kubernetes.replace_node(node)
     for pvc in list(world.api.of(PVC).values()):
         volume = world.kubernetes.volumes[pvc.metadata.uid]
         if volume.node and volume.node not in world.kubernetes.nodes:
@@ -105,8 +101,9 @@ def cordon(world: World) -> None:
     """Cordon a node temporarily."""
     node = some_node(world)
     if node is not None:
-        world.trace.log("!! {} is {}", node.name, "uncordoned" if node.cordoned else "cordoned")
-        node.cordoned = not node.cordoned
+        cordoned = not world.kubernetes.is_cordoned(node)
+        world.trace.log("!! {} is {}", node.name, "cordoned" if cordoned else "uncordoned")
+        world.kubernetes.cordon(node, cordoned)
 
 
 def pause(world: World) -> None:

@@ -7,12 +7,12 @@ from __future__ import annotations
 
 from functools import partial
 
-from msgspec.structs import replace
-
 from common.control.objects import inventory
 from common.control.spec import accepted_spec
 from common.kube.resource import JOB, POD, PVC, STATEFUL_SET
-from tests.support.simulation.cluster import NAME
+from common.resources.decode import decode
+from common.testing.kubernetes.documents import merged, name_of
+from tests.support.simulation.objects import NAME
 
 IMPORT_SECONDS = 60.0
 BIND_SECONDS = (0.0, 0.0, 60.0, 400.0)
@@ -20,7 +20,8 @@ BIND_SECONDS = (0.0, 0.0, 60.0, 400.0)
 
 def invalid_edit(world):
     """Make an accepted spec invalid. The edit may never be reverted, and the cluster must still recover from faults."""
-    resource = _resource(world)
+    kind = world.definition.kind
+    resource = decode(kind, world.api.server.require(kind.resource, NAME))
     if world.spec.get("paused") or not accepted_spec.stored_spec(resource):
         return
     if not world.invalid and accepted_spec.spec_to_store(resource) is not None:
@@ -49,10 +50,7 @@ def orphan_and_recreate(world):
     if world.arrivals or not world.formed:
         return
     world.trace.log("!! the resource is deleted with --cascade=orphan and created again")
-    for kind, found in _objects(world):
-        if found.metadata.owner_references:
-            world.api.put_status(kind, replace(found, metadata=replace(found.metadata, owner_references=())))
-    recreate_resource(world, {})
+    recreate_resource(world, "Orphan")
 
 
 def recreate_crd(world):
@@ -62,12 +60,7 @@ def recreate_crd(world):
     if world.kubernetes.retained or not all(s.metadata.owner_references for s in world.api.of(STATEFUL_SET).values()):
         return  # an unbound volume would leave no trace, and an unowned StatefulSet would keep its pods
     world.trace.log("!! the CRD is deleted and created again")
-    for kind, found in _objects(world):
-        if found.metadata.owner_references:
-            world.api.remove(kind, found.metadata.name)
-    for pod in list(world.api.of(POD).values()):
-        world.kubernetes.end(pod)
-    recreate_resource(world, {})
+    recreate_resource(world, "Background")
 
 
 def export_and_import(world):
@@ -75,61 +68,52 @@ def export_and_import(world):
 
     The resource comes back at once, which is the hardest order for the operator. Pods and Jobs are not re-created.
     """
-    annotations = _resource(world).metadata.annotations
+    annotations = world.resource.metadata.annotations
     deleting = any(pvc.metadata.deletion_timestamp for pvc in world.api.of(PVC).values())
     if world.ephemeral or world.arrivals or deleting or inventory.ANNOTATION not in annotations:
         return
     world.trace.log("!! the namespace is exported, deleted and imported")
+    server = world.api.server
+    exported = [(kind, server.require(kind, found.metadata.name)) for kind, found in other_objects(world)]
     for pod in list(world.api.of(POD).values()):
         world.kubernetes.vanish(pod)
-    bound_at = world.api.now + world.rng.choice(BIND_SECONDS)
-    for kind, found in _objects(world):
-        name = found.metadata.name
-        manifest = world.api.manifest(found)
-        world.api.remove(kind, name)
-        if kind == PVC:
-            volume = world.kubernetes.retained[name] = world.kubernetes.volumes.pop(found.metadata.uid)
-            volume.bound_at = bound_at
+    available_at = world.api.now + world.rng.choice(BIND_SECONDS)
+    for name, pvc in list(world.api.of(PVC).items()):
+        volume = world.kubernetes.retained[name] = world.kubernetes.volumes[pvc.metadata.uid]
+        volume.available_at = available_at
+        world.kubernetes.destroy_pvc(pvc)
+    for kind, manifest in exported:
+        if server.get(kind, name_of(manifest)) is not None:
+            world.api.remove(kind, name_of(manifest))
         if kind != JOB:
             at = world.api.now + world.rng.uniform(0.0, IMPORT_SECONDS)
-            world.arrivals.append((at, partial(_import, world, kind, found, manifest)))
-    recreate_resource(world, annotations)
+            world.arrivals.append((at, partial(_import, world, kind, manifest)))
+    recreate_resource(world, "Background")
+    server.patch(world.definition.kind.resource, NAME, {"metadata": {"annotations": annotations}})
 
 
-def _import(world, kind, exported, manifest):
-    name = exported.metadata.name
+def _import(world, kind, exported):
+    """An export includes the field managers, so the operator still owns the fields."""
+    name = name_of(exported)
     if world.api.get(kind, name) is not None:
         world.trace.log("   {} {} exists and is not imported", kind.kind, name)
         return
     world.trace.log("   {} {} is imported", kind.kind, name)
-    metadata = replace(
-        exported.metadata, uid=world.api.uid(kind), owner_references=(), creation_timestamp=world.api.stamp()
-    )
-    imported = replace(exported, metadata=metadata)
+    manifest = merged(exported, {"metadata": dict.fromkeys(("uid", "resourceVersion", "ownerReferences"))})
     if kind == PVC:
-        world.kubernetes.bind(imported)
-        return
-    if kind == STATEFUL_SET:
-        imported.status = type(exported.status)()
-    stored = world.api.put(kind, imported)
-    if manifest is not None:
-        world.api.manifests[stored.metadata.resource_version] = manifest
+        manifest = merged(manifest, {"spec": {"volumeName": None}})
+    world.api.server.apply(manifest, world.definition.operator.name, kind)
 
 
-def recreate_resource(world, annotations):
-    kind = world.definition.kind.resource
-    before = _resource(world)
-    metadata = replace(
-        before.metadata, uid=world.api.uid(kind), annotations=annotations, creation_timestamp=world.api.stamp()
-    )
-    world.api.put(kind, replace(before, metadata=metadata, status={}))
+def recreate_resource(world, propagation):
+    """Delete the resource, and apply its manifest again once it is gone."""
+    world.api.server.delete(world.definition.kind.resource, NAME, propagation)
+    world.api.server.collect_garbage()
+    world.recreated = True
     world.submit({})
 
 
-def _resource(world):
-    return world.api.get(world.definition.kind.resource, NAME)
-
-
-def _objects(world):
-    kinds = [kind for kind in world.api.objects if kind not in (POD, world.definition.kind.resource)]
-    return [(kind, found) for kind in kinds for found in list(world.api.of(kind).values())]
+def other_objects(world):
+    """Return the objects of the namespace with their kinds, except the pods and the resource."""
+    skipped = (POD, world.definition.kind.resource)
+    return [(kind, found) for kind, found in world.api.everything() if kind not in skipped]

@@ -1,50 +1,44 @@
-"""The simulated operator process, with lagging caches, event-driven reconciles and interruptible steps."""
+"""One run of the operator. The real controller reconciles when the simulation says so, with caches that lag."""
 
 from __future__ import annotations
 
+import asyncio
 import logging
+import math
 import random
-from collections.abc import Callable
-from dataclasses import dataclass
-from typing import Any, cast
-
-import msgspec
+from collections import defaultdict, deque
+from collections.abc import AsyncIterator, Callable, Iterator
+from contextlib import asynccontextmanager, contextmanager
+from dataclasses import dataclass, replace
 
 from common.control.key import Key
+from common.control.metrics import Instrumentation
 from common.control.operator import Operator, World
-from common.control.plan import Apply, Call, Delete, Plan, Step
-from common.control.reconcile.bookkeeping import Bookkeeper
-from common.control.reconcile.controller import REQUEUE_AFTER_CALL_SECONDS
-from common.control.reconcile.executor import step_batches, step_lanes
-from common.control.reconcile.planner import compute_plan
-from common.control.reporting.status import build_status, merge_patch
-from common.kube.apply import Applier, dry_run_create
+from common.control.plan import Call, Plan
 from common.kube.client import Client
-from common.kube.errors import ApiError, Conflict
-from common.kube.resource import Resource, resource_of
-from common.resources.kind import CustomResource, Kind
-from tests.support.simulation.api import NAMESPACE, Api
-from tests.support.simulation.client import FakeClient, Gate
-from tests.support.simulation.cluster import NAME
+from common.kube.errors import ApiError
+from common.resources.kind import Kind
+from common.testing.kubernetes.api import NAMESPACE, Change
+from common.testing.kubernetes.process import FakeProcess, stream_of
+from common.testing.kubernetes.transport import connect
+from tests.support.simulation.client import InterceptedClient
+from tests.support.simulation.gate import Gate
 from tests.support.simulation.invariants import InvariantChecker
+from tests.support.simulation.objects import NAME, Objects
 from tests.support.simulation.trace import Trace
 
-RETRY_SECONDS = 1.0  # after a failed reconcile; the real backoff starts lower and doubles
-
-logging.getLogger("common.control.reconcile.bookkeeping").setLevel(
-    logging.ERROR
-)  # it warns of each injected API failure
+INTERLUDE_PROBABILITY = {"apply": 0.1, "delete": 0.6, "call": 0.6}
+"""How often something happens before a step of each type."""
 
 
 @dataclass(frozen=True)
 class OperatorDefinition:
-    """The operator under simulation: its code, its custom resource and the kinds that it watches."""
+    """The operator under simulation and its custom resource."""
 
     operator: Operator
     kind: Kind
-    watched: tuple[Resource, ...]
     failures: tuple[type[Exception], ...] = (ApiError, OSError)
-    """The expected errors, which abort a reconcile and cause a retry."""
+    """The expected errors, which abort a reconcile and cause a retry. Any other ends the simulation."""
 
     @property
     def key(self) -> Key:
@@ -52,177 +46,128 @@ class OperatorDefinition:
         return Key(self.kind.key, NAMESPACE, NAME)
 
 
-class OperatorProcess:
-    """One run of the operator, from its start until it is killed."""
+class OperatorProcess(Instrumentation):
+    """The operator from its start until it is killed."""
 
     def __init__(
         self,
         definition: OperatorDefinition,
-        api: Api,
-        client: FakeClient,
+        api: Objects,
         gate: Gate,
         checker: InvariantChecker,
         rng: random.Random,
         trace: Trace,
     ) -> None:
         self._definition = definition
-        self._operator = definition.operator
-        self._key = definition.key
-        self._resource_type = definition.kind.resource
         self._api = api
-        self._client = client
         self._gate = gate
+        self._checker = checker
         self._rng = rng
         self._trace = trace
-        self._checker = checker
-        self.world = World(self._operator.kinds, self._operator.watches, clock=lambda: api.now)
-        self._bookkeeper = Bookkeeper(
-            self._operator, self.world, cast(Client, client), lambda _: self._wake(None, None)
-        )
-        self._applier = Applier(None, self._operator.name, self.world.stores)
-        self._cursors: dict[Resource, int] = dict.fromkeys(definition.watched, 0)
-        self.due = 0.0
-        self.awake = True
+        self.due = math.inf
+        """The time of the next requeue."""
         self.interlude: Callable[[], None] | None = None
         """A hook that runs between two steps."""
-        for resource in definition.watched:
-            self._store(resource).on_change.append(self._wake)
+        self._plan: Plan | None = None
+        self._bug: Exception | None = None
+        self._calling = asyncio.Lock()
+        self._in_transit: dict[tuple[str, str], deque[tuple[Change, str]]] = defaultdict(deque)
+        self.client = connect(InterceptedClient(self._write), api.server, "operator")
+        self._process = FakeProcess(replace(definition.operator, instrumentation=self, act=self._act), self.client)
+        self.world = self._process.world
+        self._queue = self._process.controller.queue
+        self._queue.add_after = self._requeue_after
+        for event in self._process.initial_events(api.server):
+            self._process.receive(*event)
 
-    def _wake(self, old: Any, new: Any) -> None:
-        self.awake = True
+    # The caches and the queue.
 
-    def _store(self, resource: Resource) -> Any:
-        return self.world.custom[self._key.kind] if resource == self._resource_type else self.world.store(resource)
+    def send(self, change: Change) -> None:
+        """Hold a watch event until the caches catch up."""
+        if self._process.watches(change.resource):
+            self._in_transit[stream_of(change.resource)].append((change, str(self._api.server.version)))
 
-    def catch_up(self, resource: Resource, late: int = 0) -> None:
-        """Apply pending watch events to the cache, except for the newest `late` ones."""
-        events = self._api.events.get(resource, [])
-        until = len(events) - late
-        if until <= self._cursors[resource]:
-            return
-        store = self._store(resource)
-        for name, state, version in events[self._cursors[resource] : until]:
-            if state is None:
-                store.discard(NAMESPACE, name, str(version))
-            else:
-                store.put(state)
-        self._cursors[resource] = until
+    def catch_up(self, late: float = 0.0) -> None:
+        """Deliver the watch events. Each cache misses some or all of them with probability `late`."""
+        for events in self._in_transit.values():
+            missed = 0
+            if events and self._rng.random() < late:
+                missed = self._rng.choice((len(events), self._rng.randint(1, 6)))
+            while len(events) > missed:
+                self._process.receive(*events.popleft())
+
+    def _requeue_after(self, key: Key, seconds: float) -> None:
+        self.due = min(self.due, self._api.now + seconds)
 
     def reconcile_due(self) -> bool:
-        """Return whether a cache has changed or a requeue is due."""
-        return self.awake or self._api.now >= self.due
+        """Whether the cluster is in the queue, or a requeue is due."""
+        return len(self._queue) > 0 or self._api.now >= self.due
 
-    async def reconcile(self) -> None:
-        """Reconcile once and schedule the next reconcile."""
-        self.awake = False
-        self.due = float("inf")
-        resource = self._store(self._resource_type).get(NAMESPACE, NAME)
-        if resource is None:
-            return
-        plan = await compute_plan(self._operator, self._key, resource, self.world)
-        if self._trace.enabled:
-            self._trace_plan(plan)
-        self._checker.reports(plan)
-        called = failed = False
+    async def reconcile_once(self) -> bool:
+        """Return whether the reconcile wrote the status of its plan, which it does not after an error or an apply."""
+        self.due = math.inf
+        self._plan = None
+        self._queue.add(self._definition.key)
+        logging.disable(logging.WARNING)  # the controller warns of each injected failure
         try:
-            self._confirm(resource)
-            self._confirm_missing(resource, plan)
-            resource = await self._bookkeeper.before_steps(resource, plan)
-            await self._bookkeeper.protect(self._key)
-        except ApiError:
-            self.due = self._api.now + RETRY_SECONDS
-            return
+            result = await self._process.controller.reconcile(await self._queue.get())
+        finally:
+            logging.disable(logging.NOTSET)
+            if self._bug is not None:
+                raise self._bug
+        plan, self._plan = self._plan, None
+        if plan is None or result not in ("success", "requeue_after"):
+            return False
+        self._checker.reconciled(plan)
+        return True
+
+    # Hooks in the controller.
+
+    @contextmanager
+    def reconcile(self, key: Key) -> Iterator[None]:
         try:
-            called = await self._act(plan)
-        except self._definition.failures as error:
-            self._trace.log("  the reconcile fails: {}", error)
-            failed = True
+            yield
+        except Exception as error:
+            self._trace.log("  the reconcile fails: {}", error.__cause__ or error)
+            self._note(error)
+            raise
+
+    def _note(self, error: Exception) -> None:
+        """Keep an unexpected error or a violated invariant, which the controller would only log."""
+        if not any(isinstance(one, self._definition.failures) for one in (error, error.__cause__)):
+            self._bug = self._bug or error
+
+    def planned(self, key: Key, plan: Plan | None) -> None:
+        self._plan = plan
+        if plan is not None:
+            reasons = "; ".join(f"{reason.code}: {reason.message}" for reason in plan.reasons)
+            self._trace.log("reconcile: {}", reasons or "nothing to do")
+            self._checker.reports(plan)
+
+    async def _act(self, call: Call, key: Key, world: World, client: Client) -> None:
+        """Nothing else happens during a call, because no operator can close the gap after its last live read."""
+        await self._before_step("call")
+        async with self._calling:
+            try:
+                await self._definition.operator.act(call, key, world, client)
+            except Exception as error:
+                self._note(error)
+                raise
+
+    @asynccontextmanager
+    async def _write(self, verb: str, target: str) -> AsyncIterator[None]:
         try:
-            await self._report(resource, plan)
-        except ApiError:
-            failed = True
-        if not failed:
-            self._checker.reconciled(plan)
-        again = (
-            RETRY_SECONDS
-            if failed
-            else REQUEUE_AFTER_CALL_SECONDS
-            if called and plan.requeue_after is None
-            else plan.requeue_after
-        )
-        if again is not None:
-            self.due = min(self.due, self._api.now + again)
+            if verb in INTERLUDE_PROBABILITY and self._plan is not None:
+                await self._before_step(verb)
+            self._gate.before(f"{verb} {target}")
+            yield
+            self._gate.after(f"{verb} {target}")
+        except Exception as error:
+            self._note(error)
+            raise
 
-    def _trace_plan(self, plan: Plan) -> None:
-        messages = "; ".join(f"{r.code}: {r.message}" for r in plan.reasons)
-        self._trace.log("reconcile: {}", messages or "nothing to do")
-
-    def _confirm(self, resource: CustomResource) -> None:
-        """The loop's live read of the resource, reduced to noticing that it was re-created."""
-        live = self._api.get(self._resource_type, NAME)
-        if live.metadata.uid != resource.metadata.uid:
-            self._store(self._resource_type).put(live)
-            raise Conflict(409, "Changed", "the resource was re-created")
-
-    def _confirm_missing(self, resource, plan):
-        """The loop's live read of objects that seem to have vanished since an earlier reconcile."""
-        manifests = [step.action.object for step in plan.steps if isinstance(step.action, Apply)]
-        for manifest in manifests if resource.status or any(map(self._applier.adopts, manifests)) else ():
-            kind = resource_of(manifest)
-            name = manifest["metadata"]["name"]
-            live = self._api.get(kind, name)
-            if live is not None and self._store(kind).get(NAMESPACE, name) is None:
-                self._store(kind).put(live)
-                raise Conflict(409, "Changed", f"{kind.kind} {name} exists")
-
-    async def _act(self, plan: Plan) -> bool:
-        steps = [s for s in plan.steps if not isinstance(s.action, Apply) or self._needed(s.action)]
-        for group in step_batches(steps):
-            errors = []
-            lanes = step_lanes(group)
-            turns = [lane for lane in lanes for _ in lane]
-            for lane in turns if len(lanes) == 1 else self._rng.sample(turns, len(turns)):
-                try:
-                    if lane:
-                        await self._take(lane.pop(0))
-                except self._definition.failures as error:
-                    errors.append(error)
-                    lane.clear()
-            if errors:
-                raise errors[0]
-        return any(isinstance(s.action, Call) for s in steps)
-
-    def _needed(self, action: Apply) -> bool:
-        metadata = action.object["metadata"]
-        known = self._store(resource_of(action.object)).get(NAMESPACE, metadata["name"])
-        return known is None or self._api.manifest(known) != action.object
-
-    async def _take(self, step: Step) -> None:
-        if self.interlude is not None and self._rng.random() < (0.1 if isinstance(step.action, Apply) else 0.6):
+    async def _before_step(self, type_: str) -> None:
+        for _ in range(self._rng.randrange(3)):
+            await asyncio.sleep(0)  # concurrent steps finish in any order
+        if self.interlude and not self._calling.locked() and self._rng.random() < INTERLUDE_PROBABILITY[type_]:
             self.interlude()
-        match step.action:
-            case Apply(object=manifest):
-                stored = await self._client.apply(manifest, self._operator.name)
-                self._store(resource_of(manifest)).put(stored)
-            case Delete() as delete:
-                if delete.successor is not None:
-                    await dry_run_create(cast(Client, self._client), delete.successor, self._operator.name)
-                await self._client.delete(
-                    resource_of({"apiVersion": delete.api_version, "kind": delete.kind}), delete.namespace, delete.name,
-                    uid=delete.uid, resource_version=delete.resource_version, propagation=delete.propagation,
-                )  # fmt: skip
-            case Call() as call:
-                await self._operator.act(call, self._key, self.world, cast(Client, self._client))
-
-    async def _report(self, resource: CustomResource, plan: Plan) -> None:
-        status = build_status(self._operator, resource, plan, self._api.now)
-        resource, status = await self._bookkeeper.before_status(resource, plan, status)
-        live = self._api.get(self._resource_type, NAME)
-        if merge_patch(resource.status, status):
-            self._gate.before("write the status")
-            stored = self._api.put(self._resource_type, msgspec.structs.replace(live, status=status))
-            self._gate.after("write the status")
-            asleep = self.awake
-            self._store(self._resource_type).put(stored)
-            if stored.metadata.generation == resource.metadata.generation:
-                self.awake = asleep  # the event of its own write does not trigger a reconcile

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from tests.support.simulation.invariants import InvariantViolation
 from tests.support.simulation.world import World
@@ -30,6 +30,11 @@ class Scenario[W: World]:
     """The faults that may occur between two steps of a reconcile."""
     follow_status: Callable[[W], None] = lambda world: None
     """Takes the manual action that the status asks for, after the faults have ended."""
+
+    def focused(self, *faults: str) -> Scenario[W]:
+        """Return the scenario with only these faults between reconciles, or unchanged if none is named."""
+        by_name = {fault.__name__: fault for fault in self.faults}
+        return replace(self, faults={by_name[name]: 1 for name in faults}) if faults else self
 
 
 async def run_seed[W: World](scenario: Scenario[W], seed: int, steps: int, tracing: bool = False) -> W:
@@ -88,9 +93,10 @@ def interlude[W: World](scenario: Scenario[W], world: W) -> None:
 def end_of_faults[W: World](scenario: Scenario[W], world: W) -> None:
     """Stop injecting faults and revert the active ones. Lost data stays lost."""
     world.trace.log("-- no more faults from here on")
+    for node in world.kubernetes.stopped_nodes:
+        world.kubernetes.node_up(node)
     for node in world.kubernetes.nodes.values():
-        node.ready = True
-        node.cordoned = False
+        world.kubernetes.cordon(node, False)
         node.isolated = False
         node.unreachable = False
     world.gate.failing = 0.0
@@ -109,10 +115,7 @@ async def converge[W: World](scenario: Scenario[W], world: W) -> None:
     writes = world.gate.writes
     end = world.api.now + TIMEOUT_SECONDS
     for _ in range(MAX_ROUNDS):
-        for resource in world.definition.watched:
-            world.operator.catch_up(resource)
-        if world.operator.reconcile_due():
-            await world.reconcile()
+        if await world.reconcile_if_due():
             scenario.follow_status(world)
         if world.gate.writes != writes or scenario.divergence(world):
             quiet_since = world.api.now
@@ -127,7 +130,7 @@ async def converge[W: World](scenario: Scenario[W], world: W) -> None:
 
 def _seconds_to_next_event(world: World) -> float:
     """Return the seconds that can be skipped before anything can happen."""
-    if world.operator.awake:
+    if world.operator.reconcile_due():
         return 1.0
     due = world.operator.due - world.api.now
     return min(max(due, 1.0), 10.0)

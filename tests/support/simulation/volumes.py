@@ -1,18 +1,15 @@
-"""Volume expansion: validation by the API server, and resizing by the storage driver."""
+"""The sizes of PVCs."""
 
 from __future__ import annotations
 
-import random
-from collections.abc import Collection, Mapping
-from typing import Any
+from collections.abc import Collection
 
 import msgspec
 
-from common.kube.errors import Conflict, Invalid, NotFound
-from common.kube.objects import PersistentVolumeClaim, Requests
+from common.kube.objects import PersistentVolumeClaim
 from common.kube.quantity import to_bytes
 from common.kube.resource import PVC, STATEFUL_SET
-from tests.support.simulation.api import Api
+from tests.support.simulation.objects import Objects
 
 
 def requested_bytes(pvc: PersistentVolumeClaim) -> int:
@@ -21,34 +18,11 @@ def requested_bytes(pvc: PersistentVolumeClaim) -> int:
 
 
 def is_expanding(pvc: PersistentVolumeClaim) -> bool:
-    """Return whether a PVC requests more than its current capacity."""
-    return requested_bytes(pvc) > to_bytes(pvc.status.capacity["storage"])
+    """Return whether a PVC requests more than the capacity of its bound volume."""
+    return pvc.status.phase == "Bound" and requested_bytes(pvc) > to_bytes(pvc.status.capacity["storage"])
 
 
-def patch(api: Api, name: str, changes: Mapping[str, Any]) -> PersistentVolumeClaim:
-    """Apply the operator's merge patch to the requested size of a PVC."""
-    pvc: PersistentVolumeClaim | None = api.get(PVC, name)
-    if pvc is None:
-        raise NotFound(404, "NotFound", f"{name} not found")
-    if changes["metadata"]["uid"] != pvc.metadata.uid:
-        raise Conflict(409, "Conflict", f"the UID of {name} is {pvc.metadata.uid}")
-    size = changes["spec"]["resources"]["requests"]["storage"]
-    if to_bytes(size) < to_bytes(pvc.status.capacity["storage"]):
-        raise Invalid(422, "Invalid", "field can not be less than status.capacity")
-    spec = msgspec.structs.replace(pvc.spec, resources=Requests({"storage": size}))
-    stored: PersistentVolumeClaim = api.put(PVC, msgspec.structs.replace(pvc, spec=spec))
-    return stored
-
-
-def expand_volumes(api: Api, rng: random.Random) -> None:
-    """Expand volumes to their requested size after a random delay."""
-    for pvc in list(api.of(PVC).values()):
-        if is_expanding(pvc) and pvc.metadata.deletion_timestamp is None and rng.random() < 0.4:
-            capacity = {"storage": pvc.spec.resources.requests["storage"]}
-            api.put(PVC, msgspec.structs.replace(pvc, status=msgspec.structs.replace(pvc.status, capacity=capacity)))
-
-
-def too_small(api: Api, name: str, size: str, may_be_larger: Collection[str] = ()) -> str:
+def too_small(api: Objects, name: str, size: str, may_be_larger: Collection[str] = ()) -> str:
     """Describe the existing or future volumes that do not have this size, or return an empty string."""
     spec = msgspec.json.decode(api.get(STATEFUL_SET, name).spec)
     pvcs = [c for i in range(spec["replicas"]) if (c := api.get(PVC, f"data-{name}-{i}")) is not None]

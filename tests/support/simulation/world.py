@@ -3,29 +3,26 @@
 from __future__ import annotations
 
 import random
-from abc import ABC, abstractmethod
+from abc import abstractmethod
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import AbstractContextManager
 from typing import Any
 
-import msgspec
-
 from common.resources.decode import decode
-from tests.support.simulation.api import NAMESPACE, Api
-from tests.support.simulation.client import FakeClient, Gate, Killed
-from tests.support.simulation.cluster import NAME, Kubernetes
-from tests.support.simulation.invariants import InvariantChecker
-from tests.support.simulation.machines import Node
+from common.testing.kubernetes.api import NAMESPACE, Change
+from common.testing.kubernetes.documents import copied
+from common.testing.kubernetes.pods import FakePod, Processes, Program
+from tests.support.simulation.cluster import Kubernetes
+from tests.support.simulation.gate import Gate, Killed
+from tests.support.simulation.invariants import InvariantChecker, check_write
+from tests.support.simulation.objects import NAME, Objects
 from tests.support.simulation.operator import OperatorDefinition, OperatorProcess
 from tests.support.simulation.trace import Trace
 
-NODES = 7
 
+class World[C: InvariantChecker](Processes):
+    """One cluster and its environment, derived from a seed. Subclasses create `checker`, and run the pods."""
 
-class World[C: InvariantChecker](ABC):
-    """One cluster and its environment, derived from a seed. Subclasses create `kubernetes` and `checker`."""
-
-    kubernetes: Kubernetes
     checker: C
     ephemeral = False
     """Whether the cluster's data is lost with its pods."""
@@ -35,7 +32,8 @@ class World[C: InvariantChecker](ABC):
     def __init__(self, seed: int, tracing: bool = False) -> None:
         self.rng = random.Random(seed)
         self.trace = Trace(tracing)
-        self.api = Api()
+        self.api = Objects()
+        self.kubernetes = Kubernetes(self.api, random.Random(f"kubernetes {seed}"), self)
         self.gate = Gate(self.rng, self.trace)
         self.spec: dict[str, Any] = {}
         self.invalid: Mapping[str, Any] = {}
@@ -43,20 +41,27 @@ class World[C: InvariantChecker](ABC):
         self.arrivals: list[tuple[float, Callable[[], None]]] = []
         """The objects of an import that are still to be created, with their times."""
         self.edits = 0
+        self.recreated = False
+        """Whether the resource has been deleted and created again."""
         self.absent = 0
         """The number of reconciles to skip because the operator is down."""
         self.interlude: Callable[[], None] | None = None
         """A hook that runs between two steps of the operator."""
-        self._nodes = 0
+        self._started_at = self.api.now
 
     def begin(self, spec: Mapping[str, Any]) -> None:
         """Create the custom resource and start the operator."""
-        for i in range(NODES):
-            self.kubernetes.nodes[f"node-{i}"] = Node(f"node-{i}")
-        self._nodes = NODES
-        self.client = FakeClient(self.api, self.kubernetes, self.checker, self.gate)
         self.edit_spec(**spec)
         self.operator = self.new_operator()
+        self.api.before_change.append(self._check)
+        self.api.server.listeners.append(self._send)
+
+    def _send(self, change: Change) -> None:
+        self.operator.send(change)
+
+    def _check(self, change: Change) -> None:
+        if change.actor == "operator":
+            check_write(self.checker, self.api, change)
 
     # Implemented by each application.
 
@@ -86,6 +91,14 @@ class World[C: InvariantChecker](ABC):
     def work(self) -> None:
         """Advance the application by one step."""
 
+    # The kubelet.
+
+    def start_seconds(self, pod: FakePod) -> float:
+        return self.rng.uniform(0.5, 8.0)
+
+    def run_job(self, pod: FakePod) -> Program:
+        raise AssertionError(f"the simulation has no model of the Job that runs {pod.name}")
+
     # The user.
 
     def edit_spec(self, **changes: Any) -> None:
@@ -94,63 +107,63 @@ class World[C: InvariantChecker](ABC):
         self.submit({})
 
     def submit(self, invalid: Mapping[str, Any]) -> None:
-        """Store `spec`, with an invalid edit on top of it."""
+        """Apply `spec`, with an invalid edit on top of it."""
         self.invalid = invalid
         self.edits += 1
         kind = self.definition.kind
-        metadata = {"name": NAME, "namespace": NAMESPACE, "uid": "uid-of-db"}
-        resource = decode(kind, {"metadata": metadata, "spec": {**self.spec, **invalid}})
-        assert invalid or resource.problem is None, resource.problem
-        before = self.api.get(kind.resource, NAME) or resource
-        metadata = msgspec.structs.replace(before.metadata, generation=self.edits)
-        self.api.put(kind.resource, msgspec.structs.replace(resource, metadata=metadata, status=before.status))
+        manifest = {"metadata": {"name": NAME, "namespace": NAMESPACE}, "spec": copied({**self.spec, **invalid})}
+        problem = decode(kind, self.api.server.apply(manifest, "kubectl", kind.resource)).problem
+        assert invalid or problem is None, problem
+
+    @property
+    def resource(self) -> Any:
+        """The metadata and the status of the custom resource."""
+        return self.api.get(self.definition.kind.resource, NAME)
 
     @property
     def conditions(self) -> dict[str, dict[str, Any]]:
         """The status conditions by type."""
-        status = self.api.get(self.definition.kind.resource, NAME).status
-        return {c["type"]: c for c in status.get("conditions", [])}
+        return {c["type"]: c for c in self.resource.status.get("conditions", [])}
 
     # The operator.
 
     def new_operator(self) -> OperatorProcess:
         """Start an operator process with freshly listed caches."""
-        process = OperatorProcess(self.definition, self.api, self.client, self.gate, self.checker, self.rng, self.trace)
+        process = OperatorProcess(self.definition, self.api, self.gate, self.checker, self.rng, self.trace)
         process.interlude = self.interlude
-        for resource in self.definition.watched:
-            process.catch_up(resource)
         return process
 
-    async def reconcile(self, late: float = 0.0) -> None:
-        """Reconcile once. Each cache lags with probability `late`."""
+    async def reconcile(self, late: float = 0.0) -> bool:
+        """Reconcile once, and return whether that ended with a status. Each cache lags with probability `late`."""
         if self.absent:
             self.absent -= 1
-            return
-        for resource in self.definition.watched:
-            if self.rng.random() >= late:
-                self.operator.catch_up(resource)
-            elif self.rng.random() < 0.5:
-                self.operator.catch_up(resource, self.rng.randint(1, 6))
+            return False
+        self.operator.catch_up(late)
         try:
-            await self.operator.reconcile()
+            return await self.operator.reconcile_once()
         except Killed:
+            self.gate.is_closed = False
             self.absent = self.rng.choice((0, 0, 3, 6))
             self.operator = self.new_operator()
+            return False
+
+    async def reconcile_if_due(self) -> bool:
+        """Deliver all watch events, and reconcile if the controller would. Return whether it was due."""
+        self.operator.catch_up()
+        is_due = self.operator.reconcile_due()
+        if is_due:
+            await self.reconcile()
+        return is_due
 
     # Time.
 
     def pass_time(self, seconds: float) -> None:
         """Advance the clock, and run everything except the operator."""
         self.api.now += seconds
-        self.trace.now = self.api.now
+        self.trace.now = self.api.now - self._started_at
         due = [arrive for at, arrive in self.arrivals if at <= self.api.now]
         self.arrivals = [(at, arrive) for at, arrive in self.arrivals if at > self.api.now]
         for arrive in due:
             arrive()
         self.kubernetes.tick()
         self.work()
-
-    def new_node(self) -> None:
-        """Add a node."""
-        self._nodes += 1
-        self.kubernetes.nodes[f"node-{self._nodes}"] = Node(f"node-{self._nodes}")

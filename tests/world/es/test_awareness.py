@@ -7,9 +7,9 @@ import pytest
 from common.kube.resource import POD
 from es_operator.observation.settings import AWARENESS_SETTING
 from es_operator.rules import cluster_settings
-from tests.support.simulation.cluster import NAME
 from tests.support.simulation.es.scenario import ES
 from tests.support.simulation.invariants import InvariantViolation
+from tests.support.simulation.objects import NAME
 from tests.support.simulation.scenario import converge
 from tests.world.es.test_cases import SEEDS, converged, edited
 
@@ -21,7 +21,7 @@ async def two_pods_share_a_node(seed):
     with world.connected():
         for ordinal, target in enumerate(("node-0", "node-0", "node-1")):
             for node in world.kubernetes.nodes.values():
-                node.cordoned = node.name != target
+                world.kubernetes.cordon(node, node.name != target)
             world.kubernetes.end(world.api.get(POD, f"{NAME}-es-d-{ordinal}"))
             await converge(ES, world)
     assert world.es.setting(AWARENESS_SETTING) == "k8s_node"

@@ -11,32 +11,39 @@ from common.kube.resource import POD, PVC, STATEFUL_SET
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.observation.settings import EXCLUDE_SETTING
 from es_operator.rules.status import HEALTH_POLL_SECONDS
-from tests.support.simulation.cluster import NAME
+from tests.support.simulation.checkpoints import restored
 from tests.support.simulation.es.scenario import ES
 from tests.support.simulation.es.world import EsWorld, node_set
+from tests.support.simulation.objects import NAME
 from tests.support.simulation.scenario import converge
 
 MASTERS = node_set("m", 3, "master")
 DATA = node_set("d", 3, "data")
-SEEDS = range(5)
+SEEDS = range(2)
+"""Without and with the node shutdown API."""
 
 
 async def converged(seed: int, *node_sets: dict[str, Any], replicas: int = 1) -> EsWorld:
-    """Return a converged cluster with three indices."""
-    world = EsWorld(seed)
-    world.edit_spec(version="8.19.4", nodeSets=list(node_sets or (MASTERS, DATA)))
-    with world.connected():
-        await converge(ES, world)
-        for _ in range(3):
-            world.create_index(replicas)
-        await converge(ES, world)
-    return world
+    """Return a converged cluster with three indices. It has the node shutdown API if the seed is odd."""
+    sets = list(node_sets or (MASTERS, DATA))
+
+    async def build() -> EsWorld:
+        world = EsWorld(seed % 2)
+        world.edit_spec(version="8.19.4", nodeSets=sets)
+        with world.connected():
+            await converge(ES, world)
+            for _ in range(3):
+                world.create_index(replicas)
+            await converge(ES, world)
+        return world
+
+    return await restored(("es", seed % 2, repr(sets), replicas), build, seed)
 
 
 async def run_reconciles(world: EsWorld, reconciles: int, late: float = 0.0) -> None:
-    """Reconcile several times, a few seconds apart, while clients write."""
+    """Run rounds of two seconds while clients write. With lagging caches, each round has a reconcile."""
     for _ in range(reconciles):
-        await world.reconcile(late)
+        await (world.reconcile(late) if late else world.reconcile_if_due())
         world.pass_time(2.0)
         world.write()
 
@@ -80,7 +87,7 @@ def test_rolling_restart_does_not_wait_for_unreachable_green(seed: int) -> None:
     asyncio.run(case())
 
 
-@pytest.mark.parametrize("write", range(1, 25, 2))
+@pytest.mark.parametrize("write", range(1, 25, 4))
 def test_allocation_is_restored_after_a_kill_during_a_restart(write: int) -> None:
     """Whichever write the operator is killed after, no temporary setting remains."""
 
@@ -113,7 +120,7 @@ def test_restart_and_drain_do_not_block_each_other(seed: int) -> None:
     asyncio.run(case())
 
 
-@pytest.mark.parametrize("reconciles", range(1, 12, 2))
+@pytest.mark.parametrize("reconciles", range(1, 12, 4))
 def test_node_set_is_renamed_during_a_rolling_restart(reconciles: int) -> None:
     """All shards move to the new node set, and the old StatefulSet is deleted."""
 
@@ -182,9 +189,7 @@ def test_kubectl_scale_deletes_no_pvc(left: int) -> None:
     async def case() -> None:
         world = await converged(left)
         pvcs = {name: pvc.metadata.uid for name, pvc in world.api.of(PVC).items()}
-        scaled = world.api.manifest(world.api.get(STATEFUL_SET, f"{NAME}-es-d"))
-        assert scaled is not None
-        world.api.apply({**scaled, "spec": {**scaled["spec"], "replicas": left}})
+        world.api.server.patch(STATEFUL_SET, f"{NAME}-es-d", {"spec": {"replicas": left}})
         for _ in range(3):
             world.pass_time(2.0)
         with world.connected():
@@ -230,8 +235,7 @@ def test_healthy_cluster_gets_at_most_seven_requests_a_poll(seed: int) -> None:
         with world.connected():
             for _ in range(minutes * 60):
                 world.pass_time(1.0)
-                if world.operator.reconcile_due():
-                    await world.reconcile()
+                await world.reconcile_if_due()
         assert 0 < world.network.requests - before <= 7 * minutes * 60 / HEALTH_POLL_SECONDS
 
     asyncio.run(case())

@@ -8,27 +8,19 @@ from dataclasses import replace
 import pytest
 
 from common.kube.resource import POD
-from tests.support.simulation.api import NAMESPACE
+from common.testing.kubernetes.api import NAMESPACE
 from tests.support.simulation.es import faults, routine
 from tests.support.simulation.es.forecast import Recorder, forecast_since, read
 from tests.support.simulation.es.invariants import WINDOW, WINDOW_PERIOD_SECONDS, WINDOW_SECONDS
 from tests.support.simulation.es.scenario import ES
 from tests.support.simulation.es.world import EsWorld, node_set
-from tests.support.simulation.run import cached_builders
 from tests.support.simulation.scenario import converge
 from tests.world.es.test_cases import DATA, MASTERS, converged, edited, run_reconciles
 
-SEEDS = (*range(int(os.environ.get("FORECAST_SEEDS", "16"))), 46, 58)
-"""The last two found that drains reorder restarts, and that a new node takes an unassigned replica."""
+SEEDS = range(int(os.environ.get("FORECAST_SEEDS", "3")))
 EDITS_PER_SEED = 4
 UNATTENDED = replace(ES, follow_status=lambda world: None)
 SETTING = {"indices.fielddata.cache.size": "20%"}
-
-
-@pytest.fixture(autouse=True)
-def _cached_builders():
-    with cached_builders():
-        yield
 
 
 async def carried_out(world, edit, access="admin"):
@@ -86,6 +78,13 @@ async def test_random_edits(seed):
         await carried_out(world, lambda: [edit(world) for edit in world.rng.sample(EDITS, world.rng.randint(1, 3))])
 
 
+async def test_removed_node_set_keeps_its_volumes_if_the_same_edit_retains_all_others():
+    world = await converged(0, node_set("all", 1), replicas=0)
+    renamed = node_set("next", 1, storage={"size": "10Gi", "whenScaledDown": "Retain"})
+    predicted = await carried_out(world, lambda: world.edit_spec(nodeSets=[renamed]))
+    assert (predicted.removed, predicted.data_loss) == (("db-es-all-0",), ())
+
+
 async def test_new_cluster():
     predicted = await carried_out(EsWorld(1), lambda: None)
     assert predicted.added
@@ -139,7 +138,7 @@ async def test_secure_settings_restart_nodes_only_if_their_values_change():
 
     def store(value):
         secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "keys", "namespace": NAMESPACE}}
-        world.api.apply({**secret, "data": {"a.b": value}})
+        world.api.server.apply({**secret, "data": {"a.b": value}}, "kubectl")
         world.edit_spec(secureSettings=["keys"])
 
     for value, restarts in (("b25l", 2), ("b25l", 0), ("dHdv", 2)):

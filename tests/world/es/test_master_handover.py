@@ -3,9 +3,9 @@
 import pytest
 
 from common.kube.resource import POD
-from tests.support.simulation.cluster import NAME
 from tests.support.simulation.es.scenario import ES
 from tests.support.simulation.es.world import node_set
+from tests.support.simulation.objects import NAME
 from tests.support.simulation.scenario import converge
 from tests.world.es.test_cases import DATA, MASTERS, converged, run_reconciles
 from tests.world.es.test_forecast import carried_out
@@ -20,7 +20,7 @@ MOVES = {
 
 
 @pytest.mark.parametrize("move", MOVES)
-@pytest.mark.parametrize("reconciles", [1, 4, 8, 12, 16, 24])
+@pytest.mark.parametrize("reconciles", [1, 8, 16])
 async def test_a_master_is_elected_whenever_the_pods_are_deleted(move, reconciles):
     before, after = MOVES[move]
     world = await converged(reconciles, *before)

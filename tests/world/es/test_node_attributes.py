@@ -1,18 +1,17 @@
 """An attribute from a node label is added and removed, with each edit forecast before the operator carries it out."""
 
-from es_operator.observation.node_labels import NodeLabels
+from common.kube.resource import NODE
 from es_operator.observation.settings import AWARENESS_SETTING
-from es_operator.observe import cache
 from tests.support.es.node_attributes import ZONE, ZONE_LABEL
 from tests.support.simulation.es.forecast import forecast_since, read
 from tests.world.es.test_cases import converged, edited
 from tests.world.es.test_forecast import carried_out
 
 
-async def test_attribute_is_added_survives_a_drain_and_is_removed_in_two_edits(monkeypatch):
+async def test_attribute_is_added_survives_a_drain_and_is_removed_in_two_edits():
     world = await converged(0)
-    labels = NodeLabels(by_node={name: {ZONE_LABEL: name} for name in world.kubernetes.nodes}, by_operator=True)
-    monkeypatch.setattr(cache, "observe_node_labels", lambda *_: labels)  # the simulated API has no Nodes
+    for name in world.kubernetes.nodes:
+        world.api.server.patch(NODE, name, {"metadata": {"labels": {ZONE_LABEL: name}}})
 
     def edit_data_nodes(**fields):
         world.edit_spec(nodeSets=edited(world, d=fields))

@@ -11,9 +11,9 @@ from es_operator.client.cluster import connect
 from es_operator.observation.calls import RegisterShutdown
 from es_operator.observation.settings import ALLOCATION_SETTING
 from es_operator.rules.overrides import SKIP_ANNOTATION
-from tests.support.simulation.cluster import NAME
 from tests.support.simulation.es.scenario import ES
 from tests.support.simulation.es.shutdown_record import Shutdown
+from tests.support.simulation.objects import NAME
 from tests.support.simulation.scenario import converge
 from tests.world.es.test_cases import converged, edited, kill_after, run_reconciles
 from tests.world.es.test_shutdown import shut_down

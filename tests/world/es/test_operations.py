@@ -10,9 +10,9 @@ from es_operator.objects.names import DRAINED_ANNOTATION, settings_file
 from es_operator.observation.calls import DeleteDrainedClaim, LowerReplicas, ReplaceBrokenPod
 from es_operator.observe.workloads import parse_stateful_set
 from tests.support.simulation import operations
-from tests.support.simulation.cluster import NAME
 from tests.support.simulation.es.scenario import ES
 from tests.support.simulation.faults import destroy
+from tests.support.simulation.objects import NAME
 from tests.support.simulation.scenario import converge
 from tests.world.es.test_cases import SEEDS, converged, edited, run_reconciles
 
@@ -30,9 +30,9 @@ def node_ids(world):
 async def test_recreated_resource_adopts_its_cluster(seed, operation):
     world = await converged(seed)
     before = node_ids(world)
-    uid = world.api.get(world.definition.kind.resource, NAME).metadata.uid
+    uid = world.resource.metadata.uid
     operation(world)
-    resource = world.api.get(world.definition.kind.resource, NAME)
+    resource = world.resource
     assert resource.metadata.uid != uid
     with world.connected():
         await converge(ES, world)
@@ -79,9 +79,7 @@ async def lowered(seed=0):
 
 
 def scale_manually(world, replicas):
-    live = world.api.get(STATEFUL_SET, DATA)
-    spec = msgspec.json.encode(msgspec.json.decode(live.spec) | {"replicas": replicas})
-    world.api.put(STATEFUL_SET, msgspec.structs.replace(live, spec=msgspec.Raw(spec)))
+    world.api.server.patch(STATEFUL_SET, DATA, {"spec": {"replicas": replicas}})
 
 
 def wait(world, seconds=60):
@@ -106,7 +104,7 @@ async def test_pvc_of_a_drained_node_is_eventually_deleted():
 
 async def refused(world, call, match):
     with world.connected(), pytest.raises(Conflict, match=match):
-        await act(call, world.definition.key, world.operator.world, world.client)
+        await act(call, world.definition.key, world.operator.world, world.operator.client)
 
 
 async def test_a_drained_pvc_is_kept_if_its_node_is_back_or_the_cluster_needs_it():
@@ -124,7 +122,9 @@ async def test_a_drained_pvc_is_kept_if_its_node_is_back_or_the_cluster_needs_it
 async def test_the_mark_of_a_drained_pvc_does_not_survive_an_import():
     world = await lowered()
     pvc = world.api.get(PVC, f"data-{LAST}")
-    world.api.patch(PVC, pvc.metadata.name, {"metadata": {"annotations": {DRAINED_ANNOTATION: "an-earlier-uid"}}})
+    world.api.server.patch(
+        PVC, pvc.metadata.name, {"metadata": {"annotations": {DRAINED_ANNOTATION: "an-earlier-uid"}}}
+    )
     with world.connected():
         await run_reconciles(world, 40)
     assert world.api.get(PVC, pvc.metadata.name).metadata.deletion_timestamp is None

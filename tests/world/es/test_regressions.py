@@ -10,10 +10,10 @@ from common.kube.resource import CONFIG_MAP, POD, PVC, STATEFUL_SET
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.observation.state import INITIAL_MASTERS_KEY, UUID_KEY
 from tests.support.simulation import operations
-from tests.support.simulation.cluster import NAME
 from tests.support.simulation.es.scenario import ES
 from tests.support.simulation.es.world import EsWorld, node_set
 from tests.support.simulation.faults import destroy
+from tests.support.simulation.objects import NAME
 from tests.support.simulation.scenario import converge
 from tests.world.es.test_cases import DATA, MASTERS, SEEDS, converged, edited, run_reconciles
 
@@ -54,8 +54,7 @@ def test_bootstrap_is_recorded_if_the_quorum_is_lost_before_it_is_observed(seed:
             world.pass_time(60.0)
             await run_reconciles(world, 5)
         assert world.es.master is None
-        record = world.api.manifest(world.api.get(CONFIG_MAP, f"{NAME}-es-config"))
-        assert record is not None
+        record = world.api.server.require(CONFIG_MAP, f"{NAME}-es-config")
         assert record["data"][UUID_KEY] == world.es.uuid
         assert INITIAL_MASTERS_KEY not in record["data"]
 

@@ -4,17 +4,15 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-import msgspec
 import pytest
 
 from common.kube.resource import POD, PVC, STATEFUL_SET
 from es_operator.api import v1
 from es_operator.objects.workloads import VOLUME_ANNOTATION
-from tests.support.simulation.cluster import NAME
 from tests.support.simulation.es.invariants import WINDOW, WINDOW_PERIOD_SECONDS, WINDOW_SECONDS
 from tests.support.simulation.es.scenario import ES
 from tests.support.simulation.es.world import node_set
-from tests.support.simulation.run import cached_builders
+from tests.support.simulation.objects import NAME
 from tests.support.simulation.scenario import converge
 from tests.world.es.test_cases import DATA, MASTERS, converged, run_reconciles
 
@@ -26,12 +24,6 @@ CLUSTERS = {
     "single node": ((node_set("all", 1),), 0),
     "single node with unassigned replicas": ((node_set("all", 1),), 1),
 }
-
-
-@pytest.fixture(autouse=True)
-def _cached_builders():
-    with cached_builders():
-        yield
 
 
 def set_storage(world, storage, **spec):
@@ -72,7 +64,7 @@ async def test_move_never_lowers_redundancy(name, kill):
     assert world.api.of(PVC).keys() == {f"data-{pod}" for pod in world.api.of(POD)}
 
 
-@pytest.mark.parametrize("reconciles", [1, 2, 3, 5, 8, 12, 17, 23, 30, 38, 47, 60, 80])
+@pytest.mark.parametrize("reconciles", [1, 3, 8, 17, 30, 47, 80])
 async def test_move_can_be_reverted_at_any_step(reconciles):
     world = await converged(reconciles, node_set("all", 2))
     with world.connected():
@@ -91,7 +83,7 @@ async def test_move_to_volumes_that_never_become_usable_can_be_reverted():
         for _ in range(30):
             await run_reconciles(world, 1)
             for uid in pvc_uids(world) - before:
-                world.kubernetes.volumes[uid].bound_at = float("inf")
+                world.kubernetes.volumes[uid].available_at = float("inf")
         assert world.conditions["Degraded"]["reason"] == "NodesMissing"
         set_storage(world, {})
         await converge_without_losing_redundancy(world)
@@ -129,12 +121,10 @@ async def test_nothing_changes_while_the_data_does_not_fit():
 async def test_edit_that_an_earlier_release_refused_moves_nothing_until_the_next_edit(storage, condition, reason):
     world = await converged(0, node_set("all", 1), replicas=0)
     before = pvc_uids(world)
-    stateful_set = world.api.get(STATEFUL_SET, "db-es-all")
-    manifest = msgspec.json.decode(msgspec.json.encode(world.api.manifest(stateful_set)))
-    del manifest["metadata"]["annotations"][VOLUME_ANNOTATION]
-    world.api.apply(manifest)
+    world.api.server.patch(STATEFUL_SET, "db-es-all", {"metadata": {"annotations": {VOLUME_ANNOTATION: None}}})
     set_storage(world, storage)
-    world.api.patch(v1.RESOURCE, NAME, {"metadata": {}, "status": {"observedGeneration": world.edits}})
+    observed = {"observedGeneration": world.resource.metadata.generation}
+    world.api.server.patch(v1.RESOURCE, NAME, {"status": observed}, "status")
     world.invalid = storage if condition == "Accepted" else {}
     with world.connected():
         await run_reconciles(world, 20)

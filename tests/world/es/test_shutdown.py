@@ -11,7 +11,8 @@ from es_operator.api import v1
 from es_operator.client.cluster import MAX_ENDPOINTS
 from es_operator.observation.settings import ALLOCATION_SETTING
 from es_operator.operator import OPERATOR
-from tests.support.simulation.cluster import NAME
+from tests.support.simulation.checkpoints import copy_of
+from tests.support.simulation.objects import NAME
 from tests.world.es.test_cases import converged, edited, run_reconciles
 
 
@@ -41,8 +42,11 @@ async def shut_down(world):
 @pytest.mark.parametrize("replicas", [0, 1])
 async def test_allocation_is_enabled_wherever_the_restart_is_interrupted(replicas):
     restricted = 0
+    original = await restarting(0, replicas)
     for reconciles in itertools.count(1):
-        world = await restarting(reconciles, replicas)
+        with original.connected():
+            await run_reconciles(original, 1)
+        world = copy_of(original)
         restricted += world.es.persistent.get(ALLOCATION_SETTING) == "primaries"
         await shut_down(world)
         assert ALLOCATION_SETTING not in world.es.persistent, f"after {reconciles} reconciles"

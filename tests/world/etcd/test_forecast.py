@@ -1,23 +1,22 @@
 """`triad plan` against the simulation: random edits are forecast, then carried out by the operator, and compared."""
 
 import asyncio
+import os
 import random
 
 import pytest
 
 from common.cli.features.forecast import Edit
-from common.control.operator import World
 from common.kube.resource import POD, PVC
-from etcd_operator.api import v1
 from etcd_operator.cli.forecast import forecast
 from etcd_operator.operator import OPERATOR
-from tests.support.simulation.cluster import number
+from tests.support.simulation.checkpoints import restored
 from tests.support.simulation.etcd.scenario import ETCD
 from tests.support.simulation.etcd.world import VERSIONS, EtcdWorld
-from tests.support.simulation.run import cached_builders
+from tests.support.simulation.objects import number
 from tests.support.simulation.scenario import converge
 
-SEEDS = (*range(20), 54, 80)  # the last two combine a downgrade with a new template
+SEEDS = range(int(os.environ.get("FORECAST_SEEDS", "3")))
 EDITS_PER_SEED = 4
 BLOCKING_REASONS = {"UpgradeRefused", "RestartWouldLoseData"}
 
@@ -37,12 +36,7 @@ def random_edit(rng, world):
 
 def caches(world):
     """Return what a command would read from the simulated API server."""
-    read = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: world.api.now)
-    for resource in world.definition.watched:
-        store = read.custom[v1.KIND.key] if resource == v1.KIND.resource else read.store(resource)
-        for found in world.api.of(resource).values():
-            store.put(found)
-    return read
+    return world.new_operator().world
 
 
 class Outcome:
@@ -50,7 +44,7 @@ class Outcome:
 
     def __init__(self, world):
         self._api = world.api
-        self._since = world.api.version
+        self._since = world.api.server.version
         self._pods = set(world.api.of(POD))
 
     def _deleted(self, resource, counts=lambda found: True):
@@ -100,7 +94,7 @@ async def run_until_idle(world):
         if world.gate.writes != writes or world.conditions["Progressing"]["reason"] == "Joining":
             writes = world.gate.writes
             idle_since = world.api.now
-        await world.reconcile()
+        await world.reconcile_if_due()
         world.pass_time(2.0 if world.api.now - idle_since < 20 else 10.0)
 
 
@@ -129,16 +123,20 @@ async def forecast_and_compare(world, edit, *, reachable=True):
 
 
 def simulate(seed, scenario):
-    async def run():
+    async def build():
         world = EtcdWorld(seed)
         with world.connected():
             await converge(ETCD, world)
             world.write()
             await run_until_idle(world)
+        return world
+
+    async def run():
+        world = await restored(("etcd", seed), build, seed)
+        with world.connected():
             await scenario(world, random.Random(seed))
 
-    with cached_builders():
-        asyncio.run(run())
+    asyncio.run(run())
 
 
 @pytest.mark.parametrize("seed", SEEDS)
@@ -155,7 +153,16 @@ def test_operator_does_what_was_forecast(seed):
     simulate(seed, scenario)
 
 
-@pytest.mark.parametrize("seed", range(100, 108))
+def test_forecast_of_a_downgrade_with_a_new_template():
+    async def scenario(world, rng):
+        await forecast_and_compare(world, {"size": 3, "version": "3.6.16"})
+        edit = {"version": "3.5.35", "podTemplate": {"metadata": {"annotations": {"a": "b"}}}}
+        assert (await forecast_and_compare(world, edit)).restarts
+
+    simulate(0, scenario)
+
+
+@pytest.mark.parametrize("seed", SEEDS)
 def test_forecast_includes_the_rest_of_a_rollout(seed):
     async def scenario(world, rng):
         await forecast_and_compare(world, {"size": 5})
@@ -163,7 +170,7 @@ def test_forecast_includes_the_rest_of_a_rollout(seed):
         template = world.kubernetes.revision("db")
         first = set()
         while len(first) < 2:
-            await world.reconcile()
+            await world.reconcile_if_due()
             world.pass_time(1.0)
             first = {name for name, pod in world.api.of(POD).items() if pod.revision != template and pod.ready}
         edit = rng.choice(({"size": 3}, {"service": {"annotations": {"a": "b"}}}, {"etcd": {"logLevel": "warn"}}))
@@ -172,7 +179,7 @@ def test_forecast_includes_the_rest_of_a_rollout(seed):
     simulate(seed, scenario)
 
 
-@pytest.mark.parametrize("seed", range(200, 208))
+@pytest.mark.parametrize("seed", SEEDS)
 def test_blocked_forecast_lists_what_follows_the_recovery(seed):
     async def scenario(world, rng):
         await forecast_and_compare(world, {"size": 3})

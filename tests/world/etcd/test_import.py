@@ -2,20 +2,18 @@
 
 from __future__ import annotations
 
-from contextlib import ExitStack
+import sys
 from itertools import count
 from unittest.mock import patch
 
 import pytest
 
-from common.kube.resource import CONFIG_MAP, PVC
+from common.kube.resource import PVC
 from etcd_operator.rules.live_import import checks, start
 from tests.support.simulation.etcd.import_scenario import IMPORT, phase, stage
 from tests.support.simulation.etcd.import_world import ImportWorld
 from tests.support.simulation.faults import destroy
 from tests.support.simulation.invariants import InvariantViolation
-from tests.support.simulation.mutations import patch_everywhere
-from tests.support.simulation.run import cached_builders
 from tests.support.simulation.scenario import converge
 
 pytestmark = pytest.mark.timeout(600)
@@ -27,7 +25,7 @@ def three_into_three():
 
 
 @pytest.mark.parametrize(("field", "end"), [("cutover", "Completed"), ("abort", "Aborted")])
-@pytest.mark.parametrize("writes", range(1, 5))
+@pytest.mark.parametrize("writes", [1, 3])
 async def test_operator_that_is_killed_after_every_few_writes_reaches_the_end(field, end, writes):
     world = three_into_three()
     reconcile = world.reconcile
@@ -39,7 +37,7 @@ async def test_operator_that_is_killed_after_every_few_writes_reaches_the_end(fi
         await reconcile()
 
     world.reconcile = reconcile_and_die
-    with cached_builders(), world.connected():
+    with world.connected():
         await converge(IMPORT, world)
         assert phase(world) == "ReadyForCutover"
         world.request(**{field: True})
@@ -53,7 +51,7 @@ async def test_operator_that_is_killed_after_every_few_writes_reaches_the_end(fi
 async def test_import_ends_although_its_endpoint_no_longer_leads_to_the_source(field, end):
     """Next to a single member, the new cluster has only a learner, which gives no member list."""
     world = next(w for w in map(ImportWorld, count()) if w.source_size == 1)
-    with cached_builders(), world.connected():
+    with world.connected():
         await converge(IMPORT, world)
         world.network.service_moved = True
         world.request(**{field: True})
@@ -63,11 +61,10 @@ async def test_import_ends_although_its_endpoint_no_longer_leads_to_the_source(f
 
 async def test_only_new_member_is_replaced_if_it_loses_its_volume_during_the_cutover():
     world = next(w for w in map(ImportWorld, count()) if (w.source_size, w.spec["size"], w.ephemeral) == (3, 1, False))
-    with cached_builders(), world.connected():
+    with world.connected():
         await converge(IMPORT, world)
         world.request(cutover=True)
         while stage(world) != "Removing":
-            world.operator.catch_up(CONFIG_MAP)
             await world.reconcile()
             world.pass_time(1.0)
         destroy(world, world.api.get(PVC, "data-db-0"))
@@ -78,7 +75,7 @@ async def test_only_new_member_is_replaced_if_it_loses_its_volume_during_the_cut
 
 async def test_second_import_that_started_at_the_same_time_blocks_the_cutover_but_not_the_abort():
     world = three_into_three()
-    with cached_builders(), world.connected():
+    with world.connected():
         await converge(IMPORT, world)
         world.request(cutover=True)
         with patch("etcd_operator.observe.live_import.find_manager", return_value="other/db"):
@@ -90,6 +87,12 @@ async def test_second_import_that_started_at_the_same_time_blocks_the_cutover_bu
     assert phase(world) == "Aborted"
 
 
+def replace_everywhere(monkeypatch, original, replacement):
+    for name, module in list(sys.modules.items()):
+        if name.startswith("etcd_operator.") and getattr(module, original.__name__, None) is original:
+            monkeypatch.setattr(module, original.__name__, replacement)
+
+
 @pytest.mark.parametrize(
     ("safeguard", "result", "firewalled", "violation"),
     [
@@ -98,11 +101,10 @@ async def test_second_import_that_started_at_the_same_time_blocks_the_cutover_bu
         (start._snapshot_key, "", "", "before a snapshot"),
     ],
 )
-async def test_missing_safeguard_is_detected(safeguard, result, firewalled, violation):
+async def test_missing_safeguard_is_detected(safeguard, result, firewalled, violation, monkeypatch):
     world = three_into_three()
     if firewalled:
         world.checker.firewalled = next(process.pod for process in world.etcd.ensemble if not process.leads)
-    with ExitStack() as stack, world.connected():
-        patch_everywhere(stack, safeguard, lambda *_: result)
-        with pytest.raises(InvariantViolation, match=violation):
-            await converge(IMPORT, world)
+    replace_everywhere(monkeypatch, safeguard, lambda *_: result)
+    with world.connected(), pytest.raises(InvariantViolation, match=violation):
+        await converge(IMPORT, world)

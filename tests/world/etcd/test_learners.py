@@ -10,7 +10,6 @@ from etcd_operator.api.versions import Version
 from tests.support.simulation.etcd.scenario import ETCD
 from tests.support.simulation.etcd.world import EtcdWorld
 from tests.support.simulation.faults import destroy
-from tests.support.simulation.run import cached_builders
 from tests.support.simulation.scenario import converge
 from tests.world.etcd.test_forecast import forecast_and_compare, run_until_idle
 
@@ -48,20 +47,20 @@ class JoiningWorld(EtcdWorld):
 
     def _can_be_ready(self, learner):
         """tests/integration/etcd/test_learner_probe.py shows which probes a real learner passes."""
-        probe = self.kubernetes.running[learner.uid].template["spec"]["containers"][0]["readinessProbe"]
+        probe = self.kubernetes.pods[learner.pod].container["readinessProbe"]
         return learner.version < Version(3, 5, 19) or probe.get("successThreshold", 1) == 1
 
     async def create(self, released):
         await self.reconcile()
         if released:
-            manifest = copy.deepcopy(self.api.manifest(self.api.get(STATEFUL_SET, "db")))
+            manifest = copy.deepcopy(self.api.server.require(STATEFUL_SET, "db"))
             template = manifest["spec"]["template"]
             template["metadata"]["labels"].pop("triad.dev/serves-clients", None)
             template["metadata"].pop("annotations", None)
             probe = template["spec"]["containers"][0]["readinessProbe"]
             probe.pop("successThreshold", None)
             probe["periodSeconds"] = 5
-            self.api.apply(manifest)
+            self.api.server.apply(manifest, self.definition.operator.name)
         await converge(ETCD, self)
 
 
@@ -72,12 +71,6 @@ JOINS = {
     "lost emptyDir": (True, lambda world: world.kubernetes.end(world.api.get(POD, "db-1"))),
     "emptyDir rollout": (True, lambda world: world.edit_spec(podTemplate={"metadata": {"labels": {"a": "b"}}})),
 }
-
-
-@pytest.fixture(autouse=True)
-def _cached_builders():
-    with cached_builders():
-        yield
 
 
 @pytest.mark.parametrize("released", [False, True], ids=["new", "released"])

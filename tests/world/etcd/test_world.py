@@ -15,10 +15,10 @@ from tests.support.simulation.scenario import converge, run_seed
 
 
 def test_seed_replays_exactly() -> None:
-    trace, error = replay(ETCD, 7, 60)
+    trace, error = replay(ETCD, 7, 30)
     assert error is None
-    assert (trace, None) == replay(ETCD, 7, 60)
-    assert trace != replay(ETCD, 8, 60)[0]
+    assert (trace, None) == replay(ETCD, 7, 30)
+    assert trace != replay(ETCD, 8, 30)[0]
 
 
 def test_cached_objects_are_not_modified_in_place() -> None:

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-import itertools
 import random
+import sys
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any
@@ -45,7 +45,7 @@ class Elasticsearch:
     """Whether the nodes have x-pack-shutdown, like the official images and unlike the test images."""
     shutdowns: dict[str, Shutdown] = field(default_factory=dict)
     """The shutdown records by node ID."""
-    _ids: itertools.count[int] = field(default_factory=lambda: itertools.count(1))
+    _ids: Iterator[int] = field(default_factory=lambda: iter(range(1, sys.maxsize)))
 
     # Processes.
 

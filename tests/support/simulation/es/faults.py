@@ -9,7 +9,6 @@ from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.objects.names import CLUSTER_RECORD_ANNOTATION
 from es_operator.observation.settings import ALLOCATION_SETTING
 from tests.support.simulation import operations
-from tests.support.simulation.cluster import NAME
 from tests.support.simulation.es.node import Node
 from tests.support.simulation.es.routine import (
     may_be_hibernated,
@@ -35,6 +34,7 @@ from tests.support.simulation.faults import (
     some_node,
     user_deletes_pvc,
 )
+from tests.support.simulation.objects import NAME
 from tests.support.simulation.operations import (
     export_and_import,
     invalid_edit,

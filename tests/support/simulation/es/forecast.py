@@ -4,50 +4,21 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from itertools import groupby
-from typing import Any
-
-import msgspec
 
 from common.cli.features.forecast import Edit, Forecast
 from common.control.operator import World
-from common.kube.resource import CONTROLLER_REVISION, POD, PVC, SECRET, Resource
-from common.kube.secrets import SecretCache
+from common.kube.resource import POD, PVC, SECRET, Resource
 from es_operator.cli.forecast import forecast
 from tests.support.simulation.es.world import EsWorld
-
-
-class Revisions:
-    """A fake Lookup that finds only ControllerRevisions, of which the simulation keeps just the templates."""
-
-    def __init__(self, world: EsWorld) -> None:
-        pods = world.api.of(POD).values()
-        self._templates = {pod.revision: world.kubernetes.running[pod.metadata.uid].template for pod in pods}
-
-    async def all(self, resource: Resource, type_: type) -> list[Any]:
-        return []
-
-    async def live_list(self, resource: Resource, namespace: str, type_: type, selector: str = "") -> list[Any]:
-        """The simulated pods have no resources, so none is resized in place."""
-        return []
-
-    async def dry_run(self, manifest: Any, field_manager: str) -> Any:
-        return manifest
-
-    async def get(self, resource: Resource, namespace: str | None, name: str, type_: type) -> Any:
-        if resource != CONTROLLER_REVISION:
-            return None
-        return msgspec.convert({"data": {"spec": {"template": self._templates[name]}}}, type_)
 
 
 def read(world: EsWorld, access: str = "admin") -> World:
     """Return the current objects as a user sees them who has the role admin or view, or whose port-forwards fail."""
     caches = world.new_operator().world
-    caches.lookup = Revisions(world)
     if access == "view":
         caches.stores[SECRET] = type(caches.store(SECRET))()
         caches.store(SECRET).unknown = caches.offline = True
-    else:
-        caches.secrets = SecretCache(world.client)
+        caches.secrets = None
     if access == "no-port-forward":
         caches.route = lambda namespace, pod, port: (f"unrouted-{pod}", port)
     return caches
@@ -96,5 +67,8 @@ class Recorder:
         removed = [name for name in deleted if name not in pods]
         assert sorted(removed) == sorted(predicted.removed), f"removed {removed}, predicted {predicted.removed}"
         assert sorted({*pods, *deleted} - self._known[POD].keys()) == sorted(predicted.added)
-        assert sorted(self.deleted(PVC)) == sorted(loss.name for loss in predicted.data_loss)
+        lost = sorted(self.deleted(PVC))
+        assert lost == sorted(loss.name for loss in predicted.data_loss), (
+            f"deleted {lost}, predicted {predicted.data_loss}"
+        )
         assert not predicted.unknown

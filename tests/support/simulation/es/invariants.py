@@ -6,24 +6,25 @@ is caused by the operator.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from typing import Any
 
 import msgspec
 
 from common.control.objects.closed_service import CLOSED_LABEL
-from common.kube.objects import HIBERNATED_REPLICAS, PersistentVolumeClaim, Pod
+from common.kube.objects import PersistentVolumeClaim, Pod
 from common.kube.quantity import to_bytes
 from common.kube.resource import POD, PVC, SERVICE, STATEFUL_SET, Resource
+from common.resources.decode import decode
+from common.resources.kind import CustomResource
 from es_operator.api import v1
 from es_operator.api.versions import Version
 from es_operator.objects.names import DRAINED_ANNOTATION
 from tests.support.simulation import invariants
-from tests.support.simulation.api import Api
-from tests.support.simulation.cluster import NAME, Kubernetes
+from tests.support.simulation.cluster import Kubernetes
 from tests.support.simulation.es.elasticsearch import Elasticsearch
 from tests.support.simulation.es.node import Disk, Node
 from tests.support.simulation.invariants import InvariantViolation
+from tests.support.simulation.objects import NAME, Objects
 from tests.support.simulation.volumes import is_expanding, requested_bytes
 
 WINDOW = {"schedule": "*/10 * * * *", "duration": "3m"}
@@ -34,7 +35,7 @@ WINDOW_SECONDS = 180
 class EsChecker(invariants.InvariantChecker):
     """Checks the Elasticsearch invariants with full knowledge of the world."""
 
-    def __init__(self, api: Api, kubernetes: Kubernetes, es: Elasticsearch) -> None:
+    def __init__(self, api: Objects, kubernetes: Kubernetes, es: Elasticsearch) -> None:
         self._api = api
         self._kubernetes = kubernetes
         self._es = es
@@ -125,9 +126,12 @@ class EsChecker(invariants.InvariantChecker):
             raise InvariantViolation(f"restarting {node.name} loses the master quorum")
         self._interrupts(node, {i for i in others if self._es.members[i].data})
 
+    def _resource(self) -> CustomResource:
+        return decode(v1.KIND, self._api.server.require(v1.RESOURCE, NAME))
+
     def _window_is_closed(self) -> bool:
         """Whether the operator has read a spec with a window, and that is closed."""
-        resource = self._api.get(v1.RESOURCE, NAME)
+        resource = self._resource()
         read = resource.spec is not None and resource.status.get("observedGeneration") == resource.metadata.generation
         closed = self._api.now % WINDOW_PERIOD_SECONDS >= WINDOW_SECONDS
         return read and bool(resource.spec.maintenance_windows) and closed
@@ -156,7 +160,7 @@ class EsChecker(invariants.InvariantChecker):
             # A shard without replicas, or without another node for them, is expected to be down with its node.
             if node.id in shard.started and shard.replicas and places and not shard.started & others:
                 raise InvariantViolation(f"{node.name} is restarted, but has the last started copy of {shard.index}")
-        spec = self._api.get(v1.RESOURCE, NAME).spec
+        spec = self._resource().spec
         if node.data and (spec is None or spec.max_unavailable == 1):
             if self._away not in ("", node.name) and self._api.get(STATEFUL_SET, self._away.rpartition("-")[0]):
                 raise InvariantViolation(f"{node.name} is restarted before {self._away} is back")
@@ -194,20 +198,16 @@ class EsChecker(invariants.InvariantChecker):
         if propagation != "Orphan" and any(self._es.uuid or self.disk(pod.metadata.name) for pod in pods):
             raise InvariantViolation(f"{live.metadata.name} is deleted together with its pods")
 
-    def applies(self, manifest: Mapping[str, Any]) -> None:
-        """Check the nodes that an applied StatefulSet removes."""
-        if manifest["kind"] != "StatefulSet":
-            return
-        name = manifest["metadata"]["name"]
-        replicas = manifest["spec"]["replicas"]
-        live = self._api.get(STATEFUL_SET, name)
+    def sets_replicas(self, stateful_set: str, replicas: int, hibernated_replicas: int | None) -> None:
+        """Check the nodes that a StatefulSet removes."""
+        live = self._api.get(STATEFUL_SET, stateful_set)
         before = 0 if live is None else live.resumed_replicas
-        if (resumed := manifest["metadata"]["annotations"].get(HIBERNATED_REPLICAS)) is not None:
-            replicas = int(resumed)
-            self._hibernates(name)
-        there = [int(p.metadata.name.rpartition("-")[2]) + 1 for p in self._kubernetes.pods_of(name)]
+        if hibernated_replicas is not None:
+            replicas = hibernated_replicas
+            self._hibernates(stateful_set)
+        there = [int(p.metadata.name.rpartition("-")[2]) + 1 for p in self._kubernetes.pods_of(stateful_set)]
         for ordinal in range(replicas, max([before, *there])):
-            self._removes_node(f"{name}-{ordinal}")
+            self._removes_node(f"{stateful_set}-{ordinal}")
 
     def _hibernates(self, stateful_set: str) -> None:
         """Check that stopping the pods deletes no volume that the cluster needs."""

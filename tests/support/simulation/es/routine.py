@@ -7,10 +7,9 @@ import msgspec
 from common.kube.objects import HIBERNATED_REPLICAS
 from common.kube.quantity import to_bytes
 from common.kube.resource import PVC, STATEFUL_SET
-from es_operator.api import v1
-from tests.support.simulation.cluster import NAME, set_of
 from tests.support.simulation.es.invariants import WINDOW
 from tests.support.simulation.es.world import EsWorld, size_of
+from tests.support.simulation.objects import NAME, set_of
 from tests.support.simulation.volumes import is_expanding, requested_bytes
 
 
@@ -36,7 +35,7 @@ def resume(world: EsWorld) -> None:
 
 def may_be_hibernated(world: EsWorld) -> bool:
     """Whether the nodes are stopped, or the operator may still stop them for a spec that it read earlier."""
-    resource = world.api.get(v1.RESOURCE, NAME)
+    resource = world.resource
     unread = "hibernated" in world.spec and resource.status.get("observedGeneration") != resource.metadata.generation
     stopped = any(HIBERNATED_REPLICAS in found.metadata.annotations for found in world.api.of(STATEFUL_SET).values())
     return bool(world.spec.get("hibernated") or unread or stopped)
@@ -46,7 +45,7 @@ def move_volumes(world: EsWorld) -> None:
     """Change the StorageClass or the size of a node set. With so few choices, this often reverts an earlier edit."""
     sets = [dict(s) for s in world.spec["nodeSets"]]
     chosen = world.rng.choice(sets)
-    change = world.rng.choice(({"storageClassName": "a"}, {"storageClassName": "b"}, {"size": "8Gi"}))
+    change = world.rng.choice(({"storageClassName": "fast"}, {"storageClassName": "faster"}, {"size": "8Gi"}))
     chosen["storage"] = {"size": "10Gi", **chosen.get("storage", {}), **change}
     world.trace.log("** {}: volumes {}", chosen["name"], chosen["storage"])
     world.edit_spec(nodeSets=sets)
@@ -71,7 +70,7 @@ def unfinished_volumes(world: EsWorld, node_set: dict) -> str:
 
 def move_divergence(world: EsWorld) -> str:
     """Describe a move that is unfinished, or a PVC in another class that the status does not report."""
-    if left := [name for name in world.api.get(v1.RESOURCE, NAME).metadata.annotations if "volume-move" in name]:
+    if left := [name for name in world.resource.metadata.annotations if "volume-move" in name]:
         return f"the annotations {left} remain"
     for node_set in world.spec["nodeSets"]:
         desired = node_set.get("storage", {}).get("storageClassName")

@@ -5,11 +5,11 @@ from __future__ import annotations
 from common.kube.resource import POD, PVC, STATEFUL_SET
 from es_operator.api.versions import parse_version
 from es_operator.objects.names import DRAINED_ANNOTATION
-from tests.support.simulation.cluster import NAME
 from tests.support.simulation.es.faults import FAULTS, MID_RECONCILE_FAULTS, clear_faults
 from tests.support.simulation.es.routine import move_divergence, unfinished_volumes
 from tests.support.simulation.es.user import follow_status
 from tests.support.simulation.es.world import EsWorld
+from tests.support.simulation.objects import NAME
 from tests.support.simulation.scenario import Scenario
 
 

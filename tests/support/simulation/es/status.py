@@ -2,7 +2,6 @@
 
 from common.kube.resource import POD, PVC
 from es_operator.objects.names import DRAINED_ANNOTATION
-from tests.support.simulation.cluster import NAME
 from tests.support.simulation.es.http_api import Api
 from tests.support.simulation.invariants import InvariantViolation
 
@@ -26,7 +25,7 @@ def actual_state(world):
 
 def check_status(world, actual):
     """Raise InvariantViolation if the status that was just written contradicts the actual state."""
-    status = world.api.get(world.definition.kind.resource, NAME).status
+    status = world.resource.status
     conditions = {type_: condition["status"] for type_, condition in world.conditions.items()}
     health = status.get("health", "unknown")
     if health not in ("unknown", actual["health"]):

@@ -15,12 +15,12 @@ from elastic_transport._node import NodeApiResponse
 
 from common.kube.errors import ApiError
 from common.kube.resource import POD
-from tests.support.simulation.api import Api as Kube
-from tests.support.simulation.client import Gate
 from tests.support.simulation.cluster import Kubernetes
 from tests.support.simulation.es.elasticsearch import Elasticsearch
 from tests.support.simulation.es.http_api import Api, Response
 from tests.support.simulation.es.node import Node
+from tests.support.simulation.gate import Gate
+from tests.support.simulation.objects import Objects
 
 JSON = HttpHeaders({"content-type": "application/json"})
 
@@ -28,7 +28,7 @@ JSON = HttpHeaders({"content-type": "application/json"})
 class Network:
     """Routes requests to the simulated nodes by pod IP."""
 
-    def __init__(self, kube: Kube, kubernetes: Kubernetes, es: Elasticsearch, gate: Gate) -> None:
+    def __init__(self, kube: Objects, kubernetes: Kubernetes, es: Elasticsearch, gate: Gate) -> None:
         self._kube = kube
         self._kubernetes = kubernetes
         self._es = es

@@ -5,13 +5,15 @@ from __future__ import annotations
 import re
 
 from common.kube.resource import POD, PVC
-from tests.support.simulation.cluster import NAME
 from tests.support.simulation.es.world import EsWorld
 from tests.support.simulation.faults import destroy
+from tests.support.simulation.objects import NAME
 
 
 def follow_status(world: EsWorld) -> None:
     """Take the manual action that the status asks for. Replicas are lowered only while no node is missing."""
+    if world.resource.status.get("observedGeneration") != world.resource.metadata.generation:
+        return  # the advice is for an earlier spec
     messages = {c["reason"]: c["message"] for c in world.conditions.values() if c["message"]}
     if "DrainImpossible" in messages and not any(node.ended for node in world.es.members.values()):
         found = re.search(r"Index (\S+) has .* Lower its number_of_replicas to (\d+)", messages["DrainImpossible"])
@@ -27,6 +29,10 @@ def follow_status(world: EsWorld) -> None:
                 world.trace.log("** {} is deleted to release its PVC, as the status advises", pod.metadata.name)
                 world.kubernetes.end(pod)
     _empty_nodes_of_another_cluster(world, messages.get("NodesMissing", ""))
+    _edit_as_advised(world, messages)
+
+
+def _edit_as_advised(world: EsWorld, messages: dict[str, str]) -> None:
     if "SettingRefused" in messages and world.spec.get("config"):
         world.trace.log("** spec.config is emptied, as the status advises")
         world.edit_spec(config={})

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import itertools
 import random
+import sys
 import zlib
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 
 from etcd_operator.api.versions import Version
@@ -46,7 +46,7 @@ class Etcd:
     writes: int = 0
     alarms: Alarms = field(default_factory=Alarms)
     acknowledged: list[int] = field(default_factory=list)
-    _ids: itertools.count[int] = field(default_factory=lambda: itertools.count(0xA1))
+    _ids: Iterator[int] = field(default_factory=lambda: iter(range(0xA1, sys.maxsize)))
 
     # Startup.
 

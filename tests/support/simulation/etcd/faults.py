@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 from common.kube.resource import CONFIG_MAP, DISRUPTION_BUDGET, POD, PVC, SERVICE, STATEFUL_SET
 from etcd_operator.api.v1 import DEFAULT_REPOSITORY
-from tests.support.simulation.cluster import NAME
+from tests.support.simulation.cluster import Node
 from tests.support.simulation.etcd.raft import Process, majority, voters
 from tests.support.simulation.etcd.world import VERSIONS, WINDOW, EtcdWorld
 from tests.support.simulation.faults import (
@@ -24,7 +24,7 @@ from tests.support.simulation.faults import (
     some_node,
     user_deletes_pvc,
 )
-from tests.support.simulation.machines import Node
+from tests.support.simulation.objects import NAME
 from tests.support.simulation.operations import (
     export_and_import,
     invalid_edit,
@@ -139,8 +139,7 @@ def corrupt_data(world: EtcdWorld) -> None:
         or world.checker.destroyed
     ):
         return
-    run = world.kubernetes.running[process.uid]
-    if not world.may_lose(run.volume):
+    if not world.may_lose(world.kubernetes.volume_id(world.api.get(POD, process.pod))):
         return
     if world.rng.random() < 0.5 and len(leader.data.config) > 2:
         world.trace.log("!! the data of {} diverges", process.pod)
@@ -278,7 +277,7 @@ def clear_faults(world: EtcdWorld) -> None:
 
 def follow_status(world):
     release_pvcs(world)
-    resource = world.api.get(world.definition.kind.resource, NAME)
+    resource = world.resource
     current = resource.status.get("observedGeneration") == resource.metadata.generation
     if current and "starts the move" in world.conditions.get("FieldsNotActedOn", {}).get("message", ""):
         world.edit_spec(service={"annotations": {"edit": str(world.edits)}})

@@ -8,9 +8,9 @@ from common.kube.resource import POD, PVC, STATEFUL_SET
 from etcd_operator.client.cluster import EtcdError
 from tests.support.simulation import faults as common
 from tests.support.simulation import operations
-from tests.support.simulation.cluster import NAME
 from tests.support.simulation.etcd import faults, scenario
 from tests.support.simulation.etcd.import_world import SOURCE, ImportWorld, is_source
+from tests.support.simulation.objects import NAME
 from tests.support.simulation.scenario import Scenario
 
 
@@ -20,7 +20,7 @@ def stage(world):
 
 
 def phase(world):
-    return world.api.get(world.definition.kind.resource, NAME).status.get("import", {}).get("phase")
+    return world.resource.status.get("import", {}).get("phase")
 
 
 def request_cutover(world):
@@ -60,13 +60,12 @@ def delete_and_apply_again(world):
     if stage(world) in ("Aborting", "Aborted") or not world.checker.intact() or not world.runs_spec_version():
         return
     world.trace.log("!! the resource is deleted and created again")
-    for kind, objects in world.api.objects.items():
-        if kind not in (POD, PVC, world.definition.kind.resource):
-            for name in [name for name in objects if name != SOURCE]:
-                world.api.remove(kind, name)
+    for kind, found in operations.other_objects(world):
+        if kind != PVC and found.metadata.name != SOURCE:
+            world.api.remove(kind, found.metadata.name)
     for pod in world.own_pods:
         world.kubernetes.end(pod)
-    operations.recreate_resource(world, {})
+    operations.recreate_resource(world, "Background")
 
 
 def clear_faults(world):

@@ -6,15 +6,12 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from unittest.mock import patch
 
-import msgspec
-
-from common.kube.objects import JobCondition, JobStatus
-from common.kube.resource import JOB, POD
+from common.kube.resource import POD
+from common.testing.kubernetes.api import NAMESPACE
+from common.testing.kubernetes.pods import ProcessExit
 from etcd_operator.client.cluster import EtcdError
 from etcd_operator.observation.state import INITIAL_CLUSTER, INITIAL_STATE
 from etcd_operator.observe.member_metrics import MemberMetrics
-from tests.support.simulation.api import NAMESPACE
-from tests.support.simulation.cluster import NAME, set_of
 from tests.support.simulation.etcd.etcd import ENTRIES
 from tests.support.simulation.etcd.invariants import EtcdChecker
 from tests.support.simulation.etcd.jobs import Jobs
@@ -22,6 +19,7 @@ from tests.support.simulation.etcd.raft import voters
 from tests.support.simulation.etcd.session import Network
 from tests.support.simulation.etcd.world import EtcdWorld
 from tests.support.simulation.invariants import InvariantViolation
+from tests.support.simulation.objects import NAME, set_of
 
 SOURCE = "src"
 DESTINATION = {"bucket": "backups"}
@@ -65,38 +63,21 @@ class ImportChecker(EtcdChecker):
         if not self.cutover_requested and any(peer.id == member for peer in self.sources()):
             raise InvariantViolation("a member of the source is removed without a cutover")
 
-    def applies(self, manifest):
-        _leave_alone(manifest["metadata"]["name"])
-        super().applies(manifest)
-
-    def deletes(self, resource, live, propagation):
-        _leave_alone(live.metadata.name)
-        super().deletes(resource, live, propagation)
-
-    def deletes_pod(self, pod):
-        _leave_alone(pod.metadata.name)
-        super().deletes_pod(pod)
-
-    def deletes_pvc(self, pvc):
-        _leave_alone(pvc.metadata.name)
-        super().deletes_pvc(pvc)
-
-
-def _leave_alone(name):
-    if SOURCE in name.split("-"):
-        raise InvariantViolation(f"{name} belongs to the source, and is changed")
+    def writes(self, name):
+        if SOURCE in name.split("-"):
+            raise InvariantViolation(f"{name} belongs to the source, and is changed")
 
 
 class SnapshotJobs(Jobs):
     """Also runs the Job that takes a snapshot of the source."""
 
-    def run(self):
-        super().run()
-        for job in list(self._api.of(JOB).values()):
-            if job.end is None and "-import-" in job.metadata.name and self._checker.leader() is not None:
-                self._checker.has_snapshot = True
-                done = JobCondition("Complete", "True", last_transition_time=self._api.stamp())
-                self._api.put_status(JOB, msgspec.structs.replace(job, status=JobStatus(conditions=(done,))))
+    def run(self, pod):
+        if "-import-" not in pod.name:
+            return (yield from super().run(pod))
+        while self._checker.leader() is None:
+            yield 1.0
+        self._checker.has_snapshot = True
+        return "{}"
 
 
 class SourceNetwork(Network):
@@ -147,17 +128,23 @@ class ImportWorld(EtcdWorld):
         self.may_lose_majority = False
         self.source_size = self.rng.choice((1, 2, 3, 3, 3, 5))
         self.checker = ImportChecker(self.api, self.kubernetes, self.etcd, self.ephemeral, self.trace)
-        self.jobs = SnapshotJobs(self.api, self.kubernetes, self.etcd, self.checker, self.trace)
+        self.jobs = SnapshotJobs(self.api, self.etcd, self.checker, self.trace)
         self.network = SourceNetwork(self.api, self.kubernetes, self.etcd, self.checker, self.gate)
         super().begin({**spec, "importFrom": {"endpoints": [f"http://{SOURCE}:2379"], "destination": DESTINATION}})
         self._source_version = self.version
         self._source_formed = False
-        self.api.apply(self._source_manifest())
+        self.api.server.create(self._source_manifest())
         while not self.source_is_healthy():
             self.pass_time(2.0)
         for _ in range(3):
             self.write()
         self._source_formed = True
+
+    @contextmanager
+    def connected(self):
+        """The pods have loopback addresses, which the operator refuses from a real source."""
+        with super().connected(), patch("etcd_operator.observe.import_source.may_dial", lambda *_, **__: True):
+            yield
 
     def request(self, **changes):
         """Edit `spec.importFrom`."""
@@ -178,23 +165,30 @@ class ImportWorld(EtcdWorld):
         return super().may_lose(volume)
 
     def _source_manifest(self):
-        container = {"name": "etcd", "image": f"bitnami/etcd:{self._source_version}"}
-        claim = {"metadata": {"name": "data", "labels": {}}, "spec": {"resources": {"requests": {"storage": "8Gi"}}}}
+        labels = {"app": "etcd"}
+        pod = {
+            "containers": [{"name": "etcd", "image": f"bitnami/etcd:{self._source_version}"}],
+            "volumes": [{"name": "data", "emptyDir": {}}] if self.ephemeral else [],
+        }
+        claim = {"metadata": {"name": "data"}, "spec": {"resources": {"requests": {"storage": "8Gi"}}}}
         return {
             "apiVersion": "apps/v1",
             "kind": "StatefulSet",
             "metadata": {"name": SOURCE},
             "spec": {
                 "replicas": self.source_size,
-                "template": {"metadata": {"labels": {"app": "etcd"}}, "spec": {"containers": [container]}},
+                "podManagementPolicy": "Parallel",
+                "selector": {"matchLabels": labels},
+                "template": {"metadata": {"labels": labels}, "spec": pod},
                 "volumeClaimTemplates": [] if self.ephemeral else [claim],
             },
         }
 
-    def _start(self, pod, volume):
-        name = pod.metadata.name
-        if not is_source(name):
-            return super()._start(pod, volume)
+    def start(self, pod):
+        if not is_source(pod.name):
+            super().start(pod)
+            return
+        volume = pod.volume
         listed = any(peer.id == volume.data.member for peer in self.checker.sources()) if volume.data else False
         env = {}
         if not self._source_formed:
@@ -202,15 +196,11 @@ class ImportWorld(EtcdWorld):
             env = {INITIAL_STATE: "new", INITIAL_CLUSTER: ",".join(f"{p}={source_url(p)}" for p in pods)}
         elif not listed:
             try:
-                env = self._add_itself(name)
+                env = self._add_itself(pod.name)
             except EtcdError as error:
-                return str(error)
+                raise ProcessExit(str(error)) from None
             volume.data = None
-        outcome = self.etcd.start(name, pod.metadata.uid, source_url(name), volume.data, env, self._source_version)
-        if isinstance(outcome, str):
-            return outcome
-        volume.data = outcome.data
-        return ""
+        self.start_member(pod, source_url(pod.name), env, self._source_version)
 
     def _add_itself(self, name):
         """Join as a voter under a new ID, provided that enough of the source's pods are healthy."""

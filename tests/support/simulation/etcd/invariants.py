@@ -8,18 +8,18 @@ from typing import Any
 import msgspec
 
 from common.control.plan import Plan
-from common.kube.objects import HIBERNATED_REPLICAS, PersistentVolumeClaim, Pod
+from common.kube.objects import PersistentVolumeClaim, Pod
 from common.kube.resource import CONFIG_MAP, POD, PVC, STATEFUL_SET, Resource
 from etcd_operator.api.versions import MOVE_LEADER_SINCE, Version
 from etcd_operator.observation import calls
 from etcd_operator.observation.state import ClusterRecord, decode_record
 from etcd_operator.rules.membership.scaling import MAX_LAG_ENTRIES
 from tests.support.simulation import invariants
-from tests.support.simulation.api import Api
-from tests.support.simulation.cluster import NAME, Kubernetes, number, set_of
+from tests.support.simulation.cluster import Kubernetes
 from tests.support.simulation.etcd.etcd import ENTRIES, HEALTH_INTERVAL, Etcd, initial_member_id
 from tests.support.simulation.etcd.raft import Config, DataDir, Process, majority, voters
 from tests.support.simulation.invariants import InvariantViolation
+from tests.support.simulation.objects import NAME, Objects, number, set_of
 from tests.support.simulation.trace import Trace
 from tests.support.simulation.volumes import is_expanding
 
@@ -27,7 +27,7 @@ from tests.support.simulation.volumes import is_expanding
 class EtcdChecker(invariants.InvariantChecker):
     """Checks the etcd invariants with full knowledge of the world."""
 
-    def __init__(self, api: Api, kubernetes: Kubernetes, etcd: Etcd, ephemeral: bool, trace: Trace) -> None:
+    def __init__(self, api: Objects, kubernetes: Kubernetes, etcd: Etcd, ephemeral: bool, trace: Trace) -> None:
         self._api = api
         self._kubernetes = kubernetes
         self._etcd = etcd
@@ -146,16 +146,16 @@ class EtcdChecker(invariants.InvariantChecker):
     def deletes_pod(self, pod: Pod) -> None:
         """Check that deleting a pod loses neither a voter's data nor the quorum."""
         leader = self.leader()
-        run = self._kubernetes.running[pod.metadata.uid]
-        volume = self._kubernetes.volumes.get(run.volume)
+        volume_id = self._kubernetes.volume_id(pod)
+        volume = self._kubernetes.volumes.get(volume_id)
         data = volume.data if volume is not None else None
-        if data is not None and run.volume == pod.metadata.uid and self.record().existing:
+        if data is not None and volume_id == pod.metadata.uid and self.record().existing:
             peer = self.config().get(data.member)
             if peer is not None and not peer.learner:
                 raise InvariantViolation(
                     f"the data of voter {data.member:x} is lost with the emptyDir of {pod.metadata.name}"
                 )
-        if data is not None and run.volume == pod.metadata.uid and data.term == 1:
+        if data is not None and volume_id == pod.metadata.uid and data.term == 1:
             self._had_data.discard(data.member)  # it never took part in an election, so it has no vote to forget
         self._releases_pvc(pod, data)
         if leader is None or data is None or data.member not in leader.data.config:
@@ -286,11 +286,9 @@ class EtcdChecker(invariants.InvariantChecker):
             if number(peer.pod) >= replicas and self._api.get(POD, peer.pod) is not None:
                 raise InvariantViolation(f"{peer.pod} is scaled away while it is still in the member list")
 
-    def applies(self, manifest: Mapping[str, Any]) -> None:
-        """Check the replica count of an applied StatefulSet."""
-        if manifest["kind"] == "StatefulSet":
-            resumed = manifest["metadata"]["annotations"].get(HIBERNATED_REPLICAS) if self.may_hibernate else None
-            self.scales(manifest["spec"]["replicas"] if resumed is None else int(resumed))
+    def sets_replicas(self, stateful_set: str, replicas: int, hibernated_replicas: int | None) -> None:
+        """Check the replica count of the StatefulSet."""
+        self.scales(hibernated_replicas if self.may_hibernate and hibernated_replicas is not None else replicas)
 
     def reports(self, plan):
         """Check that the status overstates neither health nor data loss."""

@@ -6,11 +6,11 @@ from common.kube.quantity import to_bytes
 from common.kube.resource import POD, PVC, STATEFUL_SET
 from etcd_operator.api.versions import Version, parse_version
 from etcd_operator.objects.names import VERSION_ANNOTATION
-from tests.support.simulation.cluster import NAME
 from tests.support.simulation.etcd.faults import FAULTS, MID_RECONCILE_FAULTS, clear_faults, follow_status
 from tests.support.simulation.etcd.invariants import is_sound
 from tests.support.simulation.etcd.raft import voters
 from tests.support.simulation.etcd.world import EtcdWorld
+from tests.support.simulation.objects import NAME
 from tests.support.simulation.scenario import Scenario
 from tests.support.simulation.volumes import requested_bytes, too_small
 
@@ -51,7 +51,7 @@ def divergence(world: EtcdWorld) -> str:
 
 def _stale_status(world):
     """Return how the stored status differs from that of a healthy cluster."""
-    status = world.api.get(world.definition.kind.resource, NAME).status
+    status = world.resource.status
     conditions = world.conditions
     reported = {
         "readyMembers": status.get("readyMembers"),
@@ -80,8 +80,7 @@ def _volume_divergence(world: EtcdWorld, names: set[str]) -> str:
         name for name, pvc in world.api.of(PVC).items() if desired not in (None, pvc.spec.storage_class_name)
     ]:
         return f"{others} are not of class {desired}"
-    recreated = world.api.get(world.definition.kind.resource, NAME).metadata.uid != "uid-of-db"
-    if recreated and all(requested_bytes(pvc) >= to_bytes(world.storage) for pvc in world.api.of(PVC).values()):
+    if world.recreated and all(requested_bytes(pvc) >= to_bytes(world.storage) for pvc in world.api.of(PVC).values()):
         return ""  # the record of a move to smaller volumes is lost with the resource (docs/volume-moves.md)
     return too_small(world.api, NAME, world.storage, world.may_stay_larger)
 

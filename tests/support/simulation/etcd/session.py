@@ -5,6 +5,7 @@ from __future__ import annotations
 import sys
 from collections.abc import AsyncIterator, Callable, Iterable, Iterator
 from contextlib import asynccontextmanager, contextmanager
+from functools import partial
 from typing import Any
 from unittest.mock import patch
 
@@ -15,13 +16,13 @@ from common.kube.resource import POD
 from etcd_operator.client import cluster as etcd_client
 from etcd_operator.client.cluster import EtcdError, MemberStatus
 from etcd_operator.observation.members import Alarm
-from tests.support.simulation.api import Api
-from tests.support.simulation.client import Gate
 from tests.support.simulation.cluster import Kubernetes
 from tests.support.simulation.etcd import alarms, cluster_version
 from tests.support.simulation.etcd.etcd import Etcd
 from tests.support.simulation.etcd.invariants import EtcdChecker
 from tests.support.simulation.etcd.raft import Line, Process
+from tests.support.simulation.gate import Gate
+from tests.support.simulation.objects import Objects
 
 
 class FakeSession:
@@ -111,10 +112,10 @@ class FakeSession:
 class Network:
     """The network between the operator and the members."""
 
-    def __init__(self, api: Api, kubernetes: Kubernetes, etcd: Etcd, checker: EtcdChecker, gate: Gate) -> None:
+    def __init__(self, api: Objects, kubernetes: Kubernetes, etcd: Etcd, checker: EtcdChecker, gate: Gate) -> None:
         self._api = api
         self._kubernetes = kubernetes
-        self._session = lambda process, address: FakeSession(etcd, checker, gate, process, address)
+        self._session = partial(FakeSession, etcd, checker, gate)
         self._etcd = etcd
 
     def process(self, address: str) -> Process | None:

@@ -2,29 +2,27 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from contextlib import AbstractContextManager
 from typing import Any
 
-import msgspec
-
-from common.kube.objects import Pod
-from common.kube.resource import CONFIG_MAP, DISRUPTION_BUDGET, JOB, POD, PVC, SERVICE, STATEFUL_SET
+from common.kube.resource import POD, STATEFUL_SET
+from common.testing.kubernetes.api import NAMESPACE
+from common.testing.kubernetes.pods import FakePod, ProcessExit, Program
 from etcd_operator.api import v1
 from etcd_operator.api.versions import Version, parse_version
 from etcd_operator.objects.names import VERSION_ANNOTATION
 from etcd_operator.operator import OPERATOR
-from tests.support.simulation.api import NAMESPACE
-from tests.support.simulation.cluster import NAME, Kubernetes
+from tests.support.simulation.cluster import Node
 from tests.support.simulation.etcd.etcd import Etcd
 from tests.support.simulation.etcd.invariants import EtcdChecker, is_sound
 from tests.support.simulation.etcd.jobs import Jobs
-from tests.support.simulation.etcd.raft import Ensemble, Process
+from tests.support.simulation.etcd.raft import Config, DataDir, Ensemble, Process
 from tests.support.simulation.etcd.session import Network
-from tests.support.simulation.machines import CannotRun, Node, Volume
+from tests.support.simulation.objects import NAME
 from tests.support.simulation.operator import OperatorDefinition
 from tests.support.simulation.world import World
 
-WATCHED = (POD, STATEFUL_SET, PVC, CONFIG_MAP, SERVICE, DISRUPTION_BUDGET, JOB, v1.KIND.resource)
 VERSIONS = ("3.5.26", "3.5.35", "3.6.11", "3.6.16", "3.6.16", "3.7.3")
 WINDOW = {"schedule": "*/10 * * * *", "duration": "2m"}
 
@@ -43,19 +41,15 @@ class EtcdWorld(World[EtcdChecker]):
         super().__init__(seed, tracing)
         self.ephemeral = self.rng.random() < 0.25
         self.etcd = Etcd(
-            self.rng, self.trace, Ensemble(self.rng, self._linked, self._elected), lambda: self.api.now,
-            lambda data, config: self.checker.joins(data, config), self._crashed,
-        )  # fmt: skip
-        self.kubernetes = Kubernetes(
-            self.api, self.rng, self.trace, self._start, self.etcd.stop, self._ready, lambda: self.jobs.run(),
-            local_volumes=self.rng.random() < 0.2,
+            self.rng, self.trace, Ensemble(self.rng, self._linked, self._elected), self.api.clock,
+            self._joins, self._crashed,
         )  # fmt: skip
         self.checker = EtcdChecker(self.api, self.kubernetes, self.etcd, self.ephemeral, self.trace)
         self.checker.known_spec = self._known_spec
         self.previous_storage = {"storageClassName": "standard"}
         self.may_stay_larger: set[str] = set()
         """The UIDs of the PVCs that were expanding when the size was edited."""
-        self.jobs = Jobs(self.api, self.kubernetes, self.etcd, self.checker, self.trace)
+        self.jobs = Jobs(self.api, self.etcd, self.checker, self.trace)
         self.network = Network(self.api, self.kubernetes, self.etcd, self.checker, self.gate)
         spec: dict[str, Any] = {"size": self.rng.choice((1, 3, 3, 3, 5)), "version": self.rng.choice(VERSIONS)}
         self.may_lose_majority = self.rng.random() < 0.15 and not self.ephemeral
@@ -72,7 +66,7 @@ class EtcdWorld(World[EtcdChecker]):
 
     @property
     def definition(self) -> OperatorDefinition:
-        return OperatorDefinition(OPERATOR, v1.KIND, WATCHED)
+        return OperatorDefinition(OPERATOR, v1.KIND)
 
     def connected(self) -> AbstractContextManager[None]:
         return self.network.connected()
@@ -100,37 +94,47 @@ class EtcdWorld(World[EtcdChecker]):
     def _known_spec(self):
         """Return the spec if it is valid and the operator's cache has it, or else None."""
         cached = self.operator.world.custom[v1.KIND.key].get(NAMESPACE, NAME)
-        return self.spec if cached.metadata.generation == self.edits and not self.invalid else None
+        live = self.resource.metadata
+        is_current = cached is not None and (cached.metadata.uid, cached.metadata.generation) == (
+            live.uid,
+            live.generation,
+        )
+        return self.spec if is_current and not self.invalid else None
 
     # Members.
 
-    def _start(self, pod: Pod, volume: Volume) -> str:
-        name = pod.metadata.name
-        found = self.api.get(CONFIG_MAP, f"{NAME}-members")
-        if found is None:
-            raise CannotRun("CreateContainerConfigError", f'configmap "{NAME}-members" not found')
-        env = msgspec.json.decode(found.data, type=dict[str, str])
-        url = f"http://{name}.{NAME}.{NAMESPACE}.svc:2380"
-        image = pod.spec.containers[0].image
-        version = parse_version(image.rpartition(":")[2])
+    def start(self, pod: FakePod) -> None:
+        version = parse_version(pod.container["image"].rpartition(":")[2])
         assert version is not None
         self.checker.starts(version)
-        outcome = self.etcd.start(name, pod.metadata.uid, url, volume.data, env, version)
-        if isinstance(outcome, str):
-            self.trace.log("{} ends: {}", name, outcome)
-            return outcome
-        volume.data = outcome.data
-        return ""
+        self.start_member(pod, f"http://{pod.name}.{NAME}.{NAMESPACE}.svc:2380", pod.env, version)
 
-    def _ready(self, uid: str) -> bool:
-        process = next((p for p in self.etcd.ensemble if p.uid == uid), None)
+    def start_member(self, pod: FakePod, url: str, env: Mapping[str, str], version: Version) -> None:
+        """Start etcd on the volume of a pod. Raises ProcessExit."""
+        outcome = self.etcd.start(pod.name, pod.uid, url, pod.volume.data, env, version)
+        if isinstance(outcome, str):
+            self.trace.log("{} ends: {}", pod.name, outcome)
+            raise ProcessExit(outcome)
+        pod.volume.data = outcome.data
+
+    def stop(self, pod: FakePod) -> None:
+        self.etcd.stop(pod.uid)
+
+    def is_ready(self, pod: FakePod) -> bool:
+        process = self.etcd.ensemble.by_pod.get(pod.name)
         return process is not None and self.etcd.ensemble.leader_of(process) is not None
+
+    def run_job(self, pod: FakePod) -> Program:
+        return self.jobs.run(pod)
 
     def _crashed(self, process: Process) -> None:
         self.trace.log("{} ends: {}", process.pod, process.ended)
         pod = self.api.get(POD, process.pod)
         if pod is not None and pod.metadata.uid == process.uid and pod.metadata.deletion_timestamp is None:
             self.kubernetes.crashed(pod, process.ended)
+
+    def _joins(self, data: DataDir, config: Config) -> None:
+        self.checker.joins(data, config)
 
     def _elected(self, leader: Process) -> None:
         self.checker.elected(leader)
@@ -144,8 +148,7 @@ class EtcdWorld(World[EtcdChecker]):
 
     def node_of(self, process: Process) -> Node | None:
         """Return the Kubernetes node that a member runs on."""
-        run = self.kubernetes.running.get(process.uid)
-        return None if run is None else self.kubernetes.nodes.get(run.node)
+        return self.kubernetes.node_of(process.pod)
 
     # Observable state.
 

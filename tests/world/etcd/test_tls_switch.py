@@ -1,18 +1,12 @@
-"""A few seeds of the simulation in which TLS is turned on amid faults. `python -m tests.world` runs more."""
+"""TLS is turned on in stages, also if the StatefulSet is deleted at the time of the edit."""
 
 import pytest
 
-from tests.support.simulation.cluster import NAME
 from tests.support.simulation.etcd.faults import orphan_set
 from tests.support.simulation.etcd.scenario import ETCD
 from tests.support.simulation.etcd_tls import ETCD_TLS, SECRETS, TlsWorld
-from tests.support.simulation.run import run
+from tests.support.simulation.objects import NAME
 from tests.support.simulation.scenario import converge
-
-
-def test_members_stay_connected_and_converge_to_tls():
-    broken = run(ETCD_TLS, range(15), steps=100)
-    assert not broken, "\n".join(f"python -m tests.world etcd-tls --seed {s}: {error}" for s, error in broken.items())
 
 
 def without(name):

@@ -1,0 +1,344 @@
+- name: A node restarts before the previous one is back
+  edits:
+  - file: es_operator/rules/rollout_predicates.py
+    before: restart_in_progress, node_missing, health_red,
+    after: health_red,
+  - file: es_operator/rules/rollout_predicates.py
+    before: other_operation, pods_not_ready,
+    after: other_operation,
+  caught_by: ''
+
+- name: A node restarts while the cluster is red
+  edits:
+  - file: es_operator/rules/rollout_predicates.py
+    before: node_missing, health_red, shards_recovering,
+    after: node_missing, shards_recovering,
+  caught_by: ''
+
+- name: The node with the only started copy of a shard restarts
+  edits:
+  - file: es_operator/rules/rollout_predicates.py
+    before: node_filtered_out, last_started_copy,
+    after: node_filtered_out,
+  caught_by: ''
+
+- name: A master is upgraded before the data nodes
+  edits:
+  - file: es_operator/rules/rollout_predicates.py
+    before: upgrade_reverted, masters_go_last,
+    after: upgrade_reverted,
+  caught_by: ''
+
+- name: A node restarts although its PVC is terminating
+  edits:
+  - file: es_operator/rules/rollout_predicates.py
+    before: window_closed, terminating_pvc_blocker,
+    after: window_closed,
+  - file: es_operator/act/rollout.py
+    before: 'if pvc.deletion_timestamp is not None and pvc.name.endswith(f"-{name}"):'
+    after: 'if False:'
+  caught_by: ''
+
+- name: A node restarts without a live check of the cluster
+  edits:
+  - file: es_operator/act/rollout.py
+    before: blocker = restart_blockers(observed).get(call.pod)
+    after: blocker = None
+  caught_by: ''
+
+- name: A node restarts outside the maintenance window
+  edits:
+  - file: es_operator/rules/maintenance.py
+    before: 'if not waits_for_window(observed, started_upgrade(observed) or Operation(OperationType.RESTART, "a restart")):'
+    after: 'if True:'
+  caught_by: ''
+
+- name: The only voter of two masters restarts
+  edits:
+  - file: es_operator/rules/rollout.py
+    before: return (ExcludeFromVoting(pod.name),) if votes_alone and other_leads else ()
+    after: return ()
+  caught_by: ''
+
+- name: A node stops before its shutdown is complete
+  edits:
+  - file: es_operator/rules/shutdown_readiness.py
+    before: 'if record is None or record.status == "COMPLETE":'
+    after: 'if True:'
+  caught_by: ''
+
+- name: One observation mixes the answers of several nodes
+  edits:
+  - file: es_operator/client/transport.py
+    before: return nodes[0]
+    after: |-
+      self.requests = getattr(self, "requests", -1) + 1
+              return nodes[self.requests % len(nodes)]
+  caught_by: ''
+
+- name: A redirect sends the credentials to another server
+  edits:
+  - file: es_operator/client/transport.py
+    before: hooks.on_request_redirect.append(_reject_redirect)
+    after: pass
+  caught_by: ''
+
+- name: A node that the cluster rejects is never replaced
+  edits:
+  - file: es_operator/analyze.py
+    before: |-
+      remediation.await_master,
+          remediation.replace_rejected_nodes,
+    after: remediation.await_master,
+  - file: es_operator/analyze.py
+    before: |-
+      repair.restart_stuck_nodes,
+          remediation.await_ready_pod,
+    after: remediation.await_ready_pod,
+  caught_by: ''
+
+- name: A pod that cannot start is never replaced
+  edits:
+  - file: es_operator/analyze.py
+    before: |-
+      remediation.replace_broken_pods,
+          volume_move.recreate_for_move,
+    after: volume_move.recreate_for_move,
+  - file: es_operator/analyze.py
+    before: |-
+      repair.restart_stuck_nodes,
+          remediation.await_ready_pod,
+    after: remediation.await_ready_pod,
+  caught_by: ''
+
+- name: Replicas stay unallocated after a restart
+  edits:
+  - file: es_operator/analyze.py
+    before: |-
+      cluster_settings.enable_allocation,
+          cluster_settings.clear_voting_exclusions,
+    after: cluster_settings.clear_voting_exclusions,
+  caught_by: ''
+
+- name: Masters stay excluded from voting
+  edits:
+  - file: es_operator/analyze.py
+    before: cluster_settings.clear_voting_exclusions,
+    after: ''
+  caught_by: ''
+
+- name: Empty StatefulSets are left behind
+  edits:
+  - file: es_operator/analyze.py
+    before: scaling.delete_empty_workloads,
+    after: ''
+  caught_by: ''
+
+- name: Drained PVCs are left behind
+  edits:
+  - file: es_operator/analyze.py
+    before: storage.delete_drained_pvcs,
+    after: ''
+  caught_by: ''
+
+- name: New nodes get small volumes after an expansion
+  edits:
+  - file: es_operator/analyze.py
+    before: storage.recreate_stateful_set,
+    after: ''
+  caught_by: ''
+
+- name: The nodes are never checked without an event
+  edits:
+  - file: es_operator/analyze.py
+    before: return helm_release.with_release_protection(observed, plan)
+    after: return replace(helm_release.with_release_protection(observed, plan), requeue_after=None)
+  caught_by: ''
+
+- name: The phase is written at every reconcile
+  edits:
+  - file: es_operator/analyze.py
+    before: return helm_release.with_release_protection(observed, plan)
+    after: |-
+      plan = helm_release.with_release_protection(observed, plan)
+          return replace(plan, status={**plan.status, "phase": f"Since {observed.now}"})
+  caught_by: ''
+
+- name: An upgrade starts without its checks
+  edits:
+  - file: es_operator/rules/upgrade.py
+    before: checks = () if desired[:2] == newest[:2] else UPGRADE_CHECKS
+    after: checks = ()
+  caught_by: ''
+
+- name: An upgrade goes to a version that cannot join the cluster
+  edits:
+  - file: es_operator/rules/upgrade.py
+    before: 'for running in (min((*observed.running_versions, newest)), newest):'
+    after: 'for running in ():'
+  - file: es_operator/rules/upgrade.py
+    before: error = upgrade_error(newest, desired)
+    after: error = ""
+  caught_by: ''
+
+- name: A rollout waits forever for a green that cannot come
+  edits:
+  - file: es_operator/observation/elasticsearch.py
+    before: return bool(moving or self.delayed_unassigned_shards or self.number_of_in_flight_fetch)
+    after: return self.status != "green"
+  caught_by: ''
+
+- name: A node that holds shards is removed
+  edits:
+  - file: es_operator/observation/elasticsearch.py
+    before: return self._by_node.get(node, ())
+    after: return ()
+  caught_by: ''
+
+- name: A master that votes is removed
+  edits:
+  - file: es_operator/observation/elasticsearch.py
+    before: return not ids or not ids <= excluded or bool(ids & self.voters)
+    after: return False
+  caught_by: ''
+
+- name: A master is removed before its exclusion from voting takes effect
+  edits:
+  - file: es_operator/observation/elasticsearch.py
+    before: return not ids or not ids <= excluded or bool(ids & self.voters)
+    after: return name not in self.names
+  caught_by: ''
+
+- name: Shutdown records are left behind
+  edits:
+  - file: es_operator/rules/node_shutdown.py
+    before: stale = [r for r in cluster.own_shutdowns if not _is_needed(observed, cluster, r, removals)]
+    after: stale = []
+  caught_by: ''
+
+- name: A foreign shutdown record is deleted
+  edits:
+  - file: es_operator/observation/node_shutdown.py
+    before: return words[1] if len(words) == 3 and words[0] == OWNER else ""
+    after: return [*words, "unknown"][1]
+  caught_by: ''
+
+- name: A StatefulSet is scaled down without a drain
+  edits:
+  - file: es_operator/rules/scaling.py
+    before: return existing.replicas if group.workload == "StatefulSet" else group.count
+    after: return group.count
+  caught_by: ''
+
+- name: A recreated StatefulSet drops the nodes that it should adopt
+  edits:
+  - file: es_operator/rules/scaling.py
+    before: return max((int(name.rpartition("-")[2]) + 1 for name in present), default=0)
+    after: return 0
+  caught_by: ''
+
+- name: Nodes stay excluded from allocation after a drain
+  edits:
+  - file: es_operator/rules/cluster_settings.py
+    before: 'if observed.cluster.excluded == frozenset(desired):'
+    after: 'if not desired or observed.cluster.excluded == frozenset(desired):'
+  caught_by: ''
+
+- name: Terminating PVCs of nodes are not reported
+  edits:
+  - file: es_operator/rules/status.py
+    before: return terminating_pvcs_condition(pvc.name for pvc in observed.terminating_pvcs)
+    after: return None
+  caught_by: ''
+
+- name: An outage is not reported as Degraded
+  edits:
+  - file: es_operator/rules/status.py
+    before: 'if (full := volume_full(observed)) is not None:  # the cause'
+    after: |-
+      return Condition("Degraded", "False", "AsExpected")
+          if (full := volume_full(observed)) is not None:  # the cause
+  caught_by: ''
+
+- name: The version of the data is forgotten with the CRD
+  edits:
+  - file: es_operator/observation/cluster.py
+    before: 'return max(copies, key=lambda copy: copy.version or OLDEST_OPENSEARCH, default=None)'
+    after: return None
+  caught_by: ''
+
+- name: Hibernation releases a terminating PVC
+  edits:
+  - file: es_operator/rules/hibernation.py
+    before: return [pvc for pvc in observed.terminating_pvcs if pvc.node in running]
+    after: return []
+  caught_by: ''
+
+- name: A volume that holds shards is replaced
+  edits:
+  - file: es_operator/rules/volume_move.py
+    before: 'if pvc.node not in cluster.excluded or not is_drained(observed, pvc.node) or cluster.health.status == "red":'
+    after: 'if False:'
+  caught_by: ''
+
+- name: The volume of a voting master is replaced
+  edits:
+  - file: es_operator/rules/volume_move.py
+    before: return release_vote(observed, pvc.node)
+    after: return None
+  caught_by: ''
+
+- name: A second cluster can form at any time
+  edits:
+  - file: es_operator/rules/bootstrap.py
+    before: |-
+      if observed.cluster_uuid:
+              return zen2_upgrade_masters(observed)
+    after: |-
+      if True:
+              return observed.layout.masters
+  caught_by: ''
+
+- name: Recreating a StatefulSet deletes all its nodes' pods
+  edits:
+  - file: es_operator/rules/storage.py
+    before: renew = renew_stateful_set(observed, existing)
+    after: |-
+      from common.control.plan import Delete
+                  renew = Delete("apps/v1", "StatefulSet", observed.key.namespace, existing.name, existing.uid)
+  caught_by: ''
+
+- name: All PVCs of a node set are expanded at once
+  edits:
+  - file: es_operator/rules/storage.py
+    before: 'for pvc in small if proven else small[:1]:'
+    after: 'for pvc in small:'
+  caught_by: ''
+
+- name: A drained PVC is still deleted after the spec says Retain
+  edits:
+  - file: es_operator/rules/storage.py
+    before: 'elif _is_retained(observed, pvc):'
+    after: 'elif False:'
+  caught_by: ''
+
+- name: Nodes that have yet to restart lose their settings
+  edits:
+  - file: es_operator/objects/config_map.py
+    before: 'return {key: text for key, text in files.items() if key in named or key.startswith(removed)}'
+    after: return {}
+  caught_by: ''
+
+- name: A template or policy that someone else has replaced is deleted
+  edits:
+  - file: es_operator/rules/config_ownership.py
+    before: 'stored.body is None or stored.digest != recorded.stored:'
+    after: 'stored.body is None:'
+  caught_by: ''
+
+- name: Retention deletes the last snapshot of a lost index
+  edits:
+  - file: es_operator/jobs/retention.py
+    before: if is_user_index(name)} | lost
+    after: if is_user_index(name)}
+  caught_by: ''

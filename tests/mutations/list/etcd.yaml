@@ -1,0 +1,288 @@
+- name: A member is removed without a quorum of the others
+  edits:
+  - file: etcd_operator/observation/cluster.py
+    before: return sum(m.alive for m in rest) >= len(rest) // 2 + 1
+    after: return True
+  caught_by: ''
+
+- name: A member restarts without a quorum of the others
+  edits:
+  - file: etcd_operator/observation/cluster.py
+    before: return len(self.voters) <= 2 or others >= len(self.voters) // 2 + 1
+    after: return True
+  - file: etcd_operator/rules/rollout/restarts.py
+    before: 'if unhealthy or unready or observed.leader is None:'
+    after: 'if observed.leader is None:'
+  - file: etcd_operator/act/preconditions.py
+    before: if works and others else ""
+    after: if False else ""
+  caught_by: ''
+
+- name: Two members restart at once
+  edits:
+  - file: etcd_operator/rules/rollout/restarts.py
+    before: return proceed(code, message, RestartMember(pod.name, pod.uid, member.id, down=down))
+    after: |-
+      followers = [m for m in observed.members if m is not member and not m.leader]
+              pairs = [(p, m) for m in followers if (p := observed.pod(m.pod)) and p.outdated]
+              restarts = [RestartMember(p.name, p.uid, m.id, down=down) for p, m in [(pod, member), *pairs[:1]]]
+              return proceed(code, message, *restarts)
+  - file: etcd_operator/act/preconditions.py
+    before: if member is None else _restart_blocker(call, member, observed)
+    after: if member is None else ""
+  caught_by: ''
+
+- name: The leader stops without a transfer of leadership
+  edits:
+  - file: etcd_operator/observation/cluster.py
+    before: return member.leader and len(self.voters) > 1 and able
+    after: return False
+  caught_by: ''
+
+- name: A learner is promoted before it has caught up
+  edits:
+  - file: etcd_operator/rules/membership/scaling.py
+    before: return leader is not None and not learner.cut_off and leader.raft_index - learner.raft_index <= MAX_LAG_ENTRIES
+    after: return True
+  caught_by: ''
+
+- name: The PVC of a surplus member is deleted before the member is removed
+  edits:
+  - file: etcd_operator/rules/membership/scaling.py
+    before: return with_admission(observed, operation, proceed("Resizing", message, RemoveMember(member.pod, member.id)))
+    after: return proceed("Resizing", message, *_delete_pvc_and_pod(observed, member.pod), RemoveMember(member.pod, member.id))
+  caught_by: ''
+
+- name: A member joins on a volume with the data of another
+  edits:
+  - file: etcd_operator/rules/membership/scaling.py
+    before: return holds_removed_member_data(observed, pod) or (pvc is not None and pvc.ordinal >= observed.replicas)
+    after: return False
+  caught_by: ''
+
+- name: A learner that never starts blocks all other changes
+  edits:
+  - file: etcd_operator/observation/members.py
+    before: return not self.alive and self.pod_seconds >= UNRESPONSIVE_TIMEOUT_SECONDS
+    after: return False
+  caught_by: ''
+
+- name: A replacement is added before the lost member is removed
+  edits:
+  - file: etcd_operator/rules/membership/remediation.py
+    before: plan = proceed("Replacing", message, RemoveMember(lost.pod, lost.id, lost=True))
+    after: |-
+      from etcd_operator.observation.calls import AddLearner
+          plan = proceed("Replacing", message, AddLearner(lost.pod, lost.url))
+  caught_by: ''
+
+- name: A member that is only down is replaced as lost
+  edits:
+  - file: etcd_operator/rules/membership/remediation.py
+    before: return member.volume in (VolumeState.GONE, VolumeState.STRANDED)
+    after: return True
+  caught_by: ''
+
+- name: A corrupt member keeps serving
+  edits:
+  - file: etcd_operator/analyze.py
+    before: remediation.replace_corrupt_member,
+    after: ''
+  caught_by: ''
+
+- name: New PVCs stay small after an expansion
+  edits:
+  - file: etcd_operator/analyze.py
+    before: pvcs.recreate_stateful_set,
+    after: ''
+  caught_by: ''
+
+- name: The record of the members is never updated
+  edits:
+  - file: etcd_operator/analyze.py
+    before: Step(Apply(members), _CREATED if first else "Updating the member list", alone=True, quiet=not first),
+    after: '*([Step(Apply(members), _CREATED, alone=True)] if observed.record is None else []),'
+  caught_by: ''
+
+- name: The cluster is never reconciled without an event
+  edits:
+  - file: etcd_operator/analyze.py
+    before: return with_backup_search(observed, _plan_cluster(observed))
+    after: return replace(with_backup_search(observed, _plan_cluster(observed)), requeue_after=None)
+  caught_by: ''
+
+- name: The status is written at every reconcile
+  edits:
+  - file: etcd_operator/analyze.py
+    before: return with_backup_search(observed, _plan_cluster(observed))
+    after: |-
+      plan = with_backup_search(observed, _plan_cluster(observed))
+          return replace(plan, status={**plan.status, "phase": f"Running since {observed.now}"})
+  caught_by: ''
+
+- name: Pods are scaled down before their members are removed
+  edits:
+  - file: etcd_operator/rules/state/record.py
+    before: restoring = recovery_replicas(observed)
+    after: restoring = observed.spec.size
+  caught_by: ''
+
+- name: Any member may start without its data
+  edits:
+  - file: etcd_operator/rules/state/record.py
+    before: _initial_cluster(observed),
+    after: 'tuple((m.pod, m.url) for m in sorted(observed.members, key=lambda m: m.ordinal)),'
+  caught_by: ''
+
+- name: A new cluster forms when the record of the members is lost
+  edits:
+  - file: etcd_operator/rules/state/record.py
+    before: 'if observed.is_new or starts_over_empty(observed):'
+    after: 'if observed.record is None or starts_over_empty(observed):'
+  caught_by: ''
+
+- name: A call runs without a live check of its precondition
+  edits:
+  - file: etcd_operator/act/preconditions.py
+    before: |-
+      if isinstance(call, calls.MaintenanceCall | GrowClaim):
+              return _maintenance_blocker(call, observed)
+    after: |-
+      if True:
+              return ""
+  - file: etcd_operator/act/preconditions.py
+    before: |-
+      match call:
+              case calls.AddLearner(pod=pod):
+                  return observed.member_of(pod) is not None
+    after: |-
+      match call:
+              case Call():
+                  return False
+  caught_by: ''
+
+- name: A cluster without a quorum is recreated empty
+  edits:
+  - file: etcd_operator/rules/health.py
+    before: return wait("WaitingForMembers", message)
+    after: |-
+      from common.control.outcome import proceed
+          from common.control.plan import Delete
+          namespace = observed.key.namespace
+          pvcs = [Delete("v1", "PersistentVolumeClaim", namespace, c.name, c.uid) for c in observed.claims]
+          pods = [Delete("v1", "Pod", namespace, p.name, p.uid) for p in observed.pods]
+          return proceed("WaitingForMembers", message, *pvcs, *pods)
+  caught_by: ''
+
+- name: A quorum that is only silent is rebuilt
+  edits:
+  - file: etcd_operator/rules/restore/quorum_loss.py
+    before: 'if observed.has_quorum or not quorum.quorum_is_lost(observed):'
+    after: 'if observed.has_quorum:'
+  caught_by: ''
+
+- name: The cluster is rebuilt from the survivor with the oldest data
+  edits:
+  - file: etcd_operator/rules/restore/quorum_loss.py
+    before: best = max(answering, key=_log_position)
+    after: best = min(answering, key=_log_position)
+  caught_by: ''
+
+- name: A restore overwrites the data without a safety snapshot
+  edits:
+  - file: etcd_operator/rules/restore/safety.py
+    before: 'if request.skip_safety_snapshot:'
+    after: 'if True:'
+  caught_by: ''
+
+- name: NOSPACE is disarmed without making room
+  edits:
+  - file: etcd_operator/rules/storage/maintenance.py
+    before: 'if not state.space_since and not state.backoff_until(DISARM_ATTEMPT, now) and _is_below_quota(observed, alarms):'
+    after: 'if True:'
+  caught_by: ''
+
+- name: All PVCs are expanded at once
+  edits:
+  - file: etcd_operator/rules/storage/pvcs.py
+    before: 'if growing := [c for c in observed.claims if c.is_expanding_within(desired)]:'
+    after: 'if growing := []:'
+  - file: etcd_operator/act/preconditions.py
+    before: is still being expanded" if growing else ""
+    after: is still being expanded" if False else ""
+  caught_by: ''
+
+- name: Recreating the StatefulSet deletes all members' pods
+  edits:
+  - file: etcd_operator/rules/storage/pvcs.py
+    before: return orphan_stateful_set(key.namespace, key.name, stateful_set.uid, stateful_set.resource_version, successor)
+    after: return Delete("apps/v1", "StatefulSet", key.namespace, key.name, stateful_set.uid)
+  caught_by: ''
+
+- name: A volume is moved without an extra member
+  edits:
+  - file: etcd_operator/rules/storage/move.py
+    before: 'if len(others) < observed.spec.size or observed.learner is not None:'
+    after: 'if observed.learner is not None:'
+  - file: etcd_operator/rules/state/move_checks.py
+    before: 'if not remaining_pvcs(observed):'
+    after: 'if True:'
+  caught_by: ''
+
+- name: A recreated PVC counts as lost data
+  edits:
+  - file: etcd_operator/observation/evidence.py
+    before: return running is not None and running.found_no_data and observed.pvc_of(pod) is not None
+    after: return True
+  caught_by: ''
+
+- name: A restart releases the terminating PVC with the last copy
+  edits:
+  - file: etcd_operator/observation/evidence.py
+    before: return deletion_releases_data(observed, pod) and not has_durable_quorum(observed, observed.voters)
+    after: return False
+  caught_by: ''
+
+- name: Terminating PVCs of members are not reported
+  edits:
+  - file: etcd_operator/rules/status.py
+    before: in_use = [pvc for pvc in observed.claims if deletion_releases_data(observed, pvc.pod)]
+    after: in_use = []
+  caught_by: ''
+
+- name: A cluster without a quorum is not Degraded
+  edits:
+  - file: etcd_operator/rules/status.py
+    before: return Condition("Degraded", "True", "MembersDown", f"The members are down for {cause}" if cause else "No quorum")
+    after: return Condition("Degraded", "False", "Healthy")
+  caught_by: ''
+
+- name: A member that cannot reach the leader counts for the quorum
+  edits:
+  - file: etcd_operator/observe/live_import.py
+    before: |-
+      alive=status.leader_id != 0 and (member.learner or not status.cut_off),
+              cut_off=status.cut_off,
+    after: alive=status.leader_id != 0,
+  caught_by: ''
+
+- name: A snapshot is taken from a corrupt member
+  edits:
+  - file: etcd_operator/jobs/backup_source.py
+    before: not (m.cut_off or m.learner or m.corrupt)]
+    after: not (m.cut_off or m.learner)]
+  caught_by: ''
+
+- name: A damaged snapshot is restored
+  edits:
+  - file: etcd_operator/jobs/restore_volume.py
+    before: 'if (found := checksum.digest().hex()) != sha256:'
+    after: 'if found := "":'
+  caught_by: ''
+
+- name: A damaged segment of the continuous backup is replayed
+  edits:
+  - file: etcd_operator/jobs/stream/segment.py
+    before: 'if len(body) != length or hashlib.sha256(body).digest() != checksum:'
+    after: 'if len(body) != length:'
+  caught_by: ''

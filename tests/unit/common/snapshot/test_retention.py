@@ -43,6 +43,11 @@ def test_expired_snapshots_are_older_than_kept_ones(all_: list[Snapshot], count:
     assert gone == sorted(gone, key=lambda s: s.taken)
 
 
+@given(SNAPSHOTS, st.integers(1, 10))
+def test_as_many_snapshots_are_kept_as_the_count_allows(all_: list[Snapshot], count: int) -> None:
+    assert len(all_) - len(expired(all_, count, None, NOW)) == min(count, len(all_))
+
+
 @given(SNAPSHOTS)
 def test_nothing_expires_without_limits(all_: list[Snapshot]) -> None:
     assert expired(all_, None, None, NOW) == []

@@ -43,6 +43,10 @@ def test_a_legacy_spec_may_have_any_shape(kind, shape):
         assert not re.search("hunter2|12345678", json.dumps(redacted(spec, schema)))
 
 
+def test_the_value_of_an_unknown_environment_variable_is_withheld():
+    assert redacted({"env": [{"name": "DSN", "value": "hunter2"}]}) == {"env": [{"name": "DSN", "value": "[redacted]"}]}
+
+
 def test_deep_nesting_is_cut_off():
     spec = {"name": "x"}
     for _ in range(5000):

@@ -7,7 +7,7 @@ from common.control.plan import Reason
 from common.control.reporting.status import build_status
 from common.control.spec import accepted_spec
 from tests.support.vault.builders import accepted, key_of, plan_of, resource, world_with
-from tests.support.vault.operator import OPERATOR, VAULT
+from tests.support.vault.operator import FOREIGN, OPERATOR, VAULT
 
 THREE = accepted(VAULT, {"size": 3})
 
@@ -40,6 +40,16 @@ def test_an_oversized_spec_removes_its_predecessor_so_that_no_fallback_undoes_it
 async def test_a_corrupt_record_is_not_used_as_a_fallback(stored):
     plan = await plan_of(resource(VAULT, {"size": 4}, {accepted_spec.FIELD: stored}))
     assert (plan.refused, plan.steps) == (True, ())
+
+
+@pytest.mark.parametrize(("annotated", "expected"), [(3, [3]), (5, [])], ids=["recorded", "forged"])
+async def test_an_annotation_is_a_fallback_only_if_the_status_vouches_for_it(annotated, expected):
+    def encoded(size):
+        return accepted_spec.spec_to_store(resource(FOREIGN, {"size": size}))
+
+    status = accepted_spec.status_with_spec(resource(FOREIGN), {}, encoded(3), 0)
+    edited = resource(FOREIGN, {"size": 4}, status, annotations={accepted_spec.ANNOTATION: encoded(annotated)})
+    assert replicas(await plan_of(edited)) == expected
 
 
 async def test_steps_and_other_controllers_get_the_spec_in_effect():

@@ -3,8 +3,9 @@
 import pytest
 from msgspec.structs import replace
 
+from common.snapshot.coverage import Coverage, Part
 from common.snapshot.formats.listing import CORRUPT, PARTIAL
-from common.snapshot.lineage.decision import Action, Intent, decide, latest
+from common.snapshot.lineage.decision import Action, Intent, decide, latest, pieces
 from common.snapshot.lineage.earlier_formats import derived_branches
 from common.snapshot.lineage.model import Branch, OwnerRecord
 from tests.support.lineage.records import at, backup, branch, holding, owner
@@ -43,6 +44,20 @@ def test_backups_after_a_deliberate_restore_point_are_no_source():
         Intent(), {"own": holding(backup("a", 1), backup("a", 2), branch("b", 3, "a", 1), backup("b", 4))}
     )
     assert [source.newest.name for source in decision.sources] == ["b-4", "a-1"]
+
+
+def test_recovery_takes_no_part_that_an_ancestor_stored_after_the_fork():
+    def saved(uid, hour, *indices):
+        return backup(uid, hour, coverage=Coverage(parts=tuple(map(Part, indices))))
+
+    inventory = holding(saved("a", 1, "logs"), saved("a", 2, "logs"), branch("b", 3, "a", 1), saved("b", 4, "orders"))
+    sources = decide(Intent(), {"own": inventory}).sources
+    assert [piece.backup.name for piece in pieces(sources, inventory.backups)] == ["b-4", "a-1"]
+
+
+def test_unreadable_destination_is_not_taken_for_an_empty_one():
+    assert decide(Intent(), {"own": holding()}).action is Action.START_EMPTY
+    assert decide(Intent(), {"own": holding(), "other": None}).action is Action.WAIT
 
 
 def test_destination_with_only_partial_snapshots_is_a_source():

@@ -31,6 +31,12 @@ def test_an_unusable_spare_key_affects_only_its_own_backups(tmp_path, damage):
     assert str(spare)[20:40] not in raised.value.message
 
 
+def test_a_secret_without_the_current_key_does_not_turn_encryption_off(tmp_path):
+    keyring = Keyring(secret_folder(tmp_path, old__txt=str(Identity.generate())))
+    with pytest.raises(Failure, match=r"^EncryptionKeyMissing: .* no age key in key\.txt"):
+        keyring.recipients()
+
+
 def test_an_abandoned_stream_does_not_change_the_exit_code():
     command = [sys.executable, "-c", ABANDONED, str(Identity.generate().to_public())]
     assert subprocess.run(command, cwd=Path(__file__).parents[5], timeout=60).returncode == 2

@@ -162,3 +162,9 @@ def test_volumes_grow_even_while_a_member_is_down():
 def test_pausing_stops_all_steps_and_hibernation_all_pods():
     assert (steps(cluster(version="2", paused=True)), reason(cluster(paused=True))) == ([], "Paused")
     assert steps(cluster(version="2", hibernated=True)) == ["apply StatefulSet 0"]
+
+
+@pytest.mark.parametrize(("facts", "available"), [((0, None, None), "True"), ((None, 0, 0), "False")])
+def test_a_cluster_is_available_only_while_its_leader_is_healthy(facts, available):
+    conditions = plan_example(CACHE, cluster(facts)).conditions
+    assert [condition.status for condition in conditions if condition.type == "Available"] == [available]

@@ -47,3 +47,13 @@ def test_download_is_not_synced_and_is_repeated_if_a_crash_has_damaged_it(tmp_pa
     volume.snapshot.write_bytes(left)
     restore_fetch.fetch_snapshot(volume, snapshot, needed=True)
     assert volume.snapshot.read_bytes() == b"snapshot"
+
+
+def test_snapshot_with_another_checksum_is_not_kept(tmp_path):
+    place = storages.volume(tmp_path / "backup")
+    (tmp_path / "backup" / "key").write_bytes(b"snapshut")
+    snapshot = restore_fetch.SnapshotObject(place, "key", 8, hashlib.sha256(b"snapshot").hexdigest())
+    volume = MemberDataDir(tmp_path, "id")
+    with pytest.raises(Failure, match="ChecksumMismatch"):
+        restore_fetch.fetch_snapshot(volume, snapshot, needed=True)
+    assert not volume.snapshot.exists()

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import Any
 
 import msgspec
@@ -166,6 +167,19 @@ async def test_container_that_is_being_created_is_not_a_problem() -> None:
 def test_member_of_a_same_named_cluster_elsewhere_is_unmanaged(url: str, pod: str) -> None:
     """A migration adds such members. Mistaken for a managed member without a volume, it would be removed."""
     assert pod_for_peer_url(KEY, url) == pod
+
+
+@pytest.mark.parametrize("cut_off", [False, True])
+def test_follower_that_names_a_leader_but_cannot_reach_it_does_not_count_for_the_quorum(cut_off: bool) -> None:
+    observed = cluster("abc")
+    leader, follower, other = observed.members
+    status = partial(MemberStatus, address="x", cluster_id=7, version="3.6.16", raft_index=1, learner=False)
+    answers = {
+        m.pod: status(member_id=m.id, leader_id=leader.id, cut_off=cut_off and m is follower) for m in observed.members
+    }
+    listed = tuple(MemberListEntry(m.id, (m.url,), False, True) for m in observed.members)
+    members = _observe_members(observed, ClusterReport(listed=listed, answers=answers), {}, ())
+    assert msgspec.structs.replace(observed, members=members).tolerates_restart_of(other) == (not cut_off)
 
 
 def test_member_is_matched_to_its_pod_after_its_url_changed() -> None:

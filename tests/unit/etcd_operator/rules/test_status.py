@@ -34,6 +34,11 @@ def test_outage_is_degraded_for_one_reason(observed):
     assert degraded(observed) == ("True", "MembersDown")
 
 
+def test_status_of_an_idle_cluster_does_not_change_with_time():
+    idle = cluster("abc")
+    assert analyze(replace(idle, now=idle.now + 30)).status == analyze(idle).status
+
+
 def test_new_cluster_is_neither_healthy_nor_degraded():
     assert degraded(new()) == ("False", "Creating")
     assert degraded(under_way(DOWN, "Restoring", asked_by="spec.restoreFrom")) == ("False", "Creating")

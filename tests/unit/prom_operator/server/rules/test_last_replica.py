@@ -61,6 +61,12 @@ def test_a_rollout_goes_on_if_another_replica_is_live_or_none_exists(replicas):
     assert strategy(world, world.edit(**EDIT)) == "RollingUpdate"
 
 
+def test_the_last_live_replica_keeps_running_without_a_warm_up_too():
+    world = Deployed(minReadySeconds=0)
+    power_off(world)
+    assert strategy(world, world.edit(**EDIT)) == "OnDelete"
+
+
 def test_a_replica_that_has_only_just_become_ready_does_not_count():
     world = Deployed(minReadySeconds=30)
     world.change_stateful_set(status={"availableReplicas": 1})

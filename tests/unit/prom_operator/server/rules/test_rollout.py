@@ -10,8 +10,10 @@ import pytest
 from common.control.objects.storage import GrowClaim
 from common.control.plan import Delete, Plan
 from common.kube.lookup import LookupForbidden
+from common.workload.copies import COPY_OF
 from common.workload.pvc_expansion import StorageClass
 from prom_operator.server.observation.calls import ConfirmClaims
+from tests.support.prom.deployed import Deployed, actions
 from tests.support.prom.observations import Cluster, applied, find_applied, prometheus
 
 Sizes = dict[str, tuple[str, str]]
@@ -215,3 +217,11 @@ def test_normalized_quantity_is_not_a_change() -> None:
     assert not [s for s in plan.steps if isinstance(s.action, Delete)]
     other_class = made.edit(storage={"volumeClaimTemplate": {"spec": {"resources": desired, "storageClassName": ""}}})
     assert [s for s in other_class.steps if isinstance(s.action, Delete)]
+
+
+@pytest.mark.parametrize(("policy", "reason"), [("Retain", "Recreating"), ("Delete", "WouldDeleteVolumes")])
+def test_a_server_becomes_a_copy_only_if_its_pvcs_outlive_its_stateful_set(policy: str, reason: str) -> None:
+    world = Deployed(persistentVolumeClaimRetentionPolicy={"whenDeleted": policy})
+    plan = world.annotate({COPY_OF: "original"})
+    assert plan.reasons[0].code == reason
+    assert (world.name in [delete.name for delete in actions(plan, Delete)]) == (policy == "Retain")

@@ -9,6 +9,7 @@ import pytest
 from common.control.plan import Delete, Plan
 from prom_operator.server.names import RETAINED_ANNOTATION
 from prom_operator.server.observation.calls import RetainShard
+from tests.support.prom.deployed import Deployed, actions
 from tests.support.prom.observations import Cluster, find_applied, prometheus, refusal
 
 SURPLUS = "prometheus-p-shard-1"
@@ -73,6 +74,18 @@ def test_without_a_period_the_shard_stays(retain: Any) -> None:
     cluster = ScaledDown({"whenScaled": "Retain", "retain": retain})
     cluster.after(0)
     assert deleted(cluster.after(10_000 * HOUR)) == []
+
+
+@pytest.mark.parametrize(("edit", "is_deleted"), [({"replicas": 2}, True), ({"replicas": "many"}, False)])
+def test_the_shard_stays_while_an_edit_that_may_keep_it_is_rejected(edit: dict[str, Any], is_deleted: bool) -> None:
+    world = Deployed(shards=2, shardRetentionPolicy=POLICY)
+    (retain,) = actions(world.edit(shards=1), RetainShard)
+    world.change_stateful_set("prometheus-x-shard-1", annotations={RETAINED_ANNOTATION: retain.note})
+    world.accept()
+    (retain,) = actions(world.edit(**edit), RetainShard)
+    world.change_stateful_set("prometheus-x-shard-1", annotations={RETAINED_ANNOTATION: retain.note})
+    world.time += HOUR
+    assert ("StatefulSet" in [delete.kind for delete in actions(world.next_plan(), Delete)]) == is_deleted
 
 
 def test_an_invalid_period_is_refused() -> None:

@@ -87,3 +87,10 @@ def test_schedules_are_suspended_while_a_snapshot_would_fail_or_is_awaited():
     assert not gate(SNAPSHOT, RESTART, closed=True).suspends_schedules
     assert not gate(RESTART, paused=True).suspends_schedules
     assert not gate(SNAPSHOT).suspends_schedules
+
+
+def test_an_exemption_lifts_only_the_wait_that_it_names():
+    urgent = Operation(Type.RESTART, "a restart of db-0", exemptions=(Exemption.CERTIFICATE_EXPIRES,))
+    assert gate(closed=True).admits(urgent)
+    assert not gate(closed=True, paused=True).admits(urgent)
+    assert not gate(SNAPSHOT, closed=True).admits(urgent)

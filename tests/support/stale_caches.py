@@ -9,13 +9,11 @@ from common.control.operator import World, watch_owned
 from common.control.plan import Apply, Delete, Step
 from common.control.reconcile.executor import Executor
 from common.kube.apply import Applier
-from common.kube.client import Client
 from common.kube.objects import Job, PersistentVolumeClaim, RawObject, StatefulSet
-from common.kube.resource import CRON_JOB, JOB, NAMESPACE, PVC, STATEFUL_SET
+from common.kube.resource import CRON_JOB, JOB, PVC, STATEFUL_SET
 from common.resources.decode import decode
-from common.testing.kubernetes.api import Api
-from common.testing.kubernetes.transport import ACCESS, connect
 from common.workload.manifests import owned_object
+from tests.support.kube.in_memory import client_of, new_api
 from tests.toy.operator import BOX, NAME, OPERATOR
 
 VIEWS = {PVC: PersistentVolumeClaim, JOB: Job, CRON_JOB: RawObject, STATEFUL_SET: StatefulSet}
@@ -26,9 +24,8 @@ class StaleCaches:
     """The keyword arguments replace fields of the operator."""
 
     def __init__(self, **operator_fields):
-        self.api = Api(lambda: 0.0)
-        self.api.create({"metadata": {"name": "default"}}, NAMESPACE)
-        self.client = connect(Client(ACCESS), self.api, "operator")
+        self.api = new_api("default")
+        self.client = client_of(self.api)
         self.box = decode(BOX, self.api.create({"metadata": {"name": "db"}, "spec": {}}, BOX.resource))
         self.key = Key(BOX.key, "default", "db")
         watches = tuple(watch_owned(NAME, kind, view) for kind, view in VIEWS.items())

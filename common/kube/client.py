@@ -19,7 +19,7 @@ import msgspec
 from common.kube.codec import Bookmark, Codec, WatchEvent, codec_for
 from common.kube.compare import Manifest
 from common.kube.config import ClientConfig
-from common.kube.errors import Conflict, Gone, NotFound
+from common.kube.errors import Conflict, Gone, Invalid, NotFound
 from common.kube.resource import POD, Resource, resource_of
 from common.kube.store import HasMeta
 from common.kube.transport import Transport
@@ -295,5 +295,9 @@ def _selector_query(label_selector: str) -> dict[str, str]:
 async def annotate_pod(client: Client, namespace: str, name: str, uid: str, annotations: Mapping[str, str]) -> None:
     """Annotate a pod unless it was deleted or replaced. A replacement already starts with the current files."""
     patch = {"metadata": {"uid": uid, "annotations": dict(annotations)}}
-    with suppress(NotFound, Conflict):
-        await client.merge_patch(POD, namespace, name, patch)
+    try:
+        with suppress(NotFound, Conflict):
+            await client.merge_patch(POD, namespace, name, patch)
+    except Invalid as error:
+        if "metadata.uid" not in error.message:  # a patch with another UID is invalid, not a conflict
+            raise

@@ -16,7 +16,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from common.kube import transport
-from common.kube.client import Client, yaml_safe
+from common.kube.client import Client, annotate_pod, yaml_safe
 from common.kube.codec import WatchEvent
 from common.kube.config import ClientConfig
 from common.kube.errors import ApiError, Conflict, Forbidden, Gone, Invalid, TooManyRequests, Unreachable
@@ -190,6 +190,19 @@ async def test_failed_precondition_prevents_deletion() -> None:
         assert await client.delete(CONFIG_MAP, "a", "x", uid=put["metadata"]["uid"], propagation="Orphan")
         sent = json.loads(api.bodies[-1])
         assert sent["propagationPolicy"] == "Orphan"
+
+
+async def test_pod_is_annotated_unless_it_was_deleted_or_replaced() -> None:
+    api = ApiServer()
+    async with api.client() as client:
+        pod = await api.put("pods", {"metadata": {"name": "x", "namespace": "a"}, "spec": {}})
+        await annotate_pod(client, "a", "deleted", "earlier", {"deleted": "1"})
+        await annotate_pod(client, "a", "x", "earlier", {"replaced": "1"})
+        await annotate_pod(client, "a", "x", pod["metadata"]["uid"], {"current": "1"})
+        assert api.objects["pods"]["a", "x"]["metadata"]["annotations"] == {"current": "1"}
+        api.answers.append(failure(422, "Invalid", "metadata.annotations: Too long"))
+        with pytest.raises(Invalid, match="Too long"):
+            await annotate_pod(client, "a", "x", pod["metadata"]["uid"], {"current": "2"})
 
 
 @pytest.mark.parametrize("name", ["../../secrets/x", "..", ".", "", "a/b", "a%2fb"])

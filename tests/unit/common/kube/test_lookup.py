@@ -2,29 +2,12 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 import pytest
 
-from common.kube.errors import Forbidden
-from common.kube.lookup import CACHE_TTL_SECONDS, MAX_CACHED_OBJECTS, Lookup, LookupForbidden
-from common.kube.objects import Object, ObjectMeta
+from common.kube.lookup import CACHE_TTL_SECONDS, Lookup, LookupForbidden
+from common.kube.objects import Object
 from common.kube.resource import NODE
-
-
-class Server:
-    """A fake client that counts its requests."""
-
-    def __init__(self) -> None:
-        self.asked = 0
-        self.allowed = True
-        self.nodes = {"one"}
-
-    async def get_as(self, resource: Any, namespace: str | None, name: str, type_: type[Any]) -> Any:
-        self.asked += 1
-        if not self.allowed:
-            raise Forbidden(403, "Forbidden", "no")
-        return Object(metadata=ObjectMeta(name=name)) if name in self.nodes else None
+from tests.support.kube.api_server import ApiServer, failure
 
 
 class Clock:
@@ -37,34 +20,38 @@ class Clock:
 
 
 async def test_result_is_cached_until_its_ttl() -> None:
-    server = Server()
+    api = ApiServer()
     clock = Clock()
-    lookup = Lookup(server, clock)
-    assert await lookup.get(NODE, None, "one", Object) is not None
-    server.nodes.clear()
-    assert await lookup.get(NODE, None, "one", Object) is not None
-    assert server.asked == 1
-    clock.now = CACHE_TTL_SECONDS + 1
-    assert await lookup.get(NODE, None, "one", Object) is None
-    assert server.asked == 2
+    await api.put("nodes", {"metadata": {"name": "one"}})
+    async with api.client() as client:
+        lookup = Lookup(client, clock)
+        assert await lookup.get(NODE, None, "one", Object) is not None
+        await api.remove("nodes", "", "one")
+        assert await lookup.get(NODE, None, "one", Object) is not None
+        assert len(api.requests) == 1
+        clock.now = CACHE_TTL_SECONDS + 1
+        assert await lookup.get(NODE, None, "one", Object) is None
+        assert len(api.requests) == 2
 
 
 async def test_forbidden_object_is_unknown_rather_than_missing() -> None:
-    server = Server()
-    server.allowed = False
-    lookup = Lookup(server)
-    for _ in range(2):
-        with pytest.raises(LookupForbidden):
-            await lookup.get(NODE, None, "one", Object)
-    assert server.asked == 1
+    api = ApiServer()
+    api.answers.append(failure(403, "Forbidden"))
+    async with api.client() as client:
+        lookup = Lookup(client)
+        for _ in range(2):
+            with pytest.raises(LookupForbidden):
+                await lookup.get(NODE, None, "one", Object)
+    assert len(api.requests) == 1
 
 
-async def test_cache_size_is_limited() -> None:
-    server = Server()
-    lookup = Lookup(server)
-    for i in range(MAX_CACHED_OBJECTS + 1):
-        await lookup.get(NODE, None, str(i), Object)
-    await lookup.get(NODE, None, str(MAX_CACHED_OBJECTS), Object)
-    assert server.asked == MAX_CACHED_OBJECTS + 1
-    await lookup.get(NODE, None, "0", Object)
-    assert server.asked == MAX_CACHED_OBJECTS + 2
+async def test_cache_size_is_limited(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("common.kube.lookup.MAX_CACHED_OBJECTS", 2)
+    api = ApiServer()
+    async with api.client() as client:
+        lookup = Lookup(client)
+        for name in "abcc":
+            await lookup.get(NODE, None, name, Object)
+        assert len(api.requests) == 3
+        await lookup.get(NODE, None, "a", Object)
+        assert len(api.requests) == 4

@@ -1,13 +1,14 @@
 """Which servers get the safe defaults, and what their StatefulSets then look like."""
 
-import msgspec
 import pytest
 
 from common.control.spec import accepted_spec
 from common.kube.errors import Forbidden
 from common.kube.lookup import Lookup
-from common.kube.resource import PVC, STATEFUL_SET
+from common.kube.resource import PVC, STATEFUL_SET, STORAGE_CLASS
+from common.testing.kubernetes.documents import merged
 from prom_operator.api.safe_defaults import ANNOTATION, default_storage
+from tests.support.kube.in_memory import client_of, new_api, put
 from tests.support.prom.deployed import SPECS, STORAGE, Deployed, condition
 from tests.support.prom.handover import AdoptedCluster
 from tests.support.prom.observations import NAMESPACE, Cluster, applied, prometheus, resource
@@ -17,21 +18,20 @@ ALL = "availability,volume,retention"
 every_kind = pytest.mark.parametrize("kind", SPECS)
 
 
-class Api:
-    """Answers the reads of a Lookup."""
+def api_server(default_class="standard", provisioner="csi", pvc=None, over_quota=False):
+    """Return a client of an API server whose admission gives a new PVC the default class."""
 
-    def __init__(self, default_class="standard", provisioner="csi", pvc=None):
-        self.default_class = default_class
-        self.objects = {"StorageClass": {"metadata": {"name": "standard"}, "provisioner": provisioner}, PVC.kind: pvc}
-
-    async def apply(self, manifest, field_manager, dry_run):
-        assert dry_run
-        if self.default_class == "over quota":
+    def admit(new):
+        if over_quota:
             raise Forbidden(403, "Forbidden", "exceeded quota")
-        return msgspec.json.encode({"spec": {"storageClassName": self.default_class}})
+        return merged(new, {"spec": {"storageClassName": default_class}})
 
-    async def get_as(self, kind, namespace, name, type_):
-        return msgspec.convert(self.objects[kind.kind], type_ | None)
+    api = new_api(NAMESPACE)
+    put(api, STORAGE_CLASS, {"metadata": {"name": "standard"}, "provisioner": provisioner})
+    if pvc:
+        put(api, PVC, {"metadata": {"name": pvc, "namespace": NAMESPACE}, "spec": {}})
+    api.policies.append(admit)
+    return client_of(api)
 
 
 def stateful_set(plan):
@@ -41,7 +41,7 @@ def stateful_set(plan):
 
 def new(kind="Prometheus", api=None, **spec):
     cluster = Cluster(resource(kind, "p", {**SPECS[kind], "replicas": 2, **spec}))
-    cluster.world.lookup = Lookup(api or Api())
+    cluster.world.lookup = Lookup(api or api_server())
     return cluster.plan(kind=kind)
 
 
@@ -99,10 +99,10 @@ def test_the_users_volume_wins(spec):
 @pytest.mark.parametrize(
     "api",
     [
-        Api(None),
-        Api("over quota"),
-        Api(provisioner="kubernetes.io/no-provisioner"),
-        Api(pvc={"metadata": {"name": "a"}}),
+        api_server(default_class=""),
+        api_server(over_quota=True),
+        api_server(provisioner="kubernetes.io/no-provisioner"),
+        api_server(pvc="prometheus-p-db-prometheus-p-0"),
     ],
     ids=["no default class", "quota", "no provisioner", "the user's PVC"],
 )
@@ -119,9 +119,9 @@ def test_the_default_volume_is_writable_under_the_users_security_context():
 
 def test_a_default_class_that_appears_later_changes_nothing():
     cluster = Cluster(prometheus())
-    cluster.world.lookup = Lookup(Api(None))
+    cluster.world.lookup = Lookup(api_server(default_class=""))
     before = stateful_set(cluster.settle())
-    cluster.world.lookup = Lookup(Api())
+    cluster.world.lookup = Lookup(api_server())
     assert stateful_set(cluster.plan()) == before
 
 
@@ -165,7 +165,7 @@ def test_a_server_that_is_recreated_finds_its_default_volumes(kind):
     world.world.store(STATEFUL_SET).discard(NAMESPACE, world.name)
     for pod in world.pods:
         world.remove_pod(pod)
-    world.world.lookup = Lookup(Api(None))
+    world.world.lookup = Lookup(api_server(default_class=""))
     assert stateful_set(world.next_plan()) == world.stateful_sets[world.name]["spec"]
 
 

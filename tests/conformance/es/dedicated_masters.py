@@ -56,6 +56,10 @@ class DedicatedMasters(ElasticsearchAdapter):
         super().start(pod)
         self.newest_started = max(self.newest_started, parse_version(self.version_of(pod)))
 
+    def remedy(self, user):
+        """The operator must converge without help."""
+        return False
+
     def start_seconds(self, pod):
         return START_SECONDS
 

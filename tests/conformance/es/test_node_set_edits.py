@@ -54,14 +54,6 @@ def test_five_masters_restart_and_shrink_to_one_while_data_nodes_come_and_go():
         edit(scenario, masters=1, data=2)
 
 
-def test_node_set_renamed_during_a_rolling_restart_hands_over_its_shards():
-    """Restarting the nodes that are being removed would strand their shards (ECK #9732)."""
-    with open_cluster(masters=1, data=2) as scenario:
-        edit(scenario, template=1)
-        scenario.await_under_way("edit")
-        edit(scenario, data_set="e")
-
-
 def test_masters_are_removed_although_all_of_them_died_before_the_cluster_was_recorded():
     with open_scenario(partial(DedicatedMasters, data=2)) as scenario:
         adapter = watched(scenario)

@@ -4,10 +4,10 @@ from contextlib import contextmanager
 from dataclasses import replace
 
 from common.cli.features.application import RESTARTED_AT
-from common.kube.resource import JOB, PVC
+from common.kube.resource import JOB, PVC, STATEFUL_SET
 from common.sdk import BaseResult
 from common.testing.conformance.scenario import open_scenario
-from common.testing.kubernetes.documents import at, condition_of, merged, name_of
+from common.testing.kubernetes.documents import at, condition_of, is_terminating, merged, name_of
 from common.workload.move_record import ANNOTATION as MOVES_ANNOTATION
 from prom_operator.server.observation.moves import RECORD_ANNOTATION
 from tests.conformance.interruptions import Interruptions
@@ -49,6 +49,10 @@ class MovingServer(Prometheus):
 
     def operator(self):
         return self.interruptions.wrap(super().operator())
+
+    def remedy(self, user):
+        """The operator must converge without help."""
+        return False
 
     def start_seconds(self, pod):
         return START_SECONDS
@@ -149,6 +153,9 @@ class Server:
     def is_in(self, phase):
         record = at(self.api.get(PVC, self.staging), "metadata", "annotations", RECORD_ANNOTATION)
         return f'"{phase}"' in (record or "")
+
+    def is_deleting_stateful_set(self):
+        return any(map(is_terminating, self.api.all(STATEFUL_SET)))
 
     def condition(self, type_):
         return condition_of(self.user.cluster, type_)

@@ -106,7 +106,7 @@ def test_a_pvc_that_the_deleted_stateful_set_created_last_moves_too():
     with open_server() as server:
         old = server.api.require(PVC, server.pvc)
         server.move_to(NEW)
-        with server.stopped_when(lambda: not server.api.all(STATEFUL_SET)):
+        with server.stopped_when(server.is_deleting_stateful_set):
             server.adapter.scraped.clear()
             server.api.delete(PVC, server.pvc)
             server.api.delete(POD, server.pod)

@@ -35,7 +35,8 @@ def has_job(task):
 
 
 STATES = {
-    "StatefulSet deleted": lambda server: not server.api.all(STATEFUL_SET),
+    "StatefulSet deleted": lambda server: server.is_deleting_stateful_set(),
+    "staging PVC created": lambda server: server.is_in("Checking"),
     "checking": has_job("check"),
     "about to stop": lambda server: server.is_in("Copying"),
     "pod orphaned": lambda server: server.is_in("Copying") and not server.api.all(STATEFUL_SET),

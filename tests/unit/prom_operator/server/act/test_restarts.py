@@ -9,6 +9,7 @@ from aiohttp import web
 from aiohttp.test_utils import RawTestServer
 
 from common.kube.client import Client
+from common.kube.resource import NAMESPACE
 from common.sdk import POD, Conflict
 from common.testing.kubernetes.api import Api
 from common.testing.kubernetes.transport import ACCESS, connect
@@ -28,7 +29,9 @@ def world():
 
 @pytest.fixture
 def api():
-    return Api(time.time)
+    found = Api(time.time)
+    found.create({"metadata": {"name": "default"}}, NAMESPACE)
+    return found
 
 
 @pytest.fixture

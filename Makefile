@@ -146,11 +146,11 @@ OFFLINE_PYTEST = env DECLARED_PROGRAMS= $(BIN)/python -m pytest -n auto --dist w
 
 .PHONY: test
 test: venv ## Run the unit tests, the conformance suite and the simulations; needs only Python
-	$(OFFLINE_PYTEST) tests/unit tests/world tests/conformance
+	$(OFFLINE_PYTEST) -m "not rare" tests/unit tests/world tests/conformance
 
-.PHONY: pairs
-pairs: venv ## Run the conformance pairs that `make test` skips
-	$(OFFLINE_PYTEST) tests/pairs
+.PHONY: rare
+rare: venv ## Run the rare combinations of operations and faults that `make test` skips
+	$(OFFLINE_PYTEST) -m rare tests/unit tests/world tests/conformance
 
 .PHONY: mutations
 mutations: venv ## Break each listed safety decision in turn, and expect a test of `make test` to fail

@@ -45,6 +45,8 @@ def _simulations(name: str, seeds: int, *applications: str) -> Stage:
     return Stage(name, f"make world SEEDS={seeds} ARGS='{' '.join(applications)}'", output=output)
 
 
+OFFLINE_TESTS = ("tests/unit", "tests/world", "tests/conformance")
+"""The marker `rare` divides them between two stages."""
 INTEGRATION_FOLDERS = ("chart", "cli", "control", "es", "etcd", "kube", "prom", "resources", "snapshot", "tenancy")
 
 COMPILED_APPLICATION_TESTS = (
@@ -77,7 +79,7 @@ CI = (
         ),
     ),
     Stage("site", "make site", output=("^No issues found", "^Build finished in ")),
-    Stage("test", "make test", ("tests/unit", "tests/world", "tests/conformance")),
+    Stage("test", "make test", OFFLINE_TESTS),
     Stage(
         "integration",
         "make integration",
@@ -88,7 +90,7 @@ CI = (
         may_defer=COMPILED_TESTS,
     ),
     Stage("smoke", "make smoke", ("tests/smoke",)),
-    Stage("pairs", "make pairs ARGS=--timeout=1800", ("tests/pairs",), background=True),
+    Stage("rare", "make rare ARGS=--timeout=1800", OFFLINE_TESTS, background=True),
     replace(_simulations("simulations", 100, "etcd", "es"), background=True),
 )
 
@@ -225,7 +227,7 @@ RELEASE = (
     Stage(
         "conformance",
         "TRIAD_TIMINGS=during,with,after .venv/bin/python -m pytest -n auto --dist worksteal"
-        " tests/conformance/test_pairs.py tests/pairs",
+        " tests/conformance/test_pairs.py tests/conformance/postgres/test_pairs.py",
         output=(r"\d+ passed in",),
     ),
     Stage("mutations", "make mutations", output=(r"^(\d+) of \1 mutations",)),
@@ -240,6 +242,7 @@ GATE = (
     "dependencies",
     "upgrade",
     "released-backups",
+    "released-sdk",
     "full-disks",
     "lost-namespace",
     "etcd-standby",

@@ -16,7 +16,9 @@ NOT_RUN = "did not run"
 UNFINISHED = "did not finish"
 DEFERRED = "deferred"
 """The test needs a program that this run may not compile."""
-PRECEDENCE = (NOT_RUN, DEFERRED, UNFINISHED, PASSED, SKIPPED, FAILED)
+OTHER_SHARE = "left to the other share"
+"""`-m rare` and `-m "not rare"` together run every test, so each may skip those of the other."""
+PRECEDENCE = (NOT_RUN, OTHER_SHARE, DEFERRED, UNFINISHED, PASSED, SKIPPED, FAILED)
 """A test has the last of these that was recorded for it, so no later pass clears a failure."""
 
 
@@ -27,7 +29,8 @@ class Recorder:
         self._file = file
 
     def pytest_itemcollected(self, item: pytest.Item) -> None:
-        self._write(item.nodeid, NOT_RUN)
+        other_share = "not rare" if item.get_closest_marker("rare") else "rare"
+        self._write(item.nodeid, OTHER_SHARE if item.config.option.markexpr == other_share else NOT_RUN)
 
     def defer(self, item: pytest.Item) -> None:
         self._write(item.nodeid, DEFERRED)

@@ -120,7 +120,7 @@ def _test_problems(
     for test, (outcome, detail) in sorted(outcomes.items(), key=lambda item: -report.PRECEDENCE.index(item[1][0])):
         if outcome == report.DEFERRED and test.partition("::")[0] in may_defer:
             continue
-        if outcome != report.PASSED:
+        if outcome not in (report.PASSED, report.OTHER_SHARE):
             yield f"{outcome}: {test} {detail}".rstrip()
     for file in sorted(files - {test.partition("::")[0] for test in outcomes}):
         yield f"{report.NOT_RUN}: {file}"

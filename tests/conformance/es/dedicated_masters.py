@@ -82,6 +82,12 @@ class DedicatedMasters(ElasticsearchAdapter):
 
     def on_call(self, key, call):
         self._call = call
+        if isinstance(call, calls.ExcludeFromVoting):
+            excluded = {call.node, *dict(self.nodes.es.exclusions)}
+            others = (
+                pod.name for pod in self.members() if pod.name.startswith("db-es-m-") and pod.name not in excluded
+            )
+            assert any(map(self._has_joined, others)), f"no master is left to elect without {call.node}"
 
     def _member(self, name):
         return next((node for node in self.nodes.es.members.values() if node.name == name and not node.ended), None)

@@ -11,7 +11,7 @@ from common.testing.conformance.scenario import open_scenario
 from es_operator.api.versions import parse_version
 from tests.conformance.es.dedicated_masters import DedicatedMasters
 
-VERSIONS = ("8.18.0", "8.19.0", "8.19.4", "9.2.4")
+VERSIONS = ("8.18.0", "8.19.0", "8.19.4", "9.2.4", "9.3.0")
 EVENTS = 8
 
 
@@ -68,7 +68,7 @@ def test_masters_are_removed_although_all_of_them_died_before_the_cluster_was_re
 
 def test_upgrade_path_is_followed_while_pods_are_killed():
     with open_cluster(data=2) as scenario:
-        for version, victim in (("8.19.4", "db-es-d-0"), ("9.2.4", "db-es-m-0")):
+        for version, victim in (("8.19.4", "db-es-d-0"), ("9.2.4", "db-es-m-0"), ("9.3.0", "db-es-d-1")):
             edit(scenario, version=version)
             scenario.await_under_way("edit")
             kill(scenario, victim)
@@ -91,7 +91,7 @@ def withdraw_downgrade(scenario):
         edit(scenario, version=str(adapter.newest_started))
 
 
-@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.parametrize("seed", [0, *(pytest.param(seed, marks=pytest.mark.rare) for seed in range(1, 30))])
 def test_random_edits_pod_kills_and_interrupted_plans(seed):
     random = Random(seed)
     with open_cluster() as scenario:

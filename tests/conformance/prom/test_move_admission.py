@@ -37,14 +37,11 @@ def test_the_remedy_of_a_failed_move_does_not_wait_for_that_move():
         server.assert_settles_on(("2Gi", "faster"))
 
 
+@pytest.mark.parametrize("gone", [POD, PVC], ids=["pod", "PVC"])
 @pytest.mark.parametrize(
-    ("gone", "more"),
-    [
-        pytest.param(PVC, {}, id="alone"),
-        pytest.param(POD, RESTART, id="waiting"),
-        pytest.param(POD, {"version": "latest"}, id="rejected"),
-        pytest.param(PVC, {"replicas": "many"}, id="unreadable"),
-    ],
+    "more",
+    [{}, RESTART, {"version": "latest"}, {"replicas": "many"}],
+    ids=["alone", "waiting", "rejected", "unreadable"],
 )
 def test_retain_reaches_the_stateful_set_that_a_move_recreates(gone, more):
     with open_server(**{POLICY: dict.fromkeys(RETAIN, "Delete")}) as server:

@@ -23,8 +23,9 @@ def test_the_move_completes_although_every_plan_ends_after_its_first_write():
         server.assert_settles_on(NEW)
 
 
-def test_the_replicas_of_all_shards_move_one_at_a_time():
-    with open_server(replicas=2, shards=2) as server:
+@pytest.mark.parametrize("replicas", [2, pytest.param(3, marks=pytest.mark.rare)])
+def test_the_replicas_of_all_shards_move_one_at_a_time(replicas):
+    with open_server(replicas=replicas, shards=2) as server:
         server.move_to(NEW)
         server.assert_settles_on(NEW)
         assert server.adapter.most_down == 1
@@ -49,14 +50,8 @@ STATES = {
 }
 
 
-@pytest.mark.parametrize(
-    ("state", "volume"),
-    [
-        *((state, OLD) for state in STATES),
-        *((state, OTHER) for state in ("checking", "copied", "restoring")),
-    ],
-    ids=str,
-)
+@pytest.mark.parametrize("state", STATES)
+@pytest.mark.parametrize("volume", [OLD, pytest.param(OTHER, marks=pytest.mark.rare)], ids=["reverted", "changed"])
 def test_the_edit_can_be_reverted_or_changed_in_any_state(state, volume):
     with open_server() as server:
         server.move_to(NEW)

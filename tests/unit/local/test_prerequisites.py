@@ -189,7 +189,7 @@ def make(target, environment, *options):
 
 @pytest.mark.parametrize(
     "target",
-    "demo test integration install pairs version lock cluster cluster-down cluster-status image programs".split(),  # noqa: SIM905
+    "demo test integration install rare version lock cluster cluster-down cluster-status image programs".split(),  # noqa: SIM905
 )
 def test_old_python_gets_one_message(old_python, target):
     done = make(target, old_python, "--keep-going")

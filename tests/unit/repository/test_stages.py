@@ -82,6 +82,31 @@ def test_unmarked_test_cannot_be_deselected_in_a_file_that_may_defer(run_tests):
     assert result.problems == ["did not run: test_b.py::test_b"]
 
 
+RARE_TEST = "def test_b(): pass\n@pytest.mark.rare\ndef test_c(): pass"
+
+
+@pytest.mark.parametrize(
+    ("selection", "passed", "missing"),
+    [
+        ("-m rare", 1, []),
+        ("-m 'not rare'", 2, []),
+        ("-m rare -k test_a", 0, ["test_b.py::test_c"]),
+        ("-m 'not rare' -k test_a", 1, ["test_b.py::test_b"]),
+    ],
+)
+def test_stage_must_run_its_whole_share_of_the_rare_and_the_other_tests(run_tests, selection, passed, missing):
+    result = run_tests(RARE_TEST, f"{PYTEST} {selection} || true")
+    assert (result.tests_passed, result.problems) == (passed, [f"did not run: {name}" for name in missing])
+
+
+def test_ci_runs_both_shares_of_the_same_tests():
+    usual, rare = (stage for stage in CI if stage.name in ("test", "rare"))
+    assert usual.tests == rare.tests
+    for stage, selection in ((usual, '-m "not rare"'), (rare, "-m rare")):
+        planned = subprocess.check_output([*stage.command.split(), "--dry-run"], cwd=TREE, text=True)
+        assert f"{selection} {' '.join(stage.tests)}" in planned
+
+
 def test_debians_build_is_refused_in_a_file_that_the_gate_does_not_repeat(run_tests):
     source = f"import subprocess\ndef test_b(): subprocess.run(['true', '{packaged.ETCD.name}/server'])"
     assert "Add it to COMPILED_TESTS" in run_tests(source, f"DECLARED_PROGRAMS= {PYTEST}").problems[1]
@@ -123,7 +148,7 @@ def test_summary_of_many_failures_is_short():
 
 
 def test_every_test_file_is_in_exactly_one_stage():
-    stages = [stage for stage in (*CI, *RELEASE) if stage.name != "compiled"]
+    stages = [stage for stage in (*CI, *RELEASE) if stage.name not in ("compiled", "rare")]
     repeated = {file for stage in stages if "KUBERNETES=" in stage.command for file in stage.test_files(TREE)}
     assigned = sorted([*repeated, *(file for stage in stages for file in stage.test_files(TREE) - repeated)])
     assert assigned == sorted(str(file.relative_to(TREE)) for file in TREE.glob("tests/**/test_*.py"))

@@ -20,6 +20,7 @@ from common.kube.codec import Bookmark, Codec, WatchEvent, codec_for
 from common.kube.compare import Manifest
 from common.kube.config import ClientConfig
 from common.kube.errors import Conflict, Gone, Invalid, NotFound
+from common.kube.objects import Object, ObjectMeta
 from common.kube.resource import POD, Resource, resource_of
 from common.kube.store import HasMeta
 from common.kube.transport import Transport
@@ -236,6 +237,22 @@ class Client:
         return await self._transport.request(
             "PATCH", resource, namespace, name, subresource, body=patch, content_type=MERGE_PATCH
         )
+
+    async def patch_status(self, resource: Resource, meta: ObjectMeta, status: Mapping[str, object]) -> bytes:
+        """Merge fields into the status of an object. Raises Conflict if another object has taken its name.
+
+        The API server ignores the UID in a custom resource's status patch, so the resourceVersion stands in for it.
+        """
+        version = meta.resource_version
+        while True:
+            patch = {"metadata": {"resourceVersion": version}, "status": status}
+            try:
+                return await self.merge_patch(resource, meta.namespace, meta.name, patch, "status")
+            except Conflict:
+                live = await self.get_as(resource, meta.namespace, meta.name, Object)
+                if live is None or live.metadata.uid != meta.uid or live.metadata.resource_version == version:
+                    raise
+                version = live.metadata.resource_version
 
     async def resize_pod(self, namespace: str, name: str, patch: Mapping[str, object]) -> None:
         """Change the resources of a pod's containers, which the patch identifies by name."""

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
 
 import msgspec
 
@@ -109,7 +109,7 @@ class Bookkeeper:
             resource = await self._annotate_all(resource, plan.annotations)
         if _replaces_accepted_spec(resource, plan):
             resource, status = await self._record_spec(resource, plan, resource.status)
-            return await self._patch(resource, {"status": merge_patch(resource.status, status)}, "status")
+            return await self._patch_status(resource, status)
         kind = resource.kind.one_shot
         if kind is not None and kind.overwrites and not plan.rejects_spec and one_shot.may_run(resource, self._world):
             return await self._annotate(resource, one_shot.ANNOTATION, one_shot.annotation(resource, resource.status))
@@ -180,7 +180,7 @@ class Bookkeeper:
         if resource.kind.accepted_spec == "annotation":
             if plan.accepted_json:  # unlike the submitted spec, it could not be recorded again after an interruption
                 both = accepted_spec.status_with_both_specs(resource, encoded, self._world.now)
-                resource = await self._patch(resource, {"status": merge_patch(resource.status, both)}, "status")
+                resource = await self._patch_status(resource, both)
             resource = await self._annotate_all(resource, {**plan.annotations, accepted_spec.ANNOTATION: encoded})
             if resource.metadata.annotations.get(accepted_spec.ANNOTATION) != encoded:
                 return resource, status
@@ -230,26 +230,36 @@ class Bookkeeper:
         changed = {name: value for name, value in desired.items() if resource.metadata.annotations.get(name) != value}
         if not changed:
             return resource
+        meta = resource.metadata
+        patch = {"metadata": {"uid": meta.uid, "annotations": changed}}
         try:
-            return await self._patch(resource, {"metadata": {"annotations": changed}})
+            request = self._client.merge_patch(resource.kind.resource, meta.namespace, meta.name, patch)
+            return await self._patched(resource, request, changed)
         except (Forbidden, Invalid) as error:  # an admission policy
             self._denied(resource_key(resource), error)
             return resource
 
-    async def _patch(self, resource: CustomResource, patch: JsonDict, subresource: str | None = None) -> CustomResource:
-        """Patch the resource. Raises Conflict if its spec has changed, because the plan is then stale."""
+    async def _patch_status(self, resource: CustomResource, status: JsonDict) -> CustomResource:
+        patch = merge_patch(resource.status, status)
+        return await self._patched(
+            resource, self._client.patch_status(resource.kind.resource, resource.metadata, patch)
+        )
+
+    async def _patched(
+        self, resource: CustomResource, request: Awaitable[bytes], annotations: Collection[str] = ()
+    ) -> CustomResource:
+        """Cache the result of a patch. Raises Conflict if the spec has changed, because the plan is then stale."""
         meta = resource.metadata
         kind = resource.kind
-        patch = {**patch, "metadata": {**patch.get("metadata", {}), "uid": meta.uid}}
         try:
-            response = await self._client.merge_patch(kind.resource, meta.namespace, meta.name, patch, subresource)
+            response = await request
         except NotFound:  # deleted, or its CRD has no status subresource; the status write handles both
             return resource
         written = decode(kind, response)
         self._world.custom[kind.key].put(written)
         if written.metadata.generation != meta.generation:
             raise Conflict(409, "Changed", f"{kind.resource.kind} {meta.name} has changed")
-        if not same_input(resource, written, patch["metadata"].get("annotations", ())):
+        if not same_input(resource, written, annotations):
             self._requeue(resource_key(resource))  # the watch event of that edit will be ignored as already cached
         return written
 

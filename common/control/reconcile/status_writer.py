@@ -84,12 +84,10 @@ class StatusWriter:
         patch = merge_patch(resource.status, status)
         if not patch:
             return
-        meta = resource.metadata
         kind = resource.kind
-        body = {"metadata": {"uid": meta.uid}, "status": patch}
         try:
             with self._operator.instrumentation.status_update(key):
-                written = await self._client.merge_patch(kind.resource, meta.namespace, meta.name, body, "status")
+                written = await self._client.patch_status(kind.resource, resource.metadata, patch)
         except NotFound:
             await self._cache(resource, status)
             return

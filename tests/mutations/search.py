@@ -37,8 +37,8 @@ def catching_test(workspace: Workspace, mutation: Mutation) -> str:
 
 
 def catching_test_among(workspace: Workspace, mutation: Mutation, arguments: Sequence[str]) -> str:
-    """Try only the tests that these arguments of pytest select. Raises NotApplicable and PytestError."""
-    selection = [*arguments, *(f"--deselect={prefix}" for prefix in SOURCE_TEXT_TESTS)]
+    """Try only the tests that these arguments select, unless rare. Raises NotApplicable and PytestError."""
+    selection = ["-m", "not rare", *arguments, *(f"--deselect={prefix}" for prefix in SOURCE_TEXT_TESTS)]
     failing_anyway = []
     while True:
         with workspace.mutated(mutation):

@@ -230,7 +230,7 @@ RELEASE = (
         " tests/conformance/test_pairs.py tests/conformance/postgres/test_pairs.py",
         output=(r"\d+ passed in",),
     ),
-    Stage("mutations", "make mutations", output=(r"^(\d+) of \1 mutations",)),
+    Stage("mutations", "make mutations", output=(r"^(\d+) mutations: \1 caught",)),
     Stage("histories", "make histories", output=("^histories: 32 passed, 0 failed",)),
     *(Stage(f"storm-{number}", "make storms RUNS=1", output=('after each fault": "held"',)) for number in (1, 2, 3)),
 )

@@ -46,7 +46,7 @@ def _simulations(name: str, seeds: int, *applications: str) -> Stage:
 
 
 OFFLINE_TESTS = ("tests/unit", "tests/world", "tests/conformance")
-"""The marker `rare` divides them between two stages."""
+"""The marker `rare` divides them between CI and the release gate."""
 INTEGRATION_FOLDERS = ("chart", "cli", "control", "es", "etcd", "kube", "prom", "resources", "snapshot", "tenancy")
 
 COMPILED_APPLICATION_TESTS = (
@@ -90,7 +90,6 @@ CI = (
         may_defer=COMPILED_TESTS,
     ),
     Stage("smoke", "make smoke", ("tests/smoke",)),
-    Stage("rare", "make rare ARGS=--timeout=1800", OFFLINE_TESTS, background=True),
     replace(_simulations("simulations", 100, "etcd", "es"), background=True),
 )
 
@@ -224,6 +223,7 @@ RELEASE = (
     _simulations("etcd-simulations", 5000, "etcd"),
     _simulations("etcd-migration-simulations", 500, "etcd-import", "etcd-tls"),
     _simulations("es-simulations", 5000, "es"),
+    Stage("rare", "make rare", OFFLINE_TESTS),
     Stage(
         "conformance",
         "TRIAD_TIMINGS=during,with,after .venv/bin/python -m pytest -n auto --dist worksteal"
@@ -236,6 +236,7 @@ RELEASE = (
 )
 
 GATE = (
+    "rare",
     "compiled",
     "readme",
     "package",

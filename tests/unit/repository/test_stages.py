@@ -99,8 +99,9 @@ def test_stage_must_run_its_whole_share_of_the_rare_and_the_other_tests(run_test
     assert (result.tests_passed, result.problems) == (passed, [f"did not run: {name}" for name in missing])
 
 
-def test_ci_runs_both_shares_of_the_same_tests():
-    usual, rare = (stage for stage in CI if stage.name in ("test", "rare"))
+def test_ci_and_the_gate_run_both_shares_of_the_same_tests():
+    usual, rare = (stage for stage in (*CI, *RELEASE) if stage.name in ("test", "rare"))
+    assert usual in CI and rare.name in GATE
     assert usual.tests == rare.tests
     for stage, selection in ((usual, '-m "not rare"'), (rare, "-m rare")):
         planned = subprocess.check_output([*stage.command.split(), "--dry-run"], cwd=TREE, text=True)

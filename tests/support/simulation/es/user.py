@@ -29,6 +29,7 @@ def follow_status(world: EsWorld) -> None:
                 world.trace.log("** {} is deleted to release its PVC, as the status advises", pod.metadata.name)
                 world.kubernetes.end(pod)
     _empty_nodes_of_another_cluster(world, messages.get("NodesMissing", ""))
+    _empty_nodes_that_elect_no_master(world, messages.get("Forming", ""))
     _edit_as_advised(world, messages)
 
 
@@ -56,4 +57,14 @@ def _empty_nodes_of_another_cluster(world: EsWorld, message: str) -> None:
         pvc = world.api.get(PVC, f"data-{node.name}")
         if node.name in message and node.disk.uuid not in ("", world.es.uuid) and pvc is not None:
             world.trace.log("** {} belongs to another cluster, and is deleted with its PVC", node.name)
+            destroy(world, pvc)
+
+
+def _empty_nodes_that_elect_no_master(world: EsWorld, message: str) -> None:
+    """Older versions do not report whether a restarted node has formed a cluster, so the user has to decide."""
+    if "delete each such pod and its PVC" not in message or world.es.has_quorum() or world.checker.has_served:
+        return
+    for name, pvc in list(world.api.of(PVC).items()):
+        if name.removeprefix("data-") in message:
+            world.trace.log("** {} and its pod are deleted, as the status advises", name)
             destroy(world, pvc)

@@ -16,6 +16,7 @@ from msgspec.structs import replace
 from common.control.objects.closed_service import ServiceState
 from common.control.reconcile.bookkeeping import resource_key
 from common.kube.address import pod_address
+from common.kube.resource import NAMESPACE
 from common.kube.secrets import read_secret
 from common.resources.decode import decode
 from common.sdk import CONFIG_MAP, POD, STATEFUL_SET, Pod, RawObject, StatefulSet
@@ -233,6 +234,8 @@ async def database(folder, version=ETCD_VERSION, **tls):
     """Run a member without authentication during the block."""
     _TOKENS.clear()  # every test's cluster has the same UID, and an earlier member's token makes calls hang
     async with tls_harness(**tls) as kube:
+        kube.api.served.append(v1_user.KIND.resource)
+        kube.api.storage.create({"metadata": {"name": "shop"}}, NAMESPACE)  # for users in another namespace
         db = Database(kube, folder, version, tls)
         try:
             await db.create()

@@ -3,6 +3,7 @@
 import pytest
 
 from common.kube.resource import POD, PVC
+from tests.support.sampling import sampled
 from tests.support.simulation.checkpoints import restored
 from tests.support.simulation.es.scenario import ES
 from tests.support.simulation.es.world import EsWorld, node_set
@@ -10,7 +11,7 @@ from tests.support.simulation.etcd.scenario import ETCD
 from tests.support.simulation.etcd.world import EtcdWorld
 from tests.support.simulation.scenario import converge
 
-SEED = 0
+SEEDS = sampled(range(3), every=3)
 MASTERS = node_set("m", 3, "master")
 DATA = node_set("d", 3, "data")
 WORLDS = {
@@ -54,17 +55,17 @@ def record_ready(scenario, world):
     return seen
 
 
-async def follow_edit(application, edit):
+async def follow_edit(application, edit, seed):
     scenario, new_world, spec = WORLDS[application]
 
     async def build():
-        world = new_world(SEED)
+        world = new_world(seed)
         world.edit_spec(**spec)
         with world.connected():
             await converge(scenario, world)
         return world
 
-    world = await restored(("readiness", application), build, SEED)
+    world = await restored(("readiness", application, seed), build, seed)
     with world.connected():
         seen = record_ready(scenario, world)
         world.edit_spec(**edit)
@@ -73,15 +74,17 @@ async def follow_edit(application, edit):
 
 
 @pytest.mark.parametrize(("application", "edit"), EDITS)
-async def test_ready_follows_an_edit(application, edit):
-    world, seen = await follow_edit(application, edit)
+@pytest.mark.parametrize("seed", SEEDS)
+async def test_ready_follows_an_edit(application, edit, seed):
+    world, seen = await follow_edit(application, edit, seed)
     assert seen[0] is None
     assert set(seen[seen.count(None) :]) == {""}
     assert world.resource.status["observedGeneration"] == world.resource.metadata.generation
 
 
-async def test_elasticsearch_is_not_ready_until_its_volumes_have_moved():
+@pytest.mark.parametrize("seed", SEEDS)
+async def test_elasticsearch_is_not_ready_until_its_volumes_have_moved(seed):
     edit = {"nodeSets": [MASTERS, {**DATA, "storage": {"storageClassName": "fast"}}]}
-    _, seen = await follow_edit("es", edit)
+    _, seen = await follow_edit("es", edit, seed)
     assert seen[0] is None
     assert set(seen[seen.count(None) :]) == {""}

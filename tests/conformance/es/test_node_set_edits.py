@@ -10,6 +10,7 @@ from common.kube.resource import POD
 from common.testing.conformance.scenario import open_scenario
 from es_operator.api.versions import parse_version
 from tests.conformance.es.dedicated_masters import DedicatedMasters
+from tests.support.sampling import sampled
 
 VERSIONS = ("8.18.0", "8.19.0", "8.19.4", "9.2.4", "9.3.0")
 EVENTS = 8
@@ -91,7 +92,7 @@ def withdraw_downgrade(scenario):
         edit(scenario, version=str(adapter.newest_started))
 
 
-@pytest.mark.parametrize("seed", [0, *(pytest.param(seed, marks=pytest.mark.rare) for seed in range(1, 30))])
+@pytest.mark.parametrize("seed", sampled(range(30), every=15))
 def test_random_edits_pod_kills_and_interrupted_plans(seed):
     random = Random(seed)
     with open_cluster() as scenario:

@@ -11,6 +11,7 @@ from common.kube.resource import POD, PVC, STATEFUL_SET
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.observation.settings import EXCLUDE_SETTING
 from es_operator.rules.status import HEALTH_POLL_SECONDS
+from tests.support.sampling import sampled
 from tests.support.simulation.checkpoints import restored
 from tests.support.simulation.es.scenario import ES
 from tests.support.simulation.es.world import EsWorld, node_set
@@ -19,7 +20,7 @@ from tests.support.simulation.scenario import converge
 
 MASTERS = node_set("m", 3, "master")
 DATA = node_set("d", 3, "data")
-SEEDS = range(2)
+SEEDS = sampled(range(5), every=3)
 """Without and with the node shutdown API."""
 
 
@@ -87,7 +88,7 @@ def test_rolling_restart_does_not_wait_for_unreachable_green(seed: int) -> None:
     asyncio.run(case())
 
 
-@pytest.mark.parametrize("write", range(1, 25, 4))
+@pytest.mark.parametrize("write", sampled(range(1, 25, 2), every=2))
 def test_allocation_is_restored_after_a_kill_during_a_restart(write: int) -> None:
     """Whichever write the operator is killed after, no temporary setting remains."""
 
@@ -120,7 +121,7 @@ def test_restart_and_drain_do_not_block_each_other(seed: int) -> None:
     asyncio.run(case())
 
 
-@pytest.mark.parametrize("reconciles", range(1, 12, 4))
+@pytest.mark.parametrize("reconciles", sampled(range(1, 12, 2), every=2))
 def test_node_set_is_renamed_during_a_rolling_restart(reconciles: int) -> None:
     """All shards move to the new node set, and the old StatefulSet is deleted."""
 

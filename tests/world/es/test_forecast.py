@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import os
 from dataclasses import replace
 
 import pytest
 
 from common.kube.resource import POD
 from common.testing.kubernetes.api import NAMESPACE
+from tests.support.sampling import sampled
 from tests.support.simulation.es import faults, routine
 from tests.support.simulation.es.forecast import Recorder, forecast_since, read
 from tests.support.simulation.es.invariants import WINDOW, WINDOW_PERIOD_SECONDS, WINDOW_SECONDS
@@ -17,7 +17,7 @@ from tests.support.simulation.es.world import EsWorld, node_set
 from tests.support.simulation.scenario import converge
 from tests.world.es.test_cases import DATA, MASTERS, converged, edited, run_reconciles
 
-SEEDS = range(int(os.environ.get("FORECAST_SEEDS", "3")))
+SEEDS = sampled(range(18), every=6)
 EDITS_PER_SEED = 4
 UNATTENDED = replace(ES, follow_status=lambda world: None)
 SETTING = {"indices.fielddata.cache.size": "20%"}

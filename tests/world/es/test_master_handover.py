@@ -3,6 +3,7 @@
 import pytest
 
 from common.kube.resource import POD
+from tests.support.sampling import sampled
 from tests.support.simulation.es.scenario import ES
 from tests.support.simulation.es.world import node_set
 from tests.support.simulation.objects import NAME
@@ -20,7 +21,7 @@ MOVES = {
 
 
 @pytest.mark.parametrize("move", MOVES)
-@pytest.mark.parametrize("reconciles", [1, 8, 16])
+@pytest.mark.parametrize("reconciles", sampled([1, 4, 8, 12, 16, 24], every=2))
 async def test_a_master_is_elected_whenever_the_pods_are_deleted(move, reconciles):
     before, after = MOVES[move]
     world = await converged(reconciles, *before)

@@ -9,6 +9,7 @@ import pytest
 from common.kube.resource import POD, PVC, STATEFUL_SET
 from es_operator.api import v1
 from es_operator.objects.workloads import VOLUME_ANNOTATION
+from tests.support.sampling import sampled
 from tests.support.simulation.es.invariants import WINDOW, WINDOW_PERIOD_SECONDS, WINDOW_SECONDS
 from tests.support.simulation.es.scenario import ES
 from tests.support.simulation.es.world import node_set
@@ -64,7 +65,7 @@ async def test_move_never_lowers_redundancy(name, kill):
     assert world.api.of(PVC).keys() == {f"data-{pod}" for pod in world.api.of(POD)}
 
 
-@pytest.mark.parametrize("reconciles", [1, 3, 8, 17, 30, 47, 80])
+@pytest.mark.parametrize("reconciles", sampled([1, 2, 3, 5, 8, 12, 17, 23, 30, 38, 47, 60, 80], every=2))
 async def test_move_can_be_reverted_at_any_step(reconciles):
     world = await converged(reconciles, node_set("all", 2))
     with world.connected():

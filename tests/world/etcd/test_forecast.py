@@ -1,7 +1,6 @@
 """`triad plan` against the simulation: random edits are forecast, then carried out by the operator, and compared."""
 
 import asyncio
-import os
 import random
 
 import pytest
@@ -10,13 +9,14 @@ from common.cli.features.forecast import Edit
 from common.kube.resource import POD, PVC
 from etcd_operator.cli.forecast import forecast
 from etcd_operator.operator import OPERATOR
+from tests.support.sampling import sampled
 from tests.support.simulation.checkpoints import restored
 from tests.support.simulation.etcd.scenario import ETCD
 from tests.support.simulation.etcd.world import VERSIONS, EtcdWorld
 from tests.support.simulation.objects import number
 from tests.support.simulation.scenario import converge
 
-SEEDS = range(int(os.environ.get("FORECAST_SEEDS", "3")))
+SEEDS = sampled(range(20), every=7)
 EDITS_PER_SEED = 4
 BLOCKING_REASONS = {"UpgradeRefused", "RestartWouldLoseData"}
 

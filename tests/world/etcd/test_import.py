@@ -10,6 +10,7 @@ import pytest
 
 from common.kube.resource import PVC
 from etcd_operator.rules.live_import import checks, start
+from tests.support.sampling import sampled
 from tests.support.simulation.etcd.import_scenario import IMPORT, phase, stage
 from tests.support.simulation.etcd.import_world import ImportWorld
 from tests.support.simulation.faults import destroy
@@ -25,7 +26,7 @@ def three_into_three():
 
 
 @pytest.mark.parametrize(("field", "end"), [("cutover", "Completed"), ("abort", "Aborted")])
-@pytest.mark.parametrize("writes", [1, 3])
+@pytest.mark.parametrize("writes", sampled(range(1, 5), every=2))
 async def test_operator_that_is_killed_after_every_few_writes_reaches_the_end(field, end, writes):
     world = three_into_three()
     reconcile = world.reconcile

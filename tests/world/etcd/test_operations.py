@@ -9,12 +9,13 @@ from common.cli.features.forecast import Edit
 from common.cli.preview.effects import predict
 from common.kube.resource import POD, PVC, STATEFUL_SET
 from etcd_operator.operator import OPERATOR
+from tests.support.sampling import sampled
 from tests.support.simulation.etcd.scenario import ETCD
 from tests.support.simulation.etcd.world import EtcdWorld
 from tests.support.simulation.scenario import converge
 from tests.world.etcd.test_forecast import Outcome, caches, effects_of, run_until_idle, simulate
 
-SEEDS = list(itertools.islice((seed for seed in itertools.count() if not EtcdWorld(seed).ephemeral), 2))
+SEEDS = list(itertools.islice((seed for seed in itertools.count() if not EtcdWorld(seed).ephemeral), 6))
 FAST = {"size": "4Gi", "storageClassName": "fast"}
 LEAP_DAY = [{"schedule": "0 0 29 2 *", "duration": "1h"}]
 
@@ -33,7 +34,7 @@ def uids(world, resource):
     return {found.metadata.uid for found in world.api.of(resource).values()}
 
 
-@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.parametrize("seed", sampled(SEEDS, every=3))
 def test_move_is_carried_out_as_forecast(seed):
     async def scenario(world, rng):
         outcome = Outcome(world)
@@ -51,7 +52,7 @@ def test_move_is_carried_out_as_forecast(seed):
     simulate(seed, scenario)
 
 
-@pytest.mark.parametrize("reconciles", range(1, 100, 14))
+@pytest.mark.parametrize("reconciles", sampled(range(1, 100, 7), every=2))
 def test_move_can_be_reverted_at_any_step(reconciles):
     async def scenario(world, rng):
         world.edit_spec(storage=FAST)
@@ -67,7 +68,7 @@ def test_move_can_be_reverted_at_any_step(reconciles):
     simulate(SEEDS[1], scenario)
 
 
-@pytest.mark.parametrize("reconciles", range(1, 60, 14))
+@pytest.mark.parametrize("reconciles", sampled(range(1, 60, 7), every=2))
 def test_move_loses_nothing_if_the_window_closes_at_any_step(reconciles):
     async def scenario(world, rng):
         world.edit_spec(storage=FAST)
@@ -98,7 +99,7 @@ def test_no_volume_is_deleted_while_the_copies_differ(monkeypatch):
     simulate(SEEDS[1], scenario)
 
 
-@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.parametrize("seed", sampled(SEEDS, every=3))
 @pytest.mark.parametrize("edit", [{"etcd": {"logLevel": "warn"}}, {"storage": FAST}, {"version": "patch"}], ids=str)
 def test_edit_waits_for_the_window_as_forecast(seed, edit):
     async def scenario(world, rng):
@@ -123,7 +124,7 @@ def test_edit_waits_for_the_window_as_forecast(seed, edit):
     simulate(seed, scenario)
 
 
-@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.parametrize("seed", sampled(SEEDS, every=3))
 def test_hibernation_and_resuming_go_as_forecast(seed):
     async def scenario(world, rng):
         pods = sorted(world.api.of(POD))

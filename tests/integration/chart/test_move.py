@@ -118,15 +118,18 @@ def test_make_install_waits_for_the_old_pod_and_keeps_the_users_settings(old, mo
     cluster = old.cluster
     old.kubectl("set", "env", "-n", OLD_NAMESPACE, f"deployment/{NAME}", "TRIAD_REGISTRY_MIRROR=mirror.example")
     old.kubectl("annotate", "-n", OLD_NAMESPACE, f"serviceaccount/{NAME}", "example.com/role=operator")
-    pod = old.eventually(lambda: cluster.pods(OLD_NAMESPACE, ETCD.selector)[1:] or None)[0]["metadata"]["name"]
-    cluster.patch("v1", "Pod", OLD_NAMESPACE, pod, {"metadata": {"finalizers": ["example.com/still-running"]}})
+    # Without a kubelet, a pod of the Deployment would be marked as failed soon after its deletion.
+    pod = "still-running"
+    metadata = {"name": pod, "labels": dict(term.split("=") for term in ETCD.selector.split(","))}
+    spec = {"containers": [{"name": "operator", "image": "triad"}]}
+    cluster.apply({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec}, OLD_NAMESPACE)
     try:
-        with monkeypatch.context() as patch, pytest.raises(AssertionError, match=f"pods to terminate: {pod}"):
+        with monkeypatch.context() as patch, pytest.raises(AssertionError, match=f"pods to terminate: .*{pod}"):
             patch.setattr("deploy.install.move.TIMEOUT_SECONDS", 1)
             make_install(cluster)
         assert cluster.get("apps/v1", "Deployment", NAMESPACE, NAME)["spec"]["replicas"] == 0
     finally:
-        cluster.patch("v1", "Pod", OLD_NAMESPACE, pod, {"metadata": {"finalizers": None}})
+        cluster.delete("v1", "Pod", OLD_NAMESPACE, pod)
 
     make_install(cluster)
     spec = cluster.get("apps/v1", "Deployment", NAMESPACE, NAME)["spec"]

@@ -3,6 +3,7 @@
 from contextlib import asynccontextmanager
 
 from common.control.reconcile.bookkeeping import resource_key
+from common.kube.resource import NAMESPACE
 from common.kube.secrets import read_secret
 from common.resources.decode import decode
 from es_operator.api.v1_user import KIND
@@ -27,6 +28,8 @@ def user_manifest(name="app", namespace="shop", **spec):
 async def shared_cluster(secrets=(), **spec):
     """Yield a running cluster that allows the namespace shop."""
     async with stage(spec_of(**{"auth": AUTH, **spec})) as play:
+        play.api.served.append(KIND.resource)
+        play.api.storage.create({"metadata": {"name": "shop"}}, NAMESPACE)
         play.world.custom[play.key.kind].put(play.resource)
         for name, data in dict(secrets).items():
             await play.put(name, data)
@@ -36,7 +39,9 @@ async def shared_cluster(secrets=(), **spec):
 
 async def reconcile_user(play, name="app", namespace="shop", **spec):
     """Create or edit a user, and return the plan that follows the write of its Secret."""
-    user = decode(KIND, await play.api.put(KIND.resource.plural, user_manifest(name, namespace, **spec)))
+    manifest = user_manifest(name, namespace, **spec)
+    del manifest["metadata"]["uid"]  # the API server assigns it
+    user = decode(KIND, await play.api.put(KIND.resource.plural, manifest))
     play.world.custom[KIND.key].put(user)
     key = resource_key(user)
     for step in RECONCILER.analyze(await RECONCILER.observe(key, user, play.world)).steps:

@@ -16,6 +16,7 @@ EXAMPLES = ROOT / "deploy/examples"
 NOT_EXPORTED = {
     ("common.kube.compare", "Manifest"),  # The same type as the exported Manifest.
     ("common.kube.exec_plugin", "ExecPlugin"),  # ClientConfig creates it from a kubeconfig, for its own use.
+    ("common.testing.kubernetes.cluster", "Cluster"),  # Only the base class of FakeKubernetes.
 }
 MISTAKES = {
     "tier_operator.py": {

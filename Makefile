@@ -50,7 +50,7 @@ SUITE_TESTS := tests/e2e/test_all_three.py
 WORKERS ?= 4
 LOOP := tests/integration/control
 APPLICATIONS := $(addprefix tests/integration/,es etcd prom snapshot)
-CORE := $(addprefix tests/integration/,kube resources faults/test_core.py faults/test_kubelet.py)
+CORE := $(addprefix tests/integration/,kube resources faults/test_container.py faults/test_core.py faults/test_kubelet.py)
 INSTALLATION := $(addprefix tests/integration/,chart tenancy)
 # These run last, because the user roles and admission policies that they install stay.
 COMMAND := tests/integration/cli

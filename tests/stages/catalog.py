@@ -85,7 +85,7 @@ CI = (
         "make integration",
         tests=(
             *(f"tests/integration/{folder}" for folder in INTEGRATION_FOLDERS),
-            *_files("integration/faults", "core kubelet"),
+            *_files("integration/faults", "container core kubelet"),
         ),
         may_defer=COMPILED_TESTS,
     ),

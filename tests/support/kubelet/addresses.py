@@ -11,7 +11,7 @@ SIBLINGS = 16
 """The number of addresses reserved per StatefulSet. All names are published up front, because Go caches the hosts file
 for five seconds and a missing name would be an unintended fault.
 """
-CLAIM_PORT = 9
+CLAIM_PORT = 29517  # unprivileged, and below the ephemeral ports
 NETWORKS = 64 * 250
 _networks = itertools.count(os.getpid())
 _claimed: list[socket.socket] = []

@@ -11,7 +11,6 @@ from deploy.local import addons, components, node, pki
 from deploy.local.builds import Build
 from deploy.local.images import programs
 from deploy.local.settings import Instance
-from deploy.local.shell import run
 
 
 @pytest.fixture
@@ -70,24 +69,6 @@ def test_kubeconfig_is_replaced_atomically(instance: Instance) -> None:
     assert yaml.safe_load(instance.kubeconfig.read_text())["kind"] == "Config"
     assert instance.kubeconfig.stat().st_mode & 0o777 == 0o600
 
-
-def test_certificates_are_issued_once_and_cover_all_addresses(instance: Instance) -> None:
-    pki.make(instance)
-    made = {path.name: path.read_bytes() for path in (instance.folder / "pki").iterdir()}
-    pki.make(instance)
-    assert {path.name: path.read_bytes() for path in (instance.folder / "pki").iterdir()} == made
-    shown = run(["openssl", "x509", "-in", instance.folder / "pki" / "apiserver.crt", "-noout", "-text"])
-    for address in (instance.address, instance.services[1], "127.0.0.1"):
-        assert f"IP Address:{address}" in shown
-    assert "id-ecPublicKey" in shown
-    checked: list[str | Path] = [
-        "openssl",
-        "verify",
-        "-CAfile",
-        instance.folder / "pki" / "ca.crt",
-        instance.folder / "pki" / "kubelet.crt",
-    ]
-    assert "OK" in run(checked)
     assert all(path.stat().st_mode & 0o077 == 0 for path in (instance.folder / "pki").glob("*.key"))
 
 

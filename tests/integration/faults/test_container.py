@@ -1,10 +1,8 @@
-"""The fake kubelet's container processes."""
+"""The fake kubelet's container processes. Their mount namespaces need root."""
 
 from __future__ import annotations
 
 import asyncio
-import os
-import shutil
 from collections.abc import AsyncIterator, Mapping
 from contextlib import asynccontextmanager
 from pathlib import Path
@@ -14,10 +12,6 @@ import pytest
 from tests.support.kube.api_server import until
 from tests.support.kubelet import container as module
 from tests.support.kubelet.container import Command, Container, never, on_failure
-
-pytestmark = pytest.mark.skipif(
-    os.geteuid() != 0 or not shutil.which("setpriv"), reason="mount namespaces need root, and setpriv from util-linux"
-)
 
 
 def command(folder: Path, script: str, environment: Mapping[str, str]) -> Command:

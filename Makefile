@@ -28,6 +28,7 @@ SITE := $(SITE_VENV)/bin/python -m tests.site
 TOOL := $(PYTHON3) -m deploy.local tool
 # Names of the control-plane-only clusters for integration tests and parity tests.
 INTEGRATION := triad-it
+INTEGRATION_APPS := triad-apps
 PARITY := triad-parity
 # Name of the cluster for tests that install the operators themselves.
 FRESH := triad-fresh
@@ -47,7 +48,7 @@ TESTS ?=
 SUITE_TESTS := tests/e2e/test_all_three.py
 # Number of application integration tests that run in parallel. The core's tests need the API server exclusively. The
 # control loop's tests run first: they count all writes, and objects left by other tests keep built-in controllers busy.
-WORKERS ?= 4
+WORKERS ?= 3
 LOOP := tests/integration/control
 APPLICATIONS := $(addprefix tests/integration/,es etcd prom snapshot)
 CORE := $(addprefix tests/integration/,kube resources faults/test_container.py faults/test_core.py faults/test_kubelet.py)
@@ -193,9 +194,23 @@ integration-programs:
 	@$(MAKE) -s --no-print-directory venv
 	@$(TEST_PROGRAMS) >/dev/null
 
-.PHONY: integration
+# Runs one half of the integration tests. $(1): the name of its cluster, $(2): its runs of pytest.
+# ARGS may select no test of this half.
+define integration_half
+unset MAKEFLAGS; \
+$(call on_control_plane,$(1),DECLARED_PROGRAMS=$$($(TEST_PROGRAMS)); export DECLARED_PROGRAMS; ($(call pytest_runs,$(2))) || [ $$? = 5 ])
+endef
+
+# The core's tests mostly wait, so the applications' run at the same time on a second control plane.
+.PHONY: integration integration-core integration-applications
 integration: integration-programs ## Run the tests on a real API server and real databases; needs Debian and root
-	@$(call on_control_plane,$(INTEGRATION),DECLARED_PROGRAMS=$$($(TEST_PROGRAMS)); export DECLARED_PROGRAMS; $(call pytest_runs,run $(LOOP); run $(APPLICATIONS) -n $(WORKERS) --dist loadfile; run $(CORE); run $(INSTALLATION); run $(COMMAND) -n 2 --dist loadfile))
+	@$(MAKE) --no-print-directory --keep-going $(if $(KUBECONFIG),-j 1,-j 2 --output-sync) integration-core integration-applications
+
+integration-core:
+	@$(call integration_half,$(INTEGRATION),run $(LOOP); run $(CORE); run $(INSTALLATION); run $(COMMAND) -n 2 --dist loadfile)
+
+integration-applications:
+	@$(call integration_half,$(INTEGRATION_APPS),run $(APPLICATIONS) -n $(WORKERS) --dist loadfile)
 
 .PHONY: faults
 faults: venv ## Inject API server faults after each write and at random (FAULT_SEEDS, FAULT_SEED)

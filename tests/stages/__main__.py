@@ -17,7 +17,7 @@ from tests.stages.runner import Stage
 from tests.stages.suite import run_ci, run_slices
 
 CLUSTER = "triad-check"
-CLUSTERS = (CLUSTER, "triad-it", "triad-parity", "triad-fresh")
+CLUSTERS = (CLUSTER, "triad-it", "triad-apps", "triad-parity", "triad-fresh")
 """The others are those that the Makefile starts."""
 IGNORED_VARIABLES = {
     *("MAKEFLAGS", "MAKELEVEL", "ARGS", "PYTEST_ADDOPTS", "SHORT", "E2E", "TESTS", "GITOPS"),

@@ -56,5 +56,6 @@ def test_make_test_sets_up_no_program_and_may_use_none():
 def test_make_integration_checks_its_prerequisites_before_its_downloads():
     first, *others = planned_commands("integration").splitlines()
     assert "-m tests.integration.prerequisites" in first
-    assert any("-m tests.integration.programs" in command for command in others[:-1])
-    assert f"export {declared.VARIABLE};" in others[-1]
+    before_tests = "\n".join(others).partition("DECLARED_PROGRAMS=")[0]
+    assert "-m tests.integration.programs" in before_tests
+    assert sum(f"export {declared.VARIABLE};" in command for command in others) == 2, "for each half"

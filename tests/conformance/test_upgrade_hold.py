@@ -4,8 +4,8 @@ import os
 
 import pytest
 
-from common.control.reconcile.bookkeeping import Bookkeeper
 from common.control.spec import accepted_spec
+from common.kube.client import Client
 from common.kube.errors import Conflict
 from common.kube.resource import POD, PVC, STATEFUL_SET
 from common.testing.conformance.suite import TIMINGS_VARIABLE
@@ -190,17 +190,17 @@ def test_a_restore_keeps_the_previous_version(cluster):
 @pytest.mark.parametrize("cluster", [Prometheus], indirect=True)
 def test_the_held_spec_survives_an_interruption_between_its_annotation_and_its_digest(cluster, monkeypatch):
     cluster.edit(version=cluster.new, option={})
-    patch = Bookkeeper._patch
+    patch = Client.merge_patch
     interruptions = []
 
-    async def interrupted(self, resource, body, *subresource):
-        written = await patch(self, resource, body, *subresource)
+    async def interrupted(self, resource, namespace, name, body, *subresource):
+        written = await patch(self, resource, namespace, name, body, *subresource)
         if at(body, "metadata", "annotations", accepted_spec.ANNOTATION):
             interruptions.append(body)
             raise Conflict(409, "Changed", "The reconcile ends here")
         return written
 
-    monkeypatch.setattr(Bookkeeper, "_patch", interrupted)
+    monkeypatch.setattr(Client, "merge_patch", interrupted)
     members = len(cluster.adapter.members())
     cluster.user.manifest["spec"]["replicas"] += 1
     cluster.edit()

@@ -261,7 +261,7 @@ def test_removed_node_set_that_cannot_start_must_be_added_back() -> None:
 def stopping(observed: Observation, ends: float = NOW + 100) -> Observation:
     """The kubelet reports a pod whose process exited on SIGTERM as Failed, with the end of its log."""
     first, *others = observed.pods
-    exited = {"trouble": "the pod is in phase Failed", "said": "node closed", "ready": False}
+    exited = {"trouble": "the pod is in phase Failed", "exit_error": "node closed", "ready": False}
     return replaced(observed, pods=(msgspec.structs.replace(first, leaving=True, ends=ends, **exited), *others))
 
 

@@ -72,6 +72,12 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
             recorder.defer(item)
 
 
+@pytest.hookimpl(optionalhook=True)
+def pytest_xdist_auto_num_workers() -> int:
+    """One more than there are cores, because some tests wait for a timer or a subprocess."""
+    return os.process_cpu_count() + 1
+
+
 def pytest_collection_finish() -> None:
     """Every full garbage collection would otherwise traverse all modules and collected tests again."""
     gc.collect()

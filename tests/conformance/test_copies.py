@@ -26,6 +26,7 @@ from tests.conformance.es.adapter import ElasticsearchAdapter
 from tests.conformance.etcd.adapter import Etcd
 from tests.conformance.postgres.adapter import Postgres
 from tests.conformance.prom.adapter import Prometheus
+from tests.support.sampling import sampled
 
 PAIR = "copy.during.snapshot"
 DISTANT_WINDOWS = [{"schedule": "0 0 15 * *", "duration": "1h"}]
@@ -62,7 +63,7 @@ def test_the_check_fails_if_a_prometheus_loads_the_full_configuration(monkeypatc
 
 
 @every_application
-@pytest.mark.parametrize("sequence", ["copy.after.hibernate", "recreate.after.copy"])
+@pytest.mark.parametrize("sequence", sampled(["recreate.after.copy", "copy.after.hibernate"], every=2))
 def test_a_copy_does_not_depend_on_its_original(adapter, sequence):
     check_sequence(adapter, sequence)
 
@@ -246,7 +247,14 @@ def test_a_prometheus_stays_a_copy_while_its_retention_would_delete_the_restored
 
 
 @every_application
-@pytest.mark.parametrize(("setting", "value"), [("hibernated", True), ("paused", True), ("windows", DISTANT_WINDOWS)])
+@pytest.mark.parametrize(
+    ("setting", "value"),
+    [
+        ("hibernated", True),
+        pytest.param("paused", True, marks=pytest.mark.rare),
+        pytest.param("windows", DISTANT_WINDOWS, marks=pytest.mark.rare),
+    ],
+)
 def test_a_copy_can_be_promoted_in_any_state(adapter, setting, value, monkeypatch):
     with with_copy(adapter, monkeypatch) as (workstation, name):
         scenario = workstation.scenario

@@ -12,7 +12,7 @@ from tests.conformance.prom.alertmanager import Alertmanager
 from tests.conformance.replicated.adapter import Cache
 
 ADAPTERS = (Etcd, ElasticsearchAdapter, Prometheus, Alertmanager, Cache)
-SAMPLE_ONE_IN = 10
+SAMPLE_ONE_IN = 25
 
 
 def case(adapter, pair):

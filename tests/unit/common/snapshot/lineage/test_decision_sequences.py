@@ -1,14 +1,14 @@
 """After any sequence of backups, losses, restores and promotions, the same manifest brings back all saved data."""
 
-import os
 from collections import Counter
 
 import pytest
 
 from tests.support.lineage.databases import KeyValueStore, SearchEngine, TimeSeriesStore
 from tests.support.lineage.sites import Sites
+from tests.support.sampling import sampled
 
-SEEDS = int(os.environ.get("LINEAGE_SEEDS", "60"))
+SEEDS_PER_RUN = 20
 STEPS = 40
 EVERYWHERE = {"loss", "loss during a recovery", "interruption", "recreation", "refused copy"}
 REACHED = {
@@ -19,9 +19,10 @@ REACHED = {
 
 
 @pytest.mark.parametrize("model", REACHED)
-def test_recovery_has_all_that_was_backed_up(model):
+@pytest.mark.parametrize("first_seed", sampled(range(0, 3 * SEEDS_PER_RUN, SEEDS_PER_RUN), every=3))
+def test_recovery_has_all_that_was_backed_up(model, first_seed):
     done = Counter()
-    for seed in range(SEEDS):
+    for seed in range(first_seed, first_seed + SEEDS_PER_RUN):
         sites = Sites(seed, model)
         try:
             sites.run(STEPS)

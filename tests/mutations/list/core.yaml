@@ -104,7 +104,7 @@
   - file: common/control/reconcile/executor.py
     before: uid=delete.uid, resource_version=version
     after: uid=None, resource_version=version
-  caught_by: tests/unit/common/control/reconcile/test_executor.py::test_the_dry_run_precedes_the_deletion
+  caught_by: tests/unit/common/control/reconcile/test_executor.py::test_a_newer_object_of_the_same_name_is_not_deleted
 
 - name: A foreign object of the same name is overwritten
   edits:

@@ -6,7 +6,7 @@ from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Delete, Step
 from common.control.reconcile.executor import Executor
-from common.kube.errors import Forbidden, Invalid
+from common.kube.errors import Conflict, Forbidden, Invalid
 from common.kube.resource import STATEFUL_SET
 from common.testing.kubernetes.documents import is_terminating
 from tests.support.kube.in_memory import api_with, client_of
@@ -30,6 +30,10 @@ async def recreate(api, **spec):
     meta = api.require(STATEFUL_SET, "db", "ns")["metadata"]
     successor = stateful_set("db", serviceName="new", **spec)
     delete = Delete("apps/v1", "StatefulSet", "ns", "db", meta["uid"], meta["resourceVersion"], "Orphan", successor)
+    return await execute(api, delete)
+
+
+async def execute(api, delete):
     world = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: 0.0)
     executor = Executor(OPERATOR, world, client_of(api), None, lambda *_: None)
     return await executor.execute(Key("Box.toy", "ns", "db"), (Step(delete, "Recreating StatefulSet db"),))
@@ -48,6 +52,13 @@ async def test_the_dry_run_precedes_the_deletion():
     assert deleted_at_dry_run == [False]
     assert is_deleted(api)
     assert len(api.all(STATEFUL_SET, "ns")) == 2
+
+
+async def test_a_newer_object_of_the_same_name_is_not_deleted():
+    api = new_api()
+    with pytest.raises(Conflict):
+        await execute(api, Delete("apps/v1", "StatefulSet", "ns", "db", "uid-of-its-predecessor"))
+    assert not is_deleted(api)
 
 
 async def test_a_rejected_successor_prevents_the_deletion_and_is_reported():

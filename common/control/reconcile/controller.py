@@ -12,7 +12,6 @@ from contextlib import AsyncExitStack
 from msgspec.structs import replace
 
 from common.control import metrics
-from common.control.admission import OperationType
 from common.control.errors.failures import failure_of, tolerated, with_failures
 from common.control.key import Key
 from common.control.metadata.existing import Relabeler
@@ -20,7 +19,7 @@ from common.control.objects.preexisting import Releaser
 from common.control.operator import Operator, World
 from common.control.plan import Apply, Call, Manifest, Plan, Step
 from common.control.reconcile.bookkeeping import Bookkeeper, same_input
-from common.control.reconcile.executor import Executor, needed_steps, step_batches
+from common.control.reconcile.executor import Executor, needed_steps, restarts_pod, step_batches
 from common.control.reconcile.planner import compute_plan
 from common.control.reconcile.pod_admission import PodAdmission
 from common.control.reconcile.queue import WorkQueue
@@ -303,7 +302,7 @@ class Controller:
             for group in step_batches(steps):
                 if refused is not None and not all(step.healing for step in group):
                     continue
-                if workload_changed and any(map(_restarts_pod, group)):
+                if workload_changed and any(map(restarts_pod, group)):
                     break  # the new template may need no restart, as after a revert
                 applies = all(isinstance(step.action, Apply) for step in group)
                 if not applies:
@@ -357,8 +356,3 @@ class Controller:
 
 def _applies_stateful_set(step: Step) -> bool:
     return isinstance(step.action, Apply) and step.action.object["kind"] == STATEFUL_SET.kind
-
-
-def _restarts_pod(step: Step) -> bool:
-    is_restart = step.admission is not None and step.admission.operation.type is OperationType.RESTART
-    return is_restart and not isinstance(step.action, Apply)

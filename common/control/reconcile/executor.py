@@ -6,6 +6,7 @@ import asyncio
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Sequence
 from itertools import groupby
 
+from common.control.admission import OperationType
 from common.control.key import Key
 from common.control.metadata.manifests import Labeler
 from common.control.objects import preexisting
@@ -65,6 +66,12 @@ def step_lanes(batch: Sequence[Step]) -> list[list[Step]]:
     for position, step in enumerate(batch):
         lanes.setdefault(step.lane or position, []).append(step)
     return list(lanes.values())
+
+
+def restarts_pod(step: Step) -> bool:
+    """Whether a step belongs to a rollout. It is planned again if its plan has changed a StatefulSet before it."""
+    is_restart = step.admission is not None and step.admission.operation.type is OperationType.RESTART
+    return is_restart and not isinstance(step.action, Apply)
 
 
 class Executor:

@@ -8,6 +8,7 @@ from common.certificates.calls import PublishAuthority, TlsCall
 from common.cli.features.forecast import Forecast, unknown_effect
 from common.control.objects.storage import AnnotateClaim
 from common.control.plan import refused_plan
+from common.control.reconcile.executor import restarts_pod
 from common.sdk import Action, Apply, Call, Delete, Plan, Reason, Refused
 from etcd_operator.act.preconditions import unmet_precondition
 from etcd_operator.analyze import analyze
@@ -75,6 +76,8 @@ def _run(model: Model, effects: Effects) -> Plan | None:
                 effects.unknown.append(unknown_effect(step))
                 continue
             if _is_postponed(step.action, model.observed):
+                break
+            if restarts_pod(step) and model.observed.stateful_set != previous.stateful_set:
                 break
             effects.step(step, step.action, model)
             model.take(step.action)

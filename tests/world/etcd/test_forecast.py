@@ -162,8 +162,13 @@ def test_forecast_of_a_downgrade_with_a_new_template():
     simulate(0, scenario)
 
 
-@pytest.mark.parametrize("seed", SEEDS)
-def test_forecast_includes_the_rest_of_a_rollout(seed):
+@pytest.mark.parametrize(
+    "edit",
+    [{"size": 3}, {"service": {"annotations": {"a": "b"}}}, {"etcd": {"logLevel": "warn"}}],
+    ids=lambda edit: next(iter(edit)),
+)
+@pytest.mark.parametrize("seed", sampled(range(7), every=7))
+def test_forecast_includes_the_rest_of_a_rollout(seed, edit):
     async def scenario(world, rng):
         await forecast_and_compare(world, {"size": 5})
         world.edit_spec(podTemplate={"metadata": {"labels": {"first": "edit"}}})
@@ -173,7 +178,6 @@ def test_forecast_includes_the_rest_of_a_rollout(seed):
             await world.reconcile_if_due()
             world.pass_time(1.0)
             first = {name for name, pod in world.api.of(POD).items() if pod.revision != template and pod.ready}
-        edit = rng.choice(({"size": 3}, {"service": {"annotations": {"a": "b"}}}, {"etcd": {"logLevel": "warn"}}))
         assert (await forecast_and_compare(world, edit)).restarts
 
     simulate(seed, scenario)

@@ -78,7 +78,7 @@ def _run(model: Model, effects: Effects) -> Plan | None:
             if _is_postponed(step.action, model.observed):
                 break
             if restarts_pod(step) and model.observed.stateful_set != previous.stateful_set:
-                break
+                break  # as the controller does
             effects.step(step, step.action, model)
             model.take(step.action)
         if previous.spec.snapshots and target_release(previous).awaits_snapshot:

@@ -165,7 +165,7 @@ def test_forecast_of_a_downgrade_with_a_new_template():
 @pytest.mark.parametrize(
     "edit",
     [{"size": 3}, {"service": {"annotations": {"a": "b"}}}, {"etcd": {"logLevel": "warn"}}],
-    ids=lambda edit: next(iter(edit)),
+    ids=["size", "service", "template"],
 )
 @pytest.mark.parametrize("seed", sampled(range(7), every=7))
 def test_forecast_includes_the_rest_of_a_rollout(seed, edit):

@@ -311,7 +311,7 @@ handover-test: venv ## Hand a running Prometheus over from prometheus-operator a
 	@$(call on_fresh_cluster,none,tests/handover)
 
 .PHONY: release-gate
-release-gate: venv ## Run the most important tests that CI skips, in about two hours; resumes unless AGAIN=1
+release-gate: venv ## Run the most important tests that CI skips, in over two hours; resumes unless AGAIN=1
 	@$(BIN)/python -m tests.stages gate $(if $(AGAIN),--again)
 
 .PHONY: release-check

@@ -1,0 +1,1 @@
+"""The subjects that every application shares, one in each folder."""

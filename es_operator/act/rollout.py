@@ -76,7 +76,7 @@ async def replace_broken_pod(kubernetes: Kubernetes, key: Key, world: World, nam
     if pod is None or pod.metadata.uid != uid:
         return
     current = parse_pod(pod)
-    if current.ready or (current.started and not current.trouble):
+    if current.ready or (current.started and not current.failure_reason):
         raise PreconditionFailed(f"{name} has started and is not replaced")  # the other masters may need its vote
     await _delete_pod(kubernetes, key, world, name, uid)
 

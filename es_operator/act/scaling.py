@@ -78,7 +78,7 @@ async def abandon_initial_masters(kubernetes: Kubernetes, key: Key, world: World
     """Delete the StatefulSet unless one of its pods is starting, because that master may bootstrap the cluster."""
     pods, _ = await kubernetes.list_(POD, key.namespace, Pod, label_selector=label_selector(key))
     for pod in map(parse_pod, pods):
-        waits = pod.trouble or pod.leaving or world.now - pod.created > STARTUP_TIMEOUT_SECONDS
+        waits = pod.failure_reason or pod.terminating or world.now - pod.created > STARTUP_TIMEOUT_SECONDS
         if pod.group == call.name and (pod.started or not waits):
             raise PreconditionFailed(f"{pod.name} is starting, so its StatefulSet is not deleted")
     await kubernetes.delete(

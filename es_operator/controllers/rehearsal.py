@@ -63,7 +63,7 @@ async def _connect(cluster: CustomResource, world: World, *, superuser: bool = F
 async def prepare(original: CustomResource, copy: CustomResource, world: World) -> Sequence[str] | Reason:
     """Carry over the global state. An original that is only restarting is waited for."""
     observed = _observe(original, world)
-    crashes = bool(observed.pods) and all(pod.trouble or pod.exit_error for pod in observed.pods)
+    crashes = bool(observed.pods) and all(pod.failure_reason or pod.exit_error for pod in observed.pods)
     if crashes or observed.operations.hibernation.stopped:
         return ["The original is not running, so the copy lacks its persistent settings, templates and pipelines"]
     try:

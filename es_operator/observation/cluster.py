@@ -258,7 +258,7 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
 
     def _is_removed(self, pvc: Pvc) -> bool:
         pod = self.pod(pvc.node)
-        return pvc.drained and (pvc.node not in self.layout.nodes or (pod is not None and pod.leaving))
+        return pvc.drained and (pvc.node not in self.layout.nodes or (pod is not None and pod.terminating))
 
     def has_terminating_pvc(self, pod: Pod) -> bool:
         """Whether deleting this pod would delete its volume."""

@@ -31,8 +31,7 @@ class Workload(Struct, frozen=True):
     config: str = ""
     """The hash of the settings."""
     terms: TlsConfig = TLS_OFF
-    leaving: bool = False
-    """Whether it is being deleted."""
+    terminating: bool = False
     volumes_go: bool = True
     """Whether the PVC of a drained node is deleted."""
     parting: bool = False
@@ -84,11 +83,11 @@ class Pod(Struct, frozen=True):
     ip: str = ""
     started: bool = True
     """Whether Elasticsearch has ever started in it, however briefly."""
-    leaving: bool = False
+    terminating: bool = False
     ends: float = 0.0
     """When its termination grace period expires; 0 unless it is terminating."""
-    machine: str = ""
-    trouble: str = ""
+    node_name: str = ""
+    failure_reason: str = ""
     """Why it is not running, such as Unschedulable or CrashLoopBackOff; empty if it is running or starting."""
     config: str = ""
     """The hash of the settings that it was created with."""
@@ -111,7 +110,7 @@ class Pod(Struct, frozen=True):
     adopted: bool = False
     """Whether the source of a takeover created it."""
     init_error: str = ""
-    """Which init container has failed. Unlike `trouble`, it stays set while the kubelet retries."""
+    """Which init container has failed. Unlike `failure_reason`, it stays set while the kubelet retries."""
     resizing: bool = False
     """Whether an unfinished resize may have given it other resources than its revision has."""
     restarted: bool = False

@@ -192,7 +192,7 @@ async def with_security(observed: Observation, resource: CustomResource, world: 
     if not current.secured:
         return observed
     tls = await observe_tls(key, resource, layout, hub.tls, current, world, taking_over=observed.taking_over)
-    addresses = {p.name: _address(observed, p, world) for p in observed.pods if not p.leaving}
+    addresses = {p.name: _address(observed, p, world) for p in observed.pods if not p.terminating}
     tls = await observe_ca_rotation(tls, layout, key.namespace, addresses, world)
     auth = await observe_auth(key, resource, layout, world)
     return with_client_access(replace(observed, tls=tls, auth=auth), world)

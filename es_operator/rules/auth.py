@@ -35,7 +35,7 @@ def sync_mounted_secrets(observed: Observation) -> Plan | None:
     if not observed.tls.config.secured or observed.auth.desired_digest != observed.auth.current_digest:
         return None
     digest = _mounted_files_digest(observed)
-    running = ((pod.name, pod.uid, pod.refresh) for pod in observed.pods if pod.ready and not pod.leaving)
+    running = ((pod.name, pod.uid, pod.refresh) for pod in observed.pods if pod.ready and not pod.terminating)
     due, later = schedule_refreshes(running, digest, observed.now)
     why = "Refreshing the mounted certificates, users and passwords"
     steps = tuple(Step(TellPods(tuple(pods), mark), why, quiet=True) for mark, pods in due.items())

@@ -116,11 +116,13 @@ def replace_initial_masters(observed: Observation) -> Plan | None:
     present = _workloads_and_pods(observed, listed) if _initial_masters_obsolete(observed) else []
     if not present:
         return None
-    if any(isinstance(p, Pod) and not (p.trouble or p.leaving or is_stuck_pending(observed, p)) for p in present):
+    if any(
+        isinstance(p, Pod) and not (p.failure_reason or p.terminating or is_stuck_pending(observed, p)) for p in present
+    ):
         message = "Waiting for the initial masters: the spec has changed, but they may still start"
         return wait("Forming", message, BOOTSTRAP_POLL_SECONDS)
     why = "Replacing the initial masters: none of them ever ran, and the spec has changed"
-    sets = [w for w in present if isinstance(w, Workload) and not w.leaving]
+    sets = [w for w in present if isinstance(w, Workload) and not w.terminating]
     steps = tuple(Step(GiveUpMasters(w.name, w.uid, w.resource_version), why) for w in sets)
     return Plan(steps, reasons=(Reason("Forming", why),), requeue_after=BOOTSTRAP_POLL_SECONDS)
 
@@ -202,7 +204,7 @@ def await_bootstrap(observed: Observation) -> Plan | None:
     if state.suspended and (unknown := _unaccounted_masters(observed)):
         return wait("Forming", _suspension_message(unknown, observed.cluster.unbootstrapped), BOOTSTRAP_POLL_SECONDS)
     for pod in observed.pods:
-        if pod.uid == state.restart and not pod.leaving and not observed.has_terminating_pvc(pod):
+        if pod.uid == state.restart and not pod.terminating and not observed.has_terminating_pvc(pod):
             why = f"Restarting {pod.name} so that it reads the initial masters: no cluster has formed"
             return step(ResumeBootstrap(pod.name, pod.uid), why=why)
     return wait("Forming", "Waiting for the first master election", BOOTSTRAP_POLL_SECONDS)

@@ -60,7 +60,7 @@ def _primaries_only(observed: Observation) -> bool:
 
 def restarting_nodes(observed: Observation) -> set[str]:
     """Return the nodes that are away or about to be, and are expected back soon."""
-    names = (*observed.missing, *(p.name for p in observed.pods if p.leaving))
+    names = (*observed.missing, *(p.name for p in observed.pods if p.terminating))
     return {name for name in names if _is_restarting(observed, observed.pod(name))} - failed_nodes(observed).keys()
 
 
@@ -227,8 +227,8 @@ def _hosts_by_tier(observed: Observation, cluster: ClusterState) -> dict[str, li
     tiers: dict[str, list[str]] = defaultdict(list)
     for node in cluster.nodes:
         pod = observed.pod(node.name)
-        if node.data and pod is not None and pod.machine:
-            tiers[node.roles].append(pod.machine)
+        if node.data and pod is not None and pod.node_name:
+            tiers[node.roles].append(pod.node_name)
     return tiers
 
 

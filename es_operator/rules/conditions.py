@@ -69,7 +69,7 @@ def startup_failure(observed: Observation) -> Condition | None:
 
     The rolling restart stops, and the next edit replaces the pod unless its node set was removed from the spec.
     """
-    pod = next((p for p in observed.pods if p.exit_error and not p.leaving and p.name not in observed.joined), None)
+    pod = next((p for p in observed.pods if p.exit_error and not p.terminating and p.name not in observed.joined), None)
     if pod is None:
         return None
     reason = "SettingRefused" if "setting" in pod.exit_error else "EndsAtStart"

@@ -54,7 +54,9 @@ def terminating_drained_nodes(observed: Observation) -> tuple[str, ...]:
     """
     if observed.cluster is None:
         return ()
-    terminating = {p.name for p in observed.pods if p.leaving} | {c.node for c in observed.replacing if c.terminating}
+    terminating = {p.name for p in observed.pods if p.terminating} | {
+        c.node for c in observed.replacing if c.terminating
+    }
     kept = {w.node(i) for w in observed.workloads for i in range(w.replicas)} - terminating
     return tuple(n for n in sorted(observed.cluster.excluded - kept) if observed.cluster.node(n) or observed.pod(n))
 
@@ -170,7 +172,7 @@ def drain(observed: Observation) -> Plan | None:
     if blocker is not None:
         poll_seconds = DRAIN_POLL_SECONDS * (1 if blocker.code == "NodesStart" else 10)  # others can last for days
         return None if drain_needs_restart(observed) else wait(blocker.code, blocker.message, poll_seconds)
-    going = [p.name for p in observed.pods if p.leaving]
+    going = [p.name for p in observed.pods if p.terminating]
     if going:
         return await_termination(observed, going)
     if (queued := queued_reason(observed, removal_operation(observed))) is not None:
@@ -281,7 +283,7 @@ def will_not_join(observed: Observation, name: str) -> bool:
     pod = observed.pod(name)
     if pod is None:
         return all(c.waits for c in observed.claims if c.node == name)
-    return bool(pod.trouble) or is_stuck_pending(observed, pod)
+    return bool(pod.failure_reason) or is_stuck_pending(observed, pod)
 
 
 def _blocks_restarts(observed: Observation, workload: Workload, first: str) -> bool:

@@ -54,7 +54,7 @@ def hibernation_gate(observed: Observation) -> Gate:
 
 def pvcs_lost_by_stopping(observed: Observation) -> list[Pvc]:
     """Return the terminating PVCs whose pods have not been told to stop."""
-    running = {pod.name for pod in observed.pods if not pod.leaving}
+    running = {pod.name for pod in observed.pods if not pod.terminating}
     return [pvc for pvc in observed.terminating_pvcs if pvc.node in running]
 
 
@@ -79,7 +79,7 @@ def _keeps_data(observed: Observation, group: NodeGroup) -> bool:
 
 
 def _first_start_failed(observed: Observation) -> bool:
-    has_failing_pod = any(pod.trouble or pod.exit_error for pod in observed.pods)
+    has_failing_pod = any(pod.failure_reason or pod.exit_error for pod in observed.pods)
     return not observed.cluster_uuid and start_has_failed(observed.operations.outage, has_failing_pod=has_failing_pod)
 
 

@@ -91,7 +91,7 @@ def has_current_template(observed: Observation, group: NodeGroup) -> bool:
     """Whether the record matches the spec, and a new PVC of the group would too."""
     existing = observed.workload_for(group)
     move = desired_move(observed, group)
-    if existing is None or existing.leaving:
+    if existing is None or existing.terminating:
         return False
     recorded = observed.moves.get(group.name)
     return move is None or (recorded is not None and recorded.target == move.target == existing.volume)
@@ -100,7 +100,7 @@ def has_current_template(observed: Observation, group: NodeGroup) -> bool:
 def is_stable(observed: Observation) -> bool:
     """Whether all nodes have joined, their shards have recovered, and nothing else is in progress."""
     complete = observed.joined.issuperset(observed.layout.nodes) and all(
-        p.ready and not p.leaving for p in observed.pods
+        p.ready and not p.terminating for p in observed.pods
     )
     busy = observed.draining or observed.outdated or observed.terminating_pvcs
     return observed.health is not None and observed.health.settled and complete and not busy

@@ -24,7 +24,7 @@ def desired_move(observed: Observation, group: NodeGroup) -> Move | None:
     recorded = observed.moves.get(group.name)
     if recorded is None and (existing is None or not (existing.created_for or observed.edited)):
         return None
-    template = None if existing is None or existing.leaving else existing.volume
+    template = None if existing is None or existing.terminating else existing.volume
     return next_move(recorded, template, desired_volume(group), group_pvcs(observed, group))
 
 

@@ -101,10 +101,10 @@ def _label_problem(
         )
         return SpecFinding("NodesUnreadable", message, field) if observed.node_labels.by_operator else None
     for pod in pods:
-        if pod.machine in by_node and (missing := sorted(labels - by_node[pod.machine].keys())):
+        if pod.node_name in by_node and (missing := sorted(labels - by_node[pod.node_name].keys())):
             message = (
-                f"{field}: Kubernetes node {pod.machine} has no label {missing[0]}, so {pod.name} could not start "
-                f"there. Correct nodeLabel, or run `kubectl label --overwrite node {pod.machine} {missing[0]}=VALUE`."
+                f"{field}: Kubernetes node {pod.node_name} has no label {missing[0]}, so {pod.name} could not start "
+                f"there. Correct nodeLabel, or run `kubectl label --overwrite node {pod.node_name} {missing[0]}=VALUE`."
             )
             return SpecFinding("NodeLabelMissing", message, field)
     return None

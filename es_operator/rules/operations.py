@@ -180,7 +180,7 @@ def _ca_rotation(observed: Observation) -> Operation | None:
 
 def _last_steps(observed: Observation, gate: Gate) -> Iterator[Operation]:
     """Yield the operations with no step left, until their pods have started. Only the status knows them."""
-    if not observed.missing and all(pod.ready and not pod.leaving for pod in observed.pods):
+    if not observed.missing and all(pod.ready and not pod.terminating for pod in observed.pods):
         return
     for type_, description in _LAST_STEPS.items():
         if type_ in observed.reported_operations and gate.find(type_) is None:

@@ -35,14 +35,14 @@ def await_ready_pod(observed: Observation) -> Plan | None:
     """Wait while no pod is ready. There is nothing to poll, and a watch reports every relevant change."""
     if observed.cluster is not None or any(p.ready for p in observed.pods):
         return None
-    troubled = next((p for p in observed.pods if (p.exit_error or p.trouble) and not p.leaving), None)
+    troubled = next((p for p in observed.pods if (p.exit_error or p.failure_reason) and not p.terminating), None)
     if troubled is not None:
-        return wait("PodsDoNotStart", f"{troubled.name}: {troubled.exit_error or troubled.trouble}", None)
+        return wait("PodsDoNotStart", f"{troubled.name}: {troubled.exit_error or troubled.failure_reason}", None)
     if (stuck := stuck_terminating_reason(observed)) is not None:
         return wait(stuck.code, stuck.message, None)
     # No watch reports that a pod has been terminating or pending (`is_stuck_pending`) for too long.
     delay = STARTUP_TIMEOUT_SECONDS if observed.stale_pods else None
-    terminating = any(p.leaving for p in observed.pods)
+    terminating = any(p.terminating for p in observed.pods)
     return wait("WaitingForPods", "No pod is ready yet", STRANDED_SECONDS if terminating else delay)
 
 
@@ -54,13 +54,13 @@ def replace_broken_pods(observed: Observation) -> Plan | None:
     ECK, "forced upgrade of pods that are all pending or bootlooping".
     """
     for pod in observed.stale_pods:
-        if pod.ready or pod.leaving or pod.name in observed.joined or observed.has_terminating_pvc(pod):
+        if pod.ready or pod.terminating or pod.name in observed.joined or observed.has_terminating_pvc(pod):
             continue
         if (pod.adopted and not may_replace_source_pod(observed)) or observed.resizes.blocker_of(pod.name):
             continue
         stuck = "no container has started" if is_stuck_pending(observed, pod) else ""
-        if trouble := pod.trouble or _missing_config(observed, pod) or stuck:
-            why = f"Replacing pod {pod.name}: it cannot start ({trouble}) and its template has changed"
+        if reason := pod.failure_reason or _missing_config(observed, pod) or stuck:
+            why = f"Replacing pod {pod.name}: it cannot start ({reason}) and its template has changed"
             return step(ReplaceBrokenPod(pod.name, pod.uid), why=why)
     return None
 
@@ -178,23 +178,23 @@ def missing_nodes_reason(observed: Observation) -> Reason | None:
 
 def stuck_terminating_reason(observed: Observation) -> Reason | None:
     """Report pods that are stuck in Terminating. The StatefulSet does not replace them, since they may still write."""
-    stuck = [p for p in observed.pods if p.leaving and is_overdue(p.ends, observed.now)]
+    stuck = [p for p in observed.pods if p.terminating and is_overdue(p.ends, observed.now)]
     if not stuck:
         return None
-    names = format_names([p.name for p in stuck if p.machine == stuck[0].machine])
-    return Reason("PodCannotEnd", f"Pod {names} is {describe_stranded(stuck[0].machine)}")
+    names = format_names([p.name for p in stuck if p.node_name == stuck[0].node_name])
+    return Reason("PodCannotEnd", f"Pod {names} is {describe_stranded(stuck[0].node_name)}")
 
 
 def not_joined_reason(observed: Observation, names: tuple[str, ...]) -> Reason:
     """Return why the nodes have not joined: they are still starting, or something prevents it."""
     pods = [p for name in names if (p := observed.pod(name)) is not None]
     stuck = stuck_terminating_reason(observed)
-    if stuck is not None and any(p.leaving for p in pods):
+    if stuck is not None and any(p.terminating for p in pods):
         return stuck
-    pods = [p for p in pods if not p.leaving]  # a process that exits on SIGTERM leaves its pod in phase Failed
-    if all(not (p.exit_error or p.trouble) and observed.now - p.created < STARTUP_TIMEOUT_SECONDS for p in pods):
+    pods = [p for p in pods if not p.terminating]  # a process that exits on SIGTERM leaves its pod in phase Failed
+    if all(not (p.exit_error or p.failure_reason) and observed.now - p.created < STARTUP_TIMEOUT_SECONDS for p in pods):
         return Reason("NodesStart", f"Waiting for {format_names(names)} to start")
-    why = next((f" ({p.exit_error or p.trouble})" for p in pods if p.exit_error or p.trouble), "")
+    why = next((f" ({p.exit_error or p.failure_reason})" for p in pods if p.exit_error or p.failure_reason), "")
     return Reason("NodesMissing", f"Node {format_names(names)} has not joined{why}")
 
 

@@ -28,7 +28,7 @@ def restart_stuck_nodes(observed: Observation) -> Plan | None:
 
 def _is_candidate(observed: Observation, pod: Pod) -> bool:
     """A takeover verifies each node before it replaces the next, and leaves the source's ready pods alone."""
-    if pod.leaving or not pod.started or pod.name in observed.joined or observed.resizes.blocker_of(pod.name):
+    if pod.terminating or not pod.started or pod.name in observed.joined or observed.resizes.blocker_of(pod.name):
         return False
     if not pod.adopted:
         return True

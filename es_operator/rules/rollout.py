@@ -71,7 +71,7 @@ def _transfer_vote(observed: Observation, pod: Pod) -> tuple[Call, ...]:
     if observed.cluster is None or node is None or not observed.has_voting_configuration:
         return ()
     votes = observed.cluster.votes
-    present = {p.name for p in observed.pods if not p.leaving}
+    present = {p.name for p in observed.pods if not p.terminating}
     two = present.intersection(observed.masters_joined).difference(votes.names)
     other_leads = any(n.electable for n in observed.cluster.nodes if n.name in two - {pod.name})
     votes_alone = len(two) == 2 and (node.elected or node.node_id in votes.voters)
@@ -80,7 +80,7 @@ def _transfer_vote(observed: Observation, pod: Pod) -> tuple[Call, ...]:
 
 def _restart_message(observed: Observation, pod: Pod) -> str:
     if pod not in observed.stale_pods:
-        return f"Restarting {pod.name} to move it off Kubernetes node {pod.machine}"
+        return f"Restarting {pod.name} to move it off Kubernetes node {pod.node_name}"
     node = observed.node(pod.name)
     workload = observed.workload(pod.group)
     if node is None or workload is None or workload.version is None or node.version in ("", str(workload.version)):

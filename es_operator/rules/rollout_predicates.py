@@ -107,7 +107,7 @@ def restart_in_progress(observed: Observation) -> Reason | None:
     """
     listed = [node.name for node in observed.cluster.nodes] if observed.cluster else []
     terminating = [
-        p.name for p in observed.pods if p.leaving or is_scaled_away(observed, p) or listed.count(p.name) > 1
+        p.name for p in observed.pods if p.terminating or is_scaled_away(observed, p) or listed.count(p.name) > 1
     ]
     return stuck_terminating_reason(observed) or (
         Reason("RestartUnderWay", f"Restarting {format_names(terminating)}") if terminating else None
@@ -122,7 +122,7 @@ def is_scaled_away(observed: Observation, pod: Pod) -> bool:
 
 def stateful_set_pending(observed: Observation) -> Reason | None:
     """Wait until all outdated pods are known, because the restart order spans the StatefulSets."""
-    names = [w.name for w in observed.workloads if w.kind == "StatefulSet" and (w.leaving or not w.update_revision)]
+    names = [w.name for w in observed.workloads if w.kind == "StatefulSet" and (w.terminating or not w.update_revision)]
     message = f"Waiting for Kubernetes to process StatefulSet {format_names(names)}"
     return Reason("StatefulSetPending", message) if names else None
 

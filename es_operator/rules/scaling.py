@@ -20,7 +20,7 @@ def desired_workloads(observed: Observation, release: Release) -> Iterator[Manif
     """Yield the workloads of all desired groups, except one that is being deleted: it would be recreated unchanged."""
     for group in observed.layout.groups:
         existing = observed.workload_for(group)
-        if existing is None or not existing.leaving:
+        if existing is None or not existing.terminating:
             yield workload_manifest(observed, group, release, next_replicas(observed, group))
 
 

@@ -76,7 +76,7 @@ def recreate_stateful_set(observed: Observation) -> Plan | None:
     for group in observed.layout.groups if may_recreate(observed) else ():
         existing = observed.workload_for(group)
         desired = volume_bytes(group)
-        if existing is None or existing.leaving or not existing.storage_size or not existing.update_revision:
+        if existing is None or existing.terminating or not existing.storage_size or not existing.update_revision:
             continue
         if existing.volume.size >= desired or desired_move(observed, group) is not None:
             continue

@@ -87,7 +87,7 @@ def _changed_class(observed: Observation) -> Condition | None:
     for group in observed.layout.groups:
         existing = observed.workload_for(group)
         desired = desired_storage_class(observed, group)
-        if existing is None or existing.leaving or not existing.storage_size:
+        if existing is None or existing.terminating or not existing.storage_size:
             continue
         used = existing.volume.storage_class
         if used == (desired or "") or desired_move(observed, group) is not None:

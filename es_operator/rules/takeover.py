@@ -61,7 +61,7 @@ def with_baseline(observed: Observation) -> Observation:
 
 
 def _is_untouched(observed: Observation) -> bool:
-    return sum(not found.workload.leaving for found in observed.source.stateful_sets) == len(observed.layout.groups)
+    return sum(not found.workload.terminating for found in observed.source.stateful_sets) == len(observed.layout.groups)
 
 
 def adopt_source(observed: Observation, release: Release, prepare: Callable[[], tuple[Step, ...]]) -> Plan | None:
@@ -74,7 +74,7 @@ def adopt_source(observed: Observation, release: Release, prepare: Callable[[], 
         return None
     if source.record is None:
         _refuse(checks.object_problems(observed, release))
-    remaining = [found.workload for found in source.stateful_sets if not found.workload.leaving]
+    remaining = [found.workload for found in source.stateful_sets if not found.workload.terminating]
     if _is_untouched(observed) and (waiting := _await_checks(observed, release)) is not None:
         return replace(waiting, provisional=True)
     if remaining:

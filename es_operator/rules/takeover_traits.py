@@ -32,7 +32,7 @@ def traits_of(observed: Observation, node: SourceNode) -> NodeTraits:
     return NodeTraits(
         node_id=node.node_id if pvc else "",
         pvc=pvc,
-        host=pod.machine if pod else "",
+        host=pod.node_name if pod else "",
         roles=tuple(sorted(node.roles)),
         attributes={
             name: value
@@ -96,7 +96,7 @@ def _follows_pod(observed: Observation, pod: Pod, before: NodeTraits, name: str,
     if value in (pod.ip, pod.uid):
         return True
     group = observed.layout.group(pod.group)
-    if group is None or pod.machine == before.host:
+    if group is None or pod.node_name == before.host:
         return False
     return _literal(group, _desired_settings(observed, group).get(name, "")) is None
 

@@ -76,7 +76,7 @@ def may_replace_source_pod(observed: Observation) -> bool:
     if observed.health is not None:
         return _node_verdict(observed) is None
     pods = (observed.pod(name) for name in _expected_nodes(observed))
-    return all(pod is not None and not pod.leaving and (pod.adopted or pod.ready) for pod in pods)
+    return all(pod is not None and not pod.terminating and (pod.adopted or pod.ready) for pod in pods)
 
 
 def _is_under_way(observed: Observation) -> bool:
@@ -95,7 +95,7 @@ def _expected_nodes(observed: Observation) -> list[str]:
 
 def _restarted_pods(observed: Observation) -> list[Pod]:
     expected = _expected_nodes(observed)
-    return [pod for pod in observed.pods if pod.name in expected and not pod.adopted and not pod.leaving]
+    return [pod for pod in observed.pods if pod.name in expected and not pod.adopted and not pod.terminating]
 
 
 def _node_verdict(observed: Observation) -> Verdict | None:
@@ -107,7 +107,7 @@ def _node_verdict(observed: Observation) -> Verdict | None:
     if problems:
         first = min(problems)
         return _stop(observed, f"{first} {problems[first]}", tuple(problems))
-    settled = {pod.name for pod in observed.pods if pod in back or (pod.adopted and not pod.leaving)}
+    settled = {pod.name for pod in observed.pods if pod in back or (pod.adopted and not pod.terminating)}
     awaited = [name for name in _expected_nodes(observed) if name not in settled]
     return _wait(f"{format_names(awaited)} to join and become ready") if awaited else None
 
@@ -115,8 +115,8 @@ def _node_verdict(observed: Observation) -> Verdict | None:
 def _failure(observed: Observation, pod: Pod) -> str:
     if pod.ready and pod.name in observed.joined:
         return ""
-    scheduling = not pod.machine and observed.now - pod.created < SCHEDULING_TIMEOUT_SECONDS
-    if (error := pod.exit_error or pod.init_error or pod.trouble) and not scheduling:
+    scheduling = not pod.node_name and observed.now - pod.created < SCHEDULING_TIMEOUT_SECONDS
+    if (error := pod.exit_error or pod.init_error or pod.failure_reason) and not scheduling:
         return f"cannot start ({error}). {_CORRECTION}"
     timeout = JOIN_TIMEOUT_SECONDS if pod.ready else RESTART_TIMEOUT_SECONDS
     if observed.now - max(pod.created, pod.ready_since) < timeout:
@@ -133,7 +133,7 @@ def _is_master_overdue(observed: Observation) -> bool:
     """Whether the lack of a master is due neither to a restart nor to one request that failed."""
     pods = (observed.pod(name) for name in _expected_nodes(observed))
     cutoff = observed.now - JOIN_TIMEOUT_SECONDS
-    steady = all(pod is not None and pod.ready and not pod.leaving and pod.ready_since < cutoff for pod in pods)
+    steady = all(pod is not None and pod.ready and not pod.terminating and pod.ready_since < cutoff for pod in pods)
     return steady and observed.reported_degraded and not observed.rejected
 
 

@@ -81,7 +81,7 @@ def _newest_version_crashes(observed: Observation) -> bool:
     """Whether nodes exit on a version that no ready pod runs. They cannot go back, so only an upgrade repairs them."""
     newest = observed.newest_started_version
     pods = [pod for pod in observed.pods if (observed.template_version(pod) or pod.version) == newest]
-    crashes = any(pod.started and pod.trouble and not pod.leaving for pod in pods)
+    crashes = any(pod.started and pod.failure_reason and not pod.terminating for pod in pods)
     return crashes and newest not in observed.running_versions and not any(pod.ready for pod in pods)
 
 
@@ -121,8 +121,12 @@ def _starting_versions(observed: Observation) -> Iterator[Version | None]:
 
     During the first start a terminating pod counts too, because its successor may be created before an edit is applied.
     """
-    pods = (p for p in observed.pods if not p.leaving or observed.newest_started_version is None)
-    return (observed.template_version(p) for p in pods if not (p.started or p.trouble or is_stuck_pending(observed, p)))
+    pods = (p for p in observed.pods if not p.terminating or observed.newest_started_version is None)
+    return (
+        observed.template_version(p)
+        for p in pods
+        if not (p.started or p.failure_reason or is_stuck_pending(observed, p))
+    )
 
 
 def _unrecorded_versions(observed: Observation) -> list[Version | None]:

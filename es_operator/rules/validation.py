@@ -285,7 +285,7 @@ def check_storage_size(observed: Observation) -> None:
     """Reject a smaller volume size that starts no move, because a PVC cannot shrink."""
     for group in observed.layout.groups:
         existing = observed.workload_for(group)
-        if existing is None or existing.leaving or not existing.storage_size:
+        if existing is None or existing.terminating or not existing.storage_size:
             continue
         if to_bytes(group.node_set.storage.size) < existing.volume.size and desired_move(observed, group) is None:
             remedy = "restore a snapshot into a new cluster" if observed.layout.role_label else START_MOVE_ADVICE

@@ -29,7 +29,7 @@ def recreate_for_move(observed: Observation) -> Plan | None:
     for group in observed.layout.groups:
         existing = observed.workload_for(group)
         move = observed.moves.get(group.name)
-        if existing is None or existing.leaving or not existing.update_revision or move is None:
+        if existing is None or existing.terminating or not existing.update_revision or move is None:
             continue
         if existing.volume != move.target and move == desired_move(observed, group) and _may_recreate(observed, group):
             why = f"Recreating StatefulSet {existing.name} for volumes of {move.target}; its pods keep running"
@@ -91,7 +91,7 @@ def replace_volume(observed: Observation) -> Plan | None:
     """Replace the volume of a node once its shards and its vote are on the other nodes."""
     for pvc in observed.replacing:
         pod = observed.pod(pvc.node)
-        if pvc.terminating and pod is not None and pod.leaving:
+        if pvc.terminating and pod is not None and pod.terminating:
             return await_termination(observed, [pvc.node])
         if pvc.terminating or next_progress(observed) == observed.move:
             return await_replacement(observed, pvc) or _replace_in_turn(observed, pvc)

@@ -69,7 +69,7 @@ def hand_over_votes(observed: Observation) -> Plan | None:
     voting = voting_former_masters(observed)
     if not voting or terminating_pvc_blocker(observed) is not None:
         return None
-    ready = {pod.name for pod in observed.pods if pod.ready and not pod.leaving}
+    ready = {pod.name for pod in observed.pods if pod.ready and not pod.terminating}
     if not ready.intersection(observed.joined, observed.masters_joined).issuperset(observed.layout.masters):
         return None
     return step(ExcludeFromVoting(voting[0]), why=f"Excluding {voting[0]} from voting before it loses the master role")

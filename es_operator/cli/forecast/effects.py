@@ -87,7 +87,7 @@ class Effects:
         version = str(workload.version) if workload else ""
         why = self.changes.get(pod.group, "rollout already under way")
         if pod not in observed.stale_pods and pod in observed.outdated:
-            why = f"rebalancing off Kubernetes node {pod.machine}"
+            why = f"rebalancing off Kubernetes node {pod.node_name}"
         if node is not None and node.version != version:
             why = f"upgrade from {node.version} to {version}"
         self._emptied.update(observed.losing_data_role)

@@ -44,7 +44,7 @@ def joined_node(observed: Observation, pod: Pod) -> Node:
 
 def without_transients(observed: Observation) -> Observation:
     """Return the cluster once what ends by itself has ended: pods in transit, recoveries, snapshots, restores."""
-    going = () if stuck_terminating_reason(observed) else [pod.name for pod in observed.pods if pod.leaving]
+    going = () if stuck_terminating_reason(observed) else [pod.name for pod in observed.pods if pod.terminating]
     observed = replace(without_pods(observed, going), tls=replace(observed.tls, untrusting_pods=(), stale=()))
     snapshots = replace(observed.snapshots, runs=tuple(run for run in observed.snapshots.runs if not run.running))
     observed = replace(observed, snapshots=snapshots, backup_operations=(), is_restoring=False)
@@ -83,7 +83,7 @@ def after_takeover(observed: Observation) -> Observation:
 def without_obstacles(observed: Observation) -> Observation:
     """Return the cluster once its user has resolved whatever the operator waits for."""
     observed = replace(
-        without_pods(observed, [pod.name for pod in observed.pods if pod.leaving]),
+        without_pods(observed, [pod.name for pod in observed.pods if pod.terminating]),
         claims=tuple(replace(pvc, terminating=False) for pvc in observed.claims),
         rejected=False,
     )
@@ -184,7 +184,7 @@ def _started(observed: Observation, names: Collection[str], *, recovers: bool = 
     if not names:
         return observed
     pods = [
-        replace(pod, ready=True, started=True, trouble="", exit_error="") if pod.name in names else pod
+        replace(pod, ready=True, started=True, failure_reason="", exit_error="") if pod.name in names else pod
         for pod in observed.pods
     ]
     observed = replace(observed, pods=tuple(pods))

@@ -179,5 +179,5 @@ def _may_rebalance_later(observed: Observation) -> bool:
     masters = observed.layout.masters
     if not observed.operations.rebalances or len(masters) < 3 or (is_stable(observed) and not observed.move.group):
         return False
-    counts = Counter(pod.machine for pod in observed.pods if pod.name in masters and pod.machine)
+    counts = Counter(pod.node_name for pod in observed.pods if pod.name in masters and pod.node_name)
     return any(count * 2 >= len(masters) for count in counts.values())

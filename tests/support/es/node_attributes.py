@@ -37,5 +37,5 @@ def deployed(spec):
         observed,
         record=replace(observed.record, files=files, node_labels=data.get(NODE_LABELS_KEY)),
         workloads=tuple(replace(workload, config=config) for workload in observed.workloads),
-        pods=tuple(replace(pod, config=config, master=True, machine=f"host-{pod.ordinal}") for pod in observed.pods),
+        pods=tuple(replace(pod, config=config, master=True, node_name=f"host-{pod.ordinal}") for pod in observed.pods),
     )

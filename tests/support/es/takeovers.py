@@ -21,7 +21,7 @@ def takeover_spec(*node_sets, commit=True, **more):
 def taking_over(*restarted, spec=None, **cluster):
     """Return a takeover in which these nodes have come back unchanged. `cluster` also describes the baseline."""
     observed = with_cluster(running(spec or takeover_spec()), **cluster)
-    pods = [replace(pod, machine="h1", ready_since=NOW - 900) for pod in observed.pods]
+    pods = [replace(pod, node_name="h1", ready_since=NOW - 900) for pod in observed.pods]
     pods = [pod if pod.name in restarted else replace(pod, adopted=True, revision=OLD) for pod in pods]
     roles = {name: frozenset(group.node_set.roles) for group in observed.layout.groups for name in group.nodes}
     plugins = frozenset({"analysis-icu"})

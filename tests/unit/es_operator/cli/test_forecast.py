@@ -169,7 +169,7 @@ def test_tighter_retention_deletes_snapshots():
 
 def test_unbound_pvc_and_its_pending_pod_are_replaced():
     before = cluster(spec_of(node_set("all", 1)))
-    pending = replace(before.pods[0], ready=False, started=False, trouble="Unschedulable")
+    pending = replace(before.pods[0], ready=False, started=False, failure_reason="Unschedulable")
     before = replace(before, pods=(pending,), claims=(replace(before.claims[0], waits=True, capacity=0),), cluster=None)
     predicted = after(replace(before, edited=True), spec_of(node_set("all", 1, storage={"storageClassName": "ssd"})))
     assert [loss.name for loss in predicted.data_loss] == ["data-c-es-all-0"]

@@ -52,10 +52,12 @@ def test_settings_apply_once_the_version_is_reverted_or_applied(version):
     assert "new.setting" in settings(edited(version=version))
 
 
-@pytest.mark.parametrize(("trouble", "repairs"), [("CrashLoopBackOff (exit code 1)", True), ("Unschedulable", False)])
-def test_settings_apply_if_they_may_repair_a_pod(trouble, repairs):
+@pytest.mark.parametrize(
+    ("failure_reason", "repairs"), [("CrashLoopBackOff (exit code 1)", True), ("Unschedulable", False)]
+)
+def test_settings_apply_if_they_may_repair_a_pod(failure_reason, repairs):
     observed = edited(**CLOSED_WINDOW)
-    pods = (*observed.pods[:2], replace(observed.pods[2], ready=False, trouble=trouble))
+    pods = (*observed.pods[:2], replace(observed.pods[2], ready=False, failure_reason=failure_reason))
     assert ("new.setting" in settings(replaced(observed, pods=pods))) == repairs
 
 

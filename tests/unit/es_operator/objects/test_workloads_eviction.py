@@ -45,7 +45,7 @@ def placed(machines, spec=SPEC):
     """A healthy cluster whose last pods run on these Kubernetes nodes, one letter each."""
     observed = running(spec)
     letters = machines.rjust(len(observed.pods), "z")
-    pods = (msgspec.structs.replace(pod, machine=letter) for pod, letter in zip(observed.pods, letters, strict=True))
+    pods = (msgspec.structs.replace(pod, node_name=letter) for pod, letter in zip(observed.pods, letters, strict=True))
     return replaced(observed, pods=tuple(pods))
 
 

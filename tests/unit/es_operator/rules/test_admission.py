@@ -141,7 +141,7 @@ def test_steps_that_stop_a_pod_or_start_a_snapshot_confirm_their_turn():
 
 
 def crashing(observed, *names):
-    pods = [replace(p, ready=False, trouble="CrashLoopBackOff") if p.name in names else p for p in observed.pods]
+    pods = [replace(p, ready=False, failure_reason="CrashLoopBackOff") if p.name in names else p for p in observed.pods]
     nodes = tuple(node for node in observed.cluster.nodes if node.name not in names)
     observed = replaced(observed, pods=tuple(pods))
     return with_cluster(observed, nodes=nodes) if nodes else replaced(observed, cluster=None)

@@ -69,7 +69,9 @@ def test_removed_masters_that_never_ran_are_unlisted() -> None:
     """Correcting a zone renames the masters, which would otherwise wait forever for the listed ones."""
     first, corrected = (spec_of(node_set(zones=[zone])) for zone in ("eu-1", "eu-2"))
     names = new(first).layout.masters
-    never = tuple(pod(name, "c-es-all-eu-1", ready=False, started=False, trouble="Unschedulable: …") for name in names)
+    never = tuple(
+        pod(name, "c-es-all-eu-1", ready=False, started=False, failure_reason="Unschedulable: …") for name in names
+    )
     claims = tuple(Pvc(name=f"data-{name}", uid="u", node=name, waits=True) for name in names)
     observed = replaced(
         asks_for(running(first), corrected), pods=never, claims=claims, record=ClusterRecord(names), cluster=None
@@ -91,14 +93,15 @@ def test_removed_masters_that_never_ran_are_unlisted() -> None:
         assert not [s for s in analyze(replaced(observed, **ran)).steps if isinstance(s.action, GiveUpMasters)]
 
 
-@pytest.mark.parametrize("trouble", ["Unschedulable: …", ""])
-def test_immediately_bound_volume_does_not_prove_that_a_master_ran(trouble: str) -> None:
+@pytest.mark.parametrize("failure_reason", ["Unschedulable: …", ""])
+def test_immediately_bound_volume_does_not_prove_that_a_master_ran(failure_reason: str) -> None:
     """This includes pods stuck in ContainerCreating. Otherwise the cluster would have to be recreated."""
     first, corrected = (spec_of(node_set(zones=[zone])) for zone in ("eu-1", "eu-2"))
     names = new(first).layout.masters
     created = NOW - 3600
     never = tuple(
-        pod(name, "c-es-all-eu-1", created=created + 1, ready=False, started=False, trouble=trouble) for name in names
+        pod(name, "c-es-all-eu-1", created=created + 1, ready=False, started=False, failure_reason=failure_reason)
+        for name in names
     )
     claims = tuple(Pvc(name=f"data-{name}", uid="u", node=name, capacity=1, created=created) for name in names)
     observed = replaced(
@@ -136,7 +139,9 @@ def test_early_edit_does_not_remove_a_master_that_is_about_to_start() -> None:
 
 def test_cluster_created_as_6_gets_a_list_when_its_version_changes() -> None:
     """6.x has no list, so the masters would otherwise wait for one forever."""
-    never = tuple(pod(name, "c-es-all", ready=False, started=False, trouble="ImagePullBackOff: …") for name in THREE)
+    never = tuple(
+        pod(name, "c-es-all", ready=False, started=False, failure_reason="ImagePullBackOff: …") for name in THREE
+    )
     of_6 = replaced(running(spec_of(version="6.8.99")), pods=never, cluster=None, record=ClusterRecord())
     observed = asks_for(of_6, spec_of(node_set(count=5), version="8.19.0"))
     assert initial_masters(observed) == THREE

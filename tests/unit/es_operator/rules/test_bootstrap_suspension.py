@@ -49,7 +49,7 @@ def test_bootstrap_stays_suspended_while_a_master_that_may_have_run_is_away():
 
 
 def test_master_that_never_ran_is_not_waited_for():
-    observed = forming(SUSPENDED, THREE[1:], ready=False, started=False, trouble="Unschedulable")
+    observed = forming(SUSPENDED, THREE[1:], ready=False, started=False, failure_reason="Unschedulable")
     assert bootstrap_state(observed) == BootstrapState(restart="uid-c-es-all-1")
 
 

@@ -155,7 +155,7 @@ def test_nodes_of_a_renamed_set_are_waited_for() -> None:
     assert waits_for(observed) == "NodesStart"
     degraded = {c.type: c.status for c in analyze(observed).conditions}["Degraded"]
     assert degraded == "False"
-    nowhere = pod("c-es-hot-0", "c-es-hot", ready=False, trouble="Unschedulable: no machine is large enough")
+    nowhere = pod("c-es-hot-0", "c-es-hot", ready=False, failure_reason="Unschedulable: no machine is large enough")
     assert waits_for(replaced(observed, pods=(*observed.pods, nowhere))) == "NodesMissing"
 
 
@@ -237,7 +237,7 @@ def test_absent_node_is_not_removed_while_a_shard_is_missing() -> None:
     observed = shrinking(placed=copies("i", ""))
     assert observed.cluster is not None
     without = tuple(n for n in observed.cluster.nodes if n.name != "c-es-d-3")
-    broken = pod("c-es-d-3", "c-es-d", ready=False, trouble="CrashLoopBackOff: ")
+    broken = pod("c-es-d-3", "c-es-d", ready=False, failure_reason="CrashLoopBackOff: ")
     observed = replaced(observed, pods=(*(p for p in observed.pods if p.name != "c-es-d-3"), broken))
     assert waits_for(with_cluster(observed, nodes=without, health=health("red"))) == "Red"
 
@@ -253,7 +253,7 @@ def test_restarting_node_is_waited_for_and_stays_excluded() -> None:
     assert observed.cluster is not None
     without = with_cluster(observed, nodes=tuple(n for n in observed.cluster.nodes if n.name != "c-es-d-3"))
     assert waits_for(without) == "Draining"
-    broken = pod("c-es-d-3", "c-es-d", ready=False, trouble="CrashLoopBackOff: ")
+    broken = pod("c-es-d-3", "c-es-d", ready=False, failure_reason="CrashLoopBackOff: ")
     stuck = replaced(without, pods=(*(p for p in without.pods if p.name != "c-es-d-3"), broken))
     assert next_calls(stuck) == [LowerReplicas("c-es-d", "uid-c-es-d", "7", 3, ("c-es-d-3",))]
 
@@ -275,7 +275,7 @@ def test_node_whose_pod_was_never_admitted_is_removed() -> None:
 def test_a_master_that_cannot_start_loses_its_vote_too() -> None:
     observed = fewer_masters(2)
     assert observed.cluster is not None
-    broken = pod("c-es-m-2", "c-es-m", ready=False, trouble="CrashLoopBackOff: ")
+    broken = pod("c-es-m-2", "c-es-m", ready=False, failure_reason="CrashLoopBackOff: ")
     away = tuple(n for n in observed.cluster.nodes if n.name != "c-es-m-2")
     stuck = replaced(
         with_cluster(observed, nodes=away), pods=(*(p for p in observed.pods if p.name != "c-es-m-2"), broken)
@@ -285,7 +285,7 @@ def test_a_master_that_cannot_start_loses_its_vote_too() -> None:
 
 def test_nothing_is_removed_while_a_pod_is_terminating() -> None:
     observed = shrinking(placed=())
-    pods = tuple(p if p.name != "c-es-d-2" else pod(p.name, p.group, leaving=True) for p in observed.pods)
+    pods = tuple(p if p.name != "c-es-d-2" else pod(p.name, p.group, terminating=True) for p in observed.pods)
     assert waits_for(replaced(observed, pods=pods)) == "WaitingForPodToGo"
 
 
@@ -303,7 +303,7 @@ def test_lost_master_is_removed_before_others_become_masters() -> None:
     assert observed.cluster is not None
     there = tuple(n for n in observed.cluster.nodes if n.name != "c-es-a-2")
     pods = tuple(
-        msgspec.structs.replace(p, ready=False, trouble="Unschedulable") if p.name == "c-es-a-2" else p
+        msgspec.structs.replace(p, ready=False, failure_reason="Unschedulable") if p.name == "c-es-a-2" else p
         for p in observed.pods
     )
     observed = outdated(with_cluster(replaced(observed, pods=pods), nodes=there), "c-es-b-0", "c-es-b-1")
@@ -317,7 +317,7 @@ def test_lost_data_node_does_not_cause_a_master_to_be_removed() -> None:
     assert observed.cluster is not None
     there = tuple(n for n in observed.cluster.nodes if n.name != "c-es-z-1")
     pods = tuple(
-        msgspec.structs.replace(p, ready=False, trouble="Unschedulable") if p.name == "c-es-z-1" else p
+        msgspec.structs.replace(p, ready=False, failure_reason="Unschedulable") if p.name == "c-es-z-1" else p
         for p in observed.pods
     )
     observed = outdated(with_cluster(replaced(observed, pods=pods), nodes=there), *(f"c-es-d-{i}" for i in range(3)))

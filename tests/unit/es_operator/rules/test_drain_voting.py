@@ -60,7 +60,7 @@ def test_voting_exclusions_are_cleared_when_the_node_is_gone_or_back_in_the_spec
     assert next_calls(back) == [ClearVotingExclusions()]
     no_master = with_cluster(running(spec_of(MASTERS, DATA)), votes=VotingConfiguration((("c-es-d-0", "_absent_"),)))
     assert next_calls(no_master) == [ClearVotingExclusions()], "an absent data node was excluded in case it had a vote"
-    ending = replaced(gone, pods=(*gone.pods, pod("c-es-m-3", "c-es-m", leaving=True)))
+    ending = replaced(gone, pods=(*gone.pods, pod("c-es-m-3", "c-es-m", terminating=True)))
     assert ClearVotingExclusions() not in next_calls(ending)
 
 
@@ -97,7 +97,7 @@ def test_master_that_cannot_start_loses_its_vote_before_its_volume() -> None:
     """It is excluded by name only. If one of three voters had no volume, the next failure would cost the quorum."""
     observed = fewer_masters(2)
     assert observed.cluster is not None
-    broken = pod("c-es-m-2", "c-es-m", ready=False, trouble="CrashLoopBackOff: ")
+    broken = pod("c-es-m-2", "c-es-m", ready=False, failure_reason="CrashLoopBackOff: ")
     away = tuple(n for n in observed.cluster.nodes if n.name != "c-es-m-2")
     stuck = replaced(
         with_cluster(observed, nodes=away), pods=(*(p for p in observed.pods if p.name != "c-es-m-2"), broken)

@@ -176,7 +176,7 @@ async def stalled(there, old, edited, error=UNKNOWN, **workload):
     keystore = state.decode_keystore_state((await there.secret()).metadata.annotations)
     before = with_pods_of(old, keystore)
     after = with_pods_of(edited, keystore)
-    failed = replace(after.pods[2], ready=False, exit_error=error, trouble="CrashLoopBackOff")
+    failed = replace(after.pods[2], ready=False, exit_error=error, failure_reason="CrashLoopBackOff")
     pods = (*(replace(pod, revision="old") for pod in before.pods[:2]), failed)
     return replaced(after, pods=pods, workloads=(replace(after.workloads[0], **workload),))
 

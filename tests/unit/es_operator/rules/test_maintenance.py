@@ -78,7 +78,7 @@ def test_half_finished_upgrade_continues_only_while_replicas_are_unassigned():
 
 def test_repairs_and_scaling_do_not_wait():
     observed = outdated(running(spec_of(**CLOSED_WINDOW)), "c-es-all-2")
-    crashed = replace(observed.pods[2], ready=False, trouble="CrashLoopBackOff")
+    crashed = replace(observed.pods[2], ready=False, failure_reason="CrashLoopBackOff")
     broken = with_cluster(replaced(observed, pods=(*observed.pods[:2], crashed)), nodes=observed.cluster.nodes[:2])
     assert next_calls(broken) == [ReplaceBrokenPod("c-es-all-2", "uid-c-es-all-2")]
     masters = node_set("m", roles=["master"])

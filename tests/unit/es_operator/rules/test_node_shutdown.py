@@ -62,7 +62,7 @@ def test_the_record_of_a_restart_that_became_blocked_is_deleted() -> None:
 @pytest.mark.parametrize("spec", [{}, {"config": {"cluster.name": "invalid"}}])
 def test_a_restart_record_stays_for_ten_minutes_while_its_node_is_away(spec: dict[str, object]) -> None:
     back = with_cluster(asks_for(running(spec_of(*SETS)), spec_of(*SETS, **spec)), shutdowns=(record(D0),))
-    away = down(back, D0, trouble="")
+    away = down(back, D0, failure_reason="")
     assert next_calls(away) == []
     assert next_calls(back) == next_calls(with_pod(away, D0, created=NOW - 601)) == [DeleteShutdown(D0, f"id-{D0}")]
 

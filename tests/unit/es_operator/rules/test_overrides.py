@@ -51,10 +51,10 @@ def with_pod(observed: Observation, name: str, **changes: Any) -> Observation:
     return replaced(observed, pods=tuple(replace(p, **changes) if p.name == name else p for p in observed.pods))
 
 
-def down(observed: Observation, name: str, trouble: str = "Unschedulable") -> Observation:
+def down(observed: Observation, name: str, failure_reason: str = "Unschedulable") -> Observation:
     assert observed.cluster is not None
     observed = with_cluster(observed, nodes=tuple(n for n in observed.cluster.nodes if n.name != name))
-    return with_pod(observed, name, ready=False, trouble=trouble, created=NOW - 30)
+    return with_pod(observed, name, ready=False, failure_reason=failure_reason, created=NOW - 30)
 
 
 def restarted(observed: Observation) -> list[str]:
@@ -105,7 +105,7 @@ def test_a_bad_edit_stops_although_missing_nodes_are_skipped() -> None:
 
 
 def test_a_starting_node_is_waited_for_next_to_a_missing_one() -> None:
-    observed = asks_for(down(down(rolling(), D2), D1, trouble=""), spec_of(*SETS, maxUnavailable=2))
+    observed = asks_for(down(down(rolling(), D2), D1, failure_reason=""), spec_of(*SETS, maxUnavailable=2))
     assert waits_for(skipping(observed, EVERYTHING)) == "NodesStart"
 
 

@@ -76,7 +76,9 @@ def test_red_names_the_latest_snapshot_that_covers_the_index() -> None:
 
 
 def test_pod_startup_error_is_reported() -> None:
-    broken = tuple(pod(p.name, p.group, ready=False, trouble="ErrImagePull: no such host") for p in running().pods)
+    broken = tuple(
+        pod(p.name, p.group, ready=False, failure_reason="ErrImagePull: no such host") for p in running().pods
+    )
     plan = analyze(replaced(running(), pods=broken, cluster=None))
     assert "no such host" in plan.reasons[0].message
 
@@ -145,7 +147,7 @@ def test_pod_stuck_on_a_lost_kubernetes_node_is_reported() -> None:
     """Manual action is required, so the status must not just say that the node is restarting."""
     observed = running()
     assert observed.cluster is not None
-    ends = msgspec.structs.replace(observed.pods[2], leaving=True, ready=False, ends=NOW - 600, machine="rack-7")
+    ends = msgspec.structs.replace(observed.pods[2], terminating=True, ready=False, ends=NOW - 600, node_name="rack-7")
     gone = with_cluster(replaced(observed, pods=(*observed.pods[:2], ends)), nodes=observed.cluster.nodes[:2])
     for state in (gone, outdated(gone, "c-es-all-0"), asks_for(gone, spec_of(node_set(count=2)))):
         plan = analyze(state)
@@ -232,7 +234,9 @@ def test_rejected_setting_is_parsed_from_the_log_tail(log: Path) -> None:
 def test_rejected_setting_is_reported_and_fixed_by_the_next_edit() -> None:
     observed = outdated(running(), "c-es-all-0", "c-es-all-1")
     assert observed.cluster is not None
-    broken = pod("c-es-all-2", "c-es-all", ready=False, exit_error="unknown setting [x]", trouble="CrashLoopBackOff: …")
+    broken = pod(
+        "c-es-all-2", "c-es-all", ready=False, exit_error="unknown setting [x]", failure_reason="CrashLoopBackOff: …"
+    )
     stuck = with_cluster(replaced(observed, pods=(*observed.pods[:2], broken)), nodes=observed.cluster.nodes[:2])
     assert waits_for(stuck) == "NodesMissing", "no other node restarts"
     shown = next(c for c in analyze(stuck).conditions if c.type == "ElasticsearchStarts")
@@ -252,7 +256,9 @@ def test_pod_waiting_for_a_missing_volume_gets_the_fixed_template() -> None:
 def test_removed_node_set_that_cannot_start_must_be_added_back() -> None:
     """Edits no longer reach its pods, and their volumes may hold shards or votes."""
     observed = asks_for(running(), spec_of(node_set("other")))
-    broken = pod("c-es-all-2", "c-es-all", ready=False, exit_error="unknown setting [x]", trouble="CrashLoopBackOff: …")
+    broken = pod(
+        "c-es-all-2", "c-es-all", ready=False, exit_error="unknown setting [x]", failure_reason="CrashLoopBackOff: …"
+    )
     stuck = replaced(observed, pods=(*observed.pods[:2], broken), cluster=None)
     shown = next(c for c in analyze(stuck).conditions if c.type == "ElasticsearchStarts")
     assert "Add its node set back" in shown.message
@@ -261,8 +267,8 @@ def test_removed_node_set_that_cannot_start_must_be_added_back() -> None:
 def stopping(observed: Observation, ends: float = NOW + 100) -> Observation:
     """The kubelet reports a pod whose process exited on SIGTERM as Failed, with the end of its log."""
     first, *others = observed.pods
-    exited = {"trouble": "the pod is in phase Failed", "exit_error": "node closed", "ready": False}
-    return replaced(observed, pods=(msgspec.structs.replace(first, leaving=True, ends=ends, **exited), *others))
+    exited = {"failure_reason": "the pod is in phase Failed", "exit_error": "node closed", "ready": False}
+    return replaced(observed, pods=(msgspec.structs.replace(first, terminating=True, ends=ends, **exited), *others))
 
 
 def test_terminating_pod_is_not_reported_as_failing_to_start() -> None:

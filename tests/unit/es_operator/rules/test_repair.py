@@ -60,7 +60,7 @@ def test_node_that_stays_out_of_the_cluster_gets_the_corrected_template():
         pytest.param(stale(), id="healthy"),
         pytest.param(stale(60, cluster=NO_MASTER), id="a recent outage"),
         pytest.param(stale(cluster=None), id="only out of reach"),
-        pytest.param(with_pods(stale(cluster=NO_MASTER), PODS[1:], ready=False, leaving=True), id="masters absent"),
+        pytest.param(with_pods(stale(cluster=NO_MASTER), PODS[1:], ready=False, terminating=True), id="masters absent"),
         pytest.param(with_pods(without_last_node(stale()), PODS[:1], ready_since=NOW - 5), id="just formed"),
         pytest.param(with_pods(stale(cluster=NO_MASTER), PODS, adopted=True), id="the source of a takeover"),
     ],

@@ -152,7 +152,7 @@ def test_nothing_else_restarts_until_the_node_is_back() -> None:
     )
     waiting = with_cluster(replaced(observed, pods=young), nodes=away, settings={ALLOCATION_SETTING: "primaries"})
     assert waits_for(waiting) == "NodesStart"
-    ending = pod("c-es-all-2", "c-es-all", leaving=True, ends=NOW + 100)
+    ending = pod("c-es-all-2", "c-es-all", terminating=True, ends=NOW + 100)
     held = with_cluster(observed, settings={ALLOCATION_SETTING: "primaries"})
     assert waits_for(replaced(held, pods=(*held.pods[:2], ending))) == "RestartUnderWay"
     between_two_pods = replaced(with_cluster(held, nodes=away), pods=held.pods[:2])
@@ -230,7 +230,7 @@ def test_a_leaving_node_is_never_restarted() -> None:
 def test_a_pod_that_cannot_start_is_replaced_without_the_checks() -> None:
     observed = outdated(running(), "c-es-all-1")
     broken = tuple(
-        pod(p.name, p.group, revision=p.revision, ready=False, trouble="ImagePullBackOff: no such image")
+        pod(p.name, p.group, revision=p.revision, ready=False, failure_reason="ImagePullBackOff: no such image")
         if p.name == "c-es-all-1" else p
         for p in observed.pods
     )  # fmt: skip
@@ -245,7 +245,7 @@ def test_a_pod_that_cannot_start_is_replaced_without_the_checks() -> None:
 def test_leaving_pod_that_cannot_start_is_replaced_too() -> None:
     """Its shards can move only while it runs."""
     observed = asks_for(outdated(running(), "c-es-all-2"), spec_of(node_set(count=2)))
-    broken = pod("c-es-all-2", "c-es-all", revision=OLD, ready=False, trouble="CrashLoopBackOff: …")
+    broken = pod("c-es-all-2", "c-es-all", revision=OLD, ready=False, failure_reason="CrashLoopBackOff: …")
     assert observed.cluster is not None
     stuck = with_cluster(replaced(observed, pods=(*observed.pods[:2], broken)), nodes=observed.cluster.nodes[:2])
     assert next_calls(stuck) == [ReplaceBrokenPod("c-es-all-2", "uid-c-es-all-2")]

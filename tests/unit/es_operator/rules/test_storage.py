@@ -117,7 +117,7 @@ def test_stateful_set_is_recreated_once_all_pvcs_request_the_new_size() -> None:
     successor = json.loads(renew.successor)
     assert successor["spec"]["volumeClaimTemplates"][0]["spec"]["resources"]["requests"]["storage"] == "20Gi"
     assert successor["spec"]["replicas"] == 3
-    going = replaced(done, workloads=tuple(msgspec.structs.replace(w, leaving=True) for w in done.workloads))
+    going = replaced(done, workloads=tuple(msgspec.structs.replace(w, terminating=True) for w in done.workloads))
     applied = [s.action.object["kind"] for s in analyze(going).steps if isinstance(s.action, Apply)]
     assert renewed(going) == []
     assert "StatefulSet" not in applied, "it would be recreated with the old size"

@@ -79,7 +79,7 @@ def test_a_terminating_pvc_is_reported_and_blocks_restarts_and_evictions(count):
 def test_a_pod_that_cannot_start_or_join_is_not_replaced_on_a_terminating_pvc():
     observed = outdated(running(), "c-es-all-2")
     observed = with_cluster(observed, nodes=observed.cluster.nodes[:2])
-    crashing = with_pods(observed, ready=False, trouble="CrashLoopBackOff")
+    crashing = with_pods(observed, ready=False, failure_reason="CrashLoopBackOff")
     for broken, call in ((crashing, ReplaceBrokenPod), (with_pods(observed, ready_since=0.0), ReplaceShutOutNode)):
         assert call in kinds(broken)
         assert call not in kinds(pruned(broken, "c-es-all-2"))
@@ -200,7 +200,7 @@ def test_a_spec_is_not_recorded_as_accepted_before_it_has_been_validated():
 
 def test_a_version_jump_is_refused_while_the_first_pods_are_being_replaced():
     observed = replaced(running(spec_of(version="7.17.29")), record=ClusterRecord(), cluster=None)
-    observed = with_pods(observed, ready=False, started=False, leaving=True, created=observed.now - 10)
+    observed = with_pods(observed, ready=False, started=False, terminating=True, created=observed.now - 10)
     assert condition(asks_for(observed, spec_of(version="9.2.0")), "VersionAsAsked").reason == "UpgradeRefused"
 
 

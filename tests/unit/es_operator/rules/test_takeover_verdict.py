@@ -37,9 +37,9 @@ LONG_AGO = {"created": NOW - 700, "ready_since": NOW - 700}
 YELLOW = {"health": health("yellow"), "copies": copies("logs", A, B, "")}
 RED = {"health": health("red"), "copies": copies("logs", "")}
 BROKEN = {
-    "cannot start (CrashLoopBackOff)": lambda o: down(o, C, trouble="CrashLoopBackOff"),
+    "cannot start (CrashLoopBackOff)": lambda o: down(o, C, failure_reason="CrashLoopBackOff"),
     "cannot start (init container words": lambda o: down(o, C, init_error="init container words exited with code 1"),
-    "cannot start (Unschedulable)": lambda o: down(o, C, trouble="Unschedulable", machine="", **LONG_AGO),
+    "cannot start (Unschedulable)": lambda o: down(o, C, failure_reason="Unschedulable", node_name="", **LONG_AGO),
     "has not joined within 2 minutes": lambda o: down(o, C, ready=True, **LONG_AGO),
     "has not become ready within 10 minutes": lambda o: with_pod(o, C, ready=False, **LONG_AGO),
     "has the ID new instead of": lambda o: reporting(o, C, node_id="new"),
@@ -53,8 +53,8 @@ BROKEN = {
 }
 RECOVERING = {
     "starting": lambda o: down(o, C),
-    "being scheduled": lambda o: down(o, C, trouble="Unschedulable", machine=""),
-    "terminating": lambda o: down(o, C, leaving=True, **LONG_AGO),
+    "being scheduled": lambda o: down(o, C, failure_reason="Unschedulable", node_name=""),
+    "terminating": lambda o: down(o, C, terminating=True, **LONG_AGO),
     "not reporting": lambda o: with_source(o, nodes=()),
     "one failed request": lambda o: replaced(o, cluster=None),
     "initializing": lambda o: with_cluster(o, **YELLOW | {"health": health("yellow", initializing_shards=1)}),
@@ -120,10 +120,10 @@ def test_a_pause_does_not_hide_the_stop():
 
 
 def test_a_crashing_pod_of_the_source_gets_only_a_template_that_works():
-    observed = down(taking_over(C), B, trouble="CrashLoopBackOff")
+    observed = down(taking_over(C), B, failure_reason="CrashLoopBackOff")
     assert progress(observed) == [B]
     assert progress(reporting(observed, C, plugins=frozenset())) == []
-    assert progress(replaced(down(observed, C, trouble="CrashLoopBackOff"), cluster=None)) == []
+    assert progress(replaced(down(observed, C, failure_reason="CrashLoopBackOff"), cluster=None)) == []
 
 
 def test_nodes_restart_one_at_a_time_whatever_max_unavailable_says():
@@ -132,7 +132,7 @@ def test_nodes_restart_one_at_a_time_whatever_max_unavailable_says():
 
 
 def test_only_variable_attributes_may_change_on_another_kubernetes_node():
-    moved = with_pod(taking_over(C), C, machine="h2")
+    moved = with_pod(taking_over(C), C, node_name="h2")
     changes = {"node.attr.host": "h2", "node.attr.ml.machine_memory": "2", "node.attr.k8s_node": "h2"}
     assert progress(reporting(moved, C, settings=SETTINGS | changes)) == [B]
     assert progress(reporting(moved, C, settings=SETTINGS | {"node.attr.rack": "b"})) == []
@@ -175,11 +175,11 @@ def test_the_commit_waits_for_a_template_that_no_node_has_run():
 def test_a_stopped_takeover_does_not_keep_replicas_from_being_rebuilt():
     observed = with_cluster(down(taking_over(C), C), settings={ALLOCATION_SETTING: "primaries"})
     assert restarting_nodes(observed) == {C}
-    assert calls.EnableAllocation(None) in next_calls(with_pod(observed, C, trouble="CrashLoopBackOff"))
+    assert calls.EnableAllocation(None) in next_calls(with_pod(observed, C, failure_reason="CrashLoopBackOff"))
 
 
 def test_no_awareness_is_in_effect_that_the_sources_pods_could_not_satisfy():
-    observed = with_pod(taking_over(*NODES), C, machine="h2")
+    observed = with_pod(taking_over(*NODES), C, node_name="h2")
     assert calls.SetAwareness("k8s_node") not in next_calls(observed)
     assert calls.SetAwareness(None) in next_calls(with_cluster(observed, settings={AWARENESS_SETTING: "k8s_node"}))
 

@@ -116,7 +116,7 @@ def test_node_that_fails_on_the_new_version_counts_as_started() -> None:
     *others, last = away.pods
     starts = msgspec.structs.replace(last, started=False, ready=False, created=NOW - 60)
     assert blocked_by(replaced(away, pods=(*others, starts))) == "DowngradeRefused"
-    for never in ({"trouble": "ImagePullBackOff"}, {"created": NOW - 3600}):
+    for never in ({"failure_reason": "ImagePullBackOff"}, {"created": NOW - 3600}):
         assert blocked_by(replaced(away, pods=(*others, msgspec.structs.replace(starts, **never)))) == ""
 
 

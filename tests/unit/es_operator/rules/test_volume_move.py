@@ -153,7 +153,7 @@ def test_only_a_copy_that_every_other_node_has_is_dropped():
 def test_pvc_that_was_never_bound_is_replaced_although_no_node_runs():
     observed = recreated(recorded(edited(count=1)))
     unbound = replace(observed.claims[0], waits=True, capacity=0, resource_version="9")
-    pending = replace(observed.pods[0], ready=False, started=False, trouble="Unschedulable")
+    pending = replace(observed.pods[0], ready=False, started=False, failure_reason="Unschedulable")
     plan = analyze(replaced(observed, claims=(unbound,), pods=(pending,), cluster=None))
     assert [step.action for step in plan.steps if isinstance(step.action, Delete)] == [
         Delete("v1", "PersistentVolumeClaim", "ns", unbound.name, unbound.uid, "9"),
@@ -170,7 +170,7 @@ def test_pod_that_has_started_is_not_deleted_with_an_unbound_pvc():
 def test_pvc_that_a_deleted_stateful_set_created_from_its_old_template_is_moved_too():
     observed = edited()
     listed = recorded(replaced(observed, claims=observed.claims[:2]))
-    for workloads in ((), (replace(observed.workloads[0], leaving=True),)):
+    for workloads in ((), (replace(observed.workloads[0], terminating=True),)):
         late = recorded(replaced(listed, claims=observed.claims, workloads=workloads))
         assert f"pvc-{LAST}" in late.moves[GROUP].pvcs
 

@@ -24,7 +24,7 @@ def forecast(observed, spec):
     "observed",
     [
         reporting(taking_over(BROKEN), BROKEN, plugins=frozenset()),
-        down(taking_over(BROKEN), BROKEN, trouble="CrashLoopBackOff"),
+        down(taking_over(BROKEN), BROKEN, failure_reason="CrashLoopBackOff"),
         with_cluster(taking_over(BROKEN), health=health("red")),
     ],
 )

@@ -13,7 +13,7 @@ from common.operations.resize.rules import with_resize_steps
 from common.sdk import Apply, Call, Gate, Plan, Reason, Refused, Step
 from common.snapshot.schedules.pause import resume_schedules
 from etcd_operator.objects.cluster import ClusterObjects
-from etcd_operator.observation.calls import ConfirmNothingLeft
+from etcd_operator.observation.calls import ConfirmNoEarlierCluster
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import CONTAINER_CREATION_TIMEOUT_SECONDS
 from etcd_operator.observation.resize import RESIZE
@@ -257,7 +257,7 @@ def _apply_steps(observed: Observation, objects: ClusterObjects, why: str) -> tu
         Step(Apply(members), _CREATED if first else "Updating the member list", alone=True, quiet=not first),
     )
     return (
-        *([Step(ConfirmNothingLeft(), _CREATED, quiet=True)] if starts_over else []),
+        *([Step(ConfirmNoEarlierCluster(), _CREATED, quiet=True)] if starts_over else []),
         *closing,
         *(in_lane("tls", mounted) if observed.is_new and not observed.pods else mounted),
         *(Step(Apply(manifest, replicas_to_confirm(observed, manifest)), why) for manifest in rest),

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import ClassVar
+
 from common.certificates.secret_keys import CA_BUNDLE
 from common.control.plan import Call
 
@@ -10,18 +12,22 @@ class TlsCall(Call, frozen=True):
     """Base class of the calls that Issuer executes."""
 
 
-class MakeAuthority(TlsCall, frozen=True):
+class CreateCa(TlsCall, frozen=True):
     """Create the cluster's CA. If it replaces a deleted CA, the certificates that pods already trust stay trusted."""
+
+    printed_name: ClassVar[str] = "MakeAuthority"
 
     secret: str
     trust: int
 
 
-class RotateAuthority(TlsCall, frozen=True):
+class RotateCa(TlsCall, frozen=True):
     """Add a new CA. Both are trusted, and the previous one keeps issuing until every pod trusts the new one.
 
     If the previous one has expired, the new CA takes its place at once.
     """
+
+    printed_name: ClassVar[str] = "RotateAuthority"
 
     secret: str
     from_key_id: str
@@ -41,8 +47,10 @@ class CompleteRotation(TlsCall, frozen=True):
     key_id: str
 
 
-class DropAuthority(TlsCall, frozen=True):
+class RemovePreviousCas(TlsCall, frozen=True):
     """Remove previous CAs from the trust bundle, and delete their keys."""
+
+    printed_name: ClassVar[str] = "DropAuthority"
 
     secret: str
     keep_key_id: str
@@ -50,8 +58,10 @@ class DropAuthority(TlsCall, frozen=True):
     """Key IDs of the previous CAs whose overlap continues."""
 
 
-class Certify(TlsCall, frozen=True):
+class IssueCertificates(TlsCall, frozen=True):
     """Issue new keys and certificates."""
+
+    printed_name: ClassVar[str] = "Certify"
 
     secrets: tuple[str, ...]
     parts: tuple[str, ...]
@@ -63,16 +73,20 @@ class Certify(TlsCall, frozen=True):
     """Key ID of the CA that signs; empty if the same plan creates the CA."""
 
 
-class Trust(TlsCall, frozen=True):
+class UpdateCaBundle(TlsCall, frozen=True):
     """Update the CA bundle in certificate Secrets without reissuing the certificates."""
+
+    printed_name: ClassVar[str] = "Trust"
 
     secrets: tuple[str, ...]
     parts: tuple[str, ...]
     trust: int
 
 
-class PublishAuthority(Call, frozen=True):
+class PublishCaBundle(Call, frozen=True):
     """Copy the CA bundle that clients must trust from a key of a Secret to a ConfigMap."""
+
+    printed_name: ClassVar[str] = "PublishAuthority"
 
     config_map: str
     secret: str

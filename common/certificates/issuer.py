@@ -13,14 +13,14 @@ from msgspec.structs import replace
 
 from common.certificates import overlap, secret_annotations
 from common.certificates.calls import (
-    Certify,
     CompleteRotation,
-    DropAuthority,
-    MakeAuthority,
-    RotateAuthority,
+    CreateCa,
+    IssueCertificates,
+    RemovePreviousCas,
+    RotateCa,
     ScheduleOverlap,
     TlsCall,
-    Trust,
+    UpdateCaBundle,
 )
 from common.certificates.company_ca import CompanyCA, read_company_ca
 from common.certificates.generate import cross_sign, generate_ca, issue_certificate
@@ -78,28 +78,28 @@ class Issuer:
     async def do(self, call: TlsCall) -> None:
         """Execute a call. Raises Conflict if a Secret has changed since the call was planned."""
         match call:
-            case MakeAuthority():
+            case CreateCa():
                 await self._create_ca(call)
-            case RotateAuthority():
+            case RotateCa():
                 await self._rotate(call)
             case ScheduleOverlap():
                 await self._schedule_overlap()
             case CompleteRotation():
                 await self._complete_rotation(call)
-            case DropAuthority():
+            case RemovePreviousCas():
                 await self._remove_previous_ca(call)
-            case Certify():
+            case IssueCertificates():
                 ca = (None if any(call.instead_of) else self._created_ca()) or await self._read_ca()
                 signer = _signer(ca, call, self._world.now)
                 leaves = zip(call.secrets, call.parts, call.instead_of, strict=True)
                 await asyncio.gather(*(self._issue(ca, signer, *leaf) for leaf in leaves))
-            case Trust():
+            case UpdateCaBundle():
                 ca = await self._read_ca()
                 await asyncio.gather(*(self._update_trust(ca, name) for name in call.secrets))
             case _:
                 raise TypeError(f"Unknown certificate call {type(call).__name__}")
 
-    async def _create_ca(self, call: MakeAuthority) -> None:
+    async def _create_ca(self, call: CreateCa) -> None:
         # Skip the read for a new cluster: the create fails with a conflict if the Secret exists after all.
         present = await self._read(call.secret) if self._is_cached(call.secret) else None
         if present is not None:
@@ -126,7 +126,7 @@ class Issuer:
         is_issued = secret_annotations.parse_leaf(leaf.metadata.annotations).subject == subject.digest
         return bool(leaf.data.get(CA_BUNDLE)) and (is_issued or subject.client)
 
-    async def _restore_annotations(self, present: Secret, call: MakeAuthority) -> None:
+    async def _restore_annotations(self, present: Secret, call: CreateCa) -> None:
         """Handle an existing CA Secret that was cached after the plan was made, or whose annotations were removed."""
         owner = present.metadata.controller
         if owner is not None and owner.uid != self._resource.metadata.uid:
@@ -134,7 +134,7 @@ class Issuer:
         if secret_annotations.parse_ca(present.metadata.annotations) is None:
             await self._annotate_ca(present, _describe(_key_pair(present), present.data[CA_BUNDLE], call.trust, ""))
 
-    async def _rotate(self, call: RotateAuthority) -> None:
+    async def _rotate(self, call: RotateCa) -> None:
         secret = await self._read_ca()
         observed = secret_annotations.parse_ca(secret.metadata.annotations)
         if observed is None or observed.key_id != call.from_key_id:
@@ -208,7 +208,7 @@ class Issuer:
             raise _conflict(call.secret)
         await self._annotate_ca(secret, replace(observed, issuing=call.key_id))
 
-    async def _remove_previous_ca(self, call: DropAuthority) -> None:
+    async def _remove_previous_ca(self, call: RemovePreviousCas) -> None:
         secret = await self._read_ca()
         observed = secret_annotations.parse_ca(secret.metadata.annotations)
         kept = {*call.keep_previous, call.keep_key_id}
@@ -311,7 +311,7 @@ def _key_pair(ca: Secret) -> KeyPair:
     return KeyPair(ca.data[CERTIFICATE], ca.data[KEY])
 
 
-def _signer(ca: Secret, call: Certify, now: float) -> KeyPair:
+def _signer(ca: Secret, call: IssueCertificates, now: float) -> KeyPair:
     """Return the CA that the call names. The newest stands in for one that has expired or whose key is lost."""
     if call.by_newest and not call.signer:
         return _key_pair(ca)

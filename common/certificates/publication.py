@@ -6,7 +6,7 @@ from collections.abc import Mapping
 
 import msgspec
 
-from common.certificates.calls import PublishAuthority
+from common.certificates.calls import PublishCaBundle
 from common.certificates.parse import only_certificates
 from common.certificates.secret_keys import CA_BUNDLE
 from common.control.objects.ownership import write_object
@@ -19,7 +19,7 @@ from common.resources.kind import CustomResource
 from common.workload.manifests import object_metadata, owner_reference
 
 
-async def is_unpublished(call: PublishAuthority, resource: CustomResource, world: World) -> bool:
+async def is_unpublished(call: PublishCaBundle, resource: CustomResource, world: World) -> bool:
     """Whether the Secret has a bundle that the resource's ConfigMap lacks."""
     bundle = await _read_bundle(call, resource, world)
     if not bundle:
@@ -31,7 +31,7 @@ async def is_unpublished(call: PublishAuthority, resource: CustomResource, world
 
 
 async def publish(
-    call: PublishAuthority,
+    call: PublishCaBundle,
     operator: str,
     resource: CustomResource,
     labels: Mapping[str, str],
@@ -51,6 +51,6 @@ async def publish(
         raise Tolerated from error
 
 
-async def _read_bundle(call: PublishAuthority, resource: CustomResource, world: World) -> str:
+async def _read_bundle(call: PublishCaBundle, resource: CustomResource, world: World) -> str:
     secret = await world.secret(resource.metadata.namespace, call.secret)
     return "" if secret is None else only_certificates(secret.data.get(call.key, b"")).decode()

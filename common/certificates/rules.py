@@ -12,14 +12,14 @@ from msgspec.structs import replace
 
 from common.certificates import overlap, secret_annotations
 from common.certificates.calls import (
-    Certify,
     CompleteRotation,
-    DropAuthority,
-    MakeAuthority,
-    PublishAuthority,
-    RotateAuthority,
+    CreateCa,
+    IssueCertificates,
+    PublishCaBundle,
+    RemovePreviousCas,
+    RotateCa,
     ScheduleOverlap,
-    Trust,
+    UpdateCaBundle,
 )
 from common.certificates.observation import ObservedCA, ObservedCertificate, ObservedCertificates, RotationContext
 from common.certificates.spec import DesiredCertificates, renewal_time
@@ -44,7 +44,7 @@ def certificate_steps(
     if ca.has_expired(context.now):  # no pod is healthy until it is replaced
         request = context.annotations.get(secret_annotations.ROTATE_CA, "")
         why = "Replacing the expired CA. Clients must load the new ca.crt"
-        return (Step(RotateAuthority(desired.authority, ca.key_id, request), why),)
+        return (Step(RotateCa(desired.authority, ca.key_id, request), why),)
     leaf_steps = _leaf_steps(desired, observed, ca, context)
     if not context.defers_restarts and (change := _ca_change(desired, observed, context)):
         return (change, *leaf_steps)
@@ -67,7 +67,7 @@ def renewal_steps(desired: DesiredCertificates, observed: ObservedCertificates, 
     return _leaf_steps(replace(desired, secrets=due), observed, ca, context)
 
 
-def publication_steps(call: PublishAuthority, observed: ObservedCertificates) -> tuple[Step, ...]:
+def publication_steps(call: PublishCaBundle, observed: ObservedCertificates) -> tuple[Step, ...]:
     """Return the step that updates the published CA bundle, if it is outdated."""
     step = Step(call, f"Publishing the CA in ConfigMap {call.config_map}", quiet=True)
     return (step,) if observed.unpublished else ()
@@ -78,7 +78,7 @@ def deferred_ca_change(desired: DesiredCertificates, observed: ObservedCertifica
     change = _ca_change(desired, observed, context) if context.defers_restarts else None
     if change is None:
         return ""
-    return "removing the previous CA" if isinstance(change.action, DropAuthority) else "rotating the CA"
+    return "removing the previous CA" if isinstance(change.action, RemovePreviousCas) else "rotating the CA"
 
 
 def may_remove_previous_ca(
@@ -120,7 +120,7 @@ def _creation_steps(
 ) -> tuple[Step, ...]:
     before = context.trust_before
     trust = int(before) + 1 if before.isdecimal() else int(FIRST_TRUST_REVISION)
-    create = Step(MakeAuthority(desired.authority, trust), "Creating the cluster's CA")
+    create = Step(CreateCa(desired.authority, trust), "Creating the cluster's CA")
     missing = {part: _MISSING for part in desired.secrets if part not in observed.leaves}
     return (create, _certify(desired, observed, missing, "")) if missing else (create,)
 
@@ -133,7 +133,7 @@ def _ca_change(desired: DesiredCertificates, observed: ObservedCertificates, con
     due = overlap.due_for_removal(observed, context.annotations, context.now)
     if may_remove_previous_ca(desired, observed, context):
         kept = tuple(previous.key_id for previous in ca.previous if previous.key_id not in due)
-        removal = DropAuthority(desired.authority, ca.key_id, kept)
+        removal = RemovePreviousCas(desired.authority, ca.key_id, kept)
         return Step(removal, "Removing the previous CA, which is no longer in use")
     why = rotation_reason(ca, context.annotations, context.now)
     # A rotation would make the pending removal request count as spent.
@@ -141,7 +141,7 @@ def _ca_change(desired: DesiredCertificates, observed: ObservedCertificates, con
     if not why or is_removing or observed.rotating or not context.at_rest:
         return None
     request = context.annotations.get(secret_annotations.ROTATE_CA, "")
-    return Step(RotateAuthority(desired.authority, ca.key_id, request), why)
+    return Step(RotateCa(desired.authority, ca.key_id, request), why)
 
 
 def _leaf_steps(
@@ -162,7 +162,7 @@ def _leaf_steps(
             retrusted.append(part)
     steps = [_certify(desired, observed, reasons, signer) for signer, reasons in reasons_by_signer.items()]
     if retrusted:
-        call = Trust(tuple(desired.secrets[part] for part in retrusted), tuple(retrusted), ca.trust)
+        call = UpdateCaBundle(tuple(desired.secrets[part] for part in retrusted), tuple(retrusted), ca.trust)
         steps.append(Step(call, "Updating the bundle of trusted CAs"))
     return tuple(steps)
 
@@ -183,7 +183,10 @@ def _certify(
     secrets = tuple(desired.secrets[part] for part in reasons)
     before = tuple(observed.leaves[part].fingerprint if part in observed.leaves else "" for part in reasons)
     by_newest = observed.authority is None or signer == observed.authority.key_id
-    return Step(Certify(secrets, tuple(reasons), before, by_newest, signer), "; ".join(dict.fromkeys(reasons.values())))
+    return Step(
+        IssueCertificates(secrets, tuple(reasons), before, by_newest, signer),
+        "; ".join(dict.fromkeys(reasons.values())),
+    )
 
 
 def _issue_reason(

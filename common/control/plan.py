@@ -44,8 +44,15 @@ class Delete(msgspec.Struct, frozen=True):
 class Call(msgspec.Struct, frozen=True):
     """A call to the application's API. Each operator defines subclasses and executes them in its `act`."""
 
+    printed_name: ClassVar[str] = "Call"
+    """The name that `plan` and `why` print, and the reason of the call's event. It defaults to the class name."""
     destructive: ClassVar[bool] = False
     """Set it in a call that stops a pod, or gives up a copy of the data. The PVCs are then read live before it."""
+
+    def __init_subclass__(cls) -> None:
+        super().__init_subclass__()
+        if "printed_name" not in vars(cls):
+            cls.printed_name = cls.__name__
 
 
 Action = Apply | Delete | Call

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from common.certificates.calls import PublishAuthority
+from common.certificates.calls import PublishCaBundle
 from common.certificates.observation import RotationContext
 from common.certificates.report import with_deadlines
 from common.certificates.rules import certificate_steps, deferred_ca_change, publication_steps
@@ -56,10 +56,10 @@ def with_status(observed: ClusterObservation, plan: Plan) -> Plan:
     return with_deadlines(plan, desired, observed.certificates, annotations, observed.now)
 
 
-def publication(key: Key) -> PublishAuthority:
+def publication(key: Key) -> PublishCaBundle:
     """Return the call that publishes the cluster's CAs."""
     desired = objects.desired_certificates(key)
-    return PublishAuthority(bundle_config_map_name(desired.authority), desired.secrets["admin"])
+    return PublishCaBundle(bundle_config_map_name(desired.authority), desired.secrets["admin"])
 
 
 def publish_steps(observed: ClusterObservation, extras: Sequence[Manifest]) -> tuple[Step, ...]:

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping
 from functools import partial
 from typing import NoReturn
 
-from common.certificates.calls import PublishAuthority, TlsCall
+from common.certificates.calls import PublishCaBundle, TlsCall
 from common.certificates.issuer import Issuer
 from common.certificates.publication import publish
 from common.certificates.renewal import due_renewals
@@ -158,7 +158,7 @@ async def _act(app: ReplicatedApplication, call: Call, key: Key, world: World, c
             desired = objects.desired_certificates(key)
             build = partial(_secret, app, resource)
             await Issuer(app.operator_name, key, resource, desired, build, world, client).do(call)
-        case PublishAuthority():
+        case PublishCaBundle():
             await publish(call, app.operator_name, _resource(key, world), objects.labels(app, key), world, client)
         case ResizeCall():
             await act_on_resize(call, key.namespace, world, client)

@@ -102,7 +102,7 @@ def _run(target: str, journal: Path, arguments: list[str]) -> int:
 
     async def act(call: Call, key: Key, world: World, client: Client) -> None:
         await operator.act(call, key, world, client)
-        if (line := f"call {type(call).__name__}") not in lines[since_write:]:
+        if (line := f"call {call.printed_name}") not in lines[since_write:]:
             crash(line)
 
     Transport.request = request  # type: ignore[method-assign]

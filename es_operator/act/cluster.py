@@ -6,7 +6,7 @@ import asyncio
 import json
 from contextlib import suppress
 
-from common.certificates.calls import DropAuthority, PublishAuthority, TlsCall
+from common.certificates.calls import PublishCaBundle, RemovePreviousCas, TlsCall
 from common.control.objects.storage import GrowClaim, orphan_stateful_set
 from common.control.reconcile.executor import execute_delete
 from common.kube.client import annotate_pod
@@ -61,26 +61,26 @@ async def act(call: Call, key: Key, world: World, kubernetes: Kubernetes) -> Non
     match call:
         case calls.ReplaceBrokenPod(pod=name, uid=uid):
             await replace_broken_pod(kubernetes, key, world, name, uid)
-        case calls.AskForRestore(manifest=manifest):
+        case calls.CreateRestore(manifest=manifest):
             with suppress(Conflict):
                 await kubernetes.create(json.loads(manifest), RESTORE.resource)
-        case calls.GiveUpMasters():
+        case calls.DeleteUnstartedMasters():
             await abandon_initial_masters(kubernetes, key, world, call)
-        case calls.KeepVolumes():
+        case calls.RetainClaimsWhenScaled():
             await reset_retention_policy(kubernetes, key, world, call)
-        case calls.RenewStatefulSet(name=name, uid=uid, resource_version=version, successor=successor):
+        case calls.RecreateStatefulSet(name=name, uid=uid, resource_version=version, successor=successor):
             delete = orphan_stateful_set(key.namespace, name, uid, version, json.loads(successor or "null"))
             await execute_delete(kubernetes, delete, OPERATOR)
             await refresh_cache(STATEFUL_SET, StatefulSet, kubernetes, key, world, name)
         case GrowClaim(claim=name, uid=uid, size=size):
             await expand_pvc(kubernetes, world.store(PVC), key.namespace, name, uid, size)
-        case calls.KeepClaim(claim=name, uid=uid):
+        case calls.RemoveDeletionMark(claim=name, uid=uid):
             await mark_drained(kubernetes, key, world, name, uid, drained=False)
         case calls.RecordOnClaims():
             await write_cluster_record(kubernetes, key, world, call)
-        case calls.KeepKeys():
+        case calls.WriteKeystore():
             await write_keystore(call, key, require_resource(key, world), world, kubernetes)
-        case calls.MoveKeys():
+        case calls.CopyLegacyCredentials():
             await write_legacy_s3_secret(call, key, require_resource(key, world), world, kubernetes)
         case calls.SetSecretOwners():
             await set_secret_owners(call, key, require_resource(key, world), world, kubernetes)
@@ -107,7 +107,7 @@ async def _delegate(call: Call, key: Key, world: World, kubernetes: Kubernetes) 
         await record_loaded_revocations(kubernetes, key, world, call)
     elif isinstance(call, calls.ConfirmStop):
         await confirm_stop(kubernetes, key, world)
-    elif isinstance(call, calls.ReplaceShutOutNode) and not any(pod.ready for pod in node_pods(key, world)):
+    elif isinstance(call, calls.ReplaceRejectedNode) and not any(pod.ready for pod in node_pods(key, world)):
         await replace_rejected_node(None, kubernetes, key, world, call)
     elif isinstance(call, SecurityCall):
         await _act_on_security(call, key, require_resource(key, world), world, kubernetes)
@@ -121,7 +121,7 @@ async def _act_with_client(call: Call, key: Key, world: World, kubernetes: Kuber
         match call:
             case calls.RestartNode():
                 await restart_node(client, kubernetes, key, world, call)
-            case calls.ReplaceShutOutNode():
+            case calls.ReplaceRejectedNode():
                 await replace_rejected_node(client, kubernetes, key, world, call)
             case calls.ResumeBootstrap():
                 await resume_bootstrap(client, kubernetes, key, world, call)
@@ -173,7 +173,7 @@ async def _maintain_indices(client: Client, call: Call) -> None:
             await client.flush(max(await node_versions(client)))
         case calls.MigrateFeatures():
             await client.migrate_features()
-        case calls.LetWriteAgain():
+        case calls.RemoveReadOnlyBlocks():
             await client.clear_read_only_blocks()
         case DeleteEckRecords():
             await delete_eck_records(client)
@@ -185,11 +185,11 @@ async def _maintain_indices(client: Client, call: Call) -> None:
 
 SecurityCall = (
     TlsCall
-    | PublishAuthority
+    | PublishCaBundle
     | PublishCertificate
     | calls.CopyCertificate
     | calls.WriteUsers
-    | calls.TellPods
+    | calls.RefreshPods
     | calls.CreateKibanaKeys
 )
 
@@ -198,7 +198,7 @@ async def _act_on_security(
     call: SecurityCall, key: Key, resource: CustomResource, world: World, kubernetes: Kubernetes
 ) -> None:
     """Execute a TLS or user call. Raises Conflict if the state has changed since it was planned."""
-    if isinstance(call, calls.TellPods):
+    if isinstance(call, calls.RefreshPods):
         mark = {FILES_ANNOTATION: str(call.told)}
         await asyncio.gather(*(annotate_pod(kubernetes, key.namespace, name, uid, mark) for name, uid in call.pods))
         return
@@ -212,11 +212,11 @@ async def _act_on_security(
             await FileRealmWriter(key, resource, observed.layout, world, kubernetes).write(call)
         case calls.CreateKibanaKeys(secret=name):
             await FileRealmWriter(key, resource, observed.layout, world, kubernetes).create_kibana_keys(name)
-        case PublishAuthority():
+        case PublishCaBundle():
             await publish_ca(call, observed, resource, world, kubernetes)
         case PublishCertificate():
             await publish_certificate(call, observed, world, kubernetes)
         case TlsCall():
-            if isinstance(call, DropAuthority) and not can_remove_previous_ca(await observe(key, resource, world)):
+            if isinstance(call, RemovePreviousCas) and not can_remove_previous_ca(await observe(key, resource, world)):
                 raise Conflict(409, "Changed", "The previous CA is still in use")
             await certificate_issuer(observed, resource, world, kubernetes).do(call)

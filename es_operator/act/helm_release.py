@@ -27,10 +27,10 @@ async def act_on_release(kubernetes: Kubernetes, key: Key, world: World, call: c
     """Execute one call. These precede all other steps, so a failure is reported and blocks none of them."""
     try:
         match call:
-            case calls.OwnPods():
+            case calls.AddPodOwner():
                 for name in call.pods:
                     await _own_pod(kubernetes, key, world, name)
-            case calls.KeepReleaseObject():
+            case calls.LabelReleaseObject():
                 meta = {"uid": call.uid, "labels": dict(call.labels), "annotations": dict(call.annotations)}
                 await kubernetes.merge_patch(RESOURCES[call.kind], key.namespace, call.name, {"metadata": meta})
             case calls.ResetSelector():

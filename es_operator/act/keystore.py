@@ -21,7 +21,7 @@ from es_operator.api.enterprises_v1_types import ClusterSpec
 from es_operator.objects import keystore
 from es_operator.objects.names import OPERATOR, cluster_labels, layout_of
 from es_operator.observation import state
-from es_operator.observation.calls import KeepKeys, MoveKeys
+from es_operator.observation.calls import CopyLegacyCredentials, WriteKeystore
 from es_operator.observation.repositories import DEFAULT_CLIENT, parse_key_source
 from es_operator.observe.cache import node_pods
 
@@ -31,7 +31,7 @@ SECRET_PROPAGATION_SECONDS = 1.0
 """The time for the kubelet to notice a changed Secret. Triggering a volume sync any earlier has no effect."""
 
 
-async def write_keystore(call: KeepKeys, key: Key, resource: CustomResource, world: World, client: Client) -> None:
+async def write_keystore(call: WriteKeystore, key: Key, resource: CustomResource, world: World, client: Client) -> None:
     """Write the keystore with the requested credentials and formats, based on a live read of the Secrets."""
     layout = layout_of(key, resource, resource.hub)
     # Skip the read for a new cluster: the create fails with a conflict if the Secret exists after all.
@@ -147,7 +147,7 @@ async def _trigger_volume_sync(key: Key, world: World, client: Client, revision:
 
 
 async def write_legacy_s3_secret(
-    call: MoveKeys, key: Key, resource: CustomResource[ClusterSpec], world: World, client: Client
+    call: CopyLegacyCredentials, key: Key, resource: CustomResource[ClusterSpec], world: World, client: Client
 ) -> None:
     """Copy the plaintext S3 credentials of a legacy resource into a Secret."""
     keys = resource.spec.snapshot.repo_authentication

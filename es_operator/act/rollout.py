@@ -12,7 +12,7 @@ from es_operator.act.preconditions import (
     refresh_cache,
 )
 from es_operator.client.cluster import Client
-from es_operator.observation.calls import ReplaceShutOutNode, RestartNode, ResumeBootstrap
+from es_operator.observation.calls import ReplaceRejectedNode, RestartNode, ResumeBootstrap
 from es_operator.observation.cluster import Observation
 from es_operator.observation.workloads import Pod as ObservedPod
 from es_operator.observe.workloads import parse_pod
@@ -53,7 +53,7 @@ async def confirm_stop(kubernetes: Kubernetes, key: Key, world: World) -> None:
 
 
 async def replace_rejected_node(
-    client: Client | None, kubernetes: Kubernetes, key: Key, world: World, call: ReplaceShutOutNode
+    client: Client | None, kubernetes: Kubernetes, key: Key, world: World, call: ReplaceRejectedNode
 ) -> None:
     """Delete the pod of a node that does not serve, unless it has joined. There is no client if no pod is ready."""
     if client is not None and call.pod in (await observe_live(client, kubernetes, key, world)).joined:

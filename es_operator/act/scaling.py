@@ -17,7 +17,7 @@ from es_operator.act.preconditions import (
 from es_operator.act.storage import mark_drained
 from es_operator.client.cluster import Client
 from es_operator.client.node_shutdown import shutdown_records
-from es_operator.observation.calls import GiveUpMasters, KeepVolumes, LowerReplicas
+from es_operator.observation.calls import DeleteUnstartedMasters, LowerReplicas, RetainClaimsWhenScaled
 from es_operator.observe.workloads import parse_pod
 from es_operator.rules.drain import joined_twice
 from es_operator.rules.remediation import STARTUP_TIMEOUT_SECONDS
@@ -55,7 +55,7 @@ async def scale_down(client: Client, kubernetes: Kubernetes, key: Key, world: Wo
     await _patch_replicas(kubernetes, key, world, call)
 
 
-async def reset_retention_policy(kubernetes: Kubernetes, key: Key, world: World, call: KeepVolumes) -> None:
+async def reset_retention_policy(kubernetes: Kubernetes, key: Key, world: World, call: RetainClaimsWhenScaled) -> None:
     """Reset `whenScaled` once a live read shows that the drained nodes are gone; their PVCs depend on the policy."""
     observed = await read_pods_and_pvcs(kubernetes, key, world)
     if scale_down_in_progress(call.workload, call.replicas, observed.pods, observed.claims):
@@ -63,7 +63,9 @@ async def reset_retention_policy(kubernetes: Kubernetes, key: Key, world: World,
     await _patch_replicas(kubernetes, key, world, call)
 
 
-async def _patch_replicas(kubernetes: Kubernetes, key: Key, world: World, call: LowerReplicas | KeepVolumes) -> None:
+async def _patch_replicas(
+    kubernetes: Kubernetes, key: Key, world: World, call: LowerReplicas | RetainClaimsWhenScaled
+) -> None:
     policy = {"whenScaled": "Retain"}
     patch = {
         "metadata": {"uid": call.uid, "resourceVersion": call.resource_version},
@@ -74,7 +76,7 @@ async def _patch_replicas(kubernetes: Kubernetes, key: Key, world: World, call: 
     world.store(STATEFUL_SET).put(msgspec.json.decode(written, type=StatefulSet))
 
 
-async def abandon_initial_masters(kubernetes: Kubernetes, key: Key, world: World, call: GiveUpMasters) -> None:
+async def abandon_initial_masters(kubernetes: Kubernetes, key: Key, world: World, call: DeleteUnstartedMasters) -> None:
     """Delete the StatefulSet unless one of its pods is starting, because that master may bootstrap the cluster."""
     pods, _ = await kubernetes.list_(POD, key.namespace, Pod, label_selector=label_selector(key))
     for pod in map(parse_pod, pods):

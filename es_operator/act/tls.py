@@ -8,7 +8,7 @@ from functools import partial
 from msgspec.structs import replace
 
 from common.certificates import secret_annotations
-from common.certificates.calls import PublishAuthority
+from common.certificates.calls import PublishCaBundle
 from common.certificates.company_ca import CompanyCA
 from common.certificates.generate import extend_ca, issue_certificate
 from common.certificates.issuer import Issuer
@@ -108,7 +108,7 @@ def _issued_files(ca: CompanyCA, subject: Subject, lifetime: float, now: float) 
 
 
 async def publish_ca(
-    call: PublishAuthority, observed: Observation, resource: CustomResource, world: World, client: Client
+    call: PublishCaBundle, observed: Observation, resource: CustomResource, world: World, client: Client
 ) -> None:
     """Write the ConfigMap with the cluster's CA."""
     await publish(call, OPERATOR, resource, cluster_labels(observed.key, observed.layout), world, client)

@@ -14,7 +14,7 @@ from es_operator.act.preconditions import require_resource
 from es_operator.api import v1_snapshot
 from es_operator.objects.backup import job_target
 from es_operator.observation.backup import JobTarget
-from es_operator.observation.calls import KeepKeys
+from es_operator.observation.calls import WriteKeystore
 from es_operator.observation.initial_restore import initial_restore
 from es_operator.observation.repositories import key_source
 from es_operator.observation.state import KeystoreState
@@ -89,7 +89,7 @@ def cached_blocker(admission: Admission, world: World) -> Operation | None:
 
 async def add_repository_keys(call: Call, key: Key, world: World, client: Client) -> None:
     """Add storage credentials to the keystore of the cluster that a snapshot or restore resource names."""
-    if not isinstance(call, KeepKeys):
+    if not isinstance(call, WriteKeystore):
         raise TypeError(f"Unknown call for {key.kind}: {type(call).__name__}")
     resource = world.resource(key)
     found = find_cluster(world, key.namespace, resource.spec.cluster_name) if resource is not None else None

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from common.certificates.calls import PublishAuthority
+from common.certificates.calls import PublishCaBundle
 from common.certificates.secret_keys import (
     CA_BUNDLE,
     CERTIFICATE,
@@ -82,9 +82,9 @@ def desired_certificates(key: Key, layout: Layout, tls: TLS, config: TlsConfig) 
     )
 
 
-def publication(layout: Layout) -> PublishAuthority:
+def publication(layout: Layout) -> PublishCaBundle:
     """Return the call that publishes the CAs of the HTTP certificate."""
-    return PublishAuthority(bundle_config_map_name(layout.secrets.ca), layout.secrets.http)
+    return PublishCaBundle(bundle_config_map_name(layout.secrets.ca), layout.secrets.http)
 
 
 def service_name(key: Key, layout: Layout) -> str:

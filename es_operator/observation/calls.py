@@ -68,8 +68,10 @@ class MigrateFeatures(Call, frozen=True):
     """Migrate the system indices to the format of the next major version."""
 
 
-class LetWriteAgain(Call, frozen=True):
+class RemoveReadOnlyBlocks(Call, frozen=True):
     """Remove the read-only blocks that the flood-stage watermark has set."""
+
+    printed_name: ClassVar[str] = "LetWriteAgain"
 
 
 class RetryAllocation(Call, frozen=True):
@@ -94,15 +96,19 @@ class RestartNode(Call, frozen=True):
     """Other pods to restart in the same batch, if that is still safe."""
 
 
-class AskForRestore(Call, frozen=True):
+class CreateRestore(Call, frozen=True):
     """Create the ElasticsearchRestore of a new cluster, unless it exists. The manifest is JSON."""
+
+    printed_name: ClassVar[str] = "AskForRestore"
 
     name: str
     manifest: str
 
 
-class RenewStatefulSet(Call, frozen=True):
+class RecreateStatefulSet(Call, frozen=True):
     """Delete a StatefulSet and orphan its pods, so that its replacement adopts them."""
+
+    printed_name: ClassVar[str] = "RenewStatefulSet"
 
     name: str
     uid: str
@@ -111,9 +117,10 @@ class RenewStatefulSet(Call, frozen=True):
     """The replacement as JSON. If the API server would reject it, nothing is deleted."""
 
 
-class GiveUpMasters(Call, frozen=True):
+class DeleteUnstartedMasters(Call, frozen=True):
     """Delete a StatefulSet of initial masters that never started, unless one of them is starting now."""
 
+    printed_name: ClassVar[str] = "GiveUpMasters"
     destructive: ClassVar[bool] = True
     name: str
     uid: str
@@ -136,9 +143,10 @@ class ReplaceBrokenPod(Call, frozen=True):
     uid: str
 
 
-class ReplaceShutOutNode(Call, frozen=True):
+class ReplaceRejectedNode(Call, frozen=True):
     """Delete the pod of a node that the cluster rejects, unless it has joined in the meantime."""
 
+    printed_name: ClassVar[str] = "ReplaceShutOutNode"
     destructive: ClassVar[bool] = True
     pod: str
     uid: str
@@ -182,8 +190,10 @@ class DropSurplusCopies(Call, frozen=True):
     node: str
 
 
-class KeepClaim(Call, frozen=True):
+class RemoveDeletionMark(Call, frozen=True):
     """Remove the mark that allows a PVC to be deleted."""
+
+    printed_name: ClassVar[str] = "KeepClaim"
 
     claim: str
     uid: str
@@ -209,8 +219,10 @@ class SetSecretOwners(Call, frozen=True):
     secrets: tuple[str, ...]
 
 
-class KeepVolumes(Call, frozen=True):
+class RetainClaimsWhenScaled(Call, frozen=True):
     """Reset the `whenScaled: Delete` that 0.1.0 left on a StatefulSet, once its drained nodes have gone."""
+
+    printed_name: ClassVar[str] = "KeepVolumes"
 
     workload: str
     uid: str
@@ -218,8 +230,10 @@ class KeepVolumes(Call, frozen=True):
     replicas: int
 
 
-class TellPods(Call, frozen=True):
+class RefreshPods(Call, frozen=True):
     """Annotate pods, given by name and UID, so that their kubelets sync changed certificates and users now."""
+
+    printed_name: ClassVar[str] = "TellPods"
 
     pods: tuple[tuple[str, str], ...]
     told: VolumeRefresh
@@ -239,8 +253,10 @@ class CreateKibanaKeys(Call, frozen=True):
     secret: str
 
 
-class KeepKeys(Call, frozen=True):
+class WriteKeystore(Call, frozen=True):
     """Write the keystore in these formats, with the credentials of these key sources and the secure settings."""
+
+    printed_name: ClassVar[str] = "KeepKeys"
 
     secrets: tuple[str, ...]
     formats: tuple[int, ...]
@@ -261,8 +277,10 @@ class KeepKeys(Call, frozen=True):
         return ("s3", *self.remove_cloud_keys) if self.remove_s3_keys else self.remove_cloud_keys
 
 
-class MoveKeys(Call, frozen=True):
+class CopyLegacyCredentials(Call, frozen=True):
     """Copy the plaintext S3 credentials of a legacy resource into this Secret."""
+
+    printed_name: ClassVar[str] = "MoveKeys"
 
     secret: str
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import ClassVar
+
 from msgspec import Struct
 
 from common.helm.record import ReleaseRecord
@@ -45,14 +47,18 @@ class HelmObservation(Struct, frozen=True, kw_only=True):
         return bool(self.holders or self.unrecorded)
 
 
-class OwnPods(Call, frozen=True):
+class AddPodOwner(Call, frozen=True):
     """Make the resource a second owner of these pods."""
+
+    printed_name: ClassVar[str] = "OwnPods"
 
     pods: tuple[str, ...]
 
 
-class KeepReleaseObject(Call, frozen=True):
+class LabelReleaseObject(Call, frozen=True):
     """Add these labels and annotations to an object."""
+
+    printed_name: ClassVar[str] = "KeepReleaseObject"
 
     kind: str
     name: str
@@ -88,5 +94,5 @@ class DeleteReleaseCopies(Call, frozen=True):
 
 
 HelmCall = (
-    OwnPods | KeepReleaseObject | ResetSelector | CopyReleaseObjects | RecreateReleaseObject | DeleteReleaseCopies
+    AddPodOwner | LabelReleaseObject | ResetSelector | CopyReleaseObjects | RecreateReleaseObject | DeleteReleaseCopies
 )

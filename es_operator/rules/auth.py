@@ -8,7 +8,7 @@ from common.sdk import Plan, Step, format_names, wait
 from common.workload.volume_refresh import schedule_refreshes
 from es_operator.objects.security_config import REQUIRED_DOCUMENTS
 from es_operator.observation.auth import SECURITY_INDEX, LoadUsers
-from es_operator.observation.calls import TellPods, WriteUsers
+from es_operator.observation.calls import RefreshPods, WriteUsers
 from es_operator.observation.cluster import Observation
 from es_operator.observation.users import PROPAGATION_TIMEOUT_SECONDS
 
@@ -38,7 +38,7 @@ def sync_mounted_secrets(observed: Observation) -> Plan | None:
     running = ((pod.name, pod.uid, pod.refresh) for pod in observed.pods if pod.ready and not pod.terminating)
     due, later = schedule_refreshes(running, digest, observed.now)
     why = "Refreshing the mounted certificates, users and passwords"
-    steps = tuple(Step(TellPods(tuple(pods), mark), why, quiet=True) for mark, pods in due.items())
+    steps = tuple(Step(RefreshPods(tuple(pods), mark), why, quiet=True) for mark, pods in due.items())
     return Plan(steps=steps, requeue_after=min((s for s in later if s > 0), default=None)) if later else None
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from common.sdk import Condition, Plan, Reason, Step, format_names, step, wait
 from es_operator.objects.config_map import config_map
-from es_operator.observation.calls import GiveUpMasters, ResumeBootstrap
+from es_operator.observation.calls import DeleteUnstartedMasters, ResumeBootstrap
 from es_operator.observation.cluster import Observation
 from es_operator.observation.state import BootstrapState, ClusterRecord
 from es_operator.observation.upgrade import Release
@@ -123,7 +123,7 @@ def replace_initial_masters(observed: Observation) -> Plan | None:
         return wait("Forming", message, BOOTSTRAP_POLL_SECONDS)
     why = "Replacing the initial masters: none of them ever ran, and the spec has changed"
     sets = [w for w in present if isinstance(w, Workload) and not w.terminating]
-    steps = tuple(Step(GiveUpMasters(w.name, w.uid, w.resource_version), why) for w in sets)
+    steps = tuple(Step(DeleteUnstartedMasters(w.name, w.uid, w.resource_version), why) for w in sets)
     return Plan(steps, reasons=(Reason("Forming", why),), requeue_after=BOOTSTRAP_POLL_SECONDS)
 
 

@@ -112,7 +112,7 @@ def clear_read_only_blocks(observed: Observation) -> Plan | None:
     if observed.cluster is None or not (observed.cluster.full and observed.cluster.has_room_again):
         return None
     why = f"Removing the write block from {format_names(observed.cluster.full)}: the disks have free space again"
-    return step(calls.LetWriteAgain(), why=why)
+    return step(calls.RemoveReadOnlyBlocks(), why=why)
 
 
 def resume_lifecycle(observed: Observation) -> Plan | None:

@@ -17,7 +17,7 @@ def retention_policy_steps(observed: Observation, after: Plan) -> tuple[Step, ..
     continuing = {s.action.workload for s in after.steps if isinstance(s.action, calls.LowerReplicas)}
     why = "Resetting the PVC retention policy: the drained nodes are gone"
     return tuple(
-        Step(calls.KeepVolumes(w.name, w.uid, w.resource_version, w.replicas), why, quiet=True, healing=True)
+        Step(calls.RetainClaimsWhenScaled(w.name, w.uid, w.resource_version, w.replicas), why, quiet=True, healing=True)
         for w in observed.workloads
         if w.parting and w.replicas and not w.terminating and w.name not in continuing
         if not scale_down_in_progress(w.name, w.replicas, observed.pods, observed.claims)

@@ -46,7 +46,9 @@ def protection_steps(observed: Observation) -> Iterator[Step]:
     """Yield what remains to be done before the release can be removed."""
     helm = observed.helm
     if helm.unowned_pods:
-        yield Step(calls.OwnPods(helm.unowned_pods), "Keeping the pods if Helm deletes their StatefulSet", quiet=True)
+        yield Step(
+            calls.AddPodOwner(helm.unowned_pods), "Keeping the pods if Helm deletes their StatefulSet", quiet=True
+        )
     yield from _keep_steps(observed)
     outdated = tuple((found.kind, found.name) for found in helm.objects if not found.copied)
     if outdated or helm.newly_recorded:
@@ -63,7 +65,7 @@ def _keep_steps(observed: Observation) -> Iterator[Step]:
         labels = tuple(sorted(desired.items() - found.live.labels.items()))
         annotations = tuple(missing_keep_annotations(found.live.annotations).items())
         if labels or annotations:
-            call = calls.KeepReleaseObject(found.kind, found.name, found.live.uid, labels, annotations)
+            call = calls.LabelReleaseObject(found.kind, found.name, found.live.uid, labels, annotations)
             yield Step(call, f"Keeping {found.kind} {found.name} when the Helm release no longer has it")
 
 

@@ -13,7 +13,7 @@ from common.snapshot.one_time.on_demand import pending_plan
 from common.snapshot.secret_keys import has_key_pair
 from es_operator.objects.keystore import keystore_format
 from es_operator.objects.repository_needs import has_keys
-from es_operator.observation.calls import KeepKeys, MoveKeys
+from es_operator.observation.calls import CopyLegacyCredentials, WriteKeystore
 from es_operator.observation.cluster import Observation
 from es_operator.observation.repositories import CLOUD_PLUGINS, S3_PLUGIN, key_source, parse_key_source
 from es_operator.observation.state import KeystoreState
@@ -28,7 +28,9 @@ def legacy_s3_secret_step(observed: Observation) -> Step | None:
     """Copy a legacy resource's plaintext S3 keys into a Secret after each edit. A condition warns about them."""
     if observed.keys_to_move is None:
         return None
-    return Step(MoveKeys(observed.keys_to_move), "Copying the resource's S3 keys into a Secret", alone=True)
+    return Step(
+        CopyLegacyCredentials(observed.keys_to_move), "Copying the resource's S3 keys into a Secret", alone=True
+    )
 
 
 def sync_secure_settings(observed: Observation) -> Plan | None:
@@ -81,7 +83,7 @@ def keystore_step(observed: Observation) -> Step | None:
     return Step(call, why, alone=True)
 
 
-def _keystore_call(observed: Observation) -> KeepKeys:
+def _keystore_call(observed: Observation) -> WriteKeystore:
     record = observed.surviving_record
     versions = (observed.version, record.version if record else None, *(w.version for w in observed.workloads))
     formats = tuple(sorted({keystore_format(version) for version in versions if version is not None}))
@@ -89,7 +91,7 @@ def _keystore_call(observed: Observation) -> KeepKeys:
     removed = tuple(provider for provider in blocked if has_keys(observed, provider))
     blocked += ["s3"] if s3_keys_blocker(observed) is not None else []
     sources = (source for source in sorted(observed.s3_secrets) if parse_key_source(source).provider not in blocked)
-    return KeepKeys(
+    return WriteKeystore(
         tuple(sources),
         formats,
         remove_s3_keys="s3" in blocked,
@@ -156,5 +158,5 @@ def await_repository_keys(
         return pending_plan("KeysMissing", "Waiting for the cluster to add the destination's keys to its keystore")
     if withheld is not None:
         return pending_plan(withheld.code, withheld.message)
-    step = Step(KeepKeys((secret,), ()), "Writing the snapshot credentials to the keystore")
+    step = Step(WriteKeystore((secret,), ()), "Writing the snapshot credentials to the keystore")
     return pending_plan("KeysMissing", f"Adding the keys in Secret {secret} to the keystore", step)

@@ -8,7 +8,7 @@ from fnmatch import fnmatchcase
 from common.control.stranded.pods import STRANDED_SECONDS, describe_stranded, is_overdue
 from common.sdk import Plan, Reason, format_names, step, wait
 from es_operator.objects.names import settings_file
-from es_operator.observation.calls import ReplaceBrokenPod, ReplaceShutOutNode
+from es_operator.observation.calls import ReplaceBrokenPod, ReplaceRejectedNode
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ShardCopy
 from es_operator.observation.workloads import Pod
@@ -95,7 +95,7 @@ def replace_rejected_nodes(observed: Observation) -> Plan | None:
     for pod in observed.stale_pods:
         if pod.name in failed and not observed.has_terminating_pvc(pod):
             why = f"Replacing pod {pod.name}: it has not joined and its template has changed"
-            return step(ReplaceShutOutNode(pod.name, pod.uid), why=why)
+            return step(ReplaceRejectedNode(pod.name, pod.uid), why=why)
         workload = observed.workload(pod.group)
         if pod.name in observed.joined or not pod.ready or workload is None or workload.version is None:
             continue
@@ -107,7 +107,7 @@ def replace_rejected_nodes(observed: Observation) -> Plan | None:
             continue  # its version is accepted, so it can rejoin
         if observed.now - pod.ready_since > JOIN_TIMEOUT_SECONDS:
             why = f"Replacing pod {pod.name}: it cannot join nodes that run {observed.running_versions[0]} or newer"
-            return step(ReplaceShutOutNode(pod.name, pod.uid), why=why)
+            return step(ReplaceRejectedNode(pod.name, pod.uid), why=why)
     return None
 
 

@@ -6,7 +6,7 @@ from common.certificates.handshake_error import Cause
 from common.operations.repair import PodState, repair_reason
 from common.sdk import Plan, Step
 from es_operator.api.security_plugin import OLDEST_WITH_HOT_RELOAD
-from es_operator.observation.calls import ReplaceShutOutNode
+from es_operator.observation.calls import ReplaceRejectedNode
 from es_operator.observation.cluster import Observation
 from es_operator.observation.workloads import Pod
 from es_operator.rules.takeover_verdict import may_replace_source_pod
@@ -19,7 +19,7 @@ def restart_stuck_nodes(observed: Observation) -> Plan | None:
     `remediation.replace_broken_pods` handles the pods that cannot start.
     """
     steps = [
-        Step(ReplaceShutOutNode(pod.name, pod.uid), f"Restarting outdated pod {pod.name}: {why}", alone=True)
+        Step(ReplaceRejectedNode(pod.name, pod.uid), f"Restarting outdated pod {pod.name}: {why}", alone=True)
         for pod in observed.stale_pods
         if _is_candidate(observed, pod) and (why := repair_reason(_state(observed, pod)))
     ]

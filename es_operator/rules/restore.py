@@ -21,7 +21,7 @@ from es_operator.api.versions import parse_version
 from es_operator.objects.backup import cron_job_prefix
 from es_operator.objects.drill_isolation import isolated_drill
 from es_operator.objects.restore import drill_cron_job
-from es_operator.observation.calls import AskForRestore
+from es_operator.observation.calls import CreateRestore
 from es_operator.observation.cluster import Observation
 from es_operator.observation.initial_restore import exists, initial_restore, is_closed, origin_is_unspecified
 from es_operator.observation.recovery_sources import SOURCES_ANNOTATION, RecordedSource, RecoverySources, destination_id
@@ -63,7 +63,7 @@ def initial_restore_steps(observed: Observation) -> tuple[Step, ...]:
     name = initial_restore_name(observed.meta)
     spec = {"clusterName": observed.key.name, "source": source, **contents}
     manifest = initial_restore_manifest(KIND.resource, observed.resource, observed.meta, spec, annotations)
-    call = AskForRestore(name, manifest)
+    call = CreateRestore(name, manifest)
     return (Step(call, f"Creating ElasticsearchRestore {name} for spec.restoreFrom"),)
 
 

@@ -18,7 +18,7 @@ _METADATA_WRITES = (
     calls.EnableAllocation,
     calls.ExcludeFromAllocation,
     calls.ExcludeFromVoting,
-    calls.LetWriteAgain,
+    calls.RemoveReadOnlyBlocks,
     calls.MigrateFeatures,
     calls.RegisterShutdown,
     calls.ResumeLifecycle,

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.certificates.calls import PublishAuthority
+from common.certificates.calls import PublishCaBundle
 from common.control.objects.closed_service import SERVICE_CLOSED, closed_condition
 from common.control.objects.pvc_protection import terminating_pvcs_condition
 from common.sdk import Call, Condition, Gate, OperationType, Plan, Reason, format_names, timestamp, wait
@@ -237,7 +237,7 @@ def _available(observed: Observation) -> Condition:
 
 
 def _progressing(observed: Observation, plan: Plan) -> Condition:
-    required = (s for s in plan.steps if not isinstance(s.action, PublishAuthority))  # a quota can deny it for months
+    required = (s for s in plan.steps if not isinstance(s.action, PublishCaBundle))  # a quota can deny it for months
     called = next((s.why for s in required if isinstance(s.action, Call)), "")
     if not called and (pending := stateful_set_pending(observed)) is not None:
         called = pending.message  # an edit must not appear complete before its outdated pods are known

@@ -92,14 +92,14 @@ def may_recreate(observed: Observation) -> bool:
     return not busy and all(pod.ready for pod in observed.pods)
 
 
-def renew_stateful_set(observed: Observation, existing: Workload) -> calls.RenewStatefulSet:
+def renew_stateful_set(observed: Observation, existing: Workload) -> calls.RecreateStatefulSet:
     """Return the call that deletes a StatefulSet, with the manifest to apply afterwards."""
     after = replace(observed, workloads=tuple(w for w in observed.workloads if w is not existing))
     manifest = next(
         m for m in desired_workloads(after, target_release(observed)) if m["metadata"]["name"] == existing.name
     )
     successor = msgspec.json.encode(observed.environment.registry.manifest(manifest), order="sorted").decode()
-    return calls.RenewStatefulSet(existing.name, existing.uid, existing.resource_version, successor)
+    return calls.RecreateStatefulSet(existing.name, existing.uid, existing.resource_version, successor)
 
 
 def unexpandable_pvc(observed: Observation) -> Pvc | None:
@@ -208,10 +208,10 @@ def delete_drained_pvcs(observed: Observation) -> Plan | None:
     ):
         if pvc.node in observed.layout.nodes:
             why = f"Keeping PVC {pvc.name}: its node is back in the spec"
-            steps.append(Step(calls.KeepClaim(pvc.name, pvc.uid), why))
+            steps.append(Step(calls.RemoveDeletionMark(pvc.name, pvc.uid), why))
         elif _is_retained(observed, pvc):
             why = f"Keeping PVC {pvc.name}: storage.whenScaledDown is now Retain"
-            steps.append(Step(calls.KeepClaim(pvc.name, pvc.uid), why))
+            steps.append(Step(calls.RemoveDeletionMark(pvc.name, pvc.uid), why))
     if (unused := deletable_pvc(observed)) is not None and base_gate(observed).admits(cleanup_operation(observed)):
         # One in each plan, because the executor would stop at a PVC that has gone since the observation.
         why = f"Deleting PVC {unused.name}: its node was drained and removed"

@@ -9,7 +9,7 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.certificates import overlap, rules
-from common.certificates.calls import CompleteRotation, DropAuthority
+from common.certificates.calls import CompleteRotation, RemovePreviousCas
 from common.certificates.handshake_error import HANDSHAKE_FAILED, describe_handshake_errors
 from common.certificates.observation import RotationContext
 from common.certificates.report import with_client_deadline, with_deadlines
@@ -50,7 +50,7 @@ def certificate_steps(observed: Observation) -> tuple[Step, ...]:
         tls = replace(tls, leaves={**tls.leaves, TRANSPORT: current})
     steps = rules.certificate_steps(needed, tls, _rotation_state(observed))
     if observed.taking_over and not can_remove_previous_ca(observed):  # the nodes still need the source's CA
-        steps = tuple(step for step in steps if not isinstance(step.action, CompleteRotation | DropAuthority))
+        steps = tuple(step for step in steps if not isinstance(step.action, CompleteRotation | RemovePreviousCas))
     return (*steps, *_copy_steps(observed), *_public_secret_steps(observed))
 
 

@@ -65,7 +65,7 @@ class AuthExecutor:
         `logs_in` means that the operator depends on the root password. `voters` has their pods' addresses by UID.
         """
         match call:
-            case calls.MakeRootPassword(secret=name):
+            case calls.CreateRootPassword(secret=name):
                 await self._make_root_password(name)
             case calls.ChangeAuth():
                 async with session(leader, credentials=credentials) as member:
@@ -210,7 +210,7 @@ def _managed_before_changes(
 ) -> auth_state.ManagedAuth:
     users = {change.user for change in changes if isinstance(change, calls.AddUser)}
     roles = {change.role for change in changes if isinstance(change, calls.AddRole)}
-    enabled = managed.enabled or any(isinstance(change, calls.Enable) for change in changes)
+    enabled = managed.enabled or any(isinstance(change, calls.EnableAuth) for change in changes)
     return replace(managed, users=managed.users | users, roles=managed.roles | roles, enabled=enabled)
 
 
@@ -227,7 +227,7 @@ def managed_after_changes(
     roles = {change.role for change in changes if isinstance(change, calls.DeleteRole)}
     passwords = {user: state for user, state in managed.passwords.items() if user not in gone}
     passwords |= {user: states[user] for user in set_ if user in states}
-    disabled = any(isinstance(change, calls.Disable) for change in changes)
+    disabled = any(isinstance(change, calls.DisableAuth) for change in changes)
     return replace(
         managed,
         users=managed.users - (gone - back),

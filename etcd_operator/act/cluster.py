@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Sequence
 
-from common.certificates.calls import PublishAuthority, TlsCall
+from common.certificates.calls import PublishCaBundle, TlsCall
 from common.control.objects.ownership import set_secret_owner
 from common.control.objects.storage import AnnotateClaim, GrowClaim
 from common.operations.resize.act import act_on_resize
@@ -45,7 +45,7 @@ async def act(call: Call, key: Key, world: World, client: Client) -> None:
     if isinstance(call, TlsCall):
         await act_tls(call, key, resource, world, client)
         return
-    if isinstance(call, PublishAuthority):
+    if isinstance(call, PublishCaBundle):
         await publish_ca(call, key, resource, world, client)
         return
     if isinstance(call, calls.RenewCertificates):
@@ -73,7 +73,7 @@ async def _act_on_live_cluster(call: Call, key: Key, resource: CustomResource, w
             raise PreconditionError(blocker)
         return
     if isinstance(call, calls.AuthCall):
-        leader = "" if isinstance(call, calls.MakeRootPassword) else _leader_address(observed)
+        leader = "" if isinstance(call, calls.CreateRootPassword) else _leader_address(observed)
         executor = AuthExecutor(key, resource, world, client, auth_goal(observed))
         logs_in = observed.auth.login is not None
         voters = voter_addresses(observed, world)
@@ -140,7 +140,7 @@ async def _call_leader(call: Call, observed: Observation) -> None:
                 await leader.promote(id_)
             case calls.MoveLeader(to_id=to):
                 await leader.move_leader(to)
-            case calls.TurnLog(until=until):
+            case calls.AdvanceRaftLog(until=until):
                 current = observed.leader.raft_index if observed.leader is not None else until
                 await leader.advance_log(min(until - current, MAX_LOG_ENTRIES_PER_CALL))
             case calls.EnableDowngrade(major=major, minor=minor):

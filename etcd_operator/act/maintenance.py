@@ -26,10 +26,10 @@ async def act_maintenance(
         case calls.Compact(revision=revision):
             async with session(_pod_address(observed, leader_pod), credentials=credentials) as leader:
                 await leader.compact(revision)
-        case calls.Disarm(alarm=alarm):
+        case calls.DisarmAlarm(alarm=alarm):
             async with session(_pod_address(observed, leader_pod), credentials=credentials) as leader:
                 await leader.disarm(alarm)
-        case calls.ConfirmNoVolume() | calls.ConfirmClaimsStay() | calls.ConfirmNothingLeft():
+        case calls.ConfirmNoVolume() | calls.ConfirmClaimsNotDeleted() | calls.ConfirmNoEarlierCluster():
             return
         case GrowClaim(claim=name, uid=uid, size=size):
             await expand_pvc(client, pvcs, observed.key.namespace, name, uid, size)

@@ -39,13 +39,13 @@ def is_done(call: Call, observed: Observation) -> bool:
         case calls.RestartMember(pod=pod, uid=uid):
             found = observed.pod(pod)
             return found is None or found.uid != uid
-        case calls.TurnLog(until=until):
+        case calls.AdvanceRaftLog(until=until):
             return observed.has_quorum and all(m.raft_index >= until for m in observed.members)
         case calls.EnableDowngrade(major=major, minor=minor):
             return observed.protocol.downgrade_to == (major, minor) or observed.protocol.line == (major, minor)
         case calls.CancelDowngrade():
             return observed.leader is not None and observed.protocol.downgrade_to is None
-        case calls.Disarm(alarm=alarm):
+        case calls.DisarmAlarm(alarm=alarm):
             return observed.has_quorum and alarm not in observed.alarms
         case GrowClaim(size=size):
             pvc = _target_pvc(call, observed)
@@ -81,7 +81,7 @@ def _membership_blocker(call: Call, observed: Observation) -> str:
         case calls.RestartMember(id=id_):
             member = _member_by_id(observed, id_)
             return f"member {id_:x} not found" if member is None else _restart_blocker(call, member, observed)
-        case calls.EnableDowngrade() | calls.TurnLog():
+        case calls.EnableDowngrade() | calls.AdvanceRaftLog():
             return health_blocker(observed, allow_outdated=isinstance(call, calls.EnableDowngrade))
         case calls.CancelDowngrade(major=major, minor=minor):
             return "" if observed.protocol.downgrade_to == (major, minor) else "the downgrade target has changed"
@@ -152,9 +152,9 @@ def _maintenance_blocker(call: calls.MaintenanceCall | GrowClaim, observed: Obse
         live_uid = observed.stateful_set.uid if observed.stateful_set is not None else ""
         same = live_uid == call.stateful_set
         return "" if same and observed.never_had_volumes else "a volume was bound, or the StatefulSet was replaced"
-    if isinstance(call, calls.ConfirmNothingLeft):
+    if isinstance(call, calls.ConfirmNoEarlierCluster):
         return "" if observed.is_new else "objects of an earlier cluster exist"
-    if isinstance(call, calls.ConfirmClaimsStay):
+    if isinstance(call, calls.ConfirmClaimsNotDeleted):
         return next(
             (f"the PVC of {pod} is being deleted" for pod in call.pods if deletion_releases_data(observed, pod)), ""
         )
@@ -169,7 +169,7 @@ def _maintenance_blocker(call: calls.MaintenanceCall | GrowClaim, observed: Obse
         case calls.VerifyCopies(id=id_):
             member = _member_by_id(observed, id_)
             return f"member {id_:x} not found" if member is None else replacement_blocker(observed, member)
-        case calls.Disarm():
+        case calls.DisarmAlarm():
             return ""
     raise TypeError(f"Unknown maintenance call {type(call).__name__}")
 

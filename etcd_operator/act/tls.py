@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from functools import partial
 
-from common.certificates.calls import DropAuthority, PublishAuthority, TlsCall
+from common.certificates.calls import PublishCaBundle, RemovePreviousCas, TlsCall
 from common.certificates.issuer import Issuer
 from common.certificates.publication import publish
 from common.sdk import PVC, Client, CustomResource, Key, World
@@ -24,12 +24,14 @@ from etcd_operator.rules.security.tls_switch import next_url_update
 
 async def act_tls(call: TlsCall, key: Key, resource: CustomResource, world: World, client: Client) -> None:
     """Execute a TLS call. The members need not exist yet, so only removing the previous CA checks them, live."""
-    if isinstance(call, DropAuthority) and not can_drop_previous_ca(await observe_live(key, resource, world, client)):
+    if isinstance(call, RemovePreviousCas) and not can_drop_previous_ca(
+        await observe_live(key, resource, world, client)
+    ):
         raise PreconditionError("the previous CA is still in use")
     await certificate_issuer(key, resource, world, client).do(call)
 
 
-async def publish_ca(call: PublishAuthority, key: Key, resource: CustomResource, world: World, client: Client) -> None:
+async def publish_ca(call: PublishCaBundle, key: Key, resource: CustomResource, world: World, client: Client) -> None:
     """Write the ConfigMap with the cluster's CA."""
     await publish(call, OPERATOR, resource, object_labels(key), world, client)
 

@@ -61,10 +61,10 @@ async def apply_auth_change(
     match change:
         case calls.AddRole(role=role):
             await member.auth("RoleAdd", name=role)
-        case calls.Allow(role=role, grant=grant):
+        case calls.GrantPermission(role=role, grant=grant):
             permission = {"permType": _ACCESS.index(grant.access), "key": grant.key, "range_end": grant.end}
             await member.auth("RoleGrantPermission", name=role, perm=permission)
-        case calls.Forbid(role=role, grant=grant):
+        case calls.RevokePermission(role=role, grant=grant):
             await member.auth("RoleRevokePermission", role=role, key=grant.key, range_end=grant.end)
         case calls.AddUser(user=user):
             password = password_of(user)
@@ -72,17 +72,17 @@ async def apply_auth_change(
             await member.auth("UserAdd", name=user, password=password or "", options=options)
         case calls.SetPassword(user=user):
             await member.auth("UserChangePassword", name=user, password=password_of(user) or "")
-        case calls.GiveRole(user=user, role=role):
+        case calls.GrantRole(user=user, role=role):
             await member.auth("UserGrantRole", user=user, role=role)
-        case calls.TakeRole(user=user, role=role):
+        case calls.RevokeRole(user=user, role=role):
             await member.auth("UserRevokeRole", name=user, role=role)
         case calls.DeleteUser(user=user):
             await member.auth("UserDelete", name=user)
         case calls.DeleteRole(role=role):
             await member.auth("RoleDelete", role=role)
-        case calls.Enable():
+        case calls.EnableAuth():
             await member.auth("AuthEnable")
-        case calls.Disable():
+        case calls.DisableAuth():
             await member.auth("AuthDisable")
         case _:
             raise TypeError(f"Unknown auth change {type(change).__name__}")

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from common.certificates import secret_keys
-from common.certificates.calls import PublishAuthority
+from common.certificates.calls import PublishCaBundle
 from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY
 from common.certificates.spec import (
     MAX_COMMON_NAME_LENGTH,
@@ -64,11 +64,11 @@ def desired_certificates(key: Key, spec: EtcdClusterSpec) -> DesiredCertificates
     )
 
 
-def publication(key: Key, observed: TlsObservation) -> PublishAuthority:
+def publication(key: Key, observed: TlsObservation) -> PublishCaBundle:
     """Return the call that publishes the bundle with which the operator verifies the members."""
     config = observed.config.target
     keys = observed.keys_of("client" if config.client else "server")
-    return PublishAuthority(
+    return PublishCaBundle(
         bundle_config_map_name(ca_secret_name(key.name)), config.client or config.server, keys.authorities
     )
 

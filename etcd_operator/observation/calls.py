@@ -65,8 +65,10 @@ class CancelDowngrade(Call, frozen=True):
     """The target of the cancelled downgrade."""
 
 
-class TurnLog(Call, frozen=True):
+class AdvanceRaftLog(Call, frozen=True):
     """Advance the Raft log to an index with no-op entries."""
+
+    printed_name: ClassVar[str] = "TurnLog"
 
     until: int
 
@@ -135,18 +137,24 @@ class ConfirmNoVolume(MaintenanceCall, frozen=True):
     """The StatefulSet's UID; empty if it must not exist."""
 
 
-class ConfirmNothingLeft(MaintenanceCall, frozen=True):
+class ConfirmNoEarlierCluster(MaintenanceCall, frozen=True):
     """Confirm by a live read that no member list, StatefulSet or PVC of an earlier cluster exists."""
 
+    printed_name: ClassVar[str] = "ConfirmNothingLeft"
 
-class ConfirmClaimsStay(MaintenanceCall, frozen=True):
+
+class ConfirmClaimsNotDeleted(MaintenanceCall, frozen=True):
     """Confirm by a live read that the PVCs of these pods are not being deleted."""
+
+    printed_name: ClassVar[str] = "ConfirmClaimsStay"
 
     pods: tuple[str, ...]
 
 
-class Disarm(MaintenanceCall, frozen=True):
+class DisarmAlarm(MaintenanceCall, frozen=True):
     """Disarm an alarm whose cause is fixed."""
+
+    printed_name: ClassVar[str] = "Disarm"
 
     alarm: Alarm
 
@@ -192,8 +200,10 @@ class AuthCall(Call, frozen=True):
     """Base class of the calls that manage users and roles."""
 
 
-class MakeRootPassword(AuthCall, frozen=True):
+class CreateRootPassword(AuthCall, frozen=True):
     """Generate the root password Secret if it does not exist."""
+
+    printed_name: ClassVar[str] = "MakeRootPassword"
 
     secret: str
 
@@ -217,14 +227,14 @@ class AddRole(AuthChange, frozen=True):
     role: str
 
 
-class Allow(AuthChange, frozen=True):
+class GrantPermission(AuthChange, frozen=True, tag="Allow"):
     """Grant a role access to a key range, or change its access."""
 
     role: str
     grant: Grant
 
 
-class Forbid(AuthChange, frozen=True):
+class RevokePermission(AuthChange, frozen=True, tag="Forbid"):
     """Revoke a role's access to a key range."""
 
     role: str
@@ -243,14 +253,14 @@ class SetPassword(AuthChange, frozen=True):
     user: str
 
 
-class GiveRole(AuthChange, frozen=True):
+class GrantRole(AuthChange, frozen=True, tag="GiveRole"):
     """Grant a role to a user."""
 
     user: str
     role: str
 
 
-class TakeRole(AuthChange, frozen=True):
+class RevokeRole(AuthChange, frozen=True, tag="TakeRole"):
     """Revoke a role from a user."""
 
     user: str
@@ -269,11 +279,11 @@ class DeleteRole(AuthChange, frozen=True):
     role: str
 
 
-class Enable(AuthChange, frozen=True):
+class EnableAuth(AuthChange, frozen=True, tag="Enable"):
     """Enable authentication."""
 
 
-class Disable(AuthChange, frozen=True):
+class DisableAuth(AuthChange, frozen=True, tag="Disable"):
     """Disable authentication."""
 
 

@@ -73,11 +73,27 @@ from prom_operator.server.rules.admission import CONFIGURATION_WAITS
 from prom_operator.server.rules.windows import RestartingEdit, restarting_edit
 
 KnownCall = (
-    calls.ReadReferences | calls.CreateConfiguration | calls.TellVerdicts | calls.RefreshPods | calls.KeepPods
-    | calls.RetainShard | calls.DropKeys | calls.RemoveFinalizer | calls.ConfirmClaims | calls.PauseRollout
-    | calls.ResumeRollout | calls.CreateRestore | calls.ScaleShard | calls.MoveCall | CreateClaim | GrowClaim
-    | calls.ConfirmReplicas | AnnotateClaim | DiscardJob | calls.HoldRollout
-)  # fmt: skip
+    calls.ReadReferences
+    | calls.CreateConfiguration
+    | calls.WriteBindingStatus
+    | calls.RefreshPods
+    | calls.PatchAdoptedStatefulSet
+    | calls.RetainShard
+    | calls.RemoveForeignKeys
+    | calls.RemoveFinalizer
+    | calls.ConfirmClaims
+    | calls.PauseRollout
+    | calls.ResumeRollout
+    | calls.CreateRestore
+    | calls.ScaleShard
+    | calls.MoveCall
+    | CreateClaim
+    | GrowClaim
+    | calls.ConfirmReplicas
+    | AnnotateClaim
+    | DiscardJob
+    | calls.SetOnDeleteStrategy
+)
 """The effects of these follow from the desired objects and the observation."""
 
 

@@ -20,7 +20,7 @@ from prom_operator.controllers.thanos_ruler.objects import files as ruler_files
 from prom_operator.controllers.thanos_ruler.objects import pod as ruler
 from prom_operator.controllers.thanos_ruler.rules import apply as apply_ruler
 from prom_operator.server import names
-from prom_operator.server.observation.calls import KeepPods
+from prom_operator.server.observation.calls import PatchAdoptedStatefulSet
 from prom_operator.server.observation.size_limit import size_limit
 from prom_operator.server.observation.workload import Workload, requested_bytes
 from prom_operator.server.rules.storage import replaced_pvcs
@@ -104,4 +104,6 @@ def _adoption_digest(name: str, observed: Workload) -> str | None:
         for s in observed.shards
     )
     calls = (step.action for step in BUILDERS[observed.key.kind].apply(replace(observed, shards=shards)).steps)
-    return next((call.note for call in calls if isinstance(call, KeepPods) and call.stateful_set == name), None)
+    return next(
+        (call.note for call in calls if isinstance(call, PatchAdoptedStatefulSet) and call.stateful_set == name), None
+    )

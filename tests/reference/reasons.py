@@ -90,10 +90,15 @@ def literals(node: ast.AST) -> Iterator[str]:
 
 
 def steps(trees: Iterable[ast.AST]) -> set[str]:
-    """The subclasses of Call that have no subclass themselves."""
+    """The subclasses of Call that have no subclass themselves, and are printed under their class name."""
     classes = [node for tree in trees for node in ast.walk(tree) if isinstance(node, ast.ClassDef)]
     edges = {(ast.unparse(base).rpartition(".")[2], node.name) for node in classes for base in node.bases}
     found = {"Call"}
     while more := {child for parent, child in edges if parent in found} - found:
         found |= more
-    return found - {parent for parent, _ in edges}
+    renamed = {node.name for node in classes if any(map(_sets_printed_name, node.body))}
+    return found - {parent for parent, _ in edges} - renamed
+
+
+def _sets_printed_name(statement: ast.stmt) -> bool:
+    return isinstance(statement, ast.AnnAssign) and ast.unparse(statement.target) == "printed_name"

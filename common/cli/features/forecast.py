@@ -24,6 +24,7 @@ from common.control.admission import OperationStatus
 from common.control.key import Key
 from common.control.operator import Operator, World
 from common.control.plan import Apply, Plan, Reason, SpecFinding, Step
+from common.control.reporting.events import step_reason
 from common.kube.resource import DEPLOYMENT, POD, PVC, STATEFUL_SET
 
 HIBERNATION_NOTE = "The cluster is unavailable until it is resumed. Its PVCs are kept, and its schedules are suspended."
@@ -111,4 +112,4 @@ class Forecast(msgspec.Struct, frozen=True, rename="camel"):
 
 def unknown_effect(step: Step) -> str:
     """Return the `unknown` entry for a step that a forecast does not know."""
-    return f"The effects of the step {type(step.action).__name__} are not known: {step.why}"
+    return f"The effects of the step {step_reason(step)} are not known: {step.why}"

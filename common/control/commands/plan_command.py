@@ -136,7 +136,7 @@ def _describe_step(step: Step) -> dict[str, object]:
             target = {"apiVersion": delete.api_version, "kind": delete.kind, "metadata": metadata}
             return {"action": "delete", "object": {**target, "propagationPolicy": delete.propagation}, "why": step.why}
         case Call() as call:
-            arguments = {"call": type(call).__name__, **msgspec.to_builtins(call)}
+            arguments = {"call": call.printed_name, **msgspec.to_builtins(call)}
             return {"action": "call", "object": arguments, "why": step.why}
 
 

@@ -130,7 +130,7 @@ def step_reason(step: Step) -> str:
         case Delete():
             return "Deleted"
         case Call() as call:
-            return type(call).__name__
+            return call.printed_name
 
 
 def step_object(step: Step) -> str:

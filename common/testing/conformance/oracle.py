@@ -84,7 +84,7 @@ class Oracle:
     def on_call(self, key: Key, call: Call) -> None:
         """Check a call of the operator."""
         if self._holds("paused") and key == key_of(self._user.manifest):
-            self.fail(Check.PAUSED, type(call).__name__, "is called")
+            self.fail(Check.PAUSED, call.printed_name, "is called")
 
     def _exception(self, check: Check, subject: str) -> str:
         is_on_demand = check is Check.RUN_FAILED or (check is Check.SNAPSHOT_FAILED and not self._is_scheduled(subject))

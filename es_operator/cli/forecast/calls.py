@@ -21,28 +21,73 @@ from es_operator.observation.tls import PublishCertificate
 from es_operator.observation.users import InvalidateCredentials, RecordLoadedRevocations
 
 DisruptiveCall = (
-    calls.RestartNode | calls.ReplaceBrokenPod | calls.ReplaceShutOutNode | calls.ResumeBootstrap
-    | calls.GiveUpMasters | calls.LowerReplicas | calls.DeleteDrainedClaim | calls.ReplaceVolume
-)  # fmt: skip
+    calls.RestartNode
+    | calls.ReplaceBrokenPod
+    | calls.ReplaceRejectedNode
+    | calls.ResumeBootstrap
+    | calls.DeleteUnstartedMasters
+    | calls.LowerReplicas
+    | calls.DeleteDrainedClaim
+    | calls.ReplaceVolume
+)
 """These delete pods or PVCs."""
 ClusterCall = (
-    calls.ExcludeFromAllocation | calls.EnableAllocation | calls.SetAwareness | calls.SetMinimumMasters
-    | calls.ExcludeFromVoting | calls.ClearVotingExclusions | calls.RegisterShutdown | calls.DeleteShutdown
-    | calls.MigrateFeatures | calls.ResumeLifecycle
-)  # fmt: skip
+    calls.ExcludeFromAllocation
+    | calls.EnableAllocation
+    | calls.SetAwareness
+    | calls.SetMinimumMasters
+    | calls.ExcludeFromVoting
+    | calls.ClearVotingExclusions
+    | calls.RegisterShutdown
+    | calls.DeleteShutdown
+    | calls.MigrateFeatures
+    | calls.ResumeLifecycle
+)
 """These change what Elasticsearch reports."""
 ObjectCall = (
-    GrowClaim | calls.KeepClaim | calls.RenewStatefulSet | calls.CopyCertificate | tls.Certify | tls.RotateAuthority
-    | tls.DropAuthority
-)  # fmt: skip
+    GrowClaim
+    | calls.RemoveDeletionMark
+    | calls.RecreateStatefulSet
+    | calls.CopyCertificate
+    | tls.IssueCertificates
+    | tls.RotateCa
+    | tls.RemovePreviousCas
+)
 """These change Kubernetes objects on which later rules depend."""
 InertCall = (
-    calls.LetWriteAgain | calls.RetryAllocation | calls.Flush | calls.AskForRestore | calls.RecordOnClaims
-    | calls.SetSecretOwners | calls.KeepVolumes | calls.TellPods | calls.WriteUsers | calls.KeepKeys | calls.MoveKeys
-    | calls.CreateKibanaKeys | calls.ConfirmStop | SyncItems | AdoptNodes | AdoptClientObjects
-    | calls.RecordInitialRestore | InvalidateCredentials | WriteBinding | HelmCall | ConfirmTakeover | ReleaseClaims
-    | calls.DropSurplusCopies | LoadUsers | tls.MakeAuthority | tls.ScheduleOverlap | tls.CompleteRotation | tls.Trust
-    | tls.PublishAuthority | PublishCertificate | DeleteEckRecords | ResizeCall | RecordLoadedRevocations
-)  # fmt: skip
+    calls.RemoveReadOnlyBlocks
+    | calls.RetryAllocation
+    | calls.Flush
+    | calls.CreateRestore
+    | calls.RecordOnClaims
+    | calls.SetSecretOwners
+    | calls.RetainClaimsWhenScaled
+    | calls.RefreshPods
+    | calls.WriteUsers
+    | calls.WriteKeystore
+    | calls.CopyLegacyCredentials
+    | calls.CreateKibanaKeys
+    | calls.ConfirmStop
+    | SyncItems
+    | AdoptNodes
+    | AdoptClientObjects
+    | calls.RecordInitialRestore
+    | InvalidateCredentials
+    | WriteBinding
+    | HelmCall
+    | ConfirmTakeover
+    | ReleaseClaims
+    | calls.DropSurplusCopies
+    | LoadUsers
+    | tls.CreateCa
+    | tls.ScheduleOverlap
+    | tls.CompleteRotation
+    | tls.UpdateCaBundle
+    | tls.PublishCaBundle
+    | PublishCertificate
+    | DeleteEckRecords
+    | ResizeCall
+    | RecordLoadedRevocations
+)
 """These change nothing in the model."""
 KnownCall = DisruptiveCall | ClusterCall | ObjectCall | InertCall

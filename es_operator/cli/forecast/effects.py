@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.certificates.calls import Certify, RotateAuthority
+from common.certificates.calls import IssueCertificates, RotateCa
 from common.cli.features.forecast import HIBERNATION_NOTE, DataLoss, Forecast, Restart
 from common.control.objects.storage import GrowClaim
 from common.sdk import POD, PVC, Call, Reason, format_names
@@ -51,13 +51,13 @@ class Effects:
         match call:
             case GrowClaim(claim, _, size):
                 self._expanded[claim] = size
-            case Certify() | RotateAuthority() | calls.CopyCertificate() if observed.tls.leaves:
+            case IssueCertificates() | RotateCa() | calls.CopyCertificate() if observed.tls.leaves:
                 self.add_message("The nodes load the new certificates without a restart.")
             case calls.WriteUsers() if observed.auth.current_digest:
                 self.add_message("Users, roles and passwords are updated without a restart.")
                 if observed.hub.distribution == "elasticsearch":
                     self.add_message("A user that loses its password or a permission loses its API keys and tokens.")
-            case calls.AskForRestore():
+            case calls.CreateRestore():
                 self.add_message("The new cluster is restored from the snapshot in spec.restoreFrom.")
             case calls.MigrateFeatures():
                 self.add_message("The system indices are migrated before the upgrade.")

@@ -8,7 +8,7 @@ from typing import assert_never
 
 from msgspec.structs import replace
 
-from common.certificates.calls import Certify, DropAuthority, RotateAuthority
+from common.certificates.calls import IssueCertificates, RemovePreviousCas, RotateCa
 from common.control.objects.storage import GrowClaim
 from common.kube.quantity import to_bytes
 from es_operator.api.v1 import ALL_ROLES
@@ -231,22 +231,22 @@ def _after_object_call(observed: Observation, call: ObjectCall) -> Observation:
     match call:
         case GrowClaim(claim, _, size):
             return _with_expanded(observed, claim, to_bytes(size))
-        case calls.KeepClaim(claim):
+        case calls.RemoveDeletionMark(claim):
             claims = (replace(pvc, drained=False) if pvc.name == claim else pvc for pvc in observed.claims)
             return replace(observed, claims=tuple(claims))
-        case calls.RenewStatefulSet(name) if group := observed.layout.group(name):
+        case calls.RecreateStatefulSet(name) if group := observed.layout.group(name):
             size = str(group.node_set.storage.size)
             volume = desired_volume(group)
             renewed = partial(replace, storage_size=size, storage_class=group.storage_class, created_for=volume)
             workloads = (renewed(w) if w.name == name else w for w in observed.workloads)
             return replace(observed, workloads=tuple(workloads))
-        case Certify(parts=parts) if HTTP in parts:
+        case IssueCertificates(parts=parts) if HTTP in parts:
             return _with_http_certificate(observed, fingerprint=EDITED)
         case calls.CopyCertificate(part) if part == HTTP:
             return _with_http_certificate(observed, fingerprint=EDITED)
-        case RotateAuthority() | DropAuthority():
+        case RotateCa() | RemovePreviousCas():
             return _with_http_certificate(observed, trust=EDITED)
-        case calls.RenewStatefulSet() | Certify() | calls.CopyCertificate():
+        case calls.RecreateStatefulSet() | IssueCertificates() | calls.CopyCertificate():
             return observed
         case _:
             assert_never(call)

@@ -119,12 +119,12 @@ class Projection:
         match action:
             case Apply(object=manifest) if manifest["kind"] in ("StatefulSet", "Deployment"):
                 self._apply(manifest)
-            case Delete(kind="StatefulSet" | "Deployment", name=name) | calls.GiveUpMasters(name=name):
+            case Delete(kind="StatefulSet" | "Deployment", name=name) | calls.DeleteUnstartedMasters(name=name):
                 self._delete_workload(name)
             case calls.RestartNode(pod=name):
                 self._restart(list(self._turn(name)))
             case (
-                calls.ReplaceBrokenPod(pod=name) | calls.ReplaceShutOutNode(pod=name) | calls.ResumeBootstrap(pod=name)
+                calls.ReplaceBrokenPod(pod=name) | calls.ReplaceRejectedNode(pod=name) | calls.ResumeBootstrap(pod=name)
             ):
                 self._restart([pod for pod in observed.pods if pod.name == name])
             case calls.LowerReplicas() as call:

@@ -35,11 +35,11 @@ def after_call(
     """Return the certificates as they are once the call has succeeded and the members serve the result."""
     ca = tls.authority
     match call:
-        case calls.MakeAuthority(trust=trust):
+        case calls.CreateCa(trust=trust):
             ca = fresh_ca(("first",), trust, now)
-        case calls.RotateAuthority(request=request) if ca is not None and ca.has_expired(now):
+        case calls.RotateCa(request=request) if ca is not None and ca.has_expired(now):
             ca = fresh_ca((f"after {ca.key_id}",), ca.trust + 1, now, request)
-        case calls.RotateAuthority(request=request) if ca is not None:
+        case calls.RotateCa(request=request) if ca is not None:
             ca = replace(
                 fresh_ca((*ca.trusted, f"after {ca.key_id}"), ca.trust + 1, now, request),
                 previous=(*ca.previous, overlap.schedule(ca.key_id, ca.not_before, ca.not_after, now)),
@@ -52,10 +52,10 @@ def after_call(
             ca = replace(ca, previous=previous, spent_removal=spent, lacks_schedule=False)
         case calls.CompleteRotation() if ca is not None:
             ca = replace(ca, issuing=ca.key_id)
-        case calls.DropAuthority(keep_previous=kept) if ca is not None:
+        case calls.RemovePreviousCas(keep_previous=kept) if ca is not None:
             previous = tuple(one for one in ca.previous if one.key_id in kept)
             ca = replace(ca, trusted=(*kept, ca.key_id), trust=ca.trust + 1, previous=previous)
-        case calls.Certify(parts=parts, signer=signer) if ca is not None:
+        case calls.IssueCertificates(parts=parts, signer=signer) if ca is not None:
             issued = ObservedCertificate(issuer=signer or ca.key_id, not_before=now)
             return replace(tls, leaves={**tls.leaves, **dict.fromkeys(parts, issued)}, stale=())
     return replace(tls, authority=ca)

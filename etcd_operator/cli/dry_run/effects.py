@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from common.certificates.calls import Certify, RotateAuthority
+from common.certificates.calls import IssueCertificates, RotateCa
 from common.cli.features.forecast import DataLoss, Forecast, Restart
 from common.control.objects.storage import GrowClaim
 from common.sdk import POD, PVC, STATEFUL_SET, Apply, Delete, Step
@@ -52,9 +52,9 @@ class Effects:
                 self._former_leader = observed.leader.pod
             case calls.ChangeAuth(differences=differences) if differences:
                 self.messages.append(f"{step.why}.")
-            case Certify(instead_of=replaced) if any(replaced):
+            case IssueCertificates(instead_of=replaced) if any(replaced):
                 self.messages.append(f"{step.why}; this restarts no member.")
-            case Delete(kind=PVC.kind | STATEFUL_SET.kind) | calls.MakeRootPassword() | RotateAuthority():
+            case Delete(kind=PVC.kind | STATEFUL_SET.kind) | calls.CreateRootPassword() | RotateCa():
                 self.messages.append(f"{step.why}.")
             case _:  # mypy rejects this assignment for a known call that is neither reported above nor listed here
                 _unreported: Apply | Delete | InertCall | MembershipCall | CertificateCall | RecordPeerTls = action

@@ -10,22 +10,54 @@ from etcd_operator.observation import calls
 from etcd_operator.observation.calls import RecordPeerTls, UpdatePeerUrls
 
 CertificateCall = (
-    tls.MakeAuthority | tls.RotateAuthority | tls.ScheduleOverlap | tls.CompleteRotation | tls.DropAuthority
-    | tls.Certify | tls.Trust
-)  # fmt: skip
+    tls.CreateCa
+    | tls.RotateCa
+    | tls.ScheduleOverlap
+    | tls.CompleteRotation
+    | tls.RemovePreviousCas
+    | tls.IssueCertificates
+    | tls.UpdateCaBundle
+)
 MembershipCall = (
-    calls.AddLearner | calls.PromoteMember | calls.RemoveMember | UpdatePeerUrls | calls.MoveLeader | calls.TurnLog
-    | calls.EnableDowngrade | calls.CancelDowngrade | calls.ChangeAuth
-)  # fmt: skip
+    calls.AddLearner
+    | calls.PromoteMember
+    | calls.RemoveMember
+    | UpdatePeerUrls
+    | calls.MoveLeader
+    | calls.AdvanceRaftLog
+    | calls.EnableDowngrade
+    | calls.CancelDowngrade
+    | calls.ChangeAuth
+)
 """These change what etcd reports."""
 InertCall = (
-    calls.SetSecretOwner | calls.Compact | calls.Defragment | calls.Disarm | calls.ConfirmNoVolume
-    | calls.ConfirmNothingLeft | calls.ConfirmClaimsStay | calls.ConfirmRestore | calls.ConfirmStopped
-    | calls.ConfirmLoss | calls.ConfirmVolume | calls.VerifyCopies | calls.SetServing | calls.ConfirmEmpty
-    | AnnotateClaim | tls.PublishAuthority | WriteBinding | ResizeCall | calls.RenewCertificates
-)  # fmt: skip
+    calls.SetSecretOwner
+    | calls.Compact
+    | calls.Defragment
+    | calls.DisarmAlarm
+    | calls.ConfirmNoVolume
+    | calls.ConfirmNoEarlierCluster
+    | calls.ConfirmClaimsNotDeleted
+    | calls.ConfirmRestore
+    | calls.ConfirmStopped
+    | calls.ConfirmLoss
+    | calls.ConfirmVolume
+    | calls.VerifyCopies
+    | calls.SetServing
+    | calls.ConfirmEmpty
+    | AnnotateClaim
+    | tls.PublishCaBundle
+    | WriteBinding
+    | ResizeCall
+    | calls.RenewCertificates
+)
 """These change neither pods nor data, and no later rule of a dry run depends on them."""
 KnownCall = (
-    CertificateCall | MembershipCall | InertCall | calls.RestartMember | calls.MakeRootPassword | GrowClaim
+    CertificateCall
+    | MembershipCall
+    | InertCall
+    | calls.RestartMember
+    | calls.CreateRootPassword
+    | GrowClaim
     | RecordPeerTls
-)  # fmt: skip
+)

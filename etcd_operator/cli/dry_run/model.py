@@ -80,7 +80,7 @@ class Model:
                 self._change_pvc(name, requested=to_bytes(size))
             case RecordPeerTls(claim=name):
                 self._change_pvc(name, peers_by_tls=True)
-            case calls.MakeRootPassword():
+            case calls.CreateRootPassword():
                 self._set(auth=replace(observed.auth, missing=()))
             case TlsCall():
                 self._set(tls=certificates.after_call(observed.tls, action, observed.now, observed.meta.annotations))
@@ -114,7 +114,7 @@ class Model:
                 self._set(members=tuple(replace(m, **moved) if m.id == id_ else m for m in observed.members))
             case calls.MoveLeader(to_id=id_):
                 self._set(members=tuple(replace(m, leader=m.id == id_) for m in observed.members))
-            case calls.TurnLog(until=until):
+            case calls.AdvanceRaftLog(until=until):
                 self._set(members=tuple(replace(m, raft_index=until) for m in observed.members))
             case calls.EnableDowngrade(major=major, minor=minor):
                 self._set(protocol=ClusterProtocol((major, minor), (major, minor)))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.certificates.calls import PublishAuthority, TlsCall
+from common.certificates.calls import PublishCaBundle, TlsCall
 from common.cli.features.forecast import Forecast, unknown_effect
 from common.control.objects.storage import AnnotateClaim
 from common.control.plan import refused_plan
@@ -89,7 +89,7 @@ def _run(model: Model, effects: Effects) -> Plan | None:
 
 def _is_postponed(action: Action, observed: Observation) -> bool:
     """Whether `act` refuses a call."""
-    metadata = calls.SetSecretOwner | calls.SetServing | AnnotateClaim | PublishAuthority
+    metadata = calls.SetSecretOwner | calls.SetServing | AnnotateClaim | PublishCaBundle
     unchecked = TlsCall | TlsSwitchCall | metadata | calls.RestoreCall | calls.AuthCall
     return isinstance(action, Call) and not isinstance(action, unchecked) and bool(unmet_precondition(action, observed))
 

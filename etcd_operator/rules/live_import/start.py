@@ -9,7 +9,7 @@ from common.sdk import Apply, Plan, Step, proceed, wait
 from etcd_operator.api.v1_import import ImportFrom
 from etcd_operator.objects.cluster import members_config_map
 from etcd_operator.objects.live_import import source_snapshot_job
-from etcd_operator.observation.calls import ConfirmNothingLeft
+from etcd_operator.observation.calls import ConfirmNoEarlierCluster
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.live_import import ImportState
 from etcd_operator.observation.state import ClusterRecord
@@ -50,7 +50,7 @@ def start_import(observed: Observation, requested: ImportFrom) -> Plan:
     if not key and not requested.skip_snapshot:
         message += ". The snapshot is stored, but its Job's pod is gone; list the bucket to find its key"
     plan = save_import_state(observed, state, "Importing", message)
-    confirm = (Step(ConfirmNothingLeft(), message, quiet=True),) if observed.record is None else ()
+    confirm = (Step(ConfirmNoEarlierCluster(), message, quiet=True),) if observed.record is None else ()
     return replace(plan, steps=(*confirm, *plan.steps))
 
 

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from msgspec.structs import replace
 
 from common.sdk import Plan, Reason, proceed, timestamp, wait
-from etcd_operator.observation.calls import Disarm, MoveLeader, RemoveMember
+from etcd_operator.observation.calls import DisarmAlarm, MoveLeader, RemoveMember
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import CORRUPT, NO_MEMBER_ID, DataFault, Member, VolumeState
 from etcd_operator.rules.state.record import save_attempt, save_state_after
@@ -79,7 +79,9 @@ def _disarm_corrupt_alarms(observed: Observation) -> Plan | None:
     listed = {NO_MEMBER_ID, *(m.id for m in observed.members)}
     settled = [a for a in raised if a.member in agreed or a.member not in listed]
     if settled:
-        return proceed("Replacing", "Disarming CORRUPT: the data is consistent again", *(Disarm(a) for a in settled))
+        return proceed(
+            "Replacing", "Disarming CORRUPT: the data is consistent again", *(DisarmAlarm(a) for a in settled)
+        )
     return wait(
         "CorruptionUnclear",
         "The members' data differs and no majority agrees. Find the correct member (etcdctl endpoint hashkv) or "

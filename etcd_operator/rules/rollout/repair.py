@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from common.certificates.handshake_error import Cause
 from common.operations.repair import PodState, repair_reason
 from common.sdk import Plan, Step, format_names, proceed
-from etcd_operator.observation.calls import ConfirmClaimsStay
+from etcd_operator.observation.calls import ConfirmClaimsNotDeleted
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import deletion_releases_data
 from etcd_operator.observation.members import ObservedPod
@@ -28,7 +28,7 @@ def restart_stuck_pods(observed: Observation) -> Plan | None:
     plan = proceed("Starting", message, *(delete_pod(observed, pod) for pod in reasons))
     if observed.ephemeral or observed.never_had_volumes:
         return plan
-    confirm = Step(ConfirmClaimsStay(tuple(names)), message, quiet=True)
+    confirm = Step(ConfirmClaimsNotDeleted(tuple(names)), message, quiet=True)
     return replace(plan, steps=(confirm, *plan.steps))
 
 

@@ -9,7 +9,7 @@ from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS
 from common.sdk import Apply, Exemption, Operation, OperationType, Plan, Reason, proceed, wait
 from etcd_operator.api.versions import MinorVersion, Version, known_release, parse_version, version_change_blocker
 from etcd_operator.objects.names import RELEASE_ANNOTATION, image_for_version
-from etcd_operator.observation.calls import CancelDowngrade, EnableDowngrade, TurnLog
+from etcd_operator.observation.calls import AdvanceRaftLog, CancelDowngrade, EnableDowngrade
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.rules.rollout import upgrade_checks
 from etcd_operator.rules.state.gate import base_gate
@@ -19,7 +19,7 @@ DOWNGRADE_CLOSE_TIMEOUT_SECONDS = 60.0
 UPGRADE_REFUSED = "UpgradeRefused"
 
 
-Prerequisite = EnableDowngrade | CancelDowngrade | TurnLog | Apply
+Prerequisite = EnableDowngrade | CancelDowngrade | AdvanceRaftLog | Apply
 
 
 class TargetRelease(Struct, frozen=True, kw_only=True):
@@ -215,7 +215,7 @@ def _await_readiness(observed: Observation, current: TargetRelease, target: Targ
         return _blocked(current, "UpgradeWaits", f"Waiting to move to {target.version}: {blocker}")
     if until:
         message = f"Waiting to move to {target.version}: advancing the raft log past its v2 API requests"
-        return _blocked(current, "UpgradeWaits", message, TurnLog(until))
+        return _blocked(current, "UpgradeWaits", message, AdvanceRaftLog(until))
     missing = upgrade_checks.await_pre_upgrade_snapshot(observed, target.version)
     if missing is None:
         return None

@@ -94,7 +94,7 @@ def sync_auth(observed: Observation) -> Plan | None:
     if auth is not None and not auth.root_password_secret and root_secret_name(observed.key.name) in current.missing:
         if auth_blocker(observed):
             return None
-        generate = calls.MakeRootPassword(root_secret_name(observed.key.name))
+        generate = calls.CreateRootPassword(root_secret_name(observed.key.name))
         return proceed("Authenticating", "Generating the root password", generate)
     if auth is not None and current.deferred and not auth_blocker(observed):
         message = "Waiting to apply spec.auth until every member has started with etcd 3.5 or later"
@@ -191,4 +191,4 @@ def warn_operator_denied(observed: Observation) -> Reason | None:
 def describe_change(change: calls.AuthChange) -> str:
     """Describe a change for a message, such as `GiveRole app reader`."""
     named = [getattr(change, field_) for field_ in ("user", "role") if hasattr(change, field_)]
-    return " ".join((type(change).__name__, *named))
+    return " ".join((str(change.__struct_config__.tag), *named))

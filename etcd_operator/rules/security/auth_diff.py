@@ -20,9 +20,9 @@ def diff_auth(
     return (
         *_role_changes(desired, live),
         *_user_changes(desired, live, managed, secrets),
-        *([calls.Enable()] if enabled and not live.enabled else []),
+        *([calls.EnableAuth()] if enabled and not live.enabled else []),
         *_deletions(desired, live, managed),
-        *([calls.Disable()] if not enabled and live.enabled and managed.enabled else []),
+        *([calls.DisableAuth()] if not enabled and live.enabled and managed.enabled else []),
     )
 
 
@@ -44,12 +44,12 @@ def _grant_changes(role: str, desired: frozenset[Grant], live: frozenset[Grant])
     outdated = {(grant.key, grant.end): grant for grant in sorted(live - desired)}
     added = [grant for grant in desired - live if (grant.key, grant.end) not in outdated]
     starts = Counter(grant.key for grant in (*live, *added))
-    yield from (calls.Allow(role, grant) for grant in sorted(added))
+    yield from (calls.GrantPermission(role, grant) for grant in sorted(added))
     for key_range, grant in outdated.items():
         if key_range not in by_range or starts[grant.key] > 1:
-            yield calls.Forbid(role, grant)
+            yield calls.RevokePermission(role, grant)
         if key_range in by_range:
-            yield calls.Allow(role, by_range[key_range])
+            yield calls.GrantPermission(role, by_range[key_range])
 
 
 def _user_changes(
@@ -68,13 +68,13 @@ def _user_changes(
             # etcd can neither add a password to a passwordless user nor remove one.
             yield calls.DeleteUser(name)
             yield calls.AddUser(name)
-            yield from (calls.GiveRole(name, role) for role in sorted(user.roles))
+            yield from (calls.GrantRole(name, role) for role in sorted(user.roles))
             continue
         elif user.password is not None and secrets.get(name, "") not in ("", managed.passwords.get(name)):
             yield calls.SetPassword(name)
         has = live.users.get(name, frozenset())
-        yield from (calls.GiveRole(name, role) for role in sorted(user.roles - has))
-        yield from (calls.TakeRole(name, role) for role in sorted(has - user.roles))
+        yield from (calls.GrantRole(name, role) for role in sorted(user.roles - has))
+        yield from (calls.RevokeRole(name, role) for role in sorted(has - user.roles))
 
 
 def _deletions(desired: DesiredAuth, live: LiveAuth, managed: ManagedAuth) -> Iterator[calls.AuthChange]:

@@ -91,9 +91,9 @@ def with_record_updates(
 
 
 def _update(before: frozenset[Grant], after: frozenset[Grant]) -> Iterator[calls.AuthChange]:
-    yield from (calls.Forbid(RECORD_ROLE, entry) for entry in sorted(before - after))
+    yield from (calls.RevokePermission(RECORD_ROLE, entry) for entry in sorted(before - after))
     added = sorted(after - before, key=lambda entry: (entry == record.COMPLETE, entry))
-    yield from (calls.Allow(RECORD_ROLE, entry) for entry in added)
+    yield from (calls.GrantPermission(RECORD_ROLE, entry) for entry in added)
 
 
 def _created_by(change: calls.AuthChange, desired: DesiredAuth) -> frozenset[Grant]:
@@ -104,7 +104,7 @@ def _created_by(change: calls.AuthChange, desired: DesiredAuth) -> frozenset[Gra
             return entries(record.USER, [user])
         case calls.AddRole(role=role):
             return entries(record.ROLE, [role])
-        case calls.Enable():
+        case calls.EnableAuth():
             return frozenset({record.ENABLED})
     return frozenset()
 
@@ -115,7 +115,7 @@ def _deleted_by(change: calls.AuthChange) -> frozenset[Grant]:
             return entries(record.USER, [user]) | entries(record.PASSWORD, [user])
         case calls.DeleteRole(role=role):
             return entries(record.ROLE, [role])
-        case calls.Disable():
+        case calls.DisableAuth():
             return frozenset({record.ENABLED})
     return frozenset()
 

@@ -114,7 +114,7 @@ def _declared_changes(
         desired = _without_unreadable_passwords(goal, live, managed)
         yield from diff_auth(desired, live, others, secrets, enabled=goal.enabled or live.enabled)
     if goal.disables(live, managed):
-        yield calls.Disable()
+        yield calls.DisableAuth()
 
 
 def _without_unreadable_passwords(goal: AuthGoal, live: LiveAuth, managed: ManagedAuth) -> DesiredAuth:

@@ -17,16 +17,16 @@ def restricts_access(live: LiveAuth, changes: Sequence[calls.AuthChange]) -> boo
 
 
 def _restricts(live: LiveAuth, change: calls.AuthChange) -> bool:
-    if isinstance(change, calls.Allow):  # it replaces the access that the role has to the same range
+    if isinstance(change, calls.GrantPermission):  # it replaces the access that the role has to the same range
         return any(grant.has_range_of(change.grant) for grant in live.roles.get(change.role, ()))
-    return not isinstance(change, calls.AddRole | calls.AddUser | calls.GiveRole | calls.Disable)
+    return not isinstance(change, calls.AddRole | calls.AddUser | calls.GrantRole | calls.DisableAuth)
 
 
 def revokes_reading(live: LiveAuth, changes: Sequence[calls.AuthChange]) -> bool:
     """Whether a client may have a watch open that it could not start after these changes."""
     if not live.enabled:
-        return calls.Enable() in changes
-    if calls.Disable() in changes:
+        return calls.EnableAuth() in changes
+    if calls.DisableAuth() in changes:
         return False
     after = _with_permission_changes(live, changes)
     logged_out = {change.user for change in changes if isinstance(change, calls.DeleteUser | calls.SetPassword)}
@@ -49,13 +49,13 @@ def _with_permission_changes(live: LiveAuth, changes: Sequence[calls.AuthChange]
     roles = dict(live.roles)
     for change in changes:
         match change:
-            case calls.GiveRole(user=user, role=role):
+            case calls.GrantRole(user=user, role=role):
                 users[user] = users.get(user, frozenset()) | {role}
-            case calls.TakeRole(user=user, role=role):
+            case calls.RevokeRole(user=user, role=role):
                 users[user] -= {role}
             case calls.DeleteRole(role=role):
                 del roles[role]
-            case calls.Allow(role=role, grant=grant) | calls.Forbid(role=role, grant=grant):
+            case calls.GrantPermission(role=role, grant=grant) | calls.RevokePermission(role=role, grant=grant):
                 others = frozenset(other for other in roles.get(role, ()) if not other.has_range_of(grant))
-                roles[role] = others | {grant} if isinstance(change, calls.Allow) else others
+                roles[role] = others | {grant} if isinstance(change, calls.GrantPermission) else others
     return replace(live, users=users, roles=roles)

@@ -10,7 +10,7 @@ from common.sdk import Exemption, Operation, OperationType, Plan, Reason, procee
 from common.workload.schedule import every_seconds, is_due, is_never_due, next_due, schedule_error
 from etcd_operator.api.versions import may_lose_data
 from etcd_operator.objects.quota import ETCD_QUOTA_BYTES, MEBIBYTE
-from etcd_operator.observation.calls import Compact, Defragment, Disarm
+from etcd_operator.observation.calls import Compact, Defragment, DisarmAlarm
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.liveness import may_be_killed_by_defragmentation, must_restart_to_reclaim_space
 from etcd_operator.observation.members import CORRUPT, NOSPACE, Alarm, Member
@@ -48,7 +48,7 @@ def reclaim_space(observed: Observation) -> Plan | None:
     alarms = [a for a in observed.alarms if a.name == NOSPACE]
     state = observed.maintenance_state
     now = observed.now
-    disarm = [Disarm(a) for a in alarms]
+    disarm = [DisarmAlarm(a) for a in alarms]
     if not state.space_since and not state.backoff_until(DISARM_ATTEMPT, now) and _is_below_quota(observed, alarms):
         tries = {what: entry for what, entry in state.tries.items() if what != RECLAIM_ATTEMPT}
         plan = proceed("MakingRoom", "Database is below the quota; disarming NOSPACE", *disarm)

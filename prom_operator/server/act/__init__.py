@@ -65,9 +65,9 @@ async def act(call: Call, key: Key, world: World, client: Client, cache: Referen
         case calls.CreateRestore(manifest=manifest):
             with suppress(Conflict):
                 await client.create(msgspec.json.decode(manifest), v1_restore.KIND.resource)
-        case calls.TellVerdicts(verdicts=states):
+        case calls.WriteBindingStatus(verdicts=states):
             await asyncio.gather(*(write_binding(key, ref, state, client, cache, world.now) for ref, state in states))
-        case calls.DropKeys(kind=kind, name=name, uid=uid, keys=keys):
+        case calls.RemoveForeignKeys(kind=kind, name=name, uid=uid, keys=keys):
             resource = SECRET if kind == SECRET.kind else CONFIG_MAP
             dropped = {"metadata": {"uid": uid}, "data": dict.fromkeys(keys)}
             await _patch(resource, name, dropped, key, world, client)
@@ -105,7 +105,7 @@ async def _remove_finalizer(finalizer: str, key: Key, world: World, client: Clie
 
 def _stateful_set_patch(call: calls.StatefulSetCall) -> dict[str, object]:
     match call:
-        case calls.KeepPods(uid=uid, resource_version=version, note=value, replicas=replicas):
+        case calls.PatchAdoptedStatefulSet(uid=uid, resource_version=version, note=value, replicas=replicas):
             metadata = {"uid": uid, "resourceVersion": version, "annotations": {ADOPTION_ANNOTATION: value}}
             return {"metadata": metadata, **({} if replicas is None else {"spec": {"replicas": replicas}})}
         case calls.RetainShard(uid=uid, note=value):
@@ -116,7 +116,7 @@ def _stateful_set_patch(call: calls.StatefulSetCall) -> dict[str, object]:
             return {"metadata": {"uid": uid, "annotations": record}, "spec": {"replicas": replicas, **policy}}
         case calls.PauseRollout(partition=partition, previous=previous):
             return _rollout_patch(call, partition, str(previous))
-        case calls.HoldRollout(uid=uid):
+        case calls.SetOnDeleteStrategy(uid=uid):
             return {"metadata": {"uid": uid}, "spec": {"updateStrategy": {"type": "OnDelete", "rollingUpdate": None}}}
         case calls.ResumeRollout(partition=partition):
             return _rollout_patch(call, partition, None)

@@ -25,8 +25,10 @@ class CreateConfiguration(Call, frozen=True):
     secret: Manifest
 
 
-class TellVerdicts(Call, frozen=True):
+class WriteBindingStatus(Call, frozen=True):
     """Write to the status of monitors and rules whether they are skipped, and why."""
+
+    printed_name: ClassVar[str] = "TellVerdicts"
 
     verdicts: tuple[tuple[ResourceRef, BindingState | None], ...]
     """The new state of each binding; None removes it."""
@@ -41,9 +43,10 @@ class RefreshPods(Call, frozen=True):
     """The new value of the annotation."""
 
 
-class KeepPods(Call, frozen=True):
+class PatchAdoptedStatefulSet(Call, frozen=True):
     """Annotate an adopted StatefulSet, and optionally scale it, without changing its pod template."""
 
+    printed_name: ClassVar[str] = "KeepPods"
     destructive: ClassVar[bool] = True
 
     stateful_set: str
@@ -74,8 +77,10 @@ class ScaleShard(Call, frozen=True):
     """The number to record for the end of the hibernation; None removes the record."""
 
 
-class DropKeys(Call, frozen=True):
+class RemoveForeignKeys(Call, frozen=True):
     """Remove keys that another operator wrote to a ConfigMap or Secret. Server-side apply would keep them."""
+
+    printed_name: ClassVar[str] = "DropKeys"
 
     kind: str
     name: str
@@ -132,8 +137,10 @@ class PauseRollout(Call, frozen=True):
     """The partition to restore later; it is stored in an annotation."""
 
 
-class HoldRollout(Call, frozen=True):
+class SetOnDeleteStrategy(Call, frozen=True):
     """Give a StatefulSet the strategy OnDelete. An apply would keep a partition, which that strategy does not allow."""
+
+    printed_name: ClassVar[str] = "HoldRollout"
 
     stateful_set: str
     uid: str
@@ -198,5 +205,7 @@ class ReleaseClaim(Call, frozen=True):
     claim: str
 
 
-StatefulSetCall = KeepPods | RetainShard | ScaleShard | PauseRollout | HoldRollout | ResumeRollout
+StatefulSetCall = (
+    PatchAdoptedStatefulSet | RetainShard | ScaleShard | PauseRollout | SetOnDeleteStrategy | ResumeRollout
+)
 MoveCall = CreateMoveClaim | RecordMove | ConfirmClaim | ConfirmUnused | ReleaseClaim

@@ -18,7 +18,7 @@ from common.operations.report import OPERATION_WAITS
 from common.sdk import Apply, Exemption, Manifest, Operation, OperationType, Plan, Reason, Step, admitted_steps
 from prom_operator.config.version import parse
 from prom_operator.server.names import TEMPLATE_ANNOTATION
-from prom_operator.server.observation.calls import DropKeys, RefreshPods, ScaleShard
+from prom_operator.server.observation.calls import RefreshPods, RemoveForeignKeys, ScaleShard
 from prom_operator.server.observation.operations import RESTARTING_EDIT, SCALE_DOWN
 from prom_operator.server.observation.pod_inputs import mounted_objects
 from prom_operator.server.observation.shards import Shard, is_on_delete
@@ -96,7 +96,7 @@ def without_configuration(observed: Workload, plan: Plan) -> Plan:
     def changes_files(step: Step) -> bool:
         if isinstance(step.action, Apply):
             return (step.action.object["kind"], step.action.object["metadata"]["name"]) in existing
-        return isinstance(step.action, DropKeys | RefreshPods)
+        return isinstance(step.action, RemoveForeignKeys | RefreshPods)
 
     first, *others = plan.reasons
     reason = Reason(CONFIGURATION_WAITS, f"{first.message}. The configuration needs the new pods, and waits too")

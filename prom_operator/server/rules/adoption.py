@@ -10,7 +10,7 @@ from msgspec import Struct
 from common.sdk import Manifest, Plan, Reason, Refused, Step
 from common.workload.manifests import DIGEST_LENGTH, json_digest
 from common.workload.pod_template import as_mapping
-from prom_operator.server.observation.calls import DropKeys, KeepPods, RemoveFinalizer
+from prom_operator.server.observation.calls import PatchAdoptedStatefulSet, RemoveFinalizer, RemoveForeignKeys
 from prom_operator.server.observation.shards import AdoptedTemplate, Shard
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.rollout import recreate_next
@@ -45,7 +45,11 @@ def record_adoption(observed: Workload) -> Plan | None:
     valid_for = str(observed.meta.generation) if observed.carried_out else OUTDATED
     why = "Recording whether prometheus-operator had applied the current spec"
     steps = (
-        Step(KeepPods(s.name, s.uid, s.resource_version, s.adoption.annotation(valid_for)), why, quiet=True)
+        Step(
+            PatchAdoptedStatefulSet(s.name, s.uid, s.resource_version, s.adoption.annotation(valid_for)),
+            why,
+            quiet=True,
+        )
         for s in new
         if s.adoption is not None
     )
@@ -128,7 +132,9 @@ def _kept_by_0_1_0(observed: Workload, adopted: AdoptedTemplate) -> bool:
 
 def _keep_pods(shard: Shard, adopted: AdoptedTemplate, valid_for: str, replicas: int) -> Iterator[Step]:
     if (valid_for, replicas) != (adopted.valid_for, shard.desired):
-        call = KeepPods(shard.name, shard.uid, shard.resource_version, adopted.annotation(valid_for), replicas)
+        call = PatchAdoptedStatefulSet(
+            shard.name, shard.uid, shard.resource_version, adopted.annotation(valid_for), replicas
+        )
         yield Step(call, f"Applying the spec to adopted StatefulSet {shard.name}", quiet=replicas == shard.desired)
 
 
@@ -164,5 +170,5 @@ def drop_stale_keys(observed: Workload, files: Iterable[Manifest]) -> Iterator[S
         else:
             stale = surplus if item.name.startswith(rules) else frozenset()
         if stale:
-            call = DropKeys(item.kind, item.name, item.uid, tuple(sorted(stale)))
+            call = RemoveForeignKeys(item.kind, item.name, item.uid, tuple(sorted(stale)))
             yield Step(call, f"Removing unused keys from {item.kind} {item.name}")

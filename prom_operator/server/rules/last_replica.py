@@ -14,7 +14,7 @@ from msgspec.structs import replace
 from common.operations.report import OPERATION_WAITS
 from common.sdk import STATEFUL_SET, Apply, Manifest, Plan, Reason, Step, format_names
 from prom_operator.server.names import TEMPLATE_ANNOTATION
-from prom_operator.server.observation.calls import ConfirmReplicas, HoldRollout
+from prom_operator.server.observation.calls import ConfirmReplicas, SetOnDeleteStrategy
 from prom_operator.server.observation.shards import Shard, is_on_delete
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.full_rollouts import must_keep_pods
@@ -72,7 +72,7 @@ def protect_last_replicas(observed: Workload, plan: Plan) -> Plan:
             case _:
                 steps.append(step)
     # The dry run that accepts an edit would fail until the partition is gone, so the next plan applies the edit.
-    postponed = any(isinstance(step.action, HoldRollout) for step in steps)
+    postponed = any(isinstance(step.action, SetOnDeleteStrategy) for step in steps)
     return replace(plan, steps=(*holds, *steps), provisional=plan.provisional or postponed)
 
 
@@ -118,7 +118,7 @@ def _is_paused_in_vain(observed: Workload, shard: Shard) -> bool:
 
 def _hold(shard: Shard) -> Step:
     why = f"Holding the rollout of StatefulSet {shard.name}: it would restart the last live replica"
-    return Step(HoldRollout(shard.name, shard.uid), why)
+    return Step(SetOnDeleteStrategy(shard.name, shard.uid), why)
 
 
 def _may_be_outdated(observed: Workload, shard: Shard, ordinal: int) -> bool:

@@ -17,7 +17,7 @@ from prom_operator.config.packing import NEARLY_TOO_LARGE
 from prom_operator.config.strict.decode import NOT_CHECKED
 from prom_operator.server.names import SHARD
 from prom_operator.server.observation.bindings import BindingState, binding_changes
-from prom_operator.server.observation.calls import TellVerdicts
+from prom_operator.server.observation.calls import WriteBindingStatus
 from prom_operator.server.observation.reloads import RELOADED
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.observation.writes import DISKS
@@ -162,7 +162,7 @@ def update_bindings(
     problem |= {item.ref: BindingState(False, item.code, item.message) for item in skipped}
     changes = binding_changes(reported, problem, selected)
     if updates := tuple(islice(changes, MAX_BINDING_UPDATES)):
-        yield Step(TellVerdicts(updates), "Updating the status of monitors and rules", quiet=True)
+        yield Step(WriteBindingStatus(updates), "Updating the status of monitors and rules", quiet=True)
 
 
 def selection_counts(

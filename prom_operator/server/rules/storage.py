@@ -15,7 +15,13 @@ from common.sdk import POD, STATEFUL_SET, Apply, Delete, Manifest, Plan, Reason,
 from common.workload.manifests import json_digest
 from common.workload.move_record import Move, VolumeSpec, recorded_moves
 from prom_operator.server.names import TEMPLATE_ANNOTATION
-from prom_operator.server.observation.calls import ConfirmClaims, KeepPods, PauseRollout, ResumeRollout, ScaleShard
+from prom_operator.server.observation.calls import (
+    ConfirmClaims,
+    PatchAdoptedStatefulSet,
+    PauseRollout,
+    ResumeRollout,
+    ScaleShard,
+)
 from prom_operator.server.observation.shards import is_on_delete
 from prom_operator.server.observation.workload import STORAGE_SHRINKS, Workload, requested_bytes
 from prom_operator.server.rules.full_rollouts import confirm_replicas, full_stateful_sets
@@ -185,7 +191,7 @@ def stateful_set_of(step: Step) -> str:
             return str(metadata["name"])
         case Delete(kind=STATEFUL_SET.kind, name=name):
             return name
-        case KeepPods() | ResumeRollout() | ScaleShard() as call:
+        case PatchAdoptedStatefulSet() | ResumeRollout() | ScaleShard() as call:
             return call.stateful_set
         case Delete(kind=POD.kind, name=name):
             return name.rpartition("-")[0]
@@ -201,7 +207,7 @@ def _may_stop_pods(observed: Workload, name: str, step: Step) -> bool:
         case Apply(object=manifest):
             template = manifest["metadata"]["annotations"][TEMPLATE_ANNOTATION]
             return bool(template != shard.template_digest or manifest["spec"]["replicas"] < shard.desired)
-        case KeepPods(replicas=replicas):
+        case PatchAdoptedStatefulSet(replicas=replicas):
             return replicas is not None and replicas < shard.desired
         case _:
             return True

@@ -25,6 +25,7 @@ from es_operator.rules.auth import sync_mounted_secrets, user_steps
 from es_operator.rules.bootstrap import desired_config_map
 from es_operator.rules.tls import certificate_steps
 from es_operator.rules.upgrade import target_release
+from tests.support.actions import action_name
 from tests.support.es.observations import replaced, resource, running, spec_of
 from tests.support.kube.api_server import ApiServer
 
@@ -106,7 +107,7 @@ def _words(step: Step) -> str:
     action: Any = step.action
     parts: tuple[str, ...] = getattr(action, "parts", ()) or getattr(action, "new_passwords", ())
     by = "" if getattr(action, "by_newest", True) else " by the former"
-    return " ".join((type(action).__name__, *parts)) + by
+    return " ".join((action_name(action), *parts)) + by
 
 
 @asynccontextmanager

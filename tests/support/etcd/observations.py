@@ -26,6 +26,7 @@ from etcd_operator.observation.members import (
 )
 from etcd_operator.observation.state import ClusterRecord, MemberVolume
 from etcd_operator.observation.tls import TlsObservation, desired_tls_config
+from tests.support.actions import action_name
 
 KEY = Key(v1.KIND.key, "default", "db")
 META = ObjectMeta(name="db", namespace="default", uid="uid-of-db")
@@ -191,7 +192,7 @@ def next_actions(observed: Observation) -> list[str]:
 
 def _describe(step: Step) -> str:
     action: Any = step.action
-    name = type(action).__name__
+    name = action_name(action)
     if name == "Delete":
         return f"Delete {action.kind} {action.name}"
     if name == "TurnLog":

@@ -25,6 +25,7 @@ from etcd_operator.observation.tls import TlsConfig, desired_tls_config
 from etcd_operator.observe.tls import observe_tls
 from etcd_operator.operator import OPERATOR
 from etcd_operator.rules.security.tls import certificate_steps
+from tests.support.actions import action_name
 from tests.support.etcd.observations import KEY, cluster
 from tests.support.kube.api_server import ApiServer
 
@@ -126,7 +127,7 @@ def _describe(step: Step) -> str:
     action: Any = step.action
     parts = getattr(action, "parts", ())
     by = "" if getattr(action, "by_newest", True) else " by the previous CA"
-    return " ".join((type(action).__name__, *parts)) + by
+    return " ".join((action_name(action), *parts)) + by
 
 
 @asynccontextmanager

@@ -145,7 +145,7 @@ def _reporting_calls(operator: Operator, url: str) -> Operator:
         await operator.act(call, key, world, client)
         async with (
             aiohttp.ClientSession() as session,
-            session.put(f"{url}{REPORT_PATH}{type(call).__name__}") as response,
+            session.put(f"{url}{REPORT_PATH}{call.printed_name}") as response,
         ):
             response.raise_for_status()
 

@@ -10,7 +10,7 @@ from common.control.plan import Apply, Delete, Plan
 from common.kube.resource import STATEFUL_SET
 from common.workload.names import KIND
 from prom_operator.server.names import MANAGED_BY_LABEL
-from prom_operator.server.observation.calls import DropKeys, KeepPods, ReadReferences
+from prom_operator.server.observation.calls import PatchAdoptedStatefulSet, ReadReferences, RemoveForeignKeys
 from prom_operator.server.observation.workload import ADOPTION_ANNOTATION, INPUT_HASH
 from prom_operator.server.observe.references import ReferencedData
 from prom_operator.server.observe.views import REFERENCED_SECRET
@@ -106,7 +106,7 @@ class AdoptedCluster(Cluster):
             match step.action:
                 case Apply(object=desired):
                     wrote = self._apply(dict(desired)) or wrote
-                case KeepPods(stateful_set=name, note=note, replicas=replicas):
+                case PatchAdoptedStatefulSet(stateful_set=name, note=note, replicas=replicas):
                     live = self.live["StatefulSet", name]
                     metadata = {
                         **live["metadata"],
@@ -114,7 +114,7 @@ class AdoptedCluster(Cluster):
                     }
                     scaled = {} if replicas is None else {"replicas": replicas}
                     self.write({**live, "metadata": metadata, "spec": {**live["spec"], **scaled}})
-                case DropKeys(kind=kind, name=name, keys=keys):
+                case RemoveForeignKeys(kind=kind, name=name, keys=keys):
                     live = self.live[kind, name]
                     self.write({**live, "data": {k: v for k, v in live["data"].items() if k not in keys}})
                 case ReadReferences(references=references):

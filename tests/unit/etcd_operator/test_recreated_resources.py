@@ -17,7 +17,7 @@ from etcd_operator.act.preconditions import unmet_precondition
 from etcd_operator.analyze import analyze
 from etcd_operator.api import coreos_v1beta2_backup, v1, v1_restore
 from etcd_operator.objects.secrets import generated_secret
-from etcd_operator.observation.calls import ConfirmNothingLeft, SetSecretOwner
+from etcd_operator.observation.calls import ConfirmNoEarlierCluster, SetSecretOwner
 from etcd_operator.observation.restore import make_restore_id
 from etcd_operator.observe.restore import pending_requests
 from etcd_operator.observe.workload import observe_stateful_set
@@ -137,9 +137,9 @@ def ran_before(observed):
 
 def test_cluster_that_ran_before_starts_empty_only_after_a_live_read():
     assert confirmations(analyze(new())) == []
-    assert analyze(ran_before(new())).steps[0].action == ConfirmNothingLeft()
-    assert not unmet_precondition(ConfirmNothingLeft(), new())
-    assert unmet_precondition(ConfirmNothingLeft(), replace(new(), claims=cluster("a").claims))
+    assert analyze(ran_before(new())).steps[0].action == ConfirmNoEarlierCluster()
+    assert not unmet_precondition(ConfirmNoEarlierCluster(), new())
+    assert unmet_precondition(ConfirmNoEarlierCluster(), replace(new(), claims=cluster("a").claims))
 
 
 def test_pending_pvcs_of_a_cluster_that_ran_before_are_not_deleted():

@@ -76,3 +76,8 @@ status = {"reason": "Value", "kind": "Manifest"}
 def test_steps_are_the_concrete_subclasses_of_call() -> None:
     source = "class Base(plan.Call): ...\nclass Indirect(Base): ...\nclass Direct(Call): ...\nclass Other(Struct): ..."
     assert reasons.steps([ast.parse(source)]) == {"Indirect", "Direct"}
+
+
+def test_a_call_with_a_printed_name_is_a_step_under_that_name_only() -> None:
+    tree = ast.parse('class Renamed(Call):\n    printed_name: ClassVar[str] = "Released"')
+    assert reasons.steps([tree]) | set(reasons.literals(tree)) == {"Released"}

@@ -6,7 +6,7 @@ import json
 
 import pytest
 
-from common.certificates.calls import MakeAuthority
+from common.certificates.calls import CreateCa
 from common.certificates.parse import parse_certificate
 from common.certificates.secret_keys import CERTIFICATE
 from common.kube.errors import Conflict
@@ -27,7 +27,7 @@ async def test_the_first_certificates_take_one_request_each() -> None:
 async def test_a_ca_that_is_missing_only_from_the_cache_is_not_replaced() -> None:
     async with tls_harness() as harness:
         create = certificate_steps(await harness.see())[0].action
-        assert isinstance(create, MakeAuthority)
+        assert isinstance(create, CreateCa)
         await harness.turn()
         before = await harness.secret(create.secret)
         harness.world.store(SECRET).discard(KEY.namespace, create.secret)

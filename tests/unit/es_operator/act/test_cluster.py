@@ -12,7 +12,7 @@ from common.kube.objects import Pod, StatefulSet
 from common.kube.resource import POD, STATEFUL_SET
 from es_operator.act.cluster import act
 from es_operator.act.preconditions import PreconditionFailed, label_selector
-from es_operator.observation.calls import GiveUpMasters, RenewStatefulSet, ReplaceBrokenPod
+from es_operator.observation.calls import DeleteUnstartedMasters, RecreateStatefulSet, ReplaceBrokenPod
 from es_operator.operator import OPERATOR
 from tests.support.kube.in_memory import NOW, client_of, new_api, put
 
@@ -39,7 +39,7 @@ async def test_deletion_is_cached_before_the_watch_event(kind, view):
     uid, version = store(api, kind, "c-0", spec={"nodeName": "node"} if kind == POD else {})
     world = new_world()
     world.store(kind).put(await client.get_as(kind, "ns", "c-0", view))
-    call = ReplaceBrokenPod("c-0", uid) if kind == POD else RenewStatefulSet("c-0", uid, version)
+    call = ReplaceBrokenPod("c-0", uid) if kind == POD else RecreateStatefulSet("c-0", uid, version)
     await act(call, KEY, world, client)
     (known,) = world.owned(KEY, kind)
     assert known.metadata.deletion_timestamp is not None
@@ -64,5 +64,5 @@ async def test_initial_masters_that_were_just_scheduled_are_not_abandoned(placed
     store(api, POD, "c-0", {"triad.dev/group": "c"}, status={"conditions": [condition]})
     uid, version = store(api, STATEFUL_SET, "c")
     with pytest.raises(PreconditionFailed) if placed else nullcontext():
-        await act(GiveUpMasters("c", uid, version), KEY, new_world(), client_of(api))
+        await act(DeleteUnstartedMasters("c", uid, version), KEY, new_world(), client_of(api))
     assert bool(api.all(STATEFUL_SET, "ns")) is placed

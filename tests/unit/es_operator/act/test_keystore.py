@@ -29,9 +29,10 @@ from es_operator.api import v1
 from es_operator.api.versions import Version
 from es_operator.objects.keystore import client_name, keystore_file_name, keystore_format
 from es_operator.observation import state
-from es_operator.observation.calls import KeepKeys
+from es_operator.observation.calls import WriteKeystore
 from es_operator.observation.state import KeyOrigin, KeystoreState
 from es_operator.operator import OPERATOR
+from tests.support.actions import action_name
 from tests.support.es.observations import calls, new, replaced, resource, running, spec_of
 from tests.support.kube.api_server import ApiServer
 
@@ -123,19 +124,17 @@ def test_a_cluster_has_a_keystore_before_its_first_node() -> None:
 def calls_and_kinds(observed: Any) -> list[str]:
     from es_operator.analyze import analyze
 
-    return [
-        str(getattr(s.action, "object", {}).get("kind") or type(s.action).__name__) for s in analyze(observed).steps
-    ]
+    return [str(getattr(s.action, "object", {}).get("kind") or action_name(s.action)) for s in analyze(observed).steps]
 
 
 def test_only_changed_credentials_and_new_formats_are_written() -> None:
     held = KeystoreState(formats=frozenset({7}), origins={"s3": KeyOrigin(version="1", client="s3-a")})
     observed = running(spec_of(snapshots=[SCHEDULE]), keystore=held, s3_secrets={"s3": "1"})
-    assert [c for c in calls(analyzed(observed)) if isinstance(c, KeepKeys)] == []
+    assert [c for c in calls(analyzed(observed)) if isinstance(c, WriteKeystore)] == []
     changed = replaced(observed, s3_secrets={"s3": "2"})
-    assert KeepKeys(("s3",), (7,)) in calls(analyzed(changed))
+    assert WriteKeystore(("s3",), (7,)) in calls(analyzed(changed))
     older = replaced(observed, keystore=msgspec.structs.replace(held, formats=frozenset({4})))
-    assert KeepKeys(("s3",), (7,)) in calls(analyzed(older))
+    assert WriteKeystore(("s3",), (7,)) in calls(analyzed(older))
 
 
 def analyzed(observed: Any) -> Any:
@@ -161,7 +160,7 @@ class Stage:
 
     async def keep(self, *formats: int) -> tuple[dict[str, str], KeyOrigin | None]:
         """Write the keystore, and return its entries and the recorded state of the source Secret."""
-        await write_keystore(KeepKeys(("s3",), formats or (7,)), KEY, self.resource, self.world, self.client)
+        await write_keystore(WriteKeystore(("s3",), formats or (7,)), KEY, self.resource, self.world, self.client)
         found = await self.secret()
         assert {keystore_file_name(f) for f in state.decode_keystore_state(found.metadata.annotations).formats} <= set(
             found.data
@@ -251,7 +250,7 @@ async def test_s3_keys_can_be_removed(monkeypatch: pytest.MonkeyPatch) -> None:
     async with stage(monkeypatch) as env:
         await env.give(access_key="a", secret_key="b")
         before, _ = await env.keep()
-        await write_keystore(KeepKeys((), (7,), remove_s3_keys=True), KEY, env.resource, env.world, env.client)
+        await write_keystore(WriteKeystore((), (7,), remove_s3_keys=True), KEY, env.resource, env.world, env.client)
         assert opened((await env.secret()).data[keystore_file_name(7)], 7) == {SEED_ENTRY: before[SEED_ENTRY]}
 
 
@@ -260,6 +259,6 @@ def test_aws_key_names_are_read_even_if_an_earlier_release_rejected_the_secret()
     assert parse_s3_credentials(data) == {"access_key": "a", "secret_key": "b"}
     held = KeystoreState(formats=frozenset({7}), origins={"s3": KeyOrigin(version="1", complaint="needs the keys")})
     observed = running(spec_of(snapshots=[SCHEDULE]), keystore=held, s3_secrets={"s3": "1"})
-    assert KeepKeys(("s3",), (7,)) not in calls(analyzed(observed))
+    assert WriteKeystore(("s3",), (7,)) not in calls(analyzed(observed))
     snapshots = msgspec.structs.replace(observed.snapshots, secret_keys={"s3": frozenset(data)})
-    assert KeepKeys(("s3",), (7,)) in calls(analyzed(replaced(observed, snapshots=snapshots)))
+    assert WriteKeystore(("s3",), (7,)) in calls(analyzed(replaced(observed, snapshots=snapshots)))

@@ -9,7 +9,7 @@ import msgspec
 import pytest
 from msgspec.structs import replace
 
-from common.certificates.calls import DropAuthority
+from common.certificates.calls import RemovePreviousCas
 from common.control.plan import Step
 from common.control.reconcile.live_checks import LiveChecks
 from common.kube.errors import Conflict
@@ -119,10 +119,10 @@ EMPTIED = without_vote(draining())
 SURPLUS = with_cluster(draining(FIRST, count=1), copies=copies("logs", FIRST, "c-es-all-1"))
 REMOVED = running(spec_of(node_set(count=2)), claims=(pvc(FIRST), replace(pvc(LAST), drained=True)))
 RESTART = (rollout.restart_node, calls.RestartNode(LAST, f"uid-{LAST}"), STALE)
-REPLACE_NODE = (rollout.replace_rejected_node, calls.ReplaceShutOutNode(LAST, f"uid-{LAST}"), ABSENT)
+REPLACE_NODE = (rollout.replace_rejected_node, calls.ReplaceRejectedNode(LAST, f"uid-{LAST}"), ABSENT)
 BOOTSTRAP = (rollout.resume_bootstrap, calls.ResumeBootstrap(LAST, f"uid-{LAST}"), with_cluster(HEALTHY, health=None))
 SCALE_DOWN = (scaling.scale_down, calls.LowerReplicas(GROUP, "uid", "7", 2, (LAST,)), HEALTHY)
-RESET_POLICY = (reset_retention_policy, calls.KeepVolumes(GROUP, "uid", "7", 2), REMOVED)
+RESET_POLICY = (reset_retention_policy, calls.RetainClaimsWhenScaled(GROUP, "uid", "7", 2), REMOVED)
 DELETE_PVC = (storage.delete_drained_pvc, calls.DeleteDrainedClaim(f"data-{LAST}", f"pvc-{LAST}", LAST), REMOVED)
 MOVE = (volume_move.replace_volume, calls.ReplaceVolume(f"data-{LAST}", f"pvc-{LAST}", LAST), EMPTIED)
 DROP = (volume_move.drop_surplus_copies, calls.DropSurplusCopies(FIRST), SURPLUS)
@@ -201,7 +201,7 @@ async def test_hibernation_stops_at_a_terminating_pvc_that_was_never_cached():
 DESTRUCTIVE = (
     *(call for _, call, _ in (RESTART, REPLACE_NODE, BOOTSTRAP, SCALE_DOWN, DELETE_PVC, MOVE, DROP)),
     calls.ReplaceBrokenPod(LAST, f"uid-{LAST}"),
-    calls.GiveUpMasters(GROUP, "uid", "7"),
+    calls.DeleteUnstartedMasters(GROUP, "uid", "7"),
 )
 
 
@@ -222,7 +222,7 @@ async def test_previous_ca_is_kept_unless_the_nodes_confirm_the_new_one():
         play.edit(spec_of(), rotate_ca="1")
         await play.turn()
         observed = await play.see()
-        call = DropAuthority(observed.layout.secrets.ca, observed.tls.authority.key_id)
+        call = RemovePreviousCas(observed.layout.secrets.ca, observed.tls.authority.key_id)
         play.world.custom[KEY.kind].put(play.resource)
         with pytest.raises(Conflict, match="still in use"):
             await cluster.act(call, KEY, play.world, play.client)

@@ -24,7 +24,7 @@ from es_operator.objects.backup import job_target
 from es_operator.objects.restore import restore_task
 from es_operator.observation import state
 from es_operator.observation.backup import ADMIN_MOUNT
-from es_operator.observation.calls import KeepKeys
+from es_operator.observation.calls import WriteKeystore
 from es_operator.observation.restore import Recovery, SnapshotLocation
 from es_operator.observation.state import KeyOrigin, KeystoreState
 from es_operator.observation.tls import TlsObservation
@@ -127,7 +127,7 @@ async def test_changed_credentials_are_written_to_the_keystore_first() -> None:
     assert [type(s.action) for s in (await env.plan(key)).steps] == [Apply]
     env.secret("s3", version="2")
     for manual in (key, env.restore(source={"destination": PLACE})):
-        assert [s.action for s in (await env.plan(manual)).steps] == [KeepKeys(("s3",), ())]
+        assert [s.action for s in (await env.plan(manual)).steps] == [WriteKeystore(("s3",), ())]
 
 
 async def test_cluster_is_created_from_the_template_alone() -> None:

@@ -17,6 +17,7 @@ from es_operator.observation.backup import BackupObservation
 from es_operator.observation.cluster import Observation
 from es_operator.observation.state import KeyOrigin, KeystoreState
 from es_operator.rules.backup import pre_upgrade_snapshot
+from tests.support.actions import action_name
 from tests.support.es.observations import NOW, new, replaced, running, spec_of, with_cluster
 
 KEYS = KeystoreState(formats=frozenset({7}), origins={"s3": KeyOrigin(version="1", client="s3-a1")})
@@ -203,5 +204,5 @@ def test_reported_snapshots_are_read_from_the_status_of_either_api() -> None:
 
 def test_plaintext_credentials_go_into_a_secret_and_never_into_a_plan() -> None:
     plan = analyze(replaced(new(OLD, "2017"), keys_to_move="elastic-c-snapshot"))
-    assert "MoveKeys" in [type(s.action).__name__ for s in plan.steps]
+    assert "MoveKeys" in [action_name(s.action) for s in plan.steps]
     assert "hidden" not in str(plan)

@@ -14,7 +14,7 @@ from common.workload.names import APPLICATION as APPLICATION_LABEL
 from es_operator.analyze import analyze
 from es_operator.api.versions import Version
 from es_operator.objects.names import APPLICATION
-from es_operator.observation.calls import GiveUpMasters
+from es_operator.observation.calls import DeleteUnstartedMasters
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import NO_CLUSTER_UUID, ClusterState
 from es_operator.observation.environment import Environment
@@ -77,7 +77,7 @@ def test_removed_masters_that_never_ran_are_unlisted() -> None:
         asks_for(running(first), corrected), pods=never, claims=claims, record=ClusterRecord(names), cluster=None
     )
     noted, gone = (s.action for s in analyze(observed).steps)
-    assert gone == GiveUpMasters("c-es-all-eu-1", "uid-c-es-all-eu-1", "7")
+    assert gone == DeleteUnstartedMasters("c-es-all-eu-1", "uid-c-es-all-eu-1", "7")
     assert isinstance(noted, Apply)
     assert noted.object["data"][ABANDONED_MASTERS_KEY] == ",".join(names)
     ending = replaced(observed, workloads=())
@@ -90,7 +90,7 @@ def test_removed_masters_that_never_ran_are_unlisted() -> None:
         assert initial_masters(replaced(observed, **ran)) == names, (
             "it may have formed a cluster that was never observed"
         )
-        assert not [s for s in analyze(replaced(observed, **ran)).steps if isinstance(s.action, GiveUpMasters)]
+        assert not [s for s in analyze(replaced(observed, **ran)).steps if isinstance(s.action, DeleteUnstartedMasters)]
 
 
 @pytest.mark.parametrize("failure_reason", ["Unschedulable: …", ""])
@@ -108,7 +108,7 @@ def test_immediately_bound_volume_does_not_prove_that_a_master_ran(failure_reaso
         asks_for(running(first), corrected), pods=never, claims=claims, record=ClusterRecord(names), cluster=None
     )
     noted, gone = (s.action for s in analyze(observed).steps)
-    assert isinstance(gone, GiveUpMasters)
+    assert isinstance(gone, DeleteUnstartedMasters)
     assert isinstance(noted, Apply)
     assert noted.object["data"][INITIAL_MASTERS_KEY] == noted.object["data"][ABANDONED_MASTERS_KEY] == ",".join(names)
     left = replaced(observed, workloads=(), pods=())
@@ -118,7 +118,9 @@ def test_immediately_bound_volume_does_not_prove_that_a_master_ran(failure_reaso
     assert ABANDONED_MASTERS_KEY not in _data(known)
     later = tuple(msgspec.structs.replace(p, created=created + 60) for p in never)
     assert initial_masters(replaced(observed, pods=later)) == names
-    assert not [s for s in analyze(replaced(observed, pods=later)).steps if isinstance(s.action, GiveUpMasters)]
+    assert not [
+        s for s in analyze(replaced(observed, pods=later)).steps if isinstance(s.action, DeleteUnstartedMasters)
+    ]
 
 
 def test_restarted_container_counts_as_having_run() -> None:

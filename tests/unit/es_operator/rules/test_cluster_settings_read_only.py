@@ -6,7 +6,7 @@ import pytest
 
 from es_operator.analyze import analyze
 from es_operator.client.cluster import Client, ClusterMetadata
-from es_operator.observation.calls import LetWriteAgain
+from es_operator.observation.calls import RemoveReadOnlyBlocks
 from tests.support.es.observations import next_calls, running, spec_of, with_cluster
 from tests.unit.es_operator.client.test_cluster import Transport
 
@@ -21,7 +21,7 @@ def test_blocked_indices_are_reported() -> None:
 @pytest.mark.parametrize("has_room", [True, False])
 def test_block_is_removed_once_no_disk_is_full(has_room: bool) -> None:
     observed = with_cluster(running(spec_of(version="7.3.2")), full=("logs",), has_room_again=has_room)
-    assert next_calls(observed) == [LetWriteAgain()] * has_room
+    assert next_calls(observed) == [RemoveReadOnlyBlocks()] * has_room
 
 
 async def test_blocked_indices_are_read_from_the_cluster_state() -> None:

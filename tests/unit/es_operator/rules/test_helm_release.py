@@ -6,7 +6,7 @@ from msgspec.structs import replace
 from common.helm.record import ReleaseObject, ReleaseRecord
 from common.sdk import ObjectMeta
 from es_operator.analyze import analyze
-from es_operator.observation.helm_release import HelmObservation, OwnPods, RecreateReleaseObject, SharedObject
+from es_operator.observation.helm_release import AddPodOwner, HelmObservation, RecreateReleaseObject, SharedObject
 from tests.support.es.observations import asks_for, replaced
 from tests.unit.es_operator.rules.test_takeover import COMMIT, NAME, RECORD, applied, restarted
 
@@ -26,7 +26,7 @@ def advice(observed):
 def test_the_protection_comes_first_in_every_state(edit):
     observed = asks_for(committed(objects=(SharedObject("Secret", "keys"),), unowned_pods=("a",)), COMMIT | edit)
     first = [step.action for step in analyze(observed).steps[:2]]
-    assert first == [RecreateReleaseObject("Secret", "keys"), OwnPods(("a",))]
+    assert first == [RecreateReleaseObject("Secret", "keys"), AddPodOwner(("a",))]
 
 
 def test_an_apply_cannot_create_a_service_with_another_address():

@@ -7,7 +7,7 @@ from common.control.plan import Apply
 from es_operator.analyze import analyze
 from es_operator.api import v1, v1_snapshot
 from es_operator.client.cluster import Client
-from es_operator.observation.calls import KeepKeys
+from es_operator.observation.calls import WriteKeystore
 from es_operator.observation.state import KeyOrigin
 from es_operator.observe.workloads import parse_exit_error
 from tests.support.es.observations import KEYSTORE, asks_for, new, next_calls, replaced, running, spec_of, with_cluster
@@ -28,7 +28,7 @@ def cluster(installed=(), keystore=KEYSTORE, version="7.17.29", **spec):
 
 
 def keystore_calls(observed):
-    return [call for call in next_calls(observed) if isinstance(call, KeepKeys)]
+    return [call for call in next_calls(observed) if isinstance(call, WriteKeystore)]
 
 
 def adds_keys(observed):

@@ -11,7 +11,7 @@ from common.control.plan import Refused, Step
 from es_operator.analyze import analyze
 from es_operator.api.v1_restore import KIND
 from es_operator.api.versions import parse_version
-from es_operator.observation.calls import AskForRestore
+from es_operator.observation.calls import CreateRestore
 from es_operator.observation.cluster import Observation
 from es_operator.observation.restore import Inventory, SnapshotContents
 from es_operator.observation.state import TlsConfig
@@ -34,7 +34,7 @@ def first(observed: Observation) -> Step:
 
 def source(asked: dict[str, Any], **more: Any) -> dict[str, Any]:
     call = first(new(spec(asked, **more))).action
-    assert isinstance(call, AskForRestore)
+    assert isinstance(call, CreateRestore)
     manifest = json.loads(call.manifest)
     assert manifest["kind"] == KIND.resource.kind and manifest["spec"]["clusterName"] == "c"
     found: dict[str, Any] = manifest["spec"]["source"]
@@ -43,10 +43,10 @@ def source(asked: dict[str, Any], **more: Any) -> dict[str, Any]:
 
 def test_restore_is_created_first_and_only_once() -> None:
     asked = spec({"destination": BUCKET})
-    assert isinstance(first(new(asked)).action, AskForRestore)
+    assert isinstance(first(new(asked)).action, CreateRestore)
     begun = running(asked)
     for observed in (begun, replaced(begun, workloads=(), pods=()), replaced(begun, record=None)):
-        assert not [step for step in analyze(observed).steps if isinstance(step.action, AskForRestore)]
+        assert not [step for step in analyze(observed).steps if isinstance(step.action, CreateRestore)]
 
 
 def test_new_clusters_own_snapshots_are_excluded() -> None:
@@ -67,7 +67,7 @@ def test_restore_without_a_source_is_rejected() -> None:
 def test_selection_is_passed_to_the_restore() -> None:
     selection = {"indices": ["-logs-*"], "includeGlobalState": True, "featureStates": ["kibana"]}
     call = first(new(spec({"snapshotName": "one", **selection}))).action
-    assert isinstance(call, AskForRestore)
+    assert isinstance(call, CreateRestore)
     assert json.loads(call.manifest)["spec"] == {"clusterName": "c", "source": {"snapshotName": "one"}, **selection}
 
 

@@ -11,7 +11,7 @@ from es_operator.observation.calls import (
     ExcludeFromAllocation,
     ExcludeFromVoting,
     Flush,
-    ReplaceShutOutNode,
+    ReplaceRejectedNode,
     RestartNode,
 )
 from es_operator.observation.cluster import Observation
@@ -194,15 +194,15 @@ def test_node_rejected_by_newer_nodes_is_replaced_without_the_checks() -> None:
     assert done.cluster is not None
     shut_out = with_cluster(done, nodes=done.cluster.nodes[1:], health=health("red"))
     shut_out = replaced(shut_out, pods=tuple(msgspec.structs.replace(p, ready_since=NOW - 90) for p in shut_out.pods))
-    assert next_calls(shut_out) == [ReplaceShutOutNode("c-es-all-0", "uid-c-es-all-0")]
+    assert next_calls(shut_out) == [ReplaceRejectedNode("c-es-all-0", "uid-c-es-all-0")]
     leaving = asks_for(shut_out, spec_of(node_set("other"), version="9.2.0"))
-    assert next_calls(leaving)[:1] == [ReplaceShutOutNode("c-es-all-0", "uid-c-es-all-0")]
+    assert next_calls(leaving)[:1] == [ReplaceRejectedNode("c-es-all-0", "uid-c-es-all-0")]
     edited_again = templates(asks_for(shut_out, spec_of(version="9.2.1")), "9.2.1")
-    assert next_calls(edited_again) == [ReplaceShutOutNode("c-es-all-0", "uid-c-es-all-0")]
+    assert next_calls(edited_again) == [ReplaceRejectedNode("c-es-all-0", "uid-c-es-all-0")]
     no_older = tuple(msgspec.structs.replace(p, version=Version(9, 2, 0)) for p in shut_out.pods)
     assert next_calls(replaced(shut_out, pods=no_older)) == [], "it was only briefly disconnected"
     some_newer_yet = on(shut_out, "9.2.1", "c-es-all-1")
-    assert next_calls(some_newer_yet) == [ReplaceShutOutNode("c-es-all-0", "uid-c-es-all-0")]
+    assert next_calls(some_newer_yet) == [ReplaceRejectedNode("c-es-all-0", "uid-c-es-all-0")]
     just_started = tuple(msgspec.structs.replace(p, ready_since=NOW - 5) for p in shut_out.pods)
     assert next_calls(replaced(shut_out, pods=just_started)) == []
 

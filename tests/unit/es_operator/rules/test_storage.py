@@ -9,7 +9,7 @@ import msgspec
 from common.control.objects.storage import GrowClaim
 from common.control.plan import Apply
 from es_operator.analyze import analyze
-from es_operator.observation.calls import EnableAllocation, KeepVolumes, LowerReplicas, RenewStatefulSet
+from es_operator.observation.calls import EnableAllocation, LowerReplicas, RecreateStatefulSet, RetainClaimsWhenScaled
 from es_operator.observation.cluster import Observation
 from es_operator.observation.environment import Environment
 from es_operator.observation.settings import ALLOCATION_SETTING
@@ -51,8 +51,8 @@ def grown(observed: Observation) -> list[str]:
     return [c.claim for c in next_calls(observed) if isinstance(c, GrowClaim)]
 
 
-def renewed(observed: Observation) -> list[RenewStatefulSet]:
-    return [c for c in next_calls(observed) if isinstance(c, RenewStatefulSet)]
+def renewed(observed: Observation) -> list[RecreateStatefulSet]:
+    return [c for c in next_calls(observed) if isinstance(c, RecreateStatefulSet)]
 
 
 def test_one_pvc_is_expanded_before_the_others() -> None:
@@ -159,7 +159,7 @@ def test_volume_is_deleted_only_with_a_drained_node() -> None:
     (live,) = observed.workloads
     lowered = replaced(observed, workloads=(msgspec.structs.replace(live, parting=True),))
     assert _kept(observed) == []
-    assert _kept(lowered) == [KeepVolumes("c-es-all", "uid-c-es-all", "7", 2)]
+    assert _kept(lowered) == [RetainClaimsWhenScaled("c-es-all", "uid-c-es-all", "7", 2)]
 
     (other,) = running(spec_of(node_set("other", 2))).workloads
     unwanted = msgspec.structs.replace(other, parting=True)
@@ -180,8 +180,8 @@ def test_removed_node_set_keeps_its_retention_policy() -> None:
         assert next_calls(observed) == [LowerReplicas("c-es-other", "uid-c-es-other", "7", 0, ("c-es-other-0",), goes)]
 
 
-def _kept(observed: Observation) -> list[KeepVolumes]:
-    return [c for c in next_calls(observed) if isinstance(c, KeepVolumes)]
+def _kept(observed: Observation) -> list[RetainClaimsWhenScaled]:
+    return [c for c in next_calls(observed) if isinstance(c, RetainClaimsWhenScaled)]
 
 
 def test_retained_pvcs_of_removed_nodes_are_left_alone() -> None:

@@ -11,12 +11,12 @@ from es_operator.api.versions import Version
 from es_operator.objects.names import settings_file
 from es_operator.observation.calls import (
     DeleteDrainedClaim,
-    KeepClaim,
     LowerReplicas,
     RecordOnClaims,
-    RenewStatefulSet,
+    RecreateStatefulSet,
+    RemoveDeletionMark,
     ReplaceBrokenPod,
-    ReplaceShutOutNode,
+    ReplaceRejectedNode,
     RestartNode,
 )
 from es_operator.observation.elasticsearch import Node
@@ -80,7 +80,7 @@ def test_a_pod_that_cannot_start_or_join_is_not_replaced_on_a_terminating_pvc():
     observed = outdated(running(), "c-es-all-2")
     observed = with_cluster(observed, nodes=observed.cluster.nodes[:2])
     crashing = with_pods(observed, ready=False, failure_reason="CrashLoopBackOff")
-    for broken, call in ((crashing, ReplaceBrokenPod), (with_pods(observed, ready_since=0.0), ReplaceShutOutNode)):
+    for broken, call in ((crashing, ReplaceBrokenPod), (with_pods(observed, ready_since=0.0), ReplaceRejectedNode)):
         assert call in kinds(broken)
         assert call not in kinds(pruned(broken, "c-es-all-2"))
 
@@ -99,7 +99,7 @@ def test_a_pvc_is_deleted_only_if_it_was_drained_and_the_cluster_is_complete_wit
     assert kinds(replaced(removed, claims=(claim("c-es-all-3"),))) == []
     assert kinds(with_cluster(removed, health=health("red"))) == []
     assert kinds(replaced(removed, cluster=None)) == []
-    assert kinds(replaced(running(), claims=(claim(drained=True),))) == [KeepClaim]
+    assert kinds(replaced(running(), claims=(claim(drained=True),))) == [RemoveDeletionMark]
 
 
 def test_a_removed_node_set_that_a_user_scaled_to_zero_stays_while_shards_are_missing():
@@ -173,8 +173,8 @@ def test_a_node_set_of_which_only_pvcs_are_left_keeps_its_settings_and_is_named_
 
 def test_a_stateful_set_is_not_recreated_while_a_drained_pvc_exists():
     grown = growing(20, (20, 20), (20, 20), (20, 20))
-    assert RenewStatefulSet in kinds(grown)
-    assert RenewStatefulSet not in kinds(replaced(grown, claims=(*grown.claims, claim("c-es-all-3", drained=True))))
+    assert RecreateStatefulSet in kinds(grown)
+    assert RecreateStatefulSet not in kinds(replaced(grown, claims=(*grown.claims, claim("c-es-all-3", drained=True))))
 
 
 def test_a_pvc_that_waits_for_an_existing_volume_may_hold_data():

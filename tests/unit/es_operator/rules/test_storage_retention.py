@@ -2,7 +2,7 @@
 
 from msgspec.structs import replace
 
-from es_operator.observation.calls import DeleteDrainedClaim, KeepClaim
+from es_operator.observation.calls import DeleteDrainedClaim, RemoveDeletionMark
 from es_operator.observation.volume_move import MoveProgress, encode_progress
 from es_operator.rules.move_progress import next_progress
 from tests.support.es.observations import asks_for, replaced, running
@@ -16,7 +16,7 @@ def drained():
 
 
 def test_drained_pvc_is_kept_after_an_edit_to_retain():
-    assert kinds(drained()) == [KeepClaim]
+    assert kinds(drained()) == [RemoveDeletionMark]
 
 
 def test_move_lasts_until_the_pvc_of_its_extra_node_is_deleted():

@@ -182,7 +182,7 @@ def test_nothing_is_changed_unless_the_spec_matches_a_healthy_source_that_has_le
 def test_until_the_commit_the_source_keeps_its_services_budget_and_certificate():
     observed = restarted(services={NAME: "uid"}, budgets={f"{NAME}-pdb": "uid"})
     assert not {f"Service/{NAME}", "PodDisruptionBudget/c-es"} & applied(observed).keys()
-    assert [type(call) for call in next_calls(observed)] == [calls.TellPods]
+    assert [type(call) for call in next_calls(observed)] == [calls.RefreshPods]
     assert next(c.reason for c in analyze(observed).conditions if c.type == "TakenOver") == "AwaitingCommit"
 
 
@@ -198,6 +198,6 @@ def test_the_commit_waits_for_the_last_restart_and_is_recorded_last():
 def test_after_the_commit_the_nodes_get_the_operators_transport_certificate():
     observed = restarted(COMMIT, record=replace(RECORD, committed=True))
     observed = replaced(observed, helm=HelmObservation(holders=(ReleaseRecord("search"),)))
-    assert [call.parts for call in next_calls(observed) if type(call).__name__ == "Certify"] == [(TRANSPORT,)]
+    assert [call.parts for call in next_calls(observed) if call.printed_name == "Certify"] == [(TRANSPORT,)]
     assert {f"Service/{NAME}", "PodDisruptionBudget/c-es"} <= applied(observed).keys()
     assert next(c.reason for c in analyze(observed).conditions if c.type == "TakenOver") == "HelmReleaseExists"

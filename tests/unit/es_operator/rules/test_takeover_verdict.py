@@ -64,7 +64,7 @@ RECOVERING = {
 
 def progress(observed):
     """Return the pods that the plan deletes, and "commit" if it commits."""
-    deleting = calls.RestartNode | calls.ReplaceBrokenPod | calls.ReplaceShutOutNode
+    deleting = calls.RestartNode | calls.ReplaceBrokenPod | calls.ReplaceRejectedNode
     planned = (call for call in next_calls(observed) if isinstance(call, deleting | ConfirmTakeover))
     return [getattr(call, "pod", "commit") for call in planned]
 

@@ -21,6 +21,7 @@ from es_operator.rules.tls import (
     certificate_steps,
 )
 from es_operator.rules.validation_security import check_certificates
+from tests.support.actions import action_name
 from tests.support.es.observations import node_set, replaced, spec_of
 from tests.support.es.security import DAY, Stage, stage
 
@@ -92,7 +93,7 @@ async def test_certificates_are_renewed_despite_an_invalid_spec() -> None:
         for days, calls in ((30, []), (61, ["Certify"])):
             plan = analyze(replaced(await play.see(), now=play.now + days * DAY))
             assert (plan.refused, plan.reasons[0].code) == (True, "NoMasters")
-            assert [type(step.action).__name__ for step in plan.steps] == calls
+            assert [action_name(step.action) for step in plan.steps] == calls
             assert plan.requeue_after
 
 

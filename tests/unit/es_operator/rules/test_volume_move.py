@@ -85,7 +85,7 @@ def test_move_is_recorded_before_the_stateful_set_is_recreated_and_a_node_is_add
     assert next_calls(edited()) == []
     listed = recorded(edited())
     assert listed.moves[GROUP].target == VolumeSpec("fast", 5 * GI)
-    assert [type(call) for call in next_calls(listed)] == [calls.RenewStatefulSet]
+    assert [type(call) for call in next_calls(listed)] == [calls.RecreateStatefulSet]
     assert recorded(listed).layout.size == 3
     assert recorded(recreated(listed)).layout.nodes[-1] == EXTRA
 

@@ -5,7 +5,7 @@ from unittest.mock import AsyncMock
 import pytest
 from msgspec.structs import replace
 
-from common.certificates.calls import DropAuthority
+from common.certificates.calls import RemovePreviousCas
 from etcd_operator.act.cluster import act
 from etcd_operator.act.preconditions import PreconditionError
 from etcd_operator.api import v1
@@ -60,8 +60,8 @@ def corrupt(observed, name):
         (VERIFY, replace(moving("abcd"), alarms=(Alarm(0x100, NOSPACE),)), "is active"),
         (calls.ConfirmNoVolume("sts"), cluster(), "a volume was bound"),
         (calls.ConfirmNoVolume("sts"), new(), "was replaced"),
-        (calls.ConfirmNothingLeft(), cluster(), "earlier cluster"),
-        (calls.ConfirmClaimsStay(("db-1",)), terminating(cluster(), "b"), "is being deleted"),
+        (calls.ConfirmNoEarlierCluster(), cluster(), "earlier cluster"),
+        (calls.ConfirmClaimsNotDeleted(("db-1",)), terminating(cluster(), "b"), "is being deleted"),
         (
             calls.ConfirmRestore("r1"),
             recovering(cluster(), finished=(FinishedRecovery(id="r1", time="", source=""),)),
@@ -78,7 +78,7 @@ def corrupt(observed, name):
         (LOSS, cluster(lost="b", known=False), "db-2 is not lost"),
         (LOSS, terminating(LOST, "a"), "is being deleted"),
         (replace(LOSS, corrupt=("db-0",)), LOST, "not corrupt"),
-        (DropAuthority("db-ca", "key"), cluster(), "still in use"),
+        (RemovePreviousCas("db-ca", "key"), cluster(), "still in use"),
         (calls.UpdatePeerUrls("db-1", 0x101, ("https://db-1",)), cluster(), "have changed"),
     ],
 )

@@ -9,13 +9,13 @@ from common.control.plan import Call
 from etcd_operator.act.preconditions import is_done, unmet_precondition
 from etcd_operator.observation.calls import (
     AddLearner,
+    AdvanceRaftLog,
     CancelDowngrade,
     EnableDowngrade,
     MoveLeader,
     PromoteMember,
     RemoveMember,
     RestartMember,
-    TurnLog,
 )
 from etcd_operator.observation.cluster import Observation
 from tests.support.etcd.observations import cluster
@@ -43,7 +43,7 @@ RESTART_C = RestartMember("db-2", "pod-c", 0x102)
         (RestartMember("db-2", "pod-c", 0x102, down=True), cluster("abc", down="c")),
         (DOWN, cluster()),
         (CANCEL, cluster(job="3.5")),
-        (TurnLog(12_000), cluster()),
+        (AdvanceRaftLog(12_000), cluster()),
     ],
 )
 def test_call_runs_when_its_preconditions_hold(call: Call, observed: Observation) -> None:
@@ -75,7 +75,7 @@ def test_call_runs_when_its_preconditions_hold(call: Call, observed: Observation
         (RESTART_C, cluster(made="3.5.35", runs=dict.fromkeys("abc", "3.6.16")), "cluster version is newer"),
         (DOWN, cluster("abc", down="b"), "db-1 is not responding"),
         (CANCEL, cluster(job="3.6"), "downgrade target has changed"),
-        (TurnLog(12_000), cluster("abc", down="b"), "db-1 is not responding"),
+        (AdvanceRaftLog(12_000), cluster("abc", down="b"), "db-1 is not responding"),
     ],
 )
 def test_call_is_blocked_by_an_unmet_precondition(call: Call, observed: Observation, why: str) -> None:
@@ -99,7 +99,7 @@ def test_unreachable_member_with_a_ready_pod_is_not_restarted_as_down() -> None:
         (RestartMember("db-2", "pod-that-was", 0x102), cluster("abc")),
         (DOWN, cluster(job="3.5")),
         (DOWN, cluster(spoken="3.5")),
-        (TurnLog(10_000), cluster()),
+        (AdvanceRaftLog(10_000), cluster()),
         (CANCEL, cluster()),
     ],
 )

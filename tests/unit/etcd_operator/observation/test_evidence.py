@@ -8,7 +8,13 @@ from etcd_operator.act.preconditions import unmet_precondition, unmet_restore_pr
 from etcd_operator.analyze import analyze
 from etcd_operator.client.members import ClusterReport
 from etcd_operator.client.responses import MemberListEntry
-from etcd_operator.observation.calls import ConfirmClaimsStay, ConfirmLoss, ConfirmRestore, RemoveMember, RestartMember
+from etcd_operator.observation.calls import (
+    ConfirmClaimsNotDeleted,
+    ConfirmLoss,
+    ConfirmRestore,
+    RemoveMember,
+    RestartMember,
+)
 from etcd_operator.observation.members import DataFault, VolumeState
 from etcd_operator.observation.state import decode_record
 from etcd_operator.observe.cluster import _observe_members
@@ -107,8 +113,8 @@ def test_stuck_pod_keeps_its_terminating_pvc(known):
 
 def test_stuck_pods_are_deleted_only_after_a_live_read_of_their_pvcs():
     observed = cluster("a", down="a", known=False)
-    assert not unmet_precondition(ConfirmClaimsStay(("db-0",)), observed)
-    assert unmet_precondition(ConfirmClaimsStay(("db-0",)), terminating(observed, "a"))
+    assert not unmet_precondition(ConfirmClaimsNotDeleted(("db-0",)), observed)
+    assert unmet_precondition(ConfirmClaimsNotDeleted(("db-0",)), terminating(observed, "a"))
 
 
 def test_cluster_does_not_shrink_onto_terminating_pvcs():

@@ -6,7 +6,7 @@ import pytest
 
 from common.control.spec import accepted_spec
 from common.kube.resource import SERVICE_MONITOR
-from prom_operator.server.observation.calls import KeepPods, ReadReferences
+from prom_operator.server.observation.calls import PatchAdoptedStatefulSet, ReadReferences
 from prom_operator.server.observation.workload import ADOPTION_ANNOTATION, INPUT_HASH
 from tests.support.prom.deployed import SPECS, STORAGE, Deployed, actions, condition
 from tests.support.prom.observations import (
@@ -112,7 +112,7 @@ def test_an_edit_is_not_accepted_while_prometheus_operators_pods_are_being_adopt
     del world.stateful_sets[world.name]["spec"]["template"]["metadata"]["labels"]["triad.dev/kind"]
     world.change_stateful_set(annotations={INPUT_HASH: "7"})
     plan = world.edit(retention="1y")
-    assert actions(plan, KeepPods)
+    assert actions(plan, PatchAdoptedStatefulSet)
     assert plan.provisional
 
 

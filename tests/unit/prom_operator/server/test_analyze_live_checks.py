@@ -51,7 +51,7 @@ def test_a_wal_repair_confirms_its_own_writes_and_the_other_replica():
 @pytest.mark.parametrize(
     "call",
     [
-        calls.KeepPods("prometheus-x", "uid", "1", "", 1),
+        calls.PatchAdoptedStatefulSet("prometheus-x", "uid", "1", "", 1),
         calls.ScaleShard("prometheus-x", "uid", 0),
         calls.ResumeRollout("prometheus-x", "uid", "1", 0),
         calls.RecordMove("staging", "1", ""),

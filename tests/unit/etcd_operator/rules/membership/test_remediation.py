@@ -14,7 +14,7 @@ from common.kube.objects import ContainerState, ContainerStates, ContainerStatus
 from etcd_operator.act.preconditions import unmet_precondition
 from etcd_operator.analyze import analyze
 from etcd_operator.client.members import diverged_members, majority_members
-from etcd_operator.observation.calls import Disarm, MoveLeader, RemoveMember
+from etcd_operator.observation.calls import DisarmAlarm, MoveLeader, RemoveMember
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import CORRUPT, Alarm, DataFault, VolumeState
 from etcd_operator.observation.state import Attempts, ClusterRecord, MaintenanceState, MemberVolume
@@ -53,7 +53,7 @@ def test_wrongly_named_member_stays_after_the_corrupt_one_is_removed() -> None:
     """Before 3.5.5 the alarm can name a healthy member. Removing it too would leave one copy of three."""
     observed = corrupt(0x101, outvoted=(), members="bc", leader="c")
     (step,) = non_apply_steps(analyze(msgspec.structs.replace(observed, alike=(0x101, 0x102))))
-    assert step.action == Disarm(Alarm(0x101, CORRUPT))
+    assert step.action == DisarmAlarm(Alarm(0x101, CORRUPT))
     assert next_actions(msgspec.structs.replace(corrupt(0x101, outvoted=()), alike=(0x100, 0x102))) == [
         "RemoveMember db-1"
     ]
@@ -82,11 +82,11 @@ def test_corrupt_member_is_not_removed_without_a_healthy_quorum(observed: Observ
 
 def test_alarm_of_a_removed_member_is_disarmed_immediately() -> None:
     observed = corrupt(0x999)
-    assert [s.action for s in non_apply_steps(analyze(observed))] == [Disarm(Alarm(0x999, CORRUPT))]
+    assert [s.action for s in non_apply_steps(analyze(observed))] == [DisarmAlarm(Alarm(0x999, CORRUPT))]
 
 
 def test_alarm_without_a_member_is_disarmed_only_if_the_hashes_agree() -> None:
-    assert [s.action for s in non_apply_steps(analyze(corrupt(0, outvoted=())))] == [Disarm(Alarm(0, CORRUPT))]
+    assert [s.action for s in non_apply_steps(analyze(corrupt(0, outvoted=())))] == [DisarmAlarm(Alarm(0, CORRUPT))]
     unclear = corrupt(0, outvoted=None)
     assert next_actions(unclear) == []
     assert reasons(unclear) == ["CorruptionUnclear"]

@@ -13,7 +13,7 @@ from common.resources.fields import PasswordSource
 from etcd_operator.act.preconditions import unmet_restore_precondition
 from etcd_operator.analyze import analyze
 from etcd_operator.observation.auth import AuthObservation, LiveAuth, ManagedAuth
-from etcd_operator.observation.calls import ChangeAuth, ConfirmLoss, MakeRootPassword
+from etcd_operator.observation.calls import ChangeAuth, ConfirmLoss, CreateRootPassword
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.login import with_passwords
 from etcd_operator.observation.recovery import RecoveryState
@@ -42,7 +42,9 @@ def todo(observed: Observation) -> list[Any]:
 
 
 def test_root_password_is_generated_first() -> None:
-    assert todo(with_auth({}, AuthObservation(live=LiveAuth(), missing=("db-root",)))) == [MakeRootPassword("db-root")]
+    assert todo(with_auth({}, AuthObservation(live=LiveAuth(), missing=("db-root",)))) == [
+        CreateRootPassword("db-root")
+    ]
 
 
 def test_all_differences_are_applied_in_one_call() -> None:

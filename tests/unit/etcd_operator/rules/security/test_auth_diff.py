@@ -25,16 +25,16 @@ from etcd_operator.observation.auth import (
 from etcd_operator.observation.calls import (
     AddRole,
     AddUser,
-    Allow,
     AuthChange,
     DeleteRole,
     DeleteUser,
-    Disable,
-    Enable,
-    Forbid,
-    GiveRole,
+    DisableAuth,
+    EnableAuth,
+    GrantPermission,
+    GrantRole,
+    RevokePermission,
+    RevokeRole,
     SetPassword,
-    TakeRole,
 )
 from etcd_operator.rules.security.auth import describe_change
 from etcd_operator.rules.security.auth_diff import diff_auth
@@ -53,10 +53,10 @@ def apply_changes(live: LiveAuth, todo: tuple[AuthChange, ...]) -> LiveAuth:  # 
             case AddRole(role=role):
                 assert role not in roles
                 roles[role] = frozenset()
-            case Allow(role=role, grant=one):
+            case GrantPermission(role=role, grant=one):
                 kept = {g for g in roles[role] if (g.key, g.end) != (one.key, one.end)}
                 roles[role] = frozenset(kept | {one})
-            case Forbid(role=role, grant=one):
+            case RevokePermission(role=role, grant=one):
                 assert one in roles[role]
                 roles[role] -= {one}
             case AddUser(user=user):
@@ -64,20 +64,20 @@ def apply_changes(live: LiveAuth, todo: tuple[AuthChange, ...]) -> LiveAuth:  # 
                 users[user] = frozenset()
             case SetPassword(user=user):
                 assert user in users
-            case GiveRole(user=user, role=role):
+            case GrantRole(user=user, role=role):
                 assert role in roles, "etcd knows no such role"
                 users[user] |= {role}
-            case TakeRole(user=user, role=role):
+            case RevokeRole(user=user, role=role):
                 users[user] -= {role}
             case DeleteUser(user=user):
                 del users[user]
             case DeleteRole(role=role):
                 del roles[role]
                 users = {user: has - {role} for user, has in users.items()}
-            case Enable():
+            case EnableAuth():
                 assert "root" in users.get("root", ()), "etcd refuses without root"
                 enabled = True
-            case Disable():
+            case DisableAuth():
                 enabled = False
     return LiveAuth(enabled=enabled, users=users, roles=roles)
 
@@ -188,7 +188,7 @@ def test_auth_disabled_after_a_snapshot_is_disabled_again_after_a_restore() -> N
     restored = managed_auth_after_restore(
         decode_managed_auth(encode_managed_auth(managed_after_changes(managed, todo, {}), ""))
     )
-    assert diff_auth(desired, ROOT_ONLY, restored, {}, enabled=False) == (Disable(),)
+    assert diff_auth(desired, ROOT_ONLY, restored, {}, enabled=False) == (DisableAuth(),)
 
 
 def test_password_is_updated_when_its_secret_changes() -> None:
@@ -209,8 +209,8 @@ def test_passwordless_user_is_recreated_to_add_a_password() -> None:
 
 def test_auth_is_disabled_only_if_the_operator_enabled_it() -> None:
     desired = desired_auth("db", Auth(enabled=False))
-    assert Disable() in diff_auth(desired, ROOT_ONLY, ManagedAuth(enabled=True), {}, enabled=False)
-    assert Disable() not in diff_auth(desired, ROOT_ONLY, ManagedAuth(), {}, enabled=False)
+    assert DisableAuth() in diff_auth(desired, ROOT_ONLY, ManagedAuth(enabled=True), {}, enabled=False)
+    assert DisableAuth() not in diff_auth(desired, ROOT_ONLY, ManagedAuth(), {}, enabled=False)
 
 
 def test_key_ranges_are_encoded_as_in_etcd() -> None:

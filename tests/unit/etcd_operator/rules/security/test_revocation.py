@@ -24,13 +24,13 @@ LIVE = LiveAuth(
     "changes",
     [
         [calls.DeleteUser("reader")],
-        [calls.DeleteUser("reader"), calls.AddUser("reader"), calls.GiveRole("reader", "read")],
+        [calls.DeleteUser("reader"), calls.AddUser("reader"), calls.GrantRole("reader", "read")],
         [calls.SetPassword("reader")],
         [calls.SetPassword("root")],
-        [calls.TakeRole("reader", "read")],
+        [calls.RevokeRole("reader", "read")],
         [calls.DeleteRole("read")],
-        [calls.Allow("read", replace(READ, access="WRITE"))],
-        [calls.Allow("read", replace(READ, end=b"c")), calls.Forbid("read", READ)],
+        [calls.GrantPermission("read", replace(READ, access="WRITE"))],
+        [calls.GrantPermission("read", replace(READ, end=b"c")), calls.RevokePermission("read", READ)],
     ],
 )
 def test_losing_a_readable_key_or_a_login_revokes_reading(changes):
@@ -40,13 +40,13 @@ def test_losing_a_readable_key_or_a_login_revokes_reading(changes):
 @pytest.mark.parametrize(
     "changes",
     [
-        [calls.AddUser("new"), calls.GiveRole("new", "read")],
+        [calls.AddUser("new"), calls.GrantRole("new", "read")],
         [calls.DeleteUser("writer"), calls.DeleteRole("write")],
         [calls.DeleteRole("unused")],
-        [calls.Allow("read", replace(READ, access="READ"))],
-        [calls.Allow("read", replace(READ, key=b"a")), calls.Forbid("read", READ)],
-        [calls.GiveRole("reader", "unused"), calls.TakeRole("reader", "read")],
-        [calls.DeleteUser("reader"), calls.Disable()],
+        [calls.GrantPermission("read", replace(READ, access="READ"))],
+        [calls.GrantPermission("read", replace(READ, key=b"a")), calls.RevokePermission("read", READ)],
+        [calls.GrantRole("reader", "unused"), calls.RevokeRole("reader", "read")],
+        [calls.DeleteUser("reader"), calls.DisableAuth()],
     ],
 )
 def test_other_changes_need_no_restart(changes):
@@ -55,7 +55,7 @@ def test_other_changes_need_no_restart(changes):
 
 def test_enabling_authentication_revokes_anonymous_watches():
     disabled = replace(LIVE, enabled=False)
-    assert revokes_reading(disabled, [calls.Enable()])
+    assert revokes_reading(disabled, [calls.EnableAuth()])
     assert not revokes_reading(disabled, [calls.DeleteUser("reader")])
 
 

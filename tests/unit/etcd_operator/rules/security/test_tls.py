@@ -5,7 +5,7 @@ from __future__ import annotations
 import msgspec
 import pytest
 
-from common.certificates.calls import Certify
+from common.certificates.calls import IssueCertificates
 from common.certificates.generate import CA_LIFETIME_SECONDS
 from common.certificates.parse import parse_certificate, parse_chain
 from common.control.plan import Refused
@@ -68,7 +68,7 @@ async def test_certificate_is_renewed_while_the_spec_is_rejected() -> None:
         await harness.turn()
         harness.start()
         shrunk = msgspec.structs.replace(harness.resource.spec, storage=Storage(size="4Gi"))
-        for days, calls in ((30, []), (61, [Certify])):
+        for days, calls in ((30, []), (61, [IssueCertificates])):
             observed = msgspec.structs.replace(
                 await harness.see(), now=harness.now + days * DAY, spec=shrunk, shrinking_refused=True
             )

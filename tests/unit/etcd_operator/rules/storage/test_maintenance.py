@@ -10,7 +10,7 @@ import pytest
 from common.control.plan import Apply
 from etcd_operator.act.preconditions import is_done, unmet_precondition
 from etcd_operator.analyze import analyze
-from etcd_operator.observation.calls import Compact, Defragment, Disarm
+from etcd_operator.observation.calls import Compact, Defragment, DisarmAlarm
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import CORRUPT, NOSPACE, Alarm
 from etcd_operator.observation.state import (
@@ -94,8 +94,8 @@ def test_alarms_are_disarmed_once_all_responding_members_are_defragmented() -> N
     state = MaintenanceState(space_since=NOW - 30, defragmented={"db-0": NOW - 20, "db-1": NOW - 25})
     observed = full(state=state, raised=(0x100, 0x101), down="c")
     assert [s.action for s in non_apply_steps(analyze(observed))] == [
-        Disarm(Alarm(0x100, NOSPACE)),
-        Disarm(Alarm(0x101, NOSPACE)),
+        DisarmAlarm(Alarm(0x100, NOSPACE)),
+        DisarmAlarm(Alarm(0x101, NOSPACE)),
     ]
     assert saved_state(observed).space_since == 0
     assert saved_state(observed).tries == {RECLAIM_ATTEMPT: Attempts(1, NOW)}
@@ -129,7 +129,7 @@ def test_raised_quota_disarms_without_waiting_for_the_backoff() -> None:
     raised: dict[str, Any] = {"etcd": {"quotaBackend": "4Gi"}}
     assert next_actions(with_size(full(state=tried, outdated="c", **raised), 2048)) == ["RestartMember db-2"]
     observed = with_size(full(state=tried, **raised), 2048)
-    assert [s.action for s in non_apply_steps(analyze(observed))] == [Disarm(Alarm(0x101, NOSPACE))]
+    assert [s.action for s in non_apply_steps(analyze(observed))] == [DisarmAlarm(Alarm(0x101, NOSPACE))]
     assert saved_state(observed).tries == {DISARM_ATTEMPT: Attempts(1, NOW)}
 
 
@@ -250,8 +250,8 @@ def test_maintenance_preconditions_are_checked_live() -> None:
     assert "is the leader" in unmet_precondition(Defragment("db-0", 0x100), fragmented())
     assert "is not responding" in unmet_precondition(Defragment("db-1", 0x101), full(down="b"))
     assert "member 999 not found" in unmet_precondition(Defragment("db-9", 0x999), fragmented())
-    assert is_done(Disarm(Alarm(1, CORRUPT)), full())
-    assert not is_done(Disarm(Alarm(0x101, NOSPACE)), full())
+    assert is_done(DisarmAlarm(Alarm(1, CORRUPT)), full())
+    assert not is_done(DisarmAlarm(Alarm(0x101, NOSPACE)), full())
 
 
 def test_sizes_in_the_status_are_rounded() -> None:

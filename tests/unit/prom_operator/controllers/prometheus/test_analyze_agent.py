@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from prom_operator.server.observation.calls import TellVerdicts
+from prom_operator.server.observation.calls import WriteBindingStatus
 from tests.support.prom.observations import (
     EVERYTHING,
     Cluster,
@@ -74,5 +74,5 @@ def test_unsupported_agent_spec_is_refused(spec: dict[str, str], expected: str) 
 def test_binding_distinguishes_agent_and_server() -> None:
     wrong = service_monitor(endpoints=[{"port": "web", "interval": "soon"}])
     plan = Cluster(agent(), wrong).plan(kind="PrometheusAgent")
-    calls = [s.action for s in plan.steps if isinstance(s.action, TellVerdicts)]
+    calls = [s.action for s in plan.steps if isinstance(s.action, WriteBindingStatus)]
     assert [verdict.accepted for call in calls for _, verdict in call.verdicts if verdict is not None] == [False]

@@ -10,7 +10,7 @@ import yaml
 
 from common.workload.version import Version
 from prom_operator.controllers.thanos_ruler.objects.arguments import container_args
-from prom_operator.server.observation.calls import TellVerdicts
+from prom_operator.server.observation.calls import WriteBindingStatus
 from tests.support.prom.observations import Cluster, Manifest, applied, find_applied, prometheus, resource, rules
 
 WELL = {"alert": "Down", "expr": "up == 0"}
@@ -35,7 +35,7 @@ def test_invalid_rule_is_skipped_and_reported() -> None:
     plan = cluster.plan("r", kind="ThanosRuler")
     files = find_applied(plan, "ConfigMap", "thanos-ruler-r-rulefiles-0")["data"]
     assert [name for name in files if "well" in name] == list(files)
-    (call,) = [s.action for s in plan.steps if isinstance(s.action, TellVerdicts)]
+    (call,) = [s.action for s in plan.steps if isinstance(s.action, WriteBindingStatus)]
     assert [(who.name, verdict is not None and verdict.accepted) for who, verdict in call.verdicts] == [("bad", False)]
 
 

@@ -11,14 +11,14 @@ from prom_operator.api.v1 import KIND
 from prom_operator.config.errors import ResourceRef
 from prom_operator.server.act import write_binding
 from prom_operator.server.observation.bindings import BindingState, with_binding
-from prom_operator.server.observation.calls import TellVerdicts
+from prom_operator.server.observation.calls import WriteBindingStatus
 from tests.support.prom.observations import EVERYTHING, Cluster, Manifest, pod_monitor, prometheus, service_monitor
 
 WRONG = [{"port": "("}]
 
 
 def binding_updates(cluster: Cluster) -> dict[ResourceRef, BindingState | None]:
-    calls = [s.action for s in cluster.plan().steps if isinstance(s.action, TellVerdicts)]
+    calls = [s.action for s in cluster.plan().steps if isinstance(s.action, WriteBindingStatus)]
     return dict(calls[0].verdicts) if calls else {}
 
 

@@ -15,7 +15,7 @@ from common.control.key import Key
 from common.control.plan import Call, Plan
 from common.kube.resource import SECRET
 from prom_operator.config.references import Reference
-from prom_operator.server.observation.calls import ReadReferences, TellVerdicts
+from prom_operator.server.observation.calls import ReadReferences, WriteBindingStatus
 from prom_operator.server.observe.references import ReferenceCache, ReferencedData
 from prom_operator.server.observe.views import REFERENCED_SECRET
 from prom_operator.server.rules.validation import REQUEUE_NOW_SECONDS
@@ -66,7 +66,7 @@ class Reading(Cluster):
 
 def calls(plan: Plan) -> list[Call]:
     """Return the calls of a plan, except binding updates."""
-    return [s.action for s in plan.steps if isinstance(s.action, Call) and not isinstance(s.action, TellVerdicts)]
+    return [s.action for s in plan.steps if isinstance(s.action, Call) and not isinstance(s.action, WriteBindingStatus)]
 
 
 def test_a_secret_is_read_first_and_nothing_is_written_meanwhile() -> None:

@@ -84,8 +84,8 @@ def test_a_pause_ends_in_a_hold():
     world = held()
     paused = {"type": "RollingUpdate", "rollingUpdate": {"partition": 2}}
     world.change_stateful_set(annotations={PAUSED_ROLLOUT: "0"}, spec={"updateStrategy": paused})
-    changes = actions(world.next_plan(), calls.HoldRollout, calls.ResumeRollout)
-    assert changes == [calls.HoldRollout(world.name, world.name)]
+    changes = actions(world.next_plan(), calls.SetOnDeleteStrategy, calls.ResumeRollout)
+    assert changes == [calls.SetOnDeleteStrategy(world.name, world.name)]
 
 
 @pytest.mark.parametrize("edit", [{"replicas": 1}, {"storage": claim(name="other")}], ids=["scale-down", "new volume"])

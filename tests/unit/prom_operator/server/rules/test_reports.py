@@ -17,7 +17,7 @@ from prom_operator.api.v1 import KIND
 from prom_operator.config.errors import ResourceRef
 from prom_operator.operator import OPERATOR
 from prom_operator.server.observation.bindings import BindingState, with_binding
-from prom_operator.server.observation.calls import TellVerdicts
+from prom_operator.server.observation.calls import WriteBindingStatus
 from prom_operator.server.observation.reloads import Outcome, PodReload
 from prom_operator.server.rules.reports import MAX_MESSAGE_CHARS
 from tests.support.prom import observations as build
@@ -188,7 +188,7 @@ def test_binding_names_the_fields_until_they_are_removed() -> None:
     def updates(monitor: Manifest, state: BindingState | None) -> list[Any]:
         stored = {**monitor, "status": {"bindings": with_binding(KEY, state, [], 1, "now")}}
         steps = Cluster(server("Prometheus"), stored).plan().steps
-        return [update for s in steps if isinstance(s.action, TellVerdicts) for update in s.action.verdicts]
+        return [update for s in steps if isinstance(s.action, WriteBindingStatus) for update in s.action.verdicts]
 
     ref = ResourceRef("ServiceMonitor", "default", "m")
     future = service_monitor(spec={"future": 1})

@@ -11,7 +11,7 @@ from prom_operator.server.names import PAUSED_ROLLOUT
 from prom_operator.server.observation.calls import (
     ConfirmClaims,
     CreateConfiguration,
-    KeepPods,
+    PatchAdoptedStatefulSet,
     PauseRollout,
     ResumeRollout,
 )
@@ -99,7 +99,7 @@ def test_adopted_pods_with_a_terminating_pvc_keep_their_web_configuration():
     world.put({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {**metadata, "labels": labels}})
     world.edit(replicas=1, web={"httpConfig": {"http2": False}})
     plan = world.plan("x")
-    assert actions(plan, Delete, KeepPods) == []
+    assert actions(plan, Delete, PatchAdoptedStatefulSet) == []
     assert [item["metadata"]["name"] for item in applied(plan)] == ["prometheus-x", "prometheus-operated"]
 
 

@@ -8,7 +8,7 @@ import yaml
 from common.kube.resource import SERVICE
 from common.workload.pod_template import find_container
 from prom_operator.controllers.restore.observation import CreateClaim
-from prom_operator.server.observation.calls import TellVerdicts
+from prom_operator.server.observation.calls import WriteBindingStatus
 from tests.support.prom.deployed import actions
 from tests.support.prom.observations import applied, find_applied, parsed_config, prometheus, rules, service_monitor
 from tests.support.prom.rehearsal import COPY, Rehearsed, pod_of
@@ -50,8 +50,8 @@ def test_the_copy_writes_only_its_own_objects(service_name):
     cluster = Rehearsed(rules("bad", {"alert": "A", "expr": "("}), ruleSelector={}, serviceName=service_name)
     plan = cluster.start()
     assert all(COPY in manifest["metadata"]["name"] for manifest in applied(plan))
-    assert actions(cluster.plan(), TellVerdicts)
-    assert not actions(plan, TellVerdicts)
+    assert actions(cluster.plan(), WriteBindingStatus)
+    assert not actions(plan, WriteBindingStatus)
 
 
 def test_the_copy_neither_joins_nor_owns_nor_maintains_the_shared_service():

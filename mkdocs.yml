@@ -63,6 +63,7 @@ nav:
   - Emergencies:
       - etcd has lost its quorum: emergencies/etcd-quorum.md
       - A red Elasticsearch cluster after a dead disk: emergencies/elasticsearch-red.md
+      - A PVC is Terminating: emergencies/pvc-terminating.md
   - etcd:
       - Create a cluster: etcd/clusters.md
       - Operate:

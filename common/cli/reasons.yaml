@@ -98,8 +98,8 @@
     GrowingVolumes: PVCs are being expanded.
     VolumesCannotGrow: The StorageClass does not allow volume expansion. | Set its `allowVolumeExpansion` if the driver
       supports it, or restore the previous size.
-    PVCTerminating: A PVC is being deleted, and its data can be lost as soon as its pod stops. | Take a snapshot at
-      once, then follow [Data safety](../data-safety.md).
+    PVCTerminating: A PVC is being deleted, and its data can be lost as soon as its pod stops. | Do not delete the pod.
+      [Rescue the volume](../emergencies/pvc-terminating.md) at once.
     VolumeNodeLost: A pod can run only on the node that has its local volume, and that node is down or deleted. | Bring
       the machine back. Only if it is gone for good, run the commands in the message, which give up that volume.
     RetentionRaised: An object was changed, or a snapshot Job stopped, to keep

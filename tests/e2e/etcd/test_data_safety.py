@@ -187,7 +187,7 @@ def test_pod_with_the_last_copy_on_a_terminating_pvc_is_not_restarted(etcd):
     assert at_risk["status"] == "True"
     assert "data-db-0" in at_risk["message"]
 
-    with retained_volume(etcd) as release_volume:  # the rescue steps of docs/data-safety.md
+    with retained_volume(etcd) as release_volume:  # the steps of docs/emergencies/pvc-terminating.md
         etcd.edit(paused=True)
         eventually(lambda: State(etcd.read()["status"]["phase"] == "Paused", "not paused"), WITHIN_SECONDS)
         path = etcd.cluster.path("apps/v1", "StatefulSet", etcd.namespace, etcd.name)

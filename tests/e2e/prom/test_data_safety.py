@@ -61,7 +61,7 @@ def test_pruned_pvc_keeps_its_pod_until_it_is_rescued(server, kubectl):
         (same,) = server.pods()
         assert (same["metadata"]["uid"], same["metadata"].get("deletionTimestamp")) == (pod["metadata"]["uid"], None)
 
-        # The rescue steps of docs/prometheus/failure-modes.md.
+        # The rescue steps of docs/emergencies/pvc-terminating.md.
         server.edit(paused=True)
         kubectl("-n", namespace, "delete", "statefulset", STATEFUL_SET, "--cascade=orphan")
         kubectl("-n", namespace, "delete", "pod", POD)

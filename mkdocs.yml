@@ -44,26 +44,20 @@ markdown_extensions:
 
 # A path under repository/ is a file outside docs/ that some page links to.
 nav:
-  - Get started:
+  - Start:
       - Overview: README.md
       - Quickstart: quickstart.md
-      - Install:
-          - Installation: installation.md
-          - Helm and kustomize: helm.md
-          - OpenShift: openshift.md
-          - GitOps: gitops.md
-      - Migrate to triad: migrating.md
-      - Upgrade the operators: upgrading.md
-      - Changelog: repository/CHANGELOG.md
-      - Evaluate:
-          - Limits: limits.md
-          - What is tested: compatibility.md
-          - Benchmarks: benchmarks.md
-          - Roadmap: roadmap.md
+      - Installation: installation.md
+      - Helm and kustomize: helm.md
+      - OpenShift: openshift.md
+      - Connect an application: connect.md
   - Emergencies:
       - etcd has lost its quorum: emergencies/etcd-quorum.md
       - A red Elasticsearch cluster after a dead disk: emergencies/elasticsearch-red.md
       - A PVC is Terminating: emergencies/pvc-terminating.md
+      - Respond to an alert: runbooks.md
+      - Respond to an application's alert: application-runbooks.md
+      - Troubleshoot: troubleshooting.md
   - etcd:
       - Create a cluster: etcd/clusters.md
       - Operate:
@@ -81,11 +75,6 @@ nav:
           - Back up continuously: etcd/continuous-backup.md
           - Recover to a point in time: etcd/point-in-time-recovery.md
           - Run a standby: etcd/standby.md
-      - Migrate:
-          - Import a running cluster: etcd/import.md
-          - Import from Bitnami's chart: etcd/import-bitnami.md
-          - Import a snapshot file: etcd/import-snapshot.md
-          - Use the legacy APIs: etcd/legacy-apis.md
       - Failure modes: etcd/failure-modes.md
   - Elasticsearch:
       - Create a cluster: elasticsearch/clusters.md
@@ -107,11 +96,6 @@ nav:
           - Recovery: elasticsearch/recovery.md
           - Give nodes access to S3: elasticsearch/s3-access.md
           - Use other repositories: elasticsearch/repositories.md
-      - Migrate:
-          - Take over a running cluster: elasticsearch/takeover.md
-          - Remove the source of a takeover: elasticsearch/remove-source.md
-          - Certificates after a takeover: elasticsearch/takeover-certificates.md
-          - Use the legacy API: elasticsearch/legacy-api.md
       - Failure modes: elasticsearch/failure-modes.md
   - Prometheus:
       - Run a server: prometheus/servers.md
@@ -130,61 +114,73 @@ nav:
           - Back up: prometheus/backup.md
           - Restore: prometheus/restore.md
           - Snapshot formats: prometheus/snapshot-format.md
-      - Migrate:
-          - Replace prometheus-operator: prometheus/migration.md
-          - Install kube-prometheus-stack: prometheus/kube-prometheus-stack.md
-          - Differences: prometheus/differences.md
-          - Ignored fields: prometheus/ignored-fields.md
       - Failure modes: prometheus/failure-modes.md
-  - Operate:
-      - Connect an application: connect.md
-      - Manage application users: users.md
-      - Troubleshoot: troubleshooting.md
-      - Install alerts and dashboards: monitoring.md
-      - Respond to an alert: runbooks.md
-      - Respond to an application's alert: application-runbooks.md
-      - Keep data safe: data-safety.md
-      - Maintain:
-          - Rehearse an upgrade: rehearsal.md
-          - Work with a copy: copies.md
-          - Combine operations: operations.md
-          - Set a maintenance window: maintenance-windows.md
-          - Hibernate a cluster: hibernation.md
-          - Share and rotate a cluster's CA: certificate-authority.md
-          - Change CPU and memory: resize.md
-          - Let volumes grow: volume-growth.md
-          - Move volumes: volume-moves.md
-          - Rebalance pods: rebalancing.md
-      - Store backups:
-          - Choose a destination: destinations.md
+  - Backup and recovery:
+      - Choose a destination: destinations.md
+      - Destinations:
           - S3: s3.md
           - Azure: azure.md
           - Google Cloud: google-cloud.md
           - Volumes: backup-volumes.md
-          - Encrypt backups: encryption.md
-          - Recover a lost cluster: disaster-recovery.md
-          - Configure Jobs: jobs.md
-      - Secure:
+      - Encrypt backups: encryption.md
+      - Back up and restore: cli/backups.md
+      - Verify, copy and download: cli/verify-copy-download.md
+      - Work with a copy: copies.md
+      - Recover a lost cluster: disaster-recovery.md
+      - Configure Jobs: jobs.md
+  - Operate:
+      - One cluster:
+          - Keep data safe: data-safety.md
+          - Manage application users: users.md
+          - Connect from outside Kubernetes: external-access.md
+          - Share and rotate a cluster's CA: certificate-authority.md
+          - Change CPU and memory: resize.md
+          - Let volumes grow: volume-growth.md
+          - Move volumes: volume-moves.md
+          - Rehearse an upgrade: rehearsal.md
+          - Set a maintenance window: maintenance-windows.md
+          - Hibernate a cluster: hibernation.md
+          - Rebalance pods: rebalancing.md
+          - Combine operations: operations.md
+      - A fleet:
+          - Install alerts and dashboards: monitoring.md
           - Give teams access: security.md
           - Allow network traffic: network-policies.md
-          - Connect from outside Kubernetes: external-access.md
           - Run under quotas and policies: policies.md
           - Label the generated objects: labels.md
-  - Command line:
+          - Upgrade the operators: upgrading.md
+          - Changelog: repository/CHANGELOG.md
+  - CLI and GitOps:
       - Install and use triad: cli/README.md
       - See the state of clusters: cli/status.md
+      - Deploy from Git: gitops.md
       - Preview changes:
           - Preview a change: cli/plan.md
           - Check pull requests: cli/pull-requests.md
           - Render a GitOps repository: cli/rendering.md
           - What a plan does not check: cli/not-checked.md
           - Manifest files: cli/input.md
-      - Back up and restore: cli/backups.md
-      - Verify, copy and download: cli/verify-copy-download.md
       - Restart or pause: cli/restart.md
       - Connect a client: cli/connect.md
       - Check and report: cli/doctor.md
       - Use a kubeconfig: kubeconfig.md
+  - Migrate:
+      - Choose a procedure: migrating.md
+      - etcd:
+          - Import a running cluster: etcd/import.md
+          - Import from Bitnami's chart: etcd/import-bitnami.md
+          - Import a snapshot file: etcd/import-snapshot.md
+          - Use the legacy APIs: etcd/legacy-apis.md
+      - Elasticsearch:
+          - Take over a running cluster: elasticsearch/takeover.md
+          - Remove the source of a takeover: elasticsearch/remove-source.md
+          - Certificates after a takeover: elasticsearch/takeover-certificates.md
+          - Use the legacy API: elasticsearch/legacy-api.md
+      - Prometheus:
+          - Replace prometheus-operator: prometheus/migration.md
+          - Install kube-prometheus-stack: prometheus/kube-prometheus-stack.md
+          - Differences: prometheus/differences.md
+          - Ignored fields: prometheus/ignored-fields.md
   - Write an operator:
       - Overview: sdk/README.md
       - "Tutorial: PostgreSQL": sdk/tutorial.md
@@ -192,6 +188,11 @@ nav:
       - Recover an application: sdk/recovery.md
       - Add rehearsals: sdk/rehearsal.md
       - Test an operator: sdk/testing.md
+  - Limits:
+      - Limits: limits.md
+      - What is tested: compatibility.md
+      - Benchmarks: benchmarks.md
+      - Roadmap: roadmap.md
   - Reference:
       - etcd API: reference/etcd-api.md
       - Elasticsearch API: reference/elasticsearch-api.md

@@ -139,9 +139,10 @@ BACKUP = EtcdBackups()
 
 def _revision(api: Api, cluster: Cluster) -> int:
     """Return the current revision, or 0 if no member tells it. The metrics port needs no credentials."""
+    metric = "etcd_debugging_mvcc_current_revision"
     ready = list(filter(is_ready, member_pods(api, cluster)))
     try:
-        members = scrape(api, ready, Endpoint(port=METRICS_PORT, example=""), dict)
+        members = scrape(api, ready, Endpoint(port=METRICS_PORT, example=""), [metric])
     except CommandError:
         return 0
-    return int(max((samples.get("etcd_debugging_mvcc_current_revision", 0) for samples in members.values()), default=0))
+    return int(max((samples.get(metric, 0) for samples in members.values()), default=0))

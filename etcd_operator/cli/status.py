@@ -64,7 +64,9 @@ def live_facts(api: Api, cluster: Cluster, running: Sequence[Object]) -> Facts:
     from common.cli.connection.endpoint import Endpoint
     from common.cli.status.probe import scrape
 
-    members = scrape(api, running, Endpoint(port=port, example=""), _member)
+    names = ("etcd_server_is_leader", "etcd_server_is_learner", "etcd_mvcc_db_total_size_in_bytes")
+    scraped = scrape(api, running, Endpoint(port=port, example=""), names)
+    members = {pod: _member(samples) for pod, samples in scraped.items()}
     return Facts(_leader(members), members)
 
 

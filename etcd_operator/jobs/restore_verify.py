@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
@@ -13,6 +12,7 @@ import grpc  # type: ignore[import-untyped]
 from aetcd import rpc
 from msgspec import Struct
 
+from common.limits.metrics import parse_samples, parse_values
 from common.sdk import Failure
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.client.channel import BASE_CHANNEL_OPTIONS, EMPTY_USER_ERROR
@@ -25,9 +25,9 @@ READ_TIMEOUT_SECONDS = 30.0
 HASH_TIMEOUT_SECONDS = 300.0
 KEYS_PER_LISTING = 2048
 VALUES_PER_READ = 32  # each can have megabytes
-_REVOKED_METRIC = re.compile(r"^etcd_debugging_lease_revoked_total (\S+)$", re.MULTILINE)
-_MEMBER_ID_METRIC = re.compile(r'^etcd_server_id\{server_id="([0-9a-f]+)"\} 1$', re.MULTILINE)
-_REVISION_METRIC = re.compile(r"^etcd_debugging_mvcc_current_revision (\S+)$", re.MULTILINE)
+_REVOKED_METRIC = "etcd_debugging_lease_revoked_total"
+_MEMBER_ID_METRIC = "etcd_server_id"
+_REVISION_METRIC = "etcd_debugging_mvcc_current_revision"
 
 
 class LocalStatus(Struct, frozen=True, kw_only=True):
@@ -88,8 +88,7 @@ class LocalEtcd:
 
     def has_revoked_leases(self) -> bool:
         """Whether a lease has ended since etcd started."""
-        revoked = _REVOKED_METRIC.search(self._read("/metrics"))
-        return revoked is not None and float(revoked[1]) > 0
+        return parse_values(self._read("/metrics"), [_REVOKED_METRIC]).get(_REVOKED_METRIC, 0) > 0
 
     def _query(self) -> LocalStatus:
         try:
@@ -105,24 +104,25 @@ class LocalEtcd:
         No peer is reachable from this pod, so a healthy member is the only member.
         """
         self._read("/health")
-        metrics = self._read("/metrics")
-        member = _MEMBER_ID_METRIC.search(metrics)
-        revision = _REVISION_METRIC.search(metrics)
+        page = self._read("/metrics")
+        samples = {sample.name: sample for sample in parse_samples(page, [_MEMBER_ID_METRIC, _REVISION_METRIC])}
+        member = samples.get(_MEMBER_ID_METRIC)
+        revision = samples.get(_REVISION_METRIC)
         if member is None or revision is None:
             raise ConnectionError("/metrics does not report the member ID and revision")
-        return LocalStatus(member=int(member[1], 16), revision=int(float(revision[1])), members=1)
+        return LocalStatus(member=int(member.labels["server_id"], 16), revision=int(revision.value), members=1)
 
-    def _read(self, path: str) -> str:
+    def _read(self, path: str) -> bytes:
         connection = HTTPConnection(self._address, timeout=READ_TIMEOUT_SECONDS)
         try:
             connection.request("GET", path)
             answer = connection.getresponse()
-            text = answer.read().decode()
+            body = answer.read()
         finally:
             connection.close()
         if answer.status != 200:
-            raise ConnectionError(f"{path}: {text.strip()[:200]}")
-        return text
+            raise ConnectionError(f"{path}: {body.decode().strip()[:200]}")
+        return body
 
     def _status_from_api(self) -> LocalStatus:
         with self._channel() as channel:

@@ -6,13 +6,21 @@ import re
 
 from msgspec import Struct
 
+from common.limits.metrics import parse_samples
 from etcd_operator.client.cluster import READ_TIMEOUT_SECONDS
 from etcd_operator.client.http import MAX_METRICS_BYTES, http_get
 from etcd_operator.observation.tls import Credentials
 
-_NUMBER = r"[0-9]+(?:\.[0-9]+)?(?:e[-+][0-9]{1,2})?"
-_SAMPLE = re.compile(rf'^(?:etcd|process)_(\w+)(?:\{{\w+="([^"]*)"\}})? ({_NUMBER})$', re.MULTILINE)
-_WATCH_STREAMS = "debugging_mvcc_watch_stream_total"
+_ID = "etcd_server_id"
+_VERSION = "etcd_server_version"
+_HAS_LEADER = "etcd_server_has_leader"
+_APPLIED_INDEX = "etcd_server_proposals_applied_total"
+_REVISION = "etcd_debugging_mvcc_current_revision"
+_MEMORY = "process_resident_memory_bytes"
+_WATCH_STREAMS = "etcd_debugging_mvcc_watch_stream_total"
+_ROUND_TRIPS = "etcd_network_peer_round_trip_time_seconds_sum"
+_SENT_BYTES = "etcd_network_peer_sent_bytes_total"
+_METRICS = (_ID, _VERSION, _HAS_LEADER, _APPLIED_INDEX, _REVISION, _MEMORY, _WATCH_STREAMS, _ROUND_TRIPS, _SENT_BYTES)
 
 
 class MemberMetrics(Struct, frozen=True, kw_only=True):
@@ -32,27 +40,27 @@ class MemberMetrics(Struct, frozen=True, kw_only=True):
     """The peers that it has sent data to. Between followers, that takes a connection that the peer has opened."""
 
 
-def parse_metrics(text: str) -> MemberMetrics:
+def parse_metrics(page: bytes) -> MemberMetrics:
     """Parse the text format. Source: etcd, "Metrics", and rafthttp/probing_status.go."""
-    samples: dict[str, dict[str, float]] = {}
-    for name, label, value in _SAMPLE.findall(text):
-        if float(value) > 0:
-            samples.setdefault(name, {})[label] = float(value)
+    samples = [sample for sample in parse_samples(page, _METRICS) if sample.value >= 0]
+    values = {sample.name: int(sample.value) for sample in samples if not sample.labels}
 
-    def ids(name: str) -> frozenset[int]:
-        return frozenset(int(label, 16) for label in samples.get(name, {}) if re.fullmatch("[0-9a-f]+", label))
+    def labels(name: str, label: str) -> list[str]:
+        return [sample.labels.get(label, "") for sample in samples if sample.name == name and sample.value > 0]
 
-    watch_streams = int(samples.get(_WATCH_STREAMS, {}).get("", 0))
+    def ids(name: str, label: str) -> frozenset[int]:
+        return frozenset(int(text, 16) for text in labels(name, label) if re.fullmatch("[0-9a-f]+", text))
+
     return MemberMetrics(
-        id=max(ids("server_id"), default=0),
-        version=max(samples.get("server_version", {}), default=""),
-        has_leader="server_has_leader" in samples,
-        applied_index=int(samples.get("server_proposals_applied_total", {}).get("", 0)),
-        revision=int(samples.get("debugging_mvcc_current_revision", {}).get("", 0)),
-        resident_bytes=int(samples.get("resident_memory_bytes", {}).get("", 0)),
-        watch_streams=watch_streams if _WATCH_STREAMS in text else None,
-        reached=ids("network_peer_round_trip_time_seconds_sum"),
-        sent_to=ids("network_peer_sent_bytes_total"),
+        id=max(ids(_ID, "server_id"), default=0),
+        version=max(labels(_VERSION, "server_version"), default=""),
+        has_leader=values.get(_HAS_LEADER, 0) > 0,
+        applied_index=values.get(_APPLIED_INDEX, 0),
+        revision=values.get(_REVISION, 0),
+        resident_bytes=values.get(_MEMORY, 0),
+        watch_streams=values.get(_WATCH_STREAMS),
+        reached=ids(_ROUND_TRIPS, "To"),
+        sent_to=ids(_SENT_BYTES, "To"),
     )
 
 
@@ -63,5 +71,5 @@ async def read_metrics(address: str, port: int, credentials: Credentials | None 
     )
     if response is None:
         return None
-    metrics = parse_metrics(response.body.decode(errors="replace"))
+    metrics = parse_metrics(response.body)
     return metrics if metrics.id else None

@@ -46,18 +46,17 @@ def live_facts(api: Api, cluster: Cluster, running: Sequence[Object]) -> Facts:
     """Read the expiry of the web certificate, and the size of each TSDB."""
     from common.cli.connection.endpoint import read_endpoint
     from common.cli.status.probe import scrape
+    from prom_operator.server.observation.writes import DATA_METRICS
 
     endpoint = read_endpoint(api, cluster)
     has_tsdb = cluster.kind.resource.kind in ("Prometheus", "ThanosRuler")
-    members = scrape(api, running, endpoint, _member) if has_tsdb else {}
+    sizes = scrape(api, running, endpoint, DATA_METRICS) if has_tsdb else {}
+    members = {pod: _member(samples) for pod, samples in sizes.items()}
     return Facts({"certificatesExpire": _expiry(endpoint.server_certificate)}, members)
 
 
-def _member(samples: dict[str, float]) -> dict[str, object]:
-    from prom_operator.server.observation.writes import DATA_METRICS
-
-    sizes = [samples[name] for name in DATA_METRICS if name in samples]
-    return {"dataBytes": int(sum(sizes))} if sizes else {}
+def _member(sizes: dict[str, float]) -> dict[str, object]:
+    return {"dataBytes": int(sum(sizes.values()))} if sizes else {}
 
 
 def _expiry(certificate: bytes) -> str:

@@ -5,7 +5,6 @@ Certificates are not verified: they rarely include pod names, no secret is sent,
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping
 from http.client import HTTPConnection, HTTPException, HTTPSConnection
 from typing import Any
@@ -15,11 +14,11 @@ import msgspec
 
 from common.certificates.handshake_error import Cause, find_handshake_error
 from common.kube.tls import unverified_context
+from common.limits.metrics import parse_values
 from common.sdk import Failure
 
 UNREACHABLE = "PrometheusUnreachable"
 TIMEOUT_SECONDS = 10.0
-_UNLABELED_SAMPLE = re.compile(rb"^(\w+) (-?\d+(?:\.\d+)?(?:e[+-]\d+)?)$", re.MULTILINE)
 _NO_CLIENT_CERTIFICATE = "Snapshot Jobs have none; set spec.web.tlsConfig.clientAuthType to VerifyClientCertIfGiven"
 
 
@@ -45,12 +44,12 @@ class PrometheusClient:
             raise Failure(UNREACHABLE, f"{self.url} returned HTTP {status}: {_error_text(answer)}")
         return answer["data"]
 
-    def metrics(self) -> dict[str, float]:
-        """Return the server's own metrics that have no labels. It serves them before it is ready. Raises Failure."""
+    def metrics(self, *names: str) -> dict[str, float]:
+        """Return these unlabeled metrics of the server, which serves them before it is ready. Raises Failure."""
         status, body = self._exchange("/metrics", TIMEOUT_SECONDS)
         if status != 200:
             raise Failure(UNREACHABLE, f"{self.url} returned HTTP {status} for /metrics")
-        return {name.decode(): float(value) for name, value in _UNLABELED_SAMPLE.findall(body)}
+        return parse_values(body, names)
 
     def is_healthy(self) -> bool:
         """Whether the server is running, even if it is not ready."""

@@ -127,7 +127,7 @@ class _Run:
         server = self._server
         version = retry_failures(server.version, self._timeout)
         retention = read_retention(server)
-        segment = server.metrics().get(SEGMENT_METRIC)
+        segment = server.metrics(SEGMENT_METRIC).get(SEGMENT_METRIC)
         moment = self._clock()
         guard = HealthGuard(server.is_healthy)
         with capture(request.data, guard.watch) as tsdb, while_waiting(guard.check):

@@ -18,6 +18,8 @@ RESOLUTION_MS = 120_000
 """Consecutive blocks, and the blocks of two replicas, can be a scrape interval apart."""
 MAX_RANGES = 200
 """A manifest is limited to 64 KiB."""
+SIZE_DELETIONS_METRIC = "prometheus_tsdb_size_retentions_total"
+TOMBSTONE_CLEANUPS_METRIC = "prometheus_tsdb_tombstone_cleanup_seconds_count"
 
 
 class Retention(Struct, frozen=True, kw_only=True):
@@ -44,12 +46,12 @@ class History(Struct, frozen=True, kw_only=True):
 def read_retention(server: PrometheusClient) -> Retention:
     """Ask the server, whose limits can come from flags, its configuration file or defaults. Raises Failure."""
     limits = str(server.get("/api/v1/status/runtimeinfo").get("storageRetention", "")).split(" or ")
-    metrics = server.metrics()
+    metrics = server.metrics(SIZE_DELETIONS_METRIC, TOMBSTONE_CLEANUPS_METRIC)
     return Retention(
         time_ms=duration_ms(limits[0]) or 0,
         by_size=limits[-1].endswith(("B", "%")),
-        deleted_by_size=metrics.get("prometheus_tsdb_size_retentions_total", 0) > 0,
-        cleaned_tombstones=metrics.get("prometheus_tsdb_tombstone_cleanup_seconds_count", 0) > 0,
+        deleted_by_size=metrics.get(SIZE_DELETIONS_METRIC, 0) > 0,
+        cleaned_tombstones=metrics.get(TOMBSTONE_CLEANUPS_METRIC, 0) > 0,
     )
 
 

@@ -117,7 +117,7 @@ def read_histories(urls: Mapping[int, str], timeout: float) -> dict[int, float]:
 def _oldest_sample(server: PrometheusClient) -> float:
     """Return seconds since the epoch. Replicas that lack the metric count as equally old."""
     server.version()  # fails until the server is ready
-    return server.metrics().get(OLDEST_SAMPLE_METRIC, 0.0) / 1000
+    return server.metrics(OLDEST_SAMPLE_METRIC).get(OLDEST_SAMPLE_METRIC, 0.0) / 1000
 
 
 def _scraped_at(server: PrometheusClient, probes: range) -> set[float]:

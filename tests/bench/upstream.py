@@ -2,18 +2,18 @@
 
 from __future__ import annotations
 
-import re
 from typing import Self
 
 import aiohttp
 
+from common.limits.metrics import parse_samples
 from deploy.local.builds import BUILDS, build_all
 from tests.bench.process import OperatorProcess
 from tests.parity.live import Server
 
 PROGRAM = BUILDS["prometheus-operator"]
 
-_THROTTLED = re.compile(r"^prometheus_operator_kubernetes_client_rate_limiter_duration_seconds_sum\S* (\S+)$", re.M)
+_THROTTLED = "prometheus_operator_kubernetes_client_rate_limiter_duration_seconds_sum"
 
 
 class PrometheusOperator(OperatorProcess):
@@ -28,10 +28,10 @@ class PrometheusOperator(OperatorProcess):
     async def throttled_seconds(self) -> float:
         """Return the time that requests have waited for its rate limiters, from its own metrics."""
         async with aiohttp.ClientSession() as session, session.get(f"http://{self.address}/metrics") as answer:
-            waits = _THROTTLED.findall(await answer.text())
+            waits = parse_samples(await answer.read(), [_THROTTLED], limit=None)
         if not waits:
             raise RuntimeError("prometheus-operator exports no metric for its rate limiter")
-        return sum(map(float, waits))
+        return sum(wait.value for wait in waits)
 
     async def __aenter__(self) -> Self:
         build_all([PROGRAM])

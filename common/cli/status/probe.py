@@ -4,15 +4,16 @@ from __future__ import annotations
 
 import base64
 import ssl
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing, suppress
+from contextlib import closing
 from http.client import HTTPConnection, HTTPException, HTTPSConnection
 from typing import TYPE_CHECKING
 
 from common.cli.connection.endpoint import Endpoint
 from common.cli.errors import CommandError
 from common.cli.tunnel import LOOPBACK, Tunnel
+from common.limits.metrics import parse_values
 
 if TYPE_CHECKING:
     from common.cli.api import Api, Object
@@ -41,16 +42,15 @@ def get(api: Api, namespace: str, pod: str, endpoint: Endpoint, path: str) -> by
     return body
 
 
-def scrape[V](
-    api: Api, pods: Sequence[Object], endpoint: Endpoint, read: Callable[[dict[str, float]], dict[str, V]]
-) -> dict[str, dict[str, V]]:
-    """Return what `read` makes of the unlabelled metrics of each pod. Raises CommandError if no pod answers."""
+def scrape(api: Api, pods: Sequence[Object], endpoint: Endpoint, names: Sequence[str]) -> dict[str, dict[str, float]]:
+    """Return the values of these unlabeled metrics, by pod. Raises CommandError if no pod answers."""
 
-    def one(pod: Object) -> dict[str, V] | CommandError:
+    def one(pod: Object) -> dict[str, float] | CommandError:
         try:
-            return read(_samples(get(api, pod["metadata"]["namespace"], pod["metadata"]["name"], endpoint, "/metrics")))
+            page = get(api, pod["metadata"]["namespace"], pod["metadata"]["name"], endpoint, "/metrics")
         except CommandError as error:
             return error
+        return parse_values(page, names)
 
     with ThreadPoolExecutor(MAX_CONCURRENT_PODS) as pool:
         results = dict(zip((pod["metadata"]["name"] for pod in pods), pool.map(one, pods), strict=True))
@@ -58,16 +58,6 @@ def scrape[V](
     if errors and len(errors) == len(results):
         raise errors[0]
     return {name: result for name, result in results.items() if isinstance(result, dict)}
-
-
-def _samples(body: bytes) -> dict[str, float]:
-    samples = {}
-    for line in body.decode(errors="replace").splitlines():
-        name, _, number = line.partition(" ")
-        if name.isidentifier() and number[:1].isdigit():
-            with suppress(ValueError):
-                samples[name] = float(number)
-    return samples
 
 
 def _connection(endpoint: Endpoint, port: int) -> HTTPConnection:

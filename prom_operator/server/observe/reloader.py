@@ -14,6 +14,7 @@ from typing import NamedTuple
 import aiohttp
 
 from common.limits.http import read_body
+from common.limits.metrics import parse_values
 from common.sdk import JsonDict, ResponseTooLarge, StatefulSet
 from common.workload.payload import decode_spec
 from common.workload.pod_template import find_container
@@ -25,12 +26,11 @@ MAX_RESPONSE_BYTES = 8 << 20  # a reloader sends about 10 KiB, and Prometheus fr
 _LOOPBACK = ("localhost", "127.0.0.1", "[::1]")
 _NO_HOST = (errno.EHOSTUNREACH, errno.EHOSTDOWN, errno.ENETUNREACH, errno.ETIMEDOUT)
 _METRICS = (
-    b"last_reload_successful",
-    b"reloads_failed_total",
-    b"config_apply_operations_total",
-    b"config_apply_operations_failed_total",
+    "reloader_last_reload_successful",
+    "reloader_reloads_failed_total",
+    "reloader_config_apply_operations_total",
+    "reloader_config_apply_operations_failed_total",
 )
-_SAMPLE = re.compile(rb"^reloader_([a-z_]+) ([0-9]+(?:\.[0-9]+)?(?:e\+[0-9]+)?)$", re.MULTILINE)
 
 
 class Unreachable(Exception):
@@ -71,11 +71,10 @@ def find_listener(stateful_set: StatefulSet, *, tls: bool) -> Listener | None:
 
 async def read_reloader(address: str, listener: Listener) -> Reading:
     """Return the metrics of the reloader at a pod's IP address, or raise Unreachable."""
-    body = await read_metrics(address, listener)
-    samples = {found[1]: found[2] for found in _SAMPLE.finditer(body) if found[1] in _METRICS}
-    if not samples.keys() >= set(_METRICS):
+    values = parse_values(await read_metrics(address, listener), _METRICS)
+    if not values.keys() >= set(_METRICS):
         raise Unreachable(f"no reloader metrics on port {listener.port}")
-    succeeded, *counters = (float(samples[name]) for name in _METRICS)
+    succeeded, *counters = (values[name] for name in _METRICS)
     return Reading(succeeded == 1, *counters)
 
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import asyncio
 import math
-import re
 from urllib.parse import quote, urlencode
 
 from msgspec.structs import replace
 
+from common.limits.metrics import parse_values
 from common.sdk import POD, ContainerStatus, Key, Pod, World
 from prom_operator.server.names import ALERTMANAGER, ALL_SERVERS, RULER
 from prom_operator.server.objects.pod import route_prefix
@@ -32,7 +32,6 @@ FAILING_INTERVAL_SECONDS = 2.0
 """The samples that a pod accepts between the end of a failure and its restart are lost."""
 _METRICS = (*WAL_COUNTERS, *SILENCE_COUNTERS, *DATA_METRICS, SIZE_DELETIONS, OLDEST_SAMPLE)
 _FILTER = urlencode([("name[]", name) for name in _METRICS])  # older releases ignore it
-_SAMPLE = re.compile(rf"^({'|'.join(_METRICS)}) ([0-9]+(?:\.[0-9]+)?(?:e\+[0-9]+)?)$".encode(), re.MULTILINE)
 USAGE_STEP = 1.01
 """A reconcile is requested when the data, above MIN_USAGE_BYTES, has changed by about this factor."""
 MIN_USAGE_BYTES = 16 << 20
@@ -123,7 +122,7 @@ async def _check(known: PodWrites) -> PodWrites:
 async def read_counters(endpoint: MetricsEndpoint) -> WriteCounters:
     """Return the counters of a server, or raise Unreachable."""
     body = await read_metrics(endpoint.address, Listener(endpoint.port, endpoint.tls), endpoint.path)
-    values = {name.decode(): float(value) for name, value in _SAMPLE.findall(body)}
+    values = parse_values(body, _METRICS)
     if not values.keys() >= set(endpoint.counters):
         raise Unreachable(f"no metric {endpoint.counters[0]} on port {endpoint.port}")
     failed, attempted = (values[name] for name in endpoint.counters)

@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 import yaml
 
+from common.limits.metrics import parse_samples
 from deploy.install.images import make_images
 from deploy.install.kubeconfig import ROOT
 from deploy.install.operators import NAMESPACE as OPERATORS_NAMESPACE
@@ -214,7 +215,7 @@ def check_exporter(search):
 
     def exported():
         with urllib.request.urlopen(f"http://{address}:9114/metrics", timeout=30) as answer:
-            missing = needed - set(re.findall(r"^(\w+)\{", answer.read().decode(), re.MULTILINE))
+            missing = needed - {sample.name for sample in parse_samples(answer.read(), needed, limit=None)}
         return State(not missing and search.condition("ExporterAvailable").get("status") == "True", str(missing))
 
     eventually(exported, 120, "the metrics of the exporter")

@@ -2,30 +2,32 @@
 
 from __future__ import annotations
 
-import re
 import subprocess
 import sys
 import time
 from functools import partial
 from typing import Any
 
+from prometheus_client.samples import Sample
+
+from common.limits.metrics import parse_samples
 from tests.integration.control.conftest import ROOT, Boxes
 from tests.support.waiting import eventually
 
 
-def writes(api: Any) -> dict[str, str]:
+def writes(api: Any) -> list[Sample]:
     """Return the API server's write request counts for the types that the toy operator writes.
 
     Deletions and rejected writes are excluded, because the namespaces of earlier tests are still being deleted.
     """
-    body = api.rest_client.pool_manager.request("GET", f"{api.configuration.host}/metrics").data.decode()
-    counted = (line.rsplit(" ", 1) for line in body.splitlines() if line.startswith("apiserver_request_total"))
-    return {
-        series: count
-        for series, count in counted
-        if re.search(r'code="2.*verb="(POST|PUT|PATCH|APPLY)"', series)
-        and re.search(r'resource="(boxes|configmaps|events)"', series)
-    }
+    page = api.rest_client.pool_manager.request("GET", f"{api.configuration.host}/metrics").data
+    return [
+        sample
+        for sample in parse_samples(page, ["apiserver_request_total"], limit=None)
+        if sample.labels["code"].startswith("2")
+        and sample.labels["verb"] in ("POST", "PUT", "PATCH", "APPLY")
+        and sample.labels["resource"] in ("boxes", "configmaps", "events")
+    ]
 
 
 def filled(boxes: Boxes, name: str, size: int) -> bool:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import base64
 import gzip
-import re
 import subprocess
 import sys
 import urllib.request
@@ -17,8 +16,10 @@ import pytest
 from kubernetes import client as official
 from kubernetes import config as official_config
 
+from common.limits.metrics import parse_samples
 from tests.support.ports import free_port
 from tests.support.waiting import eventually
+from tests.support.writes import WRITES
 
 ROOT = Path(__file__).parents[3]
 GROUP = "monitoring.coreos.com"
@@ -32,7 +33,6 @@ PLURALS = {
     "PrometheusRule": "prometheusrules",
 }
 STARTED_WITHIN = 60  # seconds, on a busy machine
-_REQUESTS = re.compile(r'^rest_client_requests_total\{.*method="(POST|PATCH|PUT|DELETE)".*\} (\S+)$', re.MULTILINE)
 
 
 def version_of(kind: str) -> str:
@@ -65,8 +65,8 @@ class Process:
     def writes(self) -> int:
         """Return the number of write requests that the operator has made."""
         with urllib.request.urlopen(f"http://{self.address}/metrics", timeout=5) as answer:
-            text = answer.read().decode()
-        return int(sum(float(count) for _, count in _REQUESTS.findall(text)))
+            requests = parse_samples(answer.read(), ["rest_client_requests_total"])
+        return int(sum(sample.value for sample in requests if sample.labels["method"] in WRITES))
 
 
 class Space:

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import re
 import urllib.request
 from contextlib import ExitStack, closing
 from pathlib import Path
 
+from common.limits.metrics import parse_samples
 from deploy.install.cluster import Cluster
 from tests.integration.prom.conftest import Process, Space
 from tests.support.prom.kubelets import Nodes, endpoint_ips, node, slice_ips
@@ -15,8 +15,8 @@ from tests.support.waiting import eventually
 
 def syncs(operator: Process) -> float:
     with urllib.request.urlopen(f"http://{operator.address}/metrics", timeout=5) as answer:
-        text = answer.read().decode()
-    return float(re.findall(r'^prometheus_operator_node_syncs_total\{resource="endpoints"\} (\S+)', text, re.M)[0])
+        samples = parse_samples(answer.read(), ["prometheus_operator_node_syncs_total"])
+    return next(sample.value for sample in samples if sample.labels == {"resource": "endpoints"})
 
 
 def test_endpoints_follow_the_nodes_and_are_written_only_when_they_change(

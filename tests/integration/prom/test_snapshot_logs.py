@@ -56,7 +56,8 @@ class Server(Prometheus):
         return {(one["metric"]["__name__"], at, float(value)) for one in found for at, value in one["values"]}
 
     def metric(self, name):
-        return self.client.metrics()[f"prometheus_tsdb_{name}"]
+        metric = f"prometheus_tsdb_{name}"
+        return self.client.metrics(metric)[metric]
 
     def head_hours(self):
         return (self.metric("head_max_time") - self.metric("head_min_time")) / 3600_000

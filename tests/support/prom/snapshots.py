@@ -80,7 +80,7 @@ class FakeServer:
         assert path == "/api/v1/status/runtimeinfo"
         return {"storageRetention": self.retention}
 
-    def metrics(self):
+    def metrics(self, *names):
         return {}
 
     def back_up(self, config, hour, format="Incremental", shard=0, **fields):

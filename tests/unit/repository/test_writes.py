@@ -2,7 +2,7 @@
 
 from tests.support.writes import parse_write_counts
 
-METRICS = """\
+METRICS = b"""\
 # HELP apiserver_request_total [STABLE] Counter of apiserver requests
 # TYPE apiserver_request_total counter
 apiserver_request_total{code="200",component="apiserver",dry_run="",group="apps",resource="statefulsets",scope="resource",subresource="",verb="APPLY",version="v1"} 3

@@ -24,7 +24,7 @@ class FakeServer:
         if not self.ready:
             raise Failure("PrometheusUnreachable", "HTTP 503")
 
-    def metrics(self):
+    def metrics(self, *names):
         return {"prometheus_tsdb_lowest_timestamp": self.periods[0][0] * 1000 if self.periods else 2.0**63}
 
     def get(self, path, query):

@@ -10,6 +10,7 @@ import asyncio
 import os
 import subprocess
 import time
+from contextvars import Context
 from datetime import datetime
 
 import msgspec
@@ -55,7 +56,8 @@ class ExecPlugin:
         """Return the cached credential, or run the plugin for a new one. Raises ConfigError."""
         while self._cached is None or self._cached.expired():
             if self._running is None or self._running.done():
-                self._running = asyncio.create_task(self._run(), name="exec plugin")
+                # An empty context, or it would count as a task of kopf, and end with it, if kopf is the first caller.
+                self._running = asyncio.create_task(self._run(), name="exec plugin", context=Context())
             running = self._running
             # Cancellation must not propagate: a caller's timeout would abort a login that others wait for.
             await asyncio.wait([running])

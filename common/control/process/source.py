@@ -13,6 +13,7 @@ import os
 import sys
 from collections.abc import Awaitable, Callable, Coroutine, Iterator, Sequence
 from contextlib import contextmanager
+from contextvars import ContextVar
 from signal import SIGINT, SIGTERM
 from types import ModuleType
 
@@ -41,6 +42,8 @@ RESYNC_SECONDS = 600.0
 CANCEL_INTERVAL_SECONDS = 0.5
 KOPF_IDLE_SECONDS = 0.1  # kopf keeps a task and the last event of each changed resource this long; its default is 5
 _EXCLUDED_PACKAGES = ("kubernetes", "kubernetes_asyncio", "pykube")
+_IN_KOPF = ContextVar("in_kopf", default=False)
+"""Marks kopf's tasks, which it does not track itself. A task inherits it from the code that creates the task."""
 
 
 class ResourceSource:
@@ -180,20 +183,22 @@ async def run_kopf(
     @kopf.on.cleanup(registry=registry)  # type: ignore[untyped-decorator,unused-ignore]
     async def _shut_down(**_: object) -> None:
         if stop.is_set():
-            await shut_down()
+            with _IN_KOPF.set(False):
+                await shut_down()
 
     for kind in kinds:
         _subscribe(kopf, registry, kind, source)
     everywhere = None in namespaces
     try:
-        tasks = await kopf.spawn_tasks(
-            registry=registry,
-            settings=settings,
-            standalone=True,
-            clusterwide=everywhere,
-            namespaces=() if everywhere else [n for n in namespaces if n is not None],
-            stop_flag=stop,
-        )
+        with _IN_KOPF.set(True):
+            tasks = await kopf.spawn_tasks(
+                registry=registry,
+                settings=settings,
+                standalone=True,
+                clusterwide=everywhere,
+                namespaces=() if everywhere else [n for n in namespaces if n is not None],
+                stop_flag=stop,
+            )
         for signal in (SIGINT, SIGTERM):  # replace kopf's handlers, which stop only kopf
             asyncio.get_running_loop().add_signal_handler(signal, stop.set)
         if restart is not None:
@@ -208,8 +213,7 @@ async def run_kopf(
 
 
 def _is_kopf_task(task: asyncio.Task[object]) -> bool:
-    frame = getattr(task.get_coro(), "cr_frame", None)
-    return frame is not None and frame.f_globals["__name__"].startswith("kopf.")
+    return task.get_context().get(_IN_KOPF, False)
 
 
 class _TasksOfOthers:
@@ -237,7 +241,8 @@ def _subscribe(kopf: ModuleType, registry: object, kind: Kind, source: ResourceS
 
     @kopf.on.event(resource.group, resource.version, resource.plural, registry=registry, id=kind.key)  # type: ignore[untyped-decorator,unused-ignore]
     async def _event(type: str | None, body: JsonMapping, **_: object) -> None:
-        source.event(kind, type, dict(body))
+        with _IN_KOPF.set(False):
+            source.event(kind, type, dict(body))
 
 
 @contextmanager

@@ -46,7 +46,7 @@ class ReloadChecks:
 
 
 class _Checker:
-    """Checks the pods of one resource until it has none. It uses timers, because a restart of kopf cancels tasks."""
+    """Checks the pods of one resource until it has none."""
 
     def __init__(self, key: Key, world: World, on_end: Callable[[], object]) -> None:
         self._key = key

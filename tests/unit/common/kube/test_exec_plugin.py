@@ -114,6 +114,16 @@ async def test_kopf_exits_for_a_restart_when_it_cannot_authenticate(api, plugin,
     assert len(plugin.runs) == 2
 
 
+async def test_a_login_that_kopf_started_outlives_kopf(api, plugin, tmp_path):
+    access = api.access(plugin.user())
+    plugin.script("until [ -e proceed ]; do sleep 0.05; done; cat credential")
+    async with kopf_watching(api, access):
+        await until(lambda: plugin.runs, 60)
+    (tmp_path / "proceed").touch()
+    await access.authenticate()
+    assert (access.token, len(plugin.runs)) == ("first", 1)
+
+
 async def test_a_slow_plugin_does_not_block_the_loop_and_outlives_a_cancelled_caller(api, plugin, tmp_path):
     plugin.script("until [ -e proceed ]; do sleep 0.05; done; cat credential")
     access = api.access(plugin.user())

@@ -17,7 +17,7 @@ from common.control.operator import Operator, World
 from common.control.process import manager
 from common.control.process.installation import Installation
 from common.control.process.manager import _Manager
-from common.control.process.source import live_world
+from common.control.process.source import ResourceSource, live_world
 from common.control.reconcile.controller import Controller
 from common.control.reporting.events import EventRecorder
 from common.kube.apply import Applier
@@ -82,6 +82,19 @@ async def test_background_work_survives_when_kopf_fails(caplog: pytest.LogCaptur
         await until(lambda: children)
         await break_kopf(api, caplog)
         assert not children[0].done()
+
+
+async def test_a_task_that_an_event_starts_survives_when_kopf_fails(caplog, monkeypatch):
+    api = Discoverable()
+    children = []
+    monkeypatch.setattr(ResourceSource, "event", lambda *_: children.append(asyncio.create_task(asyncio.sleep(600))))
+    async with leading(api, replace(OPERATOR, kinds=(BOX,))):
+        await api.put("boxes", box())
+        await until(lambda: children)
+        await break_kopf(api, caplog)
+        assert not children[0].done()
+    for child in children:
+        child.cancel()
 
 
 async def test_sigterm_releases_the_lease_while_kopf_is_down(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from common.control.commands.job_commands import run_package
+from common.control.commands.entry_point import run_package
 from common.sdk import JobCommand
 
 PROGRAMS = (

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import atexit
-import gc
 import sys
 from collections.abc import Sequence
 from importlib import import_module
@@ -26,14 +24,4 @@ def run_job_command(programs: Sequence[JobCommand], arguments: Sequence[str] | N
     if module is None:
         return None
     code: int = import_module(module).main(argv[1:])
-    return code
-
-
-def run_package(package: str, programs: Sequence[JobCommand]) -> int:
-    """Run the command line of an operator's package and return its exit code."""
-    atexit.register(gc.freeze)  # or the interpreter first collects every imported module
-    code = run_job_command(programs)
-    if code is None:
-        operator = import_module(f"{package}.operator").OPERATOR
-        code = import_module("common.control.commands.cli").main(operator, programs=programs)
     return code

@@ -1,7 +1,7 @@
 """Kubernetes API client: get, list, watch, create, server-side apply, patch and delete.
 
-A request is retried only if the server asks for it (429, Retry-After), a pooled connection was closed, or credentials
-were renewed. For other failures, the next reconcile is the retry.
+A request is retried only if the server asks for it (429, Retry-After), a pooled connection was closed, credentials were
+renewed, or a status patch met a conflict. For other failures, the next reconcile is the retry.
 """
 
 from __future__ import annotations
@@ -10,8 +10,8 @@ import copy
 import random
 import re
 import time
-from collections.abc import AsyncGenerator, AsyncIterator, Callable, Mapping
-from contextlib import aclosing, suppress
+from collections.abc import AsyncGenerator, AsyncIterator, Callable, Iterator, Mapping
+from contextlib import aclosing, contextmanager, suppress
 from typing import Literal, Self
 
 import msgspec
@@ -26,6 +26,7 @@ from common.kube.store import HasMeta
 from common.kube.transport import Transport
 
 PAGE_SIZE = 500  # as in kubectl and client-go
+STATUS_PATCH_ATTEMPTS = 5  # as in client-go's RetryOnConflict
 WATCH_SECONDS = (180, 300)  # a random timeout keeps watches from reconnecting all at once
 
 APPLY_PATCH = "application/apply-patch+yaml"
@@ -215,15 +216,16 @@ class Client:
         query = {"fieldManager": field_manager, "force": "true" if force else "false"}
         if dry_run:
             query["dryRun"] = "All"
-        return await self._transport.request(
-            "PATCH",
-            resource,
-            metadata.get("namespace"),
-            metadata["name"],
-            query=query,
-            body=yaml_safe(msgspec.json.encode(manifest)),
-            content_type=APPLY_PATCH,
-        )
+        with _conflict_if_replaced(resource, metadata["name"]):
+            return await self._transport.request(
+                "PATCH",
+                resource,
+                metadata.get("namespace"),
+                metadata["name"],
+                query=query,
+                body=yaml_safe(msgspec.json.encode(manifest)),
+                content_type=APPLY_PATCH,
+            )
 
     async def merge_patch(
         self,
@@ -233,30 +235,39 @@ class Client:
         patch: Mapping[str, object],
         subresource: str | None = None,
     ) -> bytes:
-        """Send a JSON merge patch. Raises Conflict if the patch has an outdated metadata.resourceVersion."""
-        return await self._transport.request(
-            "PATCH", resource, namespace, name, subresource, body=patch, content_type=MERGE_PATCH
-        )
+        """Send a JSON merge patch. Raises Conflict if the patch has an outdated metadata.uid or resourceVersion."""
+        with _conflict_if_replaced(resource, name):
+            return await self._transport.request(
+                "PATCH", resource, namespace, name, subresource, body=patch, content_type=MERGE_PATCH
+            )
 
     async def patch_status(self, resource: Resource, meta: ObjectMeta, status: Mapping[str, object]) -> bytes:
-        """Merge fields into the status of an object. Raises Conflict if another object has taken its name.
+        """Merge fields into the status of an object. Raises Conflict if it was replaced or keeps changing.
 
         The API server ignores the UID in a custom resource's status patch, so the resourceVersion stands in for it.
         """
-        version = meta.resource_version
-        while True:
+
+        async def send(version: str) -> bytes:
             patch = {"metadata": {"resourceVersion": version}, "status": status}
+            return await self.merge_patch(resource, meta.namespace, meta.name, patch, "status")
+
+        version = meta.resource_version
+        for _ in range(STATUS_PATCH_ATTEMPTS - 1):
             try:
-                return await self.merge_patch(resource, meta.namespace, meta.name, patch, "status")
+                return await send(version)
             except Conflict:
                 live = await self.get_as(resource, meta.namespace, meta.name, Object)
                 if live is None or live.metadata.uid != meta.uid or live.metadata.resource_version == version:
                     raise
                 version = live.metadata.resource_version
+        return await send(version)
 
     async def resize_pod(self, namespace: str, name: str, patch: Mapping[str, object]) -> None:
         """Change the resources of a pod's containers, which the patch identifies by name."""
-        await self._transport.request("PATCH", POD, namespace, name, "resize", body=patch, content_type=STRATEGIC_PATCH)
+        with _conflict_if_replaced(POD, name):
+            await self._transport.request(
+                "PATCH", POD, namespace, name, "resize", body=patch, content_type=STRATEGIC_PATCH
+            )
 
     async def delete(
         self,
@@ -280,6 +291,17 @@ class Client:
         except NotFound:
             return False
         return True
+
+
+@contextmanager
+def _conflict_if_replaced(resource: Resource, name: str) -> Iterator[None]:
+    """Raise Conflict for a patch with another object's UID, which the API server rejects as an immutable field."""
+    try:
+        yield
+    except Invalid as error:
+        if "metadata.uid: " not in error.message:
+            raise
+        raise Conflict(409, "Changed", f"{resource.kind} {name} was replaced") from None
 
 
 async def _joined[T: HasMeta](pages: AsyncIterator[Listing[T]]) -> Listing[T]:
@@ -312,9 +334,5 @@ def _selector_query(label_selector: str) -> dict[str, str]:
 async def annotate_pod(client: Client, namespace: str, name: str, uid: str, annotations: Mapping[str, str]) -> None:
     """Annotate a pod unless it was deleted or replaced. A replacement already starts with the current files."""
     patch = {"metadata": {"uid": uid, "annotations": dict(annotations)}}
-    try:
-        with suppress(NotFound, Conflict):
-            await client.merge_patch(POD, namespace, name, patch)
-    except Invalid as error:
-        if "metadata.uid" not in error.message:  # a patch with another UID is invalid, not a conflict
-            raise
+    with suppress(NotFound, Conflict):
+        await client.merge_patch(POD, namespace, name, patch)

@@ -8,7 +8,7 @@ from typing import Any
 from common.keys import label_keys
 from common.kube.client import Client
 from common.kube.compare import APPLIED_HASH, PREEXISTING, Manifest
-from common.kube.errors import Conflict, Invalid, NameTaken
+from common.kube.errors import Conflict, NameTaken
 from common.kube.objects import Object, ObjectMeta, Secret
 from common.kube.resource import Resource, resource_of
 from common.kube.unstructured import OWNER_NAMESPACE
@@ -86,12 +86,7 @@ async def write_owned(client: Client, manifest: Manifest, field_manager: str, li
     desired = _with_metadata(manifest, uid=live.uid)
     if PREEXISTING in live.annotations:
         desired["metadata"].pop("ownerReferences", None)
-    try:
-        return await client.apply(desired, field_manager)
-    except Invalid as error:
-        if "metadata.uid" not in error.message:
-            raise
-        raise Conflict(409, "Changed", f"{kind} {meta['name']} was replaced") from None
+    return await client.apply(desired, field_manager)
 
 
 async def write_secret(client: Client, manifest: Manifest, field_manager: str, read: Secret | None) -> bytes:

@@ -3,6 +3,7 @@ from __future__ import annotations
 import asyncio
 import json
 import time
+from contextlib import nullcontext
 from datetime import UTC, datetime
 from email.utils import format_datetime
 from pathlib import Path
@@ -190,6 +191,42 @@ async def test_failed_precondition_prevents_deletion() -> None:
         assert await client.delete(CONFIG_MAP, "a", "x", uid=put["metadata"]["uid"], propagation="Orphan")
         sent = json.loads(api.bodies[-1])
         assert sent["propagationPolicy"] == "Orphan"
+
+
+@pytest.mark.parametrize("resource", [CONFIG_MAP, SECRET], ids=["ConfigMap", "Secret"])
+async def test_patch_of_a_replaced_object_is_a_conflict(resource):
+    """The error for a Secret is reduced to its causes."""
+    api = ApiServer()
+    cause = {"field": "metadata.uid", "reason": "FieldValueInvalid"}
+    message = f'{resource.kind} "x" is invalid: metadata.uid: Invalid value: "earlier": field is immutable'
+    api.answers.append(web.json_response({"message": message, "details": {"causes": [cause]}}, status=422))
+    async with api.client() as client:
+        with pytest.raises(Conflict, match=f"{resource.kind} x was replaced"):
+            await client.merge_patch(resource, "a", "x", {"metadata": {"uid": "earlier"}})
+
+
+async def test_denial_by_a_policy_that_quotes_the_uid_field_is_not_a_conflict():
+    api = ApiServer()
+    api.answers.append(failure(422, "Invalid", "denied request: failed expression: object.metadata.uid in params.uids"))
+    async with api.client() as client:
+        with pytest.raises(Invalid):
+            await client.merge_patch(CONFIG_MAP, "a", "x", {"metadata": {"uid": "current"}})
+
+
+@pytest.mark.parametrize(("conflicts", "outcome"), [(4, nullcontext()), (5, pytest.raises(Conflict))])
+async def test_status_patch_is_attempted_five_times_while_another_writer_keeps_winning(conflicts, outcome):
+    api = ApiServer()
+    for version in range(2, 2 + conflicts):
+        api.answers.append(failure(409, "Conflict"))
+        api.answers.append(web.json_response({"metadata": {"name": "x", "uid": "u", "resourceVersion": str(version)}}))
+    api.answers.append(web.json_response({}))
+    async with api.client() as client:
+        with outcome:
+            await client.patch_status(
+                CONFIG_MAP, ObjectMeta(name="x", namespace="a", uid="u", resource_version="1"), {}
+            )
+    versions = [json.loads(body)["metadata"]["resourceVersion"] for body in api.bodies if body]
+    assert versions == ["1", "2", "3", "4", "5"]
 
 
 async def test_pod_is_annotated_unless_it_was_deleted_or_replaced() -> None:

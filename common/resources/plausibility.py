@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 import msgspec
 
+from common.kube import quantity
 from common.kube.json_types import JsonDict
 from common.resources.corrections import did_you_mean
 from common.resources.fields import QUANTITY_PATTERN, describe_pattern
@@ -19,7 +20,8 @@ MAX_CORES = 250
 _MAX_SUGGESTED_AMOUNT = 65536
 _AMOUNT = re.compile(r"(?P<number>[0-9]{1,18}(?:\.[0-9]{1,18})?)(?P<unit>m|Mi?|)")
 _TAG_OR_DIGEST = re.compile(r"(?::[^:/@]*)?(?:@.*)?\Z", re.DOTALL)
-_RESOURCES = ("cpu", "memory", "ephemeral-storage", "storage")
+_COMPUTE_RESOURCES = ("cpu", "memory", "ephemeral-storage")
+_RESOURCES = (*_COMPUTE_RESOURCES, "storage")
 _SIZES = {
     **dict.fromkeys(_RESOURCES[1:], ("requests", "limits")),
     **dict.fromkeys(("size", "maxsize"), ("storage",)),
@@ -65,11 +67,35 @@ def _search(spec: object, root: FieldPath) -> Iterator[Mistake]:
         if isinstance(value, list):
             pending += (((*path, index), item) for index, item in enumerate(value))
         elif isinstance(value, dict):
+            yield from _requests_above_limits(path, value)
             for name, item in value.items():
                 if isinstance(item, dict | list):
                     pending.append(((*path, name), item))
                 elif item is not None and (found := _mistake((*path, name), str(item), value)) is not None:
                     yield found
+
+
+def _requests_above_limits(path: FieldPath, resources: JsonDict) -> Iterator[Mistake]:
+    """Kubernetes rejects these too, but only names the field of the pod. A wrong unit is the better explanation."""
+    requests = resources.get("requests")
+    limits = resources.get("limits")
+    if not isinstance(requests, dict) or not isinstance(limits, dict):
+        return
+    for name in _COMPUTE_RESOURCES:
+        request = str(requests.get(name))
+        limit = str(limits.get(name))
+        if not _exceeds(request, limit):
+            continue
+        if _mistake(("requests", name), request, {}) is None and _mistake(("limits", name), limit, {}) is None:
+            message = f"{request} is more than the limit of {limit}. Lower the request, or raise the limit."
+            yield Mistake((*path, "requests", name), request, message, fatal=True)
+
+
+def _exceeds(request: str, limit: str) -> bool:
+    try:
+        return quantity.parse(request) > quantity.parse(limit)
+    except quantity.QuantityError:
+        return False
 
 
 def _mistake(path: FieldPath, value: str, siblings: JsonDict) -> Mistake | None:

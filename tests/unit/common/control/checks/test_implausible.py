@@ -48,6 +48,21 @@ def test_plausible_values_pass(case):
     assert plan(*case)["steps"]
 
 
+def test_request_above_its_limit_is_rejected_at_the_request():
+    (reason,) = plan(*search(resources={"requests": {"cpu": 2}, "limits": {"cpu": "1500m"}}))["reasons"]
+    assert reason.startswith("InvalidSpec: spec.nodeSets[0].resources.requests.cpu: 2 is more than the limit of 1500m.")
+
+
+@pytest.mark.parametrize("limits", [{"memory": "1024Mi"}, {"cpu": "1"}, {}])
+def test_request_within_its_limit_passes(limits):
+    assert plan(*etcd(resources={"requests": {"memory": "1Gi"}, "limits": limits}))["steps"]
+
+
+def test_limit_with_a_wrong_unit_is_not_blamed_on_the_request():
+    (reason,) = plan(*etcd(resources={"requests": {"memory": "256Mi"}, **MILLIBYTES}))["reasons"]
+    assert "requests" not in reason
+
+
 def verdict(planned):
     return {c.type: c.reason for c in planned.conditions if c.type in ("Accepted", "ValuesPlausible")}
 

@@ -15,7 +15,7 @@ from common.snapshot.schedules.observe import JOB_NAME
 from common.testing.kubernetes.api import Api
 from common.testing.kubernetes.documents import at, is_terminating, merged, name_of, reference_to
 from common.testing.kubernetes.workloads import create_pod
-from common.workload.schedule import every_seconds, next_due
+from common.workload.schedule import every_seconds, is_never_due, next_due
 
 
 def outcome_of(job: JsonDict) -> str:
@@ -78,6 +78,8 @@ def _failure_reason(spec: JsonDict, failed: list[JsonDict]) -> str:
 
 @lru_cache(maxsize=1024)
 def _next_run(schedule: str, after: float, time_zone: str | None) -> float:
+    if is_never_due(schedule):
+        return math.inf
     period = every_seconds(schedule)
     return next_due(schedule, after, time_zone) if period is None else after + period
 

@@ -28,7 +28,7 @@ class MaintenanceWindow(Struct, rename="camel", frozen=True, kw_only=True):
         if problem := schedule_error(self.schedule):
             raise ValueError(f"schedule: {problem}")
         if is_never_due(self.schedule):
-            raise ValueError("schedule names a day that does not exist, so the window would never open")
+            raise ValueError("schedule names a day that does not exist, so the window would never open; correct it")
         if not MIN_WINDOW_SECONDS <= self.seconds <= MAX_WINDOW_SECONDS:
             raise ValueError("duration must be from 1m to 31d, such as 4h")
 

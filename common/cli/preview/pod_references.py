@@ -45,7 +45,8 @@ def with_pod_references(session: Session, previews: Sequence[Preview], documents
             if (found := exists(resource, preview.namespace, name)) is None:
                 messages.append(f"You may not read {resource.kind} {name}, so it was not checked.")
             elif not found:
-                message = f"{resource.kind} {name} does not exist, so no pod can be created. Add it, or name another"
+                remedy = f"Create the {resource.kind}, or name another one in the spec."
+                message = f"{resource.kind} {name} does not exist, so no pod can be created. {remedy}"
                 findings.append(SpecFinding(FAILED_CREATE, message, format_path(path)))
         forecast = replace(preview.forecast, findings=tuple(findings), messages=tuple(dict.fromkeys(messages)))
         return replace(preview, forecast=forecast)

@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 
-from common.control.errors.remedies import remedy_for
+from common.control.errors.remedies import describe_invalid_object
 from common.control.plan import Apply, Reason, Step
 from common.kube.client import Client
 from common.kube.errors import Forbidden, Invalid
@@ -21,8 +21,7 @@ def service_rejection(error: Invalid) -> Reason | None:
     """Return the reason for rejecting the edit, if the API server's error is about one of these fields."""
     if not _FIELDS.search(error.message):
         return None
-    message = f"The API server rejects the resulting Service: {error.message.rstrip('.')}. {remedy_for(error.message)}"
-    return Reason("InvalidSpec", message)
+    return Reason("InvalidSpec", describe_invalid_object(SERVICE.kind, error.message))
 
 
 async def rejected_service(client: Client, steps: Iterable[Step], field_manager: str) -> tuple[str, Reason] | None:

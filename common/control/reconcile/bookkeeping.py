@@ -9,7 +9,7 @@ import msgspec
 
 from common.control.checks.service_edits import rejected_service
 from common.control.condition import epoch, timestamp
-from common.control.errors.remedies import remedy_for
+from common.control.errors.remedies import describe_invalid_object
 from common.control.key import Key
 from common.control.metadata.manifests import Labeler
 from common.control.objects import inventory
@@ -85,9 +85,8 @@ class Bookkeeper:
         except Forbidden:
             return False  # quota or RBAC: unrelated to the edit, and reported when it is applied
         except Invalid as error:
-            remedy = remedy_for(error.message, resource.kind.container_resources.get(STATEFUL_SET.kind, ""))
-            message = f"The API server rejects the resulting StatefulSet: {error.message.rstrip('.')}. {remedy}"
-            reason = Reason("InvalidSpec", message)
+            resources_field = resource.kind.container_resources.get(STATEFUL_SET.kind, "")
+            reason = Reason("InvalidSpec", describe_invalid_object(STATEFUL_SET.kind, error.message, resources_field))
             until = self._world.now + REJECTION_TTL_SECONDS
             self._world.rejections[key] = accepted_spec.Rejection.of(resource, reason, until)
             return True

@@ -7,10 +7,12 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.cli.features.forecast import HIBERNATION_NOTE, DataLoss, Edit, Forecast, Restart
+from common.cli.features.forecast import Edit
 from common.cli.preview.retention import newly_expired, retention_losses
 from common.control.spec import accepted_spec
 from common.control.verdict import HIBERNATION_REFUSED
+from common.engine.forecast.result import DataLoss, Forecast, Restart
+from common.engine.forecast.wording import HIBERNATION_NOTE
 from common.operations.hibernation import hibernation_blocker
 from common.sdk import POD, CustomResource, Reason, Retention, World
 from common.snapshot.recovery.search import BackupSearch

@@ -8,11 +8,12 @@ from contextlib import suppress
 
 from msgspec.structs import replace
 
-from common.cli.features.forecast import Edit, Forecast
+from common.cli.features.forecast import Edit
 from common.cli.preview.retention import retention_losses
 from common.control.objects.storage import AnnotateClaim, GrowClaim
 from common.control.spec import accepted_spec
 from common.control.verdict import HIBERNATION_REFUSED, MAINTENANCE_PENDING
+from common.engine.forecast.result import Forecast
 from common.kube.lookup import LookupForbidden
 from common.kube.resource import NAMESPACE
 from common.operations.gate import CLOSED_WINDOW

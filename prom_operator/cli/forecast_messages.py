@@ -7,8 +7,8 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.cli.features.forecast import DataLoss
 from common.cli.units import size
+from common.engine.forecast.result import DataLoss
 from common.sdk import Apply, Delete, JsonMapping
 from prom_operator.api.thanos_ruler import ThanosRulerSpec
 from prom_operator.cli.forecast_desired import Desired

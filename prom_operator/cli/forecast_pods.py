@@ -12,8 +12,9 @@ from dataclasses import dataclass, field
 import msgspec
 from msgspec.structs import replace
 
-from common.cli.features.forecast import HIBERNATION_NOTE, DataLoss, Forecast, Restart
 from common.cli.units import duration
+from common.engine.forecast.result import DataLoss, Forecast, Restart
+from common.engine.forecast.wording import HIBERNATION_NOTE
 from common.operations.gate import CLOSED_WINDOW
 from common.operations.report import OPERATION_WAITS
 from common.sdk import POD, PVC, JsonDict, JsonMapping, Manifest, PersistentVolumeClaim, Pod, Reason, StatefulSet

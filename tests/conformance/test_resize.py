@@ -5,7 +5,7 @@ from unittest.mock import patch
 
 import pytest
 
-from common.cli.features.forecast import Forecast
+from common.engine.forecast.result import Forecast
 from common.kube.client import Client
 from common.kube.errors import Forbidden, Unreachable
 from common.kube.resource import CONTROLLER_REVISION, POD, RESOURCE_QUOTA

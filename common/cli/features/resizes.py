@@ -6,8 +6,9 @@ from collections.abc import Collection, Mapping
 
 from msgspec.structs import replace
 
-from common.cli.features.forecast import Edit, Forecast, Resize
-from common.cli.revisions import Template, is_equivalent
+from common.cli.features.forecast import Edit
+from common.engine.forecast.result import Forecast, Resize
+from common.engine.forecast.templates import Template, is_equivalent
 from common.kube.json_types import JsonDict
 from common.kube.quantity import QuantityError
 from common.kube.resource import POD, STATEFUL_SET

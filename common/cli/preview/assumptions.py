@@ -11,11 +11,12 @@ from dataclasses import dataclass, field
 from msgspec.structs import replace
 
 from common.cli.features.application import Application
-from common.cli.features.forecast import Edit, Forecast
+from common.cli.features.forecast import Edit
 from common.cli.preview.dry_run import Outcome
 from common.cli.preview.effects import predict
 from common.cli.preview.merge import merge_patch
 from common.control.plan import Refused
+from common.engine.forecast.result import Forecast
 from common.kube.client import Client
 from common.manifests.document import Document
 

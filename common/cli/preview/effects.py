@@ -14,7 +14,7 @@ from typing import Any
 from msgspec.structs import replace
 
 from common.cli.features.application import Application
-from common.cli.features.forecast import Edit, Forecast, unknown_effect
+from common.cli.features.forecast import Edit
 from common.cli.preview.held_upgrade import after_rehearsal, with_rehearsal
 from common.cli.preview.new_pods import with_pod_admission
 from common.cli.preview.protection import assume_protection
@@ -33,6 +33,8 @@ from common.control.reconcile.bookkeeping import dry_run_stateful_sets
 from common.control.reconcile.planner import compute_plan
 from common.control.reporting import one_shot
 from common.control.spec import accepted_spec
+from common.engine.forecast.result import Forecast
+from common.engine.forecast.wording import unknown_effect
 from common.kube.client import Client
 from common.kube.errors import Conflict, Forbidden, Invalid, NotFound
 from common.kube.resource import CRON_JOB, DEPLOYMENT, SERVICE, STATEFUL_SET, STORAGE_CLASS

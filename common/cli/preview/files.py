@@ -12,7 +12,7 @@ from msgspec.structs import replace
 from common.cli.api import MAX_CONNECTIONS, Api
 from common.cli.applications import applications
 from common.cli.features.application import Application
-from common.cli.features.forecast import Edit, Forecast
+from common.cli.features.forecast import Edit
 from common.cli.features.values import value
 from common.cli.preview.annotations import annotation_findings
 from common.cli.preview.assumptions import Assumptions
@@ -30,6 +30,7 @@ from common.control.key import Key
 from common.control.plan import Refused, SpecFinding
 from common.control.reconcile.executor import needed_steps
 from common.control.reconcile.planner import compute_plan
+from common.engine.forecast.result import Forecast
 from common.kube.apply import Applier
 from common.kube.errors import Forbidden
 from common.kube.resource import CONFIG_MAP, NAMESPACE, SECRET, STATEFUL_SET, STORAGE_CLASS, Resource

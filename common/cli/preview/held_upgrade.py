@@ -7,11 +7,12 @@ import dataclasses
 
 from msgspec.structs import replace
 
-from common.cli.features.forecast import Edit, Forecast
+from common.cli.features.forecast import Edit
 from common.control import verdict
 from common.control.admission import OperationType
 from common.control.plan import Plan, Reason
 from common.control.spec.spec_hold import SpecHold
+from common.engine.forecast.result import Forecast
 
 _NOTE = "The upgrade is first rehearsed on a copy from the newest backup. If that passes, it starts by itself."
 

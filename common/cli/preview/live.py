@@ -12,7 +12,7 @@ from msgspec.structs import replace
 from common.cli.api import Object
 from common.cli.applications import applications
 from common.cli.features.application import Application
-from common.cli.features.forecast import Edit, Forecast
+from common.cli.features.forecast import Edit
 from common.cli.features.values import mappings
 from common.cli.preview.assumptions import Assumptions
 from common.cli.preview.diff import changes
@@ -29,6 +29,7 @@ from common.control.key import Key
 from common.control.operator import World, resource_keys
 from common.control.plan import Condition, Refused, SpecFinding
 from common.control.reconcile.planner import compute_plan
+from common.engine.forecast.result import Forecast
 from common.kube.client import Client
 from common.kube.errors import ApiError, Unauthorized
 from common.kube.lookup import LookupForbidden

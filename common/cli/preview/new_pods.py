@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.cli.features.forecast import Edit, Forecast
+from common.cli.features.forecast import Edit
 from common.control.errors.failures import summarize
 from common.control.reconcile import pod_admission
+from common.engine.forecast.result import Forecast
 from common.kube.client import Client
 from common.kube.resource import STATEFUL_SET
 from common.resources.kind import CustomResource

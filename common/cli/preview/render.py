@@ -7,10 +7,10 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from itertools import groupby
 
-from common.cli.features.forecast import Forecast
 from common.cli.preview.diff import Change
 from common.cli.preview.result import Preview, Report, gates_of, summary
 from common.cli.terminal import Line, Styled
+from common.engine.forecast.result import Forecast
 
 MAX_CHANGES = 20
 MAX_VALUE_LENGTH = 100

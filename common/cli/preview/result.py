@@ -10,10 +10,10 @@ import msgspec
 from msgspec.structs import replace
 
 from common.cli import errors
-from common.cli.features.forecast import Forecast
 from common.cli.preview.coverage import Coverage, Unchecked
 from common.cli.preview.diff import Change
 from common.control.plan import Refused, SpecFinding
+from common.engine.forecast.result import Forecast
 from common.kube.errors import Invalid
 from common.kube.resource import PVC
 from common.manifests.document import Document, Finding

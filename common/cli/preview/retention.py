@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from common.cli.features.forecast import DataLoss
+from common.engine.forecast.result import DataLoss
 from common.snapshot.api import Retention, SnapshotSchedule
 
 

@@ -8,11 +8,13 @@ from msgspec.structs import replace
 
 from common.certificates import overlap
 from common.certificates.rules import rotation_reason
-from common.cli.features.forecast import HIBERNATION_NOTE, DataLoss, Edit, Forecast, Restart, unknown_effect
+from common.cli.features.forecast import Edit
 from common.cli.features.resizes import with_resizes
 from common.cli.registered.resizes import with_predicted_resizes
 from common.control.plan import Call, Reason, SpecFinding
 from common.control.reconcile.executor import needed_steps
+from common.engine.forecast.result import DataLoss, Forecast, Restart
+from common.engine.forecast.wording import HIBERNATION_NOTE, unknown_effect
 from common.kube.apply import Applier
 from common.kube.quantity import to_bytes
 from common.kube.resource import PVC

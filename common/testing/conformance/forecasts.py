@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from common.cli.features.forecast import Edit, Forecast
+from common.cli.features.forecast import Edit
 from common.cli.preview.dry_run import Outcome
 from common.cli.preview.effects import predict, prepared_operator
 from common.cli.preview.worlds import Overlay, load_worlds
 from common.control.key import Key
 from common.control.plan import Refused
+from common.engine.forecast.result import Forecast
 from common.kube.client import Client
 from common.kube.json_types import JsonDict
 from common.kube.resource import POD, PVC, resource_of

@@ -7,8 +7,9 @@ import dataclasses
 import msgspec
 from msgspec.structs import replace
 
-from common.cli.features.forecast import Edit, Forecast, Restart
+from common.cli.features.forecast import Edit
 from common.cli.preview.retention import retention_losses
+from common.engine.forecast.result import Forecast, Restart
 from common.sdk import CustomResource, Reason, Refused, Window
 from common.snapshot.recovery.search import OPTIONAL_RESTORE_NOTE, BackupSearch
 from common.workload.copies import is_copy

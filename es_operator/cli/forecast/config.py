@@ -5,8 +5,8 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator
 
-from common.cli.features.forecast import Forecast
 from common.cli.preview.diff import changes
+from common.engine.forecast.result import Forecast
 from common.sdk import format_names
 from es_operator.observation.config import ConfigObservation, Item
 from es_operator.observe.config import CLUSTER_UNREACHABLE

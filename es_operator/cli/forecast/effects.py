@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from common.certificates.calls import IssueCertificates, RotateCa
-from common.cli.features.forecast import HIBERNATION_NOTE, DataLoss, Forecast, Restart
 from common.control.objects.storage import GrowClaim
+from common.engine.forecast.result import DataLoss, Forecast, Restart
+from common.engine.forecast.wording import HIBERNATION_NOTE
 from common.sdk import POD, PVC, Call, Reason, format_names
 from es_operator.cli.forecast.start import Start
 from es_operator.observation import calls

@@ -8,8 +8,9 @@ from itertools import takewhile
 import msgspec
 from msgspec.structs import replace
 
-from common.cli.features.forecast import Forecast, unknown_effect
-from common.cli.revisions import Template, is_equivalent
+from common.engine.forecast.result import Forecast
+from common.engine.forecast.templates import Template, is_equivalent
+from common.engine.forecast.wording import unknown_effect
 from common.kube.objects import Deployment
 from common.operations.hibernation import hibernation_blocker
 from common.sdk import Apply, Delete, Manifest, Plan, Reason, StatefulSet, Step

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.cli.features.forecast import Forecast
 from common.cli.features.resizes import with_resizes
+from common.engine.forecast.result import Forecast
 from es_operator.cli.forecast.projection import Projection
 from es_operator.cli.forecast.start import Start
 from es_operator.cli.forecast.templates import data_loss_cause, desired_templates

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from common.cli.features.forecast import DataLoss, Forecast
+from common.engine.forecast.result import DataLoss, Forecast
 from common.sdk import CustomResource, Key, World, format_names
 from es_operator.api import v1
 from es_operator.api.snapshots import NO_FEATURE_STATES

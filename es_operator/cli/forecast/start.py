@@ -12,8 +12,8 @@ from msgspec.structs import replace
 
 from common.cli.features.forecast import Edit
 from common.cli.features.resizes import predict_resizes
-from common.cli.revisions import Template
 from common.control.spec import accepted_spec
+from common.engine.forecast.templates import Template
 from common.kube.resource import DEPLOYMENT
 from common.kube.revisions import read_revisions
 from common.operations.resize.observation import Resizes

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.cli.features.forecast import Forecast, Restart
+from common.engine.forecast.result import Forecast, Restart
 from common.sdk import Plan, format_names
 from es_operator.observation.cluster import Observation
 from es_operator.rules.rollout_predicates import restart_rank

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 
 from msgspec import Struct
 
-from common.cli.revisions import Template, is_equivalent, is_stored_as
+from common.engine.forecast.templates import Template, is_equivalent, is_stored_as
 from common.keys import es_keys
 from common.kube.compare import covers
 from common.sdk import JsonMapping

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from common.cli.features.forecast import Forecast
+from common.engine.forecast.result import Forecast
 from common.sdk import CustomResource
 from es_operator.rules.user_policy import first_excess
 

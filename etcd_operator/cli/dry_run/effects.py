@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from common.certificates.calls import IssueCertificates, RotateCa
-from common.cli.features.forecast import DataLoss, Forecast, Restart
 from common.control.objects.storage import GrowClaim
+from common.engine.forecast.result import DataLoss, Forecast, Restart
 from common.sdk import POD, PVC, STATEFUL_SET, Apply, Delete, Step
 from etcd_operator.cli.dry_run.known_calls import CertificateCall, InertCall, KnownCall, MembershipCall
 from etcd_operator.cli.dry_run.model import Model

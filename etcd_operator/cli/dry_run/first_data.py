@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.cli.features.forecast import Forecast
+from common.engine.forecast.result import Forecast
 from common.snapshot.lineage.decision import Action
 from common.snapshot.recovery.search import OPTIONAL_RESTORE_NOTE
 from common.snapshot.recovery.search_rules import await_choice, await_search

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.cli.features.forecast import DataLoss, Forecast, Restart
+from common.engine.forecast.result import DataLoss, Forecast, Restart
 from common.sdk import POD, PVC
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.api.versions import parse_version

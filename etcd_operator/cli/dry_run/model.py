@@ -10,8 +10,8 @@ import msgspec
 from msgspec.structs import replace
 
 from common.certificates.calls import TlsCall
-from common.cli.revisions import is_equivalent
 from common.control.objects.storage import GrowClaim
+from common.engine.forecast.templates import is_equivalent
 from common.kube.objects import HIBERNATED_REPLICAS
 from common.kube.quantity import to_bytes
 from common.sdk import (

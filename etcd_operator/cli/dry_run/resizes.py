@@ -6,8 +6,9 @@ from functools import partial
 
 from msgspec.structs import replace
 
-from common.cli.features.forecast import Edit, Forecast
+from common.cli.features.forecast import Edit
 from common.cli.features.resizes import predict_resizes, with_resizes
+from common.engine.forecast.result import Forecast
 from common.operations.resize.observation import Resizes
 from etcd_operator.cli.dry_run.run import dry_run
 from etcd_operator.cli.dry_run.templates import Templates, deployed_template

@@ -5,10 +5,11 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.certificates.calls import PublishCaBundle, TlsCall
-from common.cli.features.forecast import Forecast, unknown_effect
 from common.control.objects.storage import AnnotateClaim
 from common.control.plan import refused_plan
 from common.control.reconcile.executor import restarts_pod
+from common.engine.forecast.result import Forecast
+from common.engine.forecast.wording import unknown_effect
 from common.sdk import Action, Apply, Call, Delete, Plan, Reason, Refused
 from etcd_operator.act.preconditions import unmet_precondition
 from etcd_operator.analyze import analyze

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 import msgspec
 from msgspec import Struct
 
-from common.cli.revisions import Template, is_equivalent, is_stored_as
+from common.engine.forecast.templates import Template, is_equivalent, is_stored_as
 from common.kube.revisions import read_revisions
 from common.sdk import POD, STATEFUL_SET, World
 from etcd_operator.objects.cluster import ClusterObjects

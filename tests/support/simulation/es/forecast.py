@@ -5,8 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass
 from itertools import groupby
 
-from common.cli.features.forecast import Edit, Forecast
+from common.cli.features.forecast import Edit
 from common.control.operator import World
+from common.engine.forecast.result import Forecast
 from common.kube.resource import POD, PVC, SECRET, Resource
 from es_operator.cli.forecast import forecast
 from tests.support.simulation.es.world import EsWorld

@@ -6,12 +6,13 @@ import zlib
 import msgspec
 import pytest
 
-from common.cli.features.forecast import DataLoss, Edit, Forecast
+from common.cli.features.forecast import Edit
 from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Apply
 from common.control.reconcile.planner import compute_plan
 from common.control.spec import legacy
+from common.engine.forecast.result import DataLoss, Forecast
 from common.kube.resource import CONFIG_MAP, POD, PVC, STATEFUL_SET
 from common.resources.decode import decode
 from etcd_operator.api import coreos_v1beta1, coreos_v1beta2, coreos_v1beta2_backup, v1, v1_restore

@@ -1,9 +1,9 @@
 import pytest
 
 from common.cli.commands.plan import GATE_NAMES
-from common.cli.features.forecast import DataLoss, Forecast, Resize, Restart
 from common.cli.preview.result import GATES, INPUT_GATES, Preview, matched_gates
 from common.control.plan import Reason
+from common.engine.forecast.result import DataLoss, Forecast, Resize, Restart
 
 PVC = "PersistentVolumeClaim"
 

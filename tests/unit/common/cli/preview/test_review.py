@@ -3,9 +3,9 @@
 import pytest
 from msgspec.structs import replace
 
-from common.cli.features.forecast import DataLoss, Forecast, Restart
 from common.cli.preview.result import Preview, Rejection, Report
 from common.cli.preview.review import MARKER, MAX_COMMENT_LENGTH, markdown, workflow_commands
+from common.engine.forecast.result import DataLoss, Forecast, Restart
 from common.manifests.document import Finding
 
 BROKEN = """\

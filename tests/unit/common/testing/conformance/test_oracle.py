@@ -5,12 +5,12 @@ import dataclasses
 import pytest
 from msgspec.structs import replace
 
-from common.cli.features.forecast import Forecast
 from common.cli.registered.forecast import Forecaster
 from common.control.admission import OperationStatus
 from common.control.admission import OperationType as Type
 from common.control.plan import Delete, Step
 from common.control.reconcile.live_checks import LiveChecks
+from common.engine.forecast.result import Forecast
 from common.operations import table
 from common.testing.conformance.suite import check_pair
 from common.testing.conformance.violations import Check, Violation

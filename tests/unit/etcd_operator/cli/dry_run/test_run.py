@@ -5,7 +5,7 @@ from msgspec.structs import replace
 
 from common.certificates.observation import ObservedCA, ObservedCertificate
 from common.certificates.secret_annotations import REMOVE_PREVIOUS_CA, ROTATE_CA
-from common.cli.features.forecast import Forecast
+from common.engine.forecast.result import Forecast
 from etcd_operator.cli.dry_run.run import dry_run
 from etcd_operator.cli.dry_run.templates import Templates, deployed_template
 from etcd_operator.objects.tls import desired_certificates

@@ -2,7 +2,7 @@
 
 import pytest
 
-from common.cli.revisions import is_equivalent, is_stored_as
+from common.engine.forecast.templates import is_equivalent, is_stored_as
 
 
 def pod(**spec):

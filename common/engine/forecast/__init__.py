@@ -1,0 +1,1 @@
+"""Predicts a whole operation for `triad plan`, by running the rules of an application against a simulated cluster."""

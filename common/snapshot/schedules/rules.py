@@ -103,22 +103,29 @@ def schedule_finding[T: SnapshotEntry](
     snapshots: ObservedSnapshots[T], schedule: SnapshotSchedule, path: str, sharers: str = ""
 ) -> SpecFinding | None:
     """Return why a schedule, which is the field `path`, can never take a snapshot."""
-
-    def finding(reason: str, problem: str, field: str, *, error: bool = True) -> SpecFinding:
-        return SpecFinding(reason, f"Schedule {schedule.name}: {problem}", f"{path}.{field}", error)
-
-    if problem := time_zone_error(schedule.time_zone):
-        return finding(INVALID_SCHEDULE, problem, "timeZone")
-    if problem := schedule_error(schedule.schedule):
-        return finding(INVALID_SCHEDULE, f"{schedule.schedule!r} is invalid: {problem}", "schedule")
+    if (malformed := malformed_schedule(schedule, path)) is not None:
+        return malformed
     if schedule.suspend:
         return None
     for reason, problem, field in destination_problems(snapshots, schedule.destination, sharers):
-        return finding(reason, problem, f"destination.{field}")
+        return _finding(schedule, reason, problem, f"{path}.destination.{field}")
     if is_never_due(schedule.schedule):  # only a warning, because it is a common way to run a CronJob on demand
         problem = f"{schedule.schedule!r} never runs, because the month has no such day. Correct it, or set suspend"
-        return finding(INVALID_SCHEDULE, problem, "schedule", error=False)
+        return _finding(schedule, INVALID_SCHEDULE, problem, f"{path}.schedule", error=False)
     return None
+
+
+def malformed_schedule(schedule: SnapshotSchedule, path: str) -> SpecFinding | None:
+    """Return why no CronJob can be written for a schedule, which is the field `path`."""
+    if problem := time_zone_error(schedule.time_zone):
+        return _finding(schedule, INVALID_SCHEDULE, problem, f"{path}.timeZone")
+    if problem := schedule_error(schedule.schedule):
+        return _finding(schedule, INVALID_SCHEDULE, f"{schedule.schedule!r} is invalid: {problem}", f"{path}.schedule")
+    return None
+
+
+def _finding(schedule: SnapshotSchedule, reason: str, problem: str, field: str, *, error: bool = True) -> SpecFinding:
+    return SpecFinding(reason, f"Schedule {schedule.name}: {problem}", field, error)
 
 
 def destination_problems[T: SnapshotEntry](

@@ -41,6 +41,7 @@ from common.snapshot.schedules.operations import CLUSTER_HIBERNATED, STARTING, r
 from common.snapshot.schedules.rules import (
     INVALID_SCHEDULE,
     delete_obsolete_cron_jobs,
+    malformed_schedule,
     snapshot_condition,
     snapshot_events,
     snapshot_metrics,
@@ -48,7 +49,6 @@ from common.snapshot.schedules.rules import (
 )
 from common.snapshot.schedules.schedule_metrics import schedule_metrics
 from common.snapshot.workloads.jobs import JobTemplate, build_cron_job, build_job, cron_job_name, on_demand_job_name
-from common.workload.schedule import schedule_error, time_zone_error
 from prom_operator.api.v1 import KIND as PROMETHEUS
 from prom_operator.api.v1_snapshot import SnapshotInfo, shard_name
 from prom_operator.controllers.prometheus.objects.replica import volume_blocker
@@ -98,9 +98,8 @@ def blocker(observed: SnapshotObservation) -> Reason | None:
     schedule = observed.spec.schedule
     if (too_long := name_too_long(observed.key)) is not None:
         return too_long
-    if schedule is not None and (problem := schedule_error(schedule, observed.spec.time_zone)):
-        field = "spec.timeZone" if time_zone_error(observed.spec.time_zone) else "spec.schedule"
-        return Reason(INVALID_SCHEDULE, f"spec.schedule {schedule!r} is invalid: {problem}", field)
+    if schedule is not None and (malformed := malformed_schedule(_schedule(observed, shard=0), "spec")):
+        return Reason(malformed.reason, malformed.message, malformed.field)
     if schedule is None and observed.spec.copy is not None:
         return Reason(INVALID_COPY, "spec.copy needs spec.schedule; add one, or use `triad backups copy`", "spec.copy")
     if schedule is None and observed.spec.drill is not None:
@@ -113,7 +112,9 @@ def blocker(observed: SnapshotObservation) -> Reason | None:
     if prometheus.listen_local:
         return Reason("ListensLocally", f"Jobs cannot reach Prometheus {name}; disable its spec.listenLocal")
     if observed.missing_secret:
-        return Reason("SecretMissing", missing_secret_message(observed.missing_secret))
+        is_credentials = observed.missing_secret == observed.spec.destination.secret_name
+        field = "spec.destination.secretName" if is_credentials else "spec.destination.clientEncryption.secretName"
+        return Reason("SecretMissing", missing_secret_message(observed.missing_secret), field)
     return None
 
 
@@ -183,7 +184,7 @@ def _with_possible(plan: Plan) -> Plan:
 def _scheduled(observed: SnapshotObservation) -> Plan:
     """Apply the CronJobs of each shard."""
     reason = blocker(observed)
-    schedules = [_schedule(observed, source) for source in observed.sources]
+    schedules = [_schedule(observed, source.replica.shard) for source in observed.sources]
     condition = snapshot_condition(observed.snapshots, schedules, observed.now, "spec")
     if reason is not None:
         conditions = [condition] if condition is not None and observed.snapshots.schedules else []
@@ -248,9 +249,9 @@ def _cron_jobs(observed: SnapshotObservation, source: SnapshotSource) -> Iterato
         yield build(name, task, suspend=suspend or not other.mountable)
 
 
-def _schedule(observed: SnapshotObservation, source: SnapshotSource) -> SnapshotSchedule:
+def _schedule(observed: SnapshotObservation, shard: int) -> SnapshotSchedule:
     return SnapshotSchedule(
-        name=shard_name(source.replica.shard),
+        name=shard_name(shard),
         schedule=observed.spec.schedule or "",
         time_zone=observed.spec.time_zone,
         suspend=observed.spec.suspend,

@@ -118,7 +118,8 @@ def _spec(document: Document, kind: Kind) -> Iterator[Finding]:
             yield document.finding(field, field, f"Has no effect ({why or 'not listed'})", error=False)
     for fault in find_faults({} if spec is None else spec, kind.spec, ("spec",)):
         is_accepted = fault.warning or (fault.unknown and kind.preserve_unknown)
-        yield _finding(document, fault.path, fault.message, error=not is_accepted)
+        reason = "" if fault.warning or fault.unknown else "InvalidSpec"  # the operator cannot decode the spec
+        yield document.finding(fault.path, fault.field, fault.message, error=not is_accepted, reason=reason)
 
 
 def _written(document: Document, kind: Kind) -> Iterator[Finding]:

@@ -37,7 +37,7 @@ class Finding:
     error: bool = True
     """False for a warning: the resource can be applied, but part of it has no effect."""
     reason: str = ""
-    """The reason in the operator's condition; empty if the finding does not come from an operator."""
+    """The reason in the operator's condition; empty if an operator would not report the finding."""
 
     @property
     def text(self) -> str:

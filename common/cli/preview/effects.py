@@ -26,6 +26,7 @@ from common.control.checks.missing_mounts import missing_mounts, required_mounts
 from common.control.checks.service_edits import service_rejection
 from common.control.condition import timestamp
 from common.control.errors.failures import INVALID
+from common.control.errors.remedies import describe_invalid_object
 from common.control.key import Key
 from common.control.operator import Operator, World
 from common.control.plan import Apply, Call, Delete, Plan, Reason, Refused, SpecFinding, Step
@@ -179,9 +180,8 @@ async def _validate_objects(client: Client, plan: Plan, edit: Edit, resource: Cu
                 raise ResultRejected(rejection.code, rejection.message, error) from None
             # The operator checks the StatefulSets of an edit first. Anything else is a failed write.
             reason = "InvalidSpec" if kind == STATEFUL_SET.kind and accepted_spec.stored_spec(resource) else INVALID
-            raise ResultRejected(
-                reason, f"The API server rejects the resulting {kind}: {error.message}", error
-            ) from None
+            message = describe_invalid_object(kind, error.message, resource.kind.container_resources.get(kind, ""))
+            raise ResultRejected(reason, message, error) from None
         except Forbidden:
             return (f"You may not patch the resulting {kind}, so the API server has not validated it.",)
     return ()

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import dataclasses
 from collections.abc import Container, Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
@@ -115,8 +116,11 @@ def _may_write(owner: Outcome, name: str) -> bool:
 
 
 def errors_alone(document: Document) -> list[Finding]:
-    """Return the errors of a document that need neither a cluster nor other documents."""
-    if errors := [finding for finding in check_files([document], None) if finding.error]:
+    """Return the errors of a document that need neither a cluster nor other documents.
+
+    Only those from the operator's rules have a reason.
+    """
+    if errors := [dataclasses.replace(one, reason="") for one in check_files([document], None) if one.error]:
         return errors
     try:
         previews = preview_offline([document], "default")

@@ -32,7 +32,7 @@ class SharedStart(ExitStack):
         elif not needs_cluster(self._scenario, pair):
             check_pair(adapter, pair)
         else:
-            assert _in_fork(lambda: self._play(pair)) == 0, f"{pair} failed; the captured stderr has its trace"
+            assert in_fork(lambda: self._play(pair)) == 0, f"{pair} failed; the captured stderr has its trace"
 
     def _play(self, pair):
         with self:  # closing the scenario adds the trace to an exception
@@ -40,7 +40,7 @@ class SharedStart(ExitStack):
         self._after_pair()
 
 
-def _in_fork(function):
+def in_fork(function):
     """Return the exit code of a process that calls the function."""
     with warnings.catch_warnings(action="ignore", category=DeprecationWarning):  # the fork needs no thread of xdist
         pid = os.fork()

@@ -1,0 +1,1 @@
+"""The same mistake gets the same verdict in every application."""

@@ -8,6 +8,7 @@ from msgspec.structs import replace
 
 from common.control.outcome import with_reason
 from common.control.plan import in_lane, merge_plans, refused_with_steps, remediation_steps
+from common.features.volumes.report import report as report_volumes
 from common.operations.hibernation import hibernation_blocker, with_stop_blocker
 from common.operations.resize.rules import with_resize_condition, with_resize_steps
 from common.operations.settings import with_operations
@@ -53,6 +54,7 @@ from es_operator.rules import (
     user_revocation,
     validation,
     volume_move,
+    volumes,
     voting,
 )
 from es_operator.rules.conditions import unmigrated_eck_data
@@ -65,8 +67,6 @@ INDEPENDENT_RULES = (
     takeover_release.release_pvcs,
     initial_restore.record_initial_restore,
     restore.discard_search,
-    storage.expand_volumes,
-    storage.expand_full_volumes,
     auth.sync_mounted_secrets,
     cluster_settings.clear_read_only_blocks,
     cluster_settings.retry_failed_allocations,
@@ -76,7 +76,7 @@ INDEPENDENT_RULES = (
     auth.load_users,
     move_progress.report_move,
     user_revocation.invalidate_credentials,
-    storage.expand_replaced_volumes,
+    volumes.expand_volumes,
 )
 """Rules that neither wait for nor block any other. Their steps come last, so that a volume expansion that a quota keeps
 rejecting cannot prevent a node from being replaced.
@@ -290,16 +290,17 @@ def _secret_owner_steps(observed: Observation) -> tuple[Step, ...]:
 
 def _with_status(observed: Observation, gate: Gate, plan: Plan) -> Plan:
     ignored_data = {IGNORED_METRIC: 1.0} if unmigrated_eck_data(observed) is not None else {}
+    volume_report = report_volumes(volumes.volumes(observed))
     reported: Plan = Plan(
         steps=plan.steps,
-        conditions=tuple(status.cluster_conditions(observed, plan)),
+        conditions=(*status.cluster_conditions(observed, plan), *volume_report.conditions),
         status=status.cluster_status(observed, plan),
         unready_pods=tuple(pod.name for pod in observed.pods if not pod.ready),
         reasons=plan.reasons,
         requeue_after=plan.requeue_after,
         provisional=plan.provisional,
         events=snapshot_events(observed.snapshots, backup.describe_snapshot),
-        metrics={**status.backup_metrics(observed), **storage.volume_metrics(observed), **ignored_data},
+        metrics={**status.backup_metrics(observed), **volume_report.metrics, **ignored_data},
         annotations={} if observed.hub.paused else move_progress.move_annotations(observed),
     )
     reported = tls.with_certificate_status(observed, reported)

@@ -37,20 +37,14 @@ from etcd_operator.rules.standby import promotion
 from etcd_operator.rules.state import move_checks, recovery_progress, volume_space
 from etcd_operator.rules.state.history import record_history
 from etcd_operator.rules.state.record import desired_replicas, next_record, replicas_to_confirm, with_pending_votes
-from etcd_operator.rules.storage import growth, maintenance, move, pvcs
-
-
-def expand_or_grow_volumes(observed: Observation) -> Plan | None:
-    """Expand the PVCs to the size in the spec first, and beyond it only when they are nearly full."""
-    return pvcs.expand_pvcs(observed) or growth.grow_full_volume(observed)
-
+from etcd_operator.rules.storage import maintenance, move, pvcs, volumes
 
 WARNING_RULES = (
     auth.warn_operator_denied,
     maintenance.warn_no_space,
     volume_space.warn_volume_full,
-    pvcs.warn_expansion_unsupported,
-    move_checks.warn_data_does_not_fit,
+    volumes.warn_expansion_unsupported,
+    move_checks.warn_move_blocked,
     remediation.warn_unmanaged_members,
     tls.warn_certificates_pending,
 )
@@ -63,11 +57,14 @@ CONCURRENT_RULES = (
     tls_switch.record_peer_tls,
     record_history,
     serving.label_serving_pods,
-    expand_or_grow_volumes,
+    volumes.record_growth,
+    volumes.expand_volumes,
 )
 """Rules that run in every reconcile. Their calls come last, so that one that keeps failing cannot block the replacement
 of a member. PVC expansion is the very last: a storage quota can block it for months.
 """
+STANDBY_RULES = (secrets.set_secret_owners, volumes.record_growth, volumes.expand_volumes)
+"""The concurrent rules of a standby."""
 RULES = (
     promotion.replace_followers,
     repair.restart_stuck_pods,
@@ -131,7 +128,7 @@ def _plan_cluster(observed: Observation) -> Plan:
     if hibernation.keeps_stopped(observed):
         return _plan_hibernation(observed)
     if observed.is_standby:
-        concurrent = [plan for rule in (secrets.set_secret_owners, expand_or_grow_volumes) if (plan := rule(observed))]
+        concurrent = [plan for rule in STANDBY_RULES if (plan := rule(observed)) is not None]
         outcome = promotion.plan_standby(observed)
     else:
         concurrent = [plan for rule in CONCURRENT_RULES if (plan := rule(observed)) is not None]

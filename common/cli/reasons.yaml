@@ -45,6 +45,8 @@
       waits. The message lists them. The reason is the [type](operations.md#types) of a running one, or `Waiting`.
     Balanced: Set to `False` when losing one node would be an outage, although another node could take a pod. See
       [Rebalancing](../rebalancing.md).
+    VolumesAsAsked: Set to `False` when a volume cannot be expanded or moved as requested.
+    StorageClassExists: Set to `False` while a member has no volume, and the StorageClass in the spec does not exist.
     VolumesHaveRoom: Set to `False` when a nearly full volume cannot [grow](../volume-growth.md) any further.
     VolumesReachable: Set to `False` while the local volume of a member is on a node that has been down for five minutes,
       or was deleted.
@@ -96,6 +98,9 @@
     AnnotateClaim: The step that records on a PVC where its data came from.
     GrowClaim: The step that expands a PVC.
     GrowingVolumes: PVCs are being expanded.
+    VolumesDoNotGrow: The storage driver reports that an expansion failed. | Check the events of the PVC.
+    StorageClassMissing: The StorageClass in the spec does not exist, so no volume is created or moved. | Create it, or
+      correct `storageClassName`. A class of [static PersistentVolumes](../volume-moves.md#if-the-storageclass-does-not-exist) needs no object.
     VolumesCannotGrow: The StorageClass does not allow volume expansion. | Set its `allowVolumeExpansion` if the driver
       supports it, or restore the previous size.
     PVCTerminating: A PVC is being deleted, and its data can be lost as soon as its pod stops. | Do not delete the pod.
@@ -384,8 +389,6 @@
       annotation that the message names.
     VolumesLost: The resource has outlived all PVCs that had its data, so no snapshot is taken. | As the message says,
       confirm that the new PVCs have the data, or create the resource again with an optional restore.
-    StorageClassMissing: The StorageClass of the edit does not exist, so no volume moves. | Create it, or correct
-      `spec.storage.storageClassName`.
     UnmanagedPVC: A PVC with the name of a member's PVC lacks the cluster's labels. | Delete it, or label it with the
       command in the message.
     AdoptState: The step that keeps the state ConfigMap for a recreated resource, or empties it if no PVC is left.

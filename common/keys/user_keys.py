@@ -54,7 +54,7 @@ ACCEPT_RECLAIM_POLICY = setting(
     "accept-reclaim-policy", ["PVC"], BOOLEAN, "Lets a backup PVC count even if its volume would be deleted with it."
 )
 STATIC_VOLUME_MOVES = setting(
-    "static-volume-moves", [On.SERVERS], BOOLEAN, "Allows a volume move to existing PersistentVolumes."
+    "static-volume-moves", [On.CLUSTERS, On.SERVERS], BOOLEAN, "Allows a volume move to existing PersistentVolumes."
 )
 DISRUPTION_BUDGET = setting(
     "disruption-budget",

@@ -7,6 +7,7 @@ from decimal import ROUND_CEILING, Context, Decimal
 from functools import lru_cache
 from typing import Final
 
+MEBIBYTE: Final = 1 << 20
 _PATTERN: Final = re.compile(
     r"(?P<number>[+-]?(?:[0-9]+(?:\.[0-9]*)?|\.[0-9]+))(?:(?P<suffix>[KMGTPE]i|[numkMGTPE])|[eE](?P<exponent>[+-]?[0-9]{1,3}))?"
 )
@@ -47,6 +48,13 @@ def _value(text: str) -> Decimal | None:
 def to_bytes(quantity: int | str) -> int:
     """Return the quantity in bytes, rounded up as in Kubernetes. Raises QuantityError."""
     return int(parse(quantity).to_integral_value(ROUND_CEILING))
+
+
+def format_bytes(size: int) -> str:
+    """Return a number of bytes as a quantity, in the largest unit from megabytes up that keeps it exact."""
+    exact = [unit for unit, factor in _SUFFIX.items() if _SUFFIX["M"] <= factor <= size and size % factor == 0]
+    unit = max(exact, key=_SUFFIX.__getitem__, default=None)
+    return str(size) if unit is None else f"{size // _SUFFIX[unit]}{unit}"
 
 
 def to_millis(quantity: int | str) -> int:

@@ -10,6 +10,8 @@ from msgspec.structs import replace
 from common.control.admission import OperationType
 from common.control.outcome import REQUEUE_WAIT_SECONDS
 from common.control.plan import Apply, Manifest, Plan, Refused, Step, apply_all, merge_plans, remediation_steps
+from common.features.volumes.expansion import expand
+from common.features.volumes.moves import refuse_missing_class
 from common.operations import hibernation
 from common.operations.gate import admitted_steps
 from common.operations.resize.rules import with_resize_steps
@@ -69,6 +71,9 @@ def _validate(app: ReplicatedApplication, observed: ClusterObservation) -> None:
             f"{app.operator_name} has no backups; remove spec.snapshots and spec.restoreFrom",
             field="spec.snapshots",
         )
+    if not observed.spec.paused:
+        storage = volumes.volumes(app, observed)
+        refuse_missing_class(storage.groups, storage.classes)
     if app.validate is not None:
         app.validate(observed.spec)
 
@@ -97,7 +102,7 @@ def _decide(app: ReplicatedApplication, observed: ClusterObservation) -> tuple[P
     plan, deferred = _run_rules(app, observed)
     if not any(isinstance(step.action, Apply) and step.action.replicas_seen is not None for step in plan.steps):
         steps += workload  # otherwise two applies with different replicas would run concurrently
-    expansion = volumes.grow(app, observed) or Plan()
+    expansion = expand(volumes.volumes(app, observed)) or Plan()
     marks = tuple(Step(call, objects.APPLYING, quiet=True) for call in origin.missing_marks(app, observed))
     # A rule's steps are remediation: a rejected Service or CronJob must not block them.
     plan = replace(plan, steps=remediation_steps(plan) + cleanup + marks + publication)

@@ -12,6 +12,7 @@ from msgspec import Meta, Struct, defstruct
 from common.control.admission import OperationStatuses
 from common.control.spec.accepted_spec import LastAcceptedSpec
 from common.control.verdict import RESIZED_IN_PLACE
+from common.features.volumes.report import BLOCKED_REASONS as VOLUMES_BLOCKED
 from common.keys.declaration import MetadataKey
 from common.kube.quantity import to_bytes
 from common.kube.resource import Resource
@@ -35,9 +36,7 @@ _STALLED = frozenset(
     {
         "LeaderMustChange",
         "RestoreFailed",
-        "VolumesCannotGrow",
-        "DataDoesNotFit",
-        "StorageClassMissing",
+        *VOLUMES_BLOCKED,
         "UnmanagedPVC",
         "VolumesLost",
         "BackupsDiverged",

@@ -5,10 +5,11 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.control.admission import Operation, OperationType
-from common.control.objects.storage import delete_unbound_pvc, orphan_stateful_set
+from common.control.objects.storage import orphan_stateful_set
 from common.control.outcome import format_names, proceed, wait
 from common.control.plan import Condition, Plan, Reason
-from common.operations.moves import MOVING_VOLUMES, fit_problem
+from common.features.volumes import moves
+from common.features.volumes.moves import MOVING_VOLUMES
 from common.replicated import objects, scaling, volume_record, volumes
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import (
@@ -24,17 +25,7 @@ from common.replicated.observation import (
 
 def problem(app: ReplicatedApplication, observed: ClusterObservation) -> Reason | None:
     """Return why the volumes in the spec cannot replace the current ones."""
-    move = volume_record.planned(observed).move
-    if move is None or not move.pvcs:
-        return None
-    if move.target.storage_class in observed.missing_classes:
-        field = "spec.storage.storageClassName"
-        message = (
-            f"Not moving to StorageClass {move.target.storage_class}: it does not exist. Create it, or correct {field}"
-        )
-        return Reason("StorageClassMissing", message, field)
-    needed = max((usage.used for usage in volumes.usages(app, observed)), default=0)
-    return fit_problem(needed, move.target, "spec.storage.size")
+    return next(iter(volumes.volumes(app, observed).move_problems), None)
 
 
 def movable_members(app: ReplicatedApplication, observed: ClusterObservation) -> list[Member]:
@@ -103,11 +94,9 @@ def replace_unbound_pvc(app: ReplicatedApplication, observed: ClusterObservation
     if objects.template_volume(observed) != objects.desired_volume(observed):
         return None
     unbound = volume_record.planned(observed).unbound
-    for member in observed.members:
-        if member.pvc is not None and member.pvc.uid in unbound and not member.losing_volume:
-            pod_uid = member.pod.uid if member.pod else ""
-            deletions = delete_unbound_pvc(observed.key.namespace, member.pvc, member.name, pod_uid)
-            return proceed(MOVING_VOLUMES, f"Replacing PVC {member.pvc.name}, which never got a volume", *deletions)
+    for member in volume_record.member_group(observed).members:
+        if member.pvc is not None and member.pvc.uid in unbound and not member.pvc.terminating:
+            return moves.replace_unbound_pvc(observed.key.namespace, member)
     return None
 
 
@@ -145,9 +134,7 @@ def _next_step(app: ReplicatedApplication, observed: ClusterObservation) -> Plan
 
 def unmoved_condition(observed: ClusterObservation) -> Condition | None:
     """Report the PVCs that have another class than the spec, although no edit asks to move them."""
-    desired = observed.spec.storage.storage_class_name
-    pvcs = (m.pvc for m in observed.members[: observed.spec.size] if m.pvc and m.pvc.capacity and not m.losing_volume)
-    names = [pvc.name for pvc in pvcs if desired and pvc.storage_class != desired]
+    names = [pvc.name for pvc in moves.unmoved_pvcs(volume_record.member_group(observed)) if pvc.capacity]
     if not names or volume_record.planned(observed).move is not None:
         return None
     message = (

@@ -12,13 +12,13 @@ from common.control.key import Key
 from common.control.objects.closed_service import closing_selector, must_be_closed
 from common.control.plan import Manifest
 from common.copies.spec import part
+from common.features.volumes.recovery import grown_volume_bytes
 from common.helm.keep import PRUNE_PROTECTION
 from common.keys import core_keys
 from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import ObjectMeta
-from common.kube.quantity import to_bytes
+from common.kube.quantity import format_bytes, to_bytes
 from common.kube.resource import CONFIG_MAP, PVC, SERVICE, STATEFUL_SET, Resource
-from common.operations.growth import MEBIBYTE, grown_volume_bytes
 from common.rehearsal.pod_isolation import separate_pod_spec
 from common.replicated import job_context
 from common.replicated.application import DATA_DIRECTORY, TLS_DIRECTORY, ReplicatedApplication
@@ -257,17 +257,12 @@ def stateful_set(app: ReplicatedApplication, observed: ClusterObservation, repli
     return manifest
 
 
-def quantity(size: int) -> str:
-    """Return a number of bytes as a PVC's request."""
-    return str(size) if size % MEBIBYTE else f"{size // MEBIBYTE}Mi"
-
-
 def claim(app: ReplicatedApplication, observed: ClusterObservation, member: str, size: int) -> JsonDict:
     """Return a member's PVC with at least this many bytes, for a restore that precedes the StatefulSet."""
     pvc = claim_template(app, observed, f"data-{member}")
     pvc["metadata"]["namespace"] = observed.key.namespace
     if size > desired_volume(observed).size:
-        pvc["spec"]["resources"]["requests"]["storage"] = quantity(size)
+        pvc["spec"]["resources"]["requests"]["storage"] = format_bytes(size)
     return {"apiVersion": PVC.api_version, "kind": PVC.kind, **pvc}
 
 

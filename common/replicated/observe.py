@@ -20,11 +20,11 @@ from common.control.key import Key
 from common.control.objects.closed_service import service_state
 from common.control.operator import World
 from common.control.plan import Plan, Refused
+from common.features.volumes.observe import observe_classes
 from common.kube.errors import Forbidden
-from common.kube.lookup import LookupForbidden
 from common.kube.objects import Object, PersistentVolumeClaim, Pod, StatefulSet
 from common.kube.ownership import may_delete
-from common.kube.resource import CONFIG_MAP, POD, PVC, SERVICE, STATEFUL_SET, STORAGE_CLASS
+from common.kube.resource import CONFIG_MAP, POD, PVC, SERVICE, STATEFUL_SET
 from common.limits.errors import ResponseTooLarge
 from common.operations.observe import observe_operations
 from common.operations.resize.edits import refuse_unusable_resources
@@ -35,6 +35,7 @@ from common.replicated.application import ClusterContext, Connection, Replicated
 from common.replicated.certificates import publication
 from common.replicated.observation import ClusterObservation, JobResult, Member, Workload
 from common.replicated.resize import resize_application
+from common.replicated.volume_record import groups
 from common.resources.kind import CustomResource
 from common.snapshot.copies.observe import with_copies
 from common.snapshot.formats.result import decode_result
@@ -46,7 +47,6 @@ from common.snapshot.schedules.observed_copies import CopyPod
 from common.workload.manifests import has_previous_owner
 from common.workload.payload import stored_data
 from common.workload.pvc import observe_pvc
-from common.workload.pvc_expansion import StorageClass, allows_expansion
 from common.workload.registry import image_tag
 
 PROBE_TIMEOUT_SECONDS = 5.0
@@ -162,8 +162,7 @@ async def observe(
             members = await asyncio.gather(*(_probe(app, member, reachable) for member in observed.members))
     except CredentialMissing as error:
         members = [_with_probe_error(member, f"was not probed: {error}") for member in observed.members]
-    classes = {member.pvc.storage_class for member in members if member.pvc is not None}
-    fixed = {name for name in classes if await allows_expansion(name, world.lookup) is False}
+    classes = await observe_classes(groups(observed), resource.metadata, world.lookup)
     destinations = [schedule.destination for schedule in resource.spec.snapshots]
     inherited = objects.job_inheritance(app, resource.spec.pod_template)
     pod = CopyPod(app.package, objects.labels(app, key, "snapshot"), inherited, resource.spec.jobs)
@@ -174,10 +173,10 @@ async def observe(
         observed,
         certificates=replace(observed.certificates, unpublished=unpublished),
         members=tuple(members),
-        fixed_classes=frozenset(fixed),
+        fixed_classes=classes.fixed,
         snapshots=stored,
         _search=_search(app, key, resource, world),
-        missing_classes=await _missing_classes(observed, world),
+        missing_classes=classes.missing,
     )
     resizes = await observe_resizes(resize_application(app), workloads, world, partial(used_memory, app, observed))
     return with_problems(app, replace(observed, _resizes=resizes))
@@ -237,18 +236,6 @@ async def _with_live_pvcs(app: ReplicatedApplication, observed: ClusterObservati
             unmanaged.append(live.metadata.name)
         members.append(member)
     return replace(observed, members=tuple(members[: len(observed.members)]), unmanaged_pvcs=tuple(unmanaged))
-
-
-async def _missing_classes(observed: ClusterObservation, world: World) -> frozenset[str]:
-    """A class of static PersistentVolumes needs no object, so a bound PVC is proof enough."""
-    pvcs = [member.pvc for member in observed.members if member.pvc is not None]
-    names = {observed.spec.storage.storage_class_name, *(pvc.storage_class for pvc in pvcs)}
-    missing = set()
-    for name in names - {pvc.storage_class for pvc in pvcs if pvc.capacity}:
-        with suppress(LookupForbidden):
-            if name and world.lookup and await world.lookup.get(STORAGE_CLASS, None, name, StorageClass) is None:
-                missing.add(name)
-    return frozenset(missing)
 
 
 def with_problems[SpecT: ClusterSpec](

@@ -7,6 +7,7 @@ from msgspec.structs import replace
 from common.control.admission import Operation, OperationType
 from common.control.objects.closed_service import ServiceState
 from common.control.reporting.operation_status import is_reported_running
+from common.features.volumes import expansion
 from common.operations import hibernation
 from common.operations.gate import Gate
 from common.operations.resize.rules import resize_operation
@@ -89,10 +90,11 @@ def derive_gate(app: ReplicatedApplication, observed: ClusterObservation) -> Gat
     repair = moves.replace_unbound_pvc(app, observed) or rollout.replace_stuck_pod(app, observed)
     gate = gate.including(REPAIR if repair else None, *own, scaling.operation(app, observed))
     move = moves.operation(app, observed)
+    growth = expansion.operation(volumes.volumes(app, observed), stopped=observed.operations.hibernation.stopped)
     return gate.including(
         resize_operation(resizes_of(observed)),
         rollout.operation(app, observed, gate.including(move)),
         move,
-        volumes.growth_operation(app, observed),
+        growth and replace(growth, identity=CORE),
         certificates.operation(app, observed),
     )

@@ -15,7 +15,6 @@ from common.control.admission import Admission, Operation
 from common.control.commands import cli
 from common.control.key import Key, owner_key
 from common.control.objects.budgets import with_budget_watch
-from common.control.objects.storage import AnnotateClaim, GrowClaim
 from common.control.operator import Operator, Reconciler, Reconcilers, World, owned_state, watch_owned
 from common.control.plan import Call, Step, Tolerated
 from common.control.spec.retained import WHEN_DELETED, WHEN_SCALED, Retained
@@ -44,8 +43,6 @@ from common.snapshot.one_time.act import create_restored_cluster
 from common.snapshot.one_time.restore import CreateCluster
 from common.snapshot.schedules.limits import schedule_limits
 from common.snapshot.schedules.observation import ON_DEMAND_LABEL
-from common.workload.pvc_annotations import annotate_pvc
-from common.workload.pvc_expansion import expand_pvc
 from common.workload.rehearsal_copy import is_rehearsal_copy
 
 _VIEWS: Mapping[kinds.Resource, type[Object]] = {
@@ -151,8 +148,6 @@ async def _act(app: ReplicatedApplication, call: Call, key: Key, world: World, c
                 annotations[origin.DATA_ID] = call.resource_uid
             metadata = {"resourceVersion": call.resource_version, "annotations": annotations, "ownerReferences": None}
             await _patch_state({"metadata": metadata, "data": dict.fromkeys(call.obsolete_keys)}, key, world, client)
-        case AnnotateClaim():
-            await annotate_pvc(client, world.store(kinds.PVC), key.namespace, call.claim, call.uid, call.annotations)
         case TlsCall():
             resource = _resource(key, world)
             desired = objects.desired_certificates(key)
@@ -162,8 +157,6 @@ async def _act(app: ReplicatedApplication, call: Call, key: Key, world: World, c
             await publish(call, app.operator_name, _resource(key, world), objects.labels(app, key), world, client)
         case ResizeCall():
             await act_on_resize(call, key.namespace, world, client)
-        case GrowClaim():
-            await expand_pvc(client, world.store(kinds.PVC), key.namespace, call.claim, call.uid, call.size)
         case CreateCluster():
             await create_restored_cluster(call, app.kind.resource, client)
         case _:

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.objects.storage import AnnotateClaim, await_expansion, start_expansion
+from common.control.objects.storage import AnnotateClaim
 from common.control.outcome import REQUEUE_WAIT_SECONDS, proceed, wait
 from common.control.plan import Action, Apply, Condition, Delete, Plan, Step
+from common.features.volumes.expansion import GROWING_VOLUMES, expansion_step, waiting_reason
 from common.kube.quantity import to_bytes
 from common.kube.resource import JOB
 from common.replicated import objects, origin, volumes
@@ -111,9 +112,10 @@ def _make_room(observed: ClusterObservation, job: ObservedJob[JobResult]) -> Pla
     pvc = observed.members[0].pvc
     if pvc is not None and pvc.storage_class not in observed.fixed_classes:
         if pvc.may_grow(job.result.volume_bytes):
-            return start_expansion(pvc, objects.quantity(job.result.volume_bytes), REQUEUE_WAIT_SECONDS)
+            step = expansion_step(pvc, job.result.volume_bytes)
+            return proceed(GROWING_VOLUMES, step.why, step.action, requeue_after=REQUEUE_WAIT_SECONDS)
         if pvc.growing and "FileSystemResizePending" not in pvc.conditions:  # that ends when the next pod mounts it
-            return await_expansion([pvc], REQUEUE_WAIT_SECONDS)
+            return Plan(reasons=(waiting_reason([pvc]),), requeue_after=REQUEUE_WAIT_SECONDS)
     return _repeat(observed, job, "Starting the restore again, after sizing its volume")
 
 

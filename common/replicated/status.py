@@ -11,7 +11,8 @@ from common.control.condition import timestamp
 from common.control.objects.closed_service import closed_condition
 from common.control.objects.pvc_protection import terminating_pvcs_condition
 from common.control.plan import Condition, Plan, Reason
-from common.operations import growth, hibernation, table
+from common.features.volumes.report import report as report_volumes
+from common.operations import hibernation, table
 from common.operations.gate import waiting_message
 from common.operations.report import OPERATION_WAITS, with_gate
 from common.operations.resize.rules import with_resize_condition
@@ -97,7 +98,7 @@ def _with_health(app: ReplicatedApplication, observed: ClusterObservation, plan:
     progress = Condition("Progressing", "False", "Paused" if observed.spec.paused else "Settled")
     if plan.reasons:
         progress = Condition("Progressing", "True", plan.reasons[0].code, plan.reasons[0].message)
-    usages = volumes.usages(app, observed)
+    storage = report_volumes(volumes.volumes(app, observed))
     at_risk = (m for m in observed.members if m.pod and m.losing_volume and not volume_record.is_given_up(observed, m))
     conditions = (
         _available(app, observed, unhealthy),
@@ -106,7 +107,7 @@ def _with_health(app: ReplicatedApplication, observed: ClusterObservation, plan:
         ),
         progress,
         snapshots.snapshot_condition(observed.snapshots, observed.spec.snapshots, observed.now),
-        growth.growth_condition(usages, "spec.storage.maxSize"),
+        *storage.conditions,
         terminating_pvcs_condition(member.pvc.name for member in at_risk if member.pvc),
         moves.unmoved_condition(observed),
     )
@@ -117,7 +118,7 @@ def _with_health(app: ReplicatedApplication, observed: ClusterObservation, plan:
         metrics={
             **snapshots.snapshot_metrics(observed.snapshots),
             **schedule_metrics(observed.snapshots, observed.spec.snapshots, observed.now),
-            **growth.usage_metrics(usages),
+            **storage.metrics,
         },
     )
 

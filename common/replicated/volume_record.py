@@ -2,13 +2,18 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.operations.moves import next_move
+from common.control.spec.accepted_spec import spec_before_edit
+from common.features.volumes.moves import planned_move
+from common.kube.quantity import to_bytes
 from common.replicated import objects
 from common.replicated.observation import ClusterObservation, Member, RecordState
+from common.workload.group import Group, GroupMember
 from common.workload.manifests import decode_or
 from common.workload.move_record import Move
 from common.workload.pvc import ObservedPVC
@@ -47,6 +52,34 @@ def store(observed: ClusterObservation, changed: VolumeRecord) -> RecordState:
     return RecordState({KEY: changed.encode()}, observed.state_version)
 
 
+def groups(observed: ClusterObservation) -> Sequence[Group]:
+    """Declare the workload to the shared features."""
+    return (member_group(observed),)
+
+
+def member_group(observed: ClusterObservation) -> Group:
+    """Return the group of all members."""
+    members = [
+        GroupMember(ordinal=ordinal, pod=member.name, pod_uid=member.pod.uid if member.pod else "", pvc=member.pvc)
+        for ordinal, member in enumerate(observed.members)
+    ]
+    count = desired_size(observed)
+    members += (GroupMember(ordinal=n, pod=f"{observed.key.name}-{n}") for n in range(len(members), count))
+    template = objects.template_volume(observed)
+    return Group(
+        name=observed.key.name,
+        count=count,
+        members=tuple(members),
+        volume=objects.desired_volume(observed),
+        max_size=to_bytes(observed.spec.storage.max_size or 0),
+        template=template,
+        movable=True,
+        previous=objects.last_volume(observed) if any(member.pvc for member in members) else template,
+        recorded_move=recorded(observed).move,
+        edited=spec_before_edit(observed.resource) is not None,
+    )
+
+
 def planned(observed: ClusterObservation) -> VolumeRecord:
     """Return the record with the PVCs that are to be replaced for the current spec."""
     before = recorded(observed)
@@ -55,8 +88,7 @@ def planned(observed: ClusterObservation) -> VolumeRecord:
     pvcs = [member.pvc for member in observed.members if member.pvc is not None]
     stranded = {pvc.uid for pvc in pvcs if template != desired and _predates_spec(observed, pvc)}
     unbound = tuple(pvc.uid for pvc in pvcs if pvc.waits and pvc.uid in stranded.union(before.unbound))
-    previous = template if before.move or not pvcs else objects.last_volume(observed)
-    return replace(before, move=next_move(before.move, previous, desired, pvcs), unbound=unbound)
+    return replace(before, move=planned_move(member_group(observed)), unbound=unbound)
 
 
 def _predates_spec(observed: ClusterObservation, pvc: ObservedPVC) -> bool:

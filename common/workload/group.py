@@ -60,6 +60,8 @@ class Group(Struct, frozen=True, kw_only=True):
     previous: VolumeSpec | None = None
     """A move starts if `volume` has another class than this, or is smaller. None if no edit may start one now."""
     recorded_move: Move | None = None
+    edited: bool = False
+    """Whether the spec is an edit that has not been accepted yet."""
 
     @property
     def pvcs(self) -> list[ObservedPVC]:
@@ -70,3 +72,8 @@ class Group(Struct, frozen=True, kw_only=True):
     def active_pvcs(self) -> list[ObservedPVC]:
         """The PVCs of the members that are desired or still have a pod."""
         return [m.pvc for m in self.members if m.pvc is not None and (m.ordinal < self.count or m.has_pod)]
+
+    @property
+    def lacks_volumes(self) -> bool:
+        """Whether a desired member has no bound PVC."""
+        return any(m.pvc is None or not m.pvc.capacity for m in self.members if m.ordinal < self.count)

@@ -14,12 +14,11 @@ from msgspec import Struct
 from common.keys import core_keys
 from common.kube.json_types import JsonMapping
 from common.kube.objects import ObjectMeta
-from common.kube.quantity import to_bytes
+from common.kube.quantity import MEBIBYTE, to_bytes
 from common.workload.manifests import decode_or, decode_or_none
 from common.workload.pvc import ObservedPVC
 
 ANNOTATION = core_keys.VOLUME_MOVES
-_MEBIBYTE = 1 << 20
 
 
 class VolumeSpec(Struct, frozen=True, rename="camel"):
@@ -37,7 +36,7 @@ class VolumeSpec(Struct, frozen=True, rename="camel"):
         return cls(pvc_spec.get("storageClassName") or "", to_bytes(size or 0))
 
     def __str__(self) -> str:
-        return f"{self.size // _MEBIBYTE}Mi" + (f" of StorageClass {self.storage_class}" if self.storage_class else "")
+        return f"{self.size // MEBIBYTE}Mi" + (f" of StorageClass {self.storage_class}" if self.storage_class else "")
 
 
 class Move(Struct, frozen=True, kw_only=True):

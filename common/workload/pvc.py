@@ -8,6 +8,10 @@ from common.keys import core_keys
 from common.kube.objects import PersistentVolumeClaim
 from common.kube.quantity import to_bytes
 
+_PROVISIONER_ANNOTATIONS = frozenset(
+    {"volume.kubernetes.io/storage-provisioner", "volume.beta.kubernetes.io/storage-provisioner"}
+)
+
 
 class ObservedPVC(Struct, frozen=True, kw_only=True):
     """The parts of a PVC that rules use."""
@@ -29,6 +33,8 @@ class ObservedPVC(Struct, frozen=True, kw_only=True):
     """The types of those conditions."""
     pending_move: str = ""
     """Its record of a move to a smaller volume, as JSON."""
+    provisioned: bool = False
+    """Whether a provisioner was asked for its volume, so that its StorageClass is not one of static volumes."""
 
     @property
     def expansion_failed(self) -> bool:
@@ -73,4 +79,5 @@ def observe_pvc(pvc: PersistentVolumeClaim) -> ObservedPVC:
         complaint="; ".join(f"{c.type} {c.message}".strip() for c in pvc.status.conditions if c.status == "True"),
         conditions=frozenset(c.type for c in pvc.status.conditions if c.status == "True"),
         pending_move=pvc.metadata.annotations.get(core_keys.PENDING_MOVE, ""),
+        provisioned=not _PROVISIONER_ANNOTATIONS.isdisjoint(pvc.metadata.annotations),
     )

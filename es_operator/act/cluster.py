@@ -7,14 +7,13 @@ import json
 from contextlib import suppress
 
 from common.certificates.calls import PublishCaBundle, RemovePreviousCas, TlsCall
-from common.control.objects.storage import GrowClaim, orphan_stateful_set
+from common.control.objects.storage import orphan_stateful_set
 from common.control.reconcile.executor import execute_delete
 from common.kube.client import annotate_pod
 from common.operations.resize.act import act_on_resize
 from common.operations.resize.observation import ResizeCall
-from common.sdk import PVC, STATEFUL_SET, Call, Conflict, CustomResource, Key, StatefulSet, World
+from common.sdk import STATEFUL_SET, Call, Conflict, CustomResource, Key, StatefulSet, World
 from common.sdk import Client as Kubernetes
-from common.workload.pvc_expansion import expand_pvc
 from es_operator.act.auth import FileRealmWriter, load_users, set_secret_owners
 from es_operator.act.eck_records import delete_eck_records
 from es_operator.act.helm_release import act_on_release
@@ -72,8 +71,6 @@ async def act(call: Call, key: Key, world: World, kubernetes: Kubernetes) -> Non
             delete = orphan_stateful_set(key.namespace, name, uid, version, json.loads(successor or "null"))
             await execute_delete(kubernetes, delete, OPERATOR)
             await refresh_cache(STATEFUL_SET, StatefulSet, kubernetes, key, world, name)
-        case GrowClaim(claim=name, uid=uid, size=size):
-            await expand_pvc(kubernetes, world.store(PVC), key.namespace, name, uid, size)
         case calls.RemoveDeletionMark(claim=name, uid=uid):
             await mark_drained(kubernetes, key, world, name, uid, drained=False)
         case calls.RecordOnClaims():

@@ -1,6 +1,8 @@
 """How the reasons of an Elasticsearch cluster affect its Ready condition."""
 
 from common.control.verdict import RESIZED_IN_PLACE
+from common.features.volumes.report import BLOCKED_REASONS as VOLUMES_BLOCKED
+from common.features.volumes.report import VOLUMES_AS_ASKED
 from common.operations.resize.decision import BLOCKED_REASONS
 from common.sdk import Readiness
 
@@ -8,7 +10,6 @@ CLUSTER_READINESS = Readiness(
     stalled=frozenset(
         {
             "BackupsDiverged",
-            "DataDoesNotFit",
             "DeprecationsCritical",
             "DowngradeRefused",
             "EarlierBackupsExist",
@@ -20,8 +21,7 @@ CLUSTER_READINESS = Readiness(
             "NothingToFormFrom",
             "RestoreFailed",
             "UpgradeRefused",
-            "VolumesCannotGrow",
-            "VolumesDoNotGrow",
+            *VOLUMES_BLOCKED,
             *BLOCKED_REASONS,
         }
     ),
@@ -29,5 +29,5 @@ CLUSTER_READINESS = Readiness(
     routine=frozenset({"GrowingVolumes", "PasswordSpreads", "RotatingAuthority", "Running"}),
     # Every new index is yellow for a moment, and one with more replicas than nodes stays so whatever the spec says.
     tolerated=frozenset({"Yellow"}),
-    conditions=("VolumesAsAsked", RESIZED_IN_PLACE),
+    conditions=(VOLUMES_AS_ASKED, RESIZED_IN_PLACE),
 )

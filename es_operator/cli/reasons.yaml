@@ -15,7 +15,6 @@
     NodeAttributesAvailable: Set to `False` when nodes may not get an attribute in `nodeAttributes`.
     ZonesFound: Set to `False` when a zone has no Kubernetes node.
     StorageAsAsked: Reports that the requested StorageClass is not in use, or cannot be checked.
-    VolumesAsAsked: Set to `False` when a volume cannot be expanded or moved as requested.
     VolumesInUse: Set to `False` when an unused PVC may hold data that the cluster lacks.
     EckDataMigrated: Set to `False` when a new cluster started empty next to the PVCs of an ECK cluster of the same name.
     DisksHaveRoom: Set to `False` when disks are nearly full.
@@ -172,7 +171,6 @@
     VolumeFull: A node's volume has no space left. Its data is kept. | Raise `storage.size`.
     FloodStage: Indices are read-only because a disk was nearly full. | Raise `storage.size`, add nodes, or delete
       indices. Writes then resume automatically.
-    VolumesDoNotGrow: A volume expansion failed. | Check the events of the PVC.
     StorageClassStays: Volumes have another StorageClass than the spec, and no move is in progress. | Follow the message
       to start one. A legacy resource cannot move.
     MoveImpossible: Before 7.0, the volume of the only master cannot be replaced. | Add masters, upgrade, or revert the

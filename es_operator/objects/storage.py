@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import suppress
 
+from common.features.volumes.recovery import grown_volume_bytes, recovery_volume_bytes
 from common.kube.quantity import QuantityError, to_bytes
-from common.operations.growth import grown_volume_bytes, recovery_volume_bytes
 from common.sdk import Manifest
 from common.workload.move_record import VolumeSpec
 from es_operator.objects.metadata import TEMPLATES

@@ -94,6 +94,8 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
     """A Kubernetes node with so many masters that losing it would lose the quorum."""
     edited: bool = False
     """Whether the spec has changed since the status was last written."""
+    has_unaccepted_edit: bool = False
+    """Whether the spec is about to replace the last accepted one."""
     backup_operations: tuple[Operation, ...] = ()
     """The snapshots and restores that are requested or running."""
     reported_operations: frozenset[OperationType] = frozenset()

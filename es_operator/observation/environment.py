@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from msgspec import Struct, field
 
+from common.features.volumes.observation import StorageClasses
 from common.sdk import Object, RawObject, Resource
 from common.workload.registry import Registry
 from es_operator.api.versions import Version
@@ -30,8 +31,8 @@ class Environment(Struct, frozen=True, kw_only=True):
     """The zones of the Kubernetes nodes. This and the next two are None if the operator may not list the kind."""
     csi_drivers: frozenset[str] | None = frozenset()
     storage_classes: frozenset[str] | None = frozenset()
-    unexpandable_classes: frozenset[str] = frozenset()
-    """The StorageClasses that do not allow expansion, of PVCs below their size or its limit."""
+    volume_classes: StorageClasses = StorageClasses()
+    """The StorageClasses that an expansion, a move or a new PVC depends on."""
     missing_secrets: tuple[str, ...] = ()
     secure_settings: tuple[tuple[str, str], ...] = ()
     """The name and resourceVersion of each existing Secret in `spec.secureSettings`."""

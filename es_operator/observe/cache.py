@@ -114,6 +114,7 @@ def observe_cached(key: Key, resource: CustomResource, world: World) -> Observat
         operations=observe_operations(resource, world.owned(key, kinds.STATEFUL_SET), world),
         edited=resource.submitted is None
         and 0 < (resource.status.get("observedGeneration") or 0) < resource.metadata.generation,
+        has_unaccepted_edit=spec_before_edit(resource) is not None,
         master_sets_before_edit=_master_sets_before_edit(resource),
     )
 

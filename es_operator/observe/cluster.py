@@ -8,23 +8,23 @@ from functools import partial
 from msgspec.structs import replace
 
 from common.control.objects.ownership import find_unmanaged
+from common.features.volumes.observe import observe_classes
 from common.kube.address import pod_address
-from common.kube.quantity import QuantityError, to_bytes
 from common.operations.observe import observe_imbalance
 from common.operations.resize.edits import refuse_unusable_resources
 from common.operations.resize.observe import Workloads, observe_resizes
 from common.sdk import PVC, SECRET, STATEFUL_SET, CustomResource, Key, Plan, Reason, World
 from common.workload.names import MANAGED_BY
-from common.workload.pvc_expansion import allows_expansion
 from es_operator.api.security import TLS
 from es_operator.client.cluster import Client, RequestFailed, Unauthorized, Unreachable, connect
 from es_operator.client.credentials import Credentials
 from es_operator.client.node_memory import committed_bytes
 from es_operator.objects.names import OPERATOR, layout_of
 from es_operator.objects.repository_needs import s3_destinations
-from es_operator.objects.storage import grown_volumes, volume_bytes
+from es_operator.objects.storage import grown_volumes
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState
+from es_operator.observation.groups import groups
 from es_operator.observation.initial_restore import is_closed
 from es_operator.observation.repositories import CLOUD_PLUGINS, S3_PLUGIN, parse_key_source
 from es_operator.observation.state import TLS_ANNOTATION, TLS_OFF, KeystoreState, TlsConfig, decode_keystore_state
@@ -55,7 +55,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> Observati
     observed = replace(observed, resizes=resizes)
     observed = await with_imbalance(await with_cluster_state(observed, world), world)
     observed = await with_unmanaged_pvcs(await with_helm_releases(observed, world), world)
-    return await with_volume_expansion(await with_eck_pvcs(observed, resource, world), world)
+    return await with_volume_classes(await with_eck_pvcs(observed, resource, world), world)
 
 
 async def observe_s3_keys_blocker(key: Key, resource: CustomResource, world: World) -> Reason | None:
@@ -198,17 +198,10 @@ async def with_security(observed: Observation, resource: CustomResource, world: 
     return with_client_access(replace(observed, tls=tls, auth=auth), world)
 
 
-async def with_volume_expansion(observed: Observation, world: World) -> Observation:
-    """Add the StorageClasses that prevent PVCs from expanding to their size or its limit."""
-    try:
-        limits = ((g, max(volume_bytes(g), to_bytes(g.node_set.storage.max_size or 0))) for g in observed.layout.groups)
-        sizes = {node: limit for group, limit in limits for node in group.nodes}
-    except QuantityError:
-        return observed  # a validation rule reports this
-    small = {c.storage_class for c in observed.claims if c.may_grow(sizes.get(c.node, 0))}
-    unexpandable = frozenset([name for name in small if await allows_expansion(name, world.lookup) is False])
-    environment = replace(observed.environment, unexpandable_classes=unexpandable)
-    return replace(observed, environment=environment) if unexpandable else observed
+async def with_volume_classes(observed: Observation, world: World) -> Observation:
+    """Add the StorageClasses that the volumes depend on."""
+    classes = await observe_classes(groups(observed), observed.meta, world.lookup)
+    return replace(observed, environment=replace(observed.environment, volume_classes=classes))
 
 
 def with_source_volumes(observed: Observation, resource: CustomResource, world: World) -> Observation:

@@ -8,6 +8,7 @@ from contextlib import suppress
 
 from msgspec.structs import replace
 
+from common.features.volumes.moves import planned_moves
 from es_operator.api.versions import parse_versions
 from es_operator.client.cluster import Client, RequestFailed, Unreachable, connect
 from es_operator.client.credentials import Credentials
@@ -15,8 +16,8 @@ from es_operator.client.node_attributes import node_attributes
 from es_operator.client.node_shutdown import shutdown_records
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState, FullDisks, ShardCopy
+from es_operator.observation.groups import groups
 from es_operator.observe.upgrade import observe_upgrade
-from es_operator.rules.move_records import has_moves
 from es_operator.rules.restrictions import effective_filters
 from es_operator.rules.upgrade_checks import pending_major_upgrade, upgrade_pending
 
@@ -60,7 +61,7 @@ async def observe_elasticsearch(client: Client, observed: Observation) -> Cluste
 async def _with_disks(client: Client, cluster: ClusterState, observed: Observation) -> ClusterState:
     """Add the disk usage if volumes may grow or have to move. One hung node must not fail the observation."""
     grows = any(s.storage.max_size is not None for s in observed.hub.node_sets)
-    if not cluster.disks and (grows or has_moves(observed)):
+    if not cluster.disks and (grows or planned_moves(groups(observed))):
         with suppress(Unreachable, RequestFailed):
             return replace(cluster, disks=await client.disks(), watermark=await client.watermark())
     return cluster

@@ -19,11 +19,9 @@ from es_operator.observation.environment import ECK_CONDITION
 from es_operator.observation.settings import EXCLUDE_SETTING
 from es_operator.rules.bootstrap import initial_masters
 from es_operator.rules.disks import disk_condition
-from es_operator.rules.move_progress import move_problems
 from es_operator.rules.node_attributes import node_attributes_condition
 from es_operator.rules.restriction_warnings import restrictive_node_settings
 from es_operator.rules.restrictions import writable_condition
-from es_operator.rules.storage import unexpandable_pvc
 from es_operator.rules.storage_classes import unavailable_storage_class
 from es_operator.rules.tls_conditions import certificate_problems
 from es_operator.rules.tls_mode import tls_change_error, tls_unsupported_reason
@@ -52,7 +50,6 @@ def advisory_conditions(observed: Observation) -> Iterator[Condition]:
         writable_condition,
         restrictive_node_settings,
         manual_exclusions,
-        unmet_volume_spec,
         unbounded_memory,
         mmap_disabled,
         untested_version,
@@ -176,22 +173,6 @@ def manual_exclusions(observed: Observation) -> Condition | None:
         "ExcludedByHand",
         f"No shards are allocated to {format_names(manual)} because of a manual entry in {EXCLUDE_SETTING}. Set "
         "it to null to allow them again.",
-    )
-
-
-def unmet_volume_spec(observed: Observation) -> Condition | None:
-    """Report volumes that cannot move, or a PVC whose StorageClass does not allow expansion."""
-    if problems := [SpecFinding(found.code, found.message, found.field) for found in move_problems(observed)]:
-        return failing("VolumesAsAsked", problems)
-    pvc = unexpandable_pvc(observed)
-    if pvc is None:
-        return None
-    return Condition(
-        "VolumesAsAsked",
-        "False",
-        "VolumesCannotGrow",
-        f"PVC {pvc.name} is too small, and StorageClass {pvc.storage_class} does not allow expansion. Set "
-        "allowVolumeExpansion if the driver supports it, or revert the size.",
     )
 
 

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from common.operations.growth import exhausted
+from common.features.volumes.expansion import each_volume
 from common.sdk import Condition, Reason, format_names
 from common.workload.full_volumes import VOLUME_FULL, full_volume_message
 from es_operator.api import enterprises_v1
 from es_operator.observation.cluster import Observation
-from es_operator.rules.storage import volume_usages
+from es_operator.rules.volumes import volumes
 
 
 def volume_full(observed: Observation) -> Reason | None:
@@ -38,7 +38,7 @@ def disk_condition(observed: Observation) -> Condition | None:
     """Return DisksHaveRoom if it is False."""
     if (reason := volume_full(observed) or flood_stage(observed)) is not None:
         return Condition("DisksHaveRoom", "False", reason.code, reason.message)
-    if not (pvcs := [usage.pvc.name for usage in exhausted(volume_usages(observed))]):
+    if not (pvcs := [volume.pvc.name for volume in each_volume(volumes(observed)) if volume.is_exhausted]):
         return None
     return Condition(
         "DisksHaveRoom",

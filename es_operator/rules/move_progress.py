@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.operations.moves import MOVING_VOLUMES, fit_problem
+from common.features.volumes import moves
 from common.sdk import Operation, OperationType, Plan, Reason, format_names
 from common.workload.move_record import moves_annotation
-from es_operator.objects.storage import desired_volume
 from es_operator.observation.cluster import Observation
+from es_operator.observation.groups import groups, member_group
 from es_operator.observation.layout import NodeGroup
 from es_operator.observation.volume_move import MoveProgress, encode_progress
 from es_operator.observation.workloads import Pvc
@@ -16,7 +16,6 @@ from es_operator.rules.admission import waits_for_window
 from es_operator.rules.drain import DRAIN_POLL_SECONDS, will_not_join
 from es_operator.rules.hibernation import hibernation_gate
 from es_operator.rules.maintenance import is_rolling
-from es_operator.rules.move_records import desired_move, desired_moves
 from es_operator.rules.upgrade import target_release
 
 MOVE_IMPOSSIBLE = "MoveImpossible"
@@ -26,7 +25,7 @@ _REPAIR = Operation(OperationType.REPAIR, "the replacement of a PVC whose node c
 
 def move_annotations(observed: Observation) -> dict[str, str | None]:
     """Return the changes to the records of the moves. They take effect with the next reconcile."""
-    records = moves_annotation(desired_moves(observed)) | encode_progress(next_progress(observed))
+    records = moves_annotation(moves.planned_moves(groups(observed))) | encode_progress(next_progress(observed))
     return {name: value for name, value in records.items() if observed.meta.annotations.get(name) != value}
 
 
@@ -90,7 +89,7 @@ def stuck_pvcs(observed: Observation, group: NodeGroup) -> list[Pvc]:
 def has_current_template(observed: Observation, group: NodeGroup) -> bool:
     """Whether the record matches the spec, and a new PVC of the group would too."""
     existing = observed.workload_for(group)
-    move = desired_move(observed, group)
+    move = moves.planned_move(member_group(observed, group))
     if existing is None or existing.terminating:
         return False
     recorded = observed.moves.get(group.name)
@@ -122,17 +121,17 @@ def is_known_to_fit(observed: Observation, group: NodeGroup) -> bool:
 
 def move_problem(observed: Observation, group: NodeGroup) -> Reason | None:
     """Return why a group's volumes cannot move until the user changes something."""
-    if observed.cluster is None or not remaining_pvcs(observed, group):
+    if not remaining_pvcs(observed, group):
         return None
     only_master = group.node_set.master and len(observed.layout.masters) - group.extra < 2
-    if only_master and not observed.has_voting_configuration:
+    if observed.cluster is not None and only_master and not observed.has_voting_configuration:
         message = (
             f"Not moving the volume of {group.name}: before 7.0, the only master cannot be replaced without losing "
             "the quorum. Add masters, upgrade, or revert the edit"
         )
         return Reason(MOVE_IMPOSSIBLE, message, "spec.nodeSets")
-    index = [node_set.name for node_set in observed.hub.node_sets].index(group.node_set.name)
-    return fit_problem(_needed_bytes(observed, group), desired_volume(group), f"spec.nodeSets[{index}].storage.size")
+    classes = observed.environment.volume_classes
+    return moves.move_problem(member_group(observed, group), classes, _needed_bytes(observed, group))
 
 
 def _needed_bytes(observed: Observation, group: NodeGroup) -> int:
@@ -141,7 +140,8 @@ def _needed_bytes(observed: Observation, group: NodeGroup) -> int:
     Before the move the fullest node counts, which also covers the largest shard. During it the nodes are uneven, so
     their sum counts, except for a single node: its extra node also holds the replicas that are otherwise unassigned.
     """
-    assert observed.cluster is not None  # noqa: S101 - checked by move_problem
+    if observed.cluster is None:
+        return 0
     used = {disk.node: disk.used_by_shards for disk in observed.cluster.disks if disk.node in group.nodes}.values()
     shards = sum(used) // group.spec_count if group.extra and group.spec_count > 1 else max(used, default=0)
     return observed.cluster.watermark.size_for(shards) if shards else 0
@@ -154,8 +154,8 @@ def move_problems(observed: Observation) -> Iterator[Reason]:
 
 def report_move(observed: Observation) -> Plan | None:
     """Report a move that is going on. One that is blocked or deferred has a condition instead."""
-    groups = (group for group in observed.layout.groups if move_problem(observed, group) is None)
-    names = [pvc.name for group in groups for pvc in remaining_pvcs(observed, group)]
+    unblocked = (group for group in observed.layout.groups if move_problem(observed, group) is None)
+    names = [pvc.name for group in unblocked for pvc in remaining_pvcs(observed, group)]
     if not names or waits_for_window(observed, _NEXT_STEP):
         names = [pvc.name for pvc in observed.replacing]
     if names:
@@ -164,4 +164,4 @@ def report_move(observed: Observation) -> Plan | None:
         message = "Finishing the move to new volumes" if observed.move.finishing else "Updating the move to new volumes"
     else:
         return None
-    return Plan(reasons=(Reason(MOVING_VOLUMES, message),), requeue_after=DRAIN_POLL_SECONDS)
+    return Plan(reasons=(Reason(moves.MOVING_VOLUMES, message),), requeue_after=DRAIN_POLL_SECONDS)

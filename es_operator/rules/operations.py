@@ -7,10 +7,12 @@ from collections.abc import Iterator
 from msgspec.structs import replace
 
 from common.certificates.overlap import is_changing, rotation_requested
+from common.features.volumes import expansion
+from common.features.volumes.moves import planned_moves
 from common.operations.resize.rules import resize_operation, with_resize_obstacle
 from common.sdk import Exemption, Gate, Operation, OperationType
-from es_operator.objects.storage import group_pvcs, volume_bytes
 from es_operator.observation.cluster import Observation
+from es_operator.observation.groups import groups
 from es_operator.rules.admission import (
     cleanup_operation,
     move_operation,
@@ -22,16 +24,16 @@ from es_operator.rules.bootstrap import FIRST_POD_DELAY_SECONDS
 from es_operator.rules.drain import drain_blocker, drain_needs_restart
 from es_operator.rules.hibernation import hibernation_gate
 from es_operator.rules.move_progress import move_problems
-from es_operator.rules.move_records import desired_moves
 from es_operator.rules.rebalancing import rebalance_operation
 from es_operator.rules.remediation import replace_broken_pods, replace_rejected_nodes, stuck_terminating_reason
 from es_operator.rules.repair import restart_stuck_nodes
 from es_operator.rules.rollout_predicates import is_scaled_away, rollout_operation
-from es_operator.rules.storage import deletable_pvc, expand_full_volumes, expand_volumes, unexpandable_pvc
+from es_operator.rules.storage import deletable_pvc
 from es_operator.rules.storage_classes import unmoved_pvcs
 from es_operator.rules.takeover import commit_blocker
 from es_operator.rules.takeover_verdict import takeover_stop
 from es_operator.rules.upgrade import requested_upgrade, target_release
+from es_operator.rules.volumes import volumes
 
 _LAST_STEPS = {
     OperationType.REPAIR: "the start of the replaced pods",
@@ -49,7 +51,7 @@ def cluster_gate(observed: Observation) -> Gate:
     gate = gate.including(
         _uncommitted_takeover(observed, gate),
         _repair(observed),
-        _growth(observed),
+        expansion.operation(volumes(observed), stopped=observed.operations.hibernation.stopped),
         _scale_up(observed),
         _cleanup(observed),
         _removal(observed),
@@ -75,18 +77,6 @@ def _repair(observed: Observation) -> Operation | None:
     if all(rule(observed) is None for rule in (replace_broken_pods, restart_stuck_nodes, replace_rejected_nodes)):
         return None
     return Operation(OperationType.REPAIR, "the replacement of a pod that cannot start or join")
-
-
-def _growth(observed: Observation) -> Operation | None:
-    growth = Operation(OperationType.GROWTH, "the expansion of the PVCs")
-    if expand_volumes(observed) is not None or expand_full_volumes(observed) is not None:
-        return replace(growth, obstacle="the cluster to resume") if observed.operations.hibernation.stopped else growth
-    for group in observed.layout.groups:
-        for deleted in (pvc for pvc in group_pvcs(observed, group) if pvc in observed.terminating_pvcs):
-            if deleted.requested < volume_bytes(group):
-                return replace(growth, obstacle=f"PVC {deleted.name}, which is being deleted")
-    pvc = unexpandable_pvc(observed)
-    return None if pvc is None else replace(growth, obstacle=f"StorageClass {pvc.storage_class} to allow it")
 
 
 def _scale_up(observed: Observation) -> Operation | None:
@@ -143,7 +133,7 @@ def _next_upgrade(observed: Observation) -> Operation | None:
 
 def _remaining_move(observed: Observation) -> Operation | None:
     """A paused cluster has not recorded its move, so this goes by the spec."""
-    moves = desired_moves(observed).values()
+    moves = planned_moves(groups(observed)).values()
     listed = (pvc for pvc in observed.claims if any(move.replaces(pvc) for move in moves))
     names = [pvc.name for pvc in listed if pvc not in observed.replacing and not pvc.terminating]
     if not names:

@@ -49,7 +49,7 @@ _EXPECTED_REASONS = frozenset({
     "Draining", "WaitingForPodToGo", "RestartUnderWay", "Forming", "WaitingForPods", "NodesStart", "PasswordSpreads",
     "RotatingAuthority", "SnapshotRuns", "UpgradeWaits", "Recovering", "PodsNotReady", "OthersFirst", "GrowingVolumes",
     "PreparingShutdown", "Restoring", "StatefulSetPending", "TakingOver", "MovingVolumes", "OperationWaits",
-    "ResizingInPlace",
+    "ResizingInPlace", "VolumesCannotGrow",
 })  # fmt: skip
 """Reasons that are a normal part of a requested change, and so do not make the cluster Degraded."""
 HEALTH_POLL_SECONDS = 40.0  # so that a full disk is reported within a minute; a poll makes up to seven requests

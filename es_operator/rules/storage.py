@@ -1,4 +1,4 @@
-"""Expands volumes, recreates StatefulSets for a new volume size, and protects and deletes PVCs."""
+"""Recreates StatefulSets for a new volume size, and protects and deletes PVCs."""
 
 from __future__ import annotations
 
@@ -7,57 +7,18 @@ from collections.abc import Iterable
 import msgspec
 from msgspec.structs import replace
 
-from common.control.objects.storage import GrowClaim, await_expansion
 from common.control.outcome import REQUEUE_SOON_SECONDS
-from common.kube.quantity import to_bytes
-from common.operations.growth import MEBIBYTE, VolumeUsage, grow_volumes, usage_metrics
+from common.features.volumes.moves import needs_larger_template
 from common.sdk import Plan, Reason, Step, format_names, step
-from es_operator.objects.storage import group_pvcs, reached_volume_bytes, volume_bytes
 from es_operator.observation import calls
 from es_operator.observation.cluster import Observation
-from es_operator.observation.elasticsearch import ClusterState
-from es_operator.observation.layout import NodeGroup
+from es_operator.observation.groups import member_group
 from es_operator.observation.workloads import Pod, Pvc, Workload
 from es_operator.rules.admission import base_gate, cleanup_operation
-from es_operator.rules.move_records import desired_move
 from es_operator.rules.scaling import desired_workloads
 from es_operator.rules.upgrade import target_release
 
-EXPANSION_POLL_SECONDS = 15.0  # a finished expansion triggers a reconcile immediately
-MIN_FILESYSTEM_RATIO = 0.75  # of the PVC; a smaller file system has yet to follow an expansion. XFS can report 79%
-MAX_FILESYSTEM_RATIO = 1.25  # of the PVC; a larger file system is shared
 PVC_TERMINATING = "PVCTerminating"
-
-
-def expand_volumes(observed: Observation) -> Plan | None:
-    """Expand one PVC of each group, and the others once that has succeeded.
-
-    This waits for no other rule, because a full disk may be what keeps the cluster red. A stuck expansion is no longer
-    waited for once the previous size is restored.
-    """
-    claims = ((c, volume_bytes(group)) for group in observed.layout.groups for c in _staying_pvcs(observed, group))
-    growing = [c for c, desired in claims if c.growing and c.capacity < desired]
-    if growing:
-        failed = any(c.expansion_failed for c in growing)
-        return await_expansion(growing, EXPANSION_POLL_SECONDS, "VolumesDoNotGrow" if failed else "GrowingVolumes")
-    steps: list[Step] = []
-    for group in observed.layout.groups:
-        desired = volume_bytes(group)
-        small = [c for c in _staying_pvcs(observed, group) if c.may_grow(desired)]
-        if not small or small[0].storage_class in observed.environment.unexpandable_classes:
-            continue
-        proven = any(c.capacity >= desired for c in _staying_pvcs(observed, group))
-        size = str(group.node_set.storage.size)
-        for pvc in small if proven else small[:1]:
-            why = f"Expanding PVC {pvc.name} to {size}"
-            steps.append(Step(GrowClaim(pvc.name, pvc.uid, size), why, alone=True))
-    return Plan(tuple(steps), requeue_after=EXPANSION_POLL_SECONDS) if steps else None
-
-
-def _staying_pvcs(observed: Observation, group: NodeGroup) -> list[Pvc]:
-    """Return the PVCs that no move replaces. Expanding another would cost money, and prevent a revert."""
-    move = desired_move(observed, group)
-    return [pvc for pvc in group_pvcs(observed, group) if move is None or not move.replaces(pvc)]
 
 
 def scale_down_in_progress(workload: str, replicas: int, pods: Iterable[Pod], claims: Iterable[Pvc]) -> bool:
@@ -75,12 +36,9 @@ def recreate_stateful_set(observed: Observation) -> Plan | None:
     """
     for group in observed.layout.groups if may_recreate(observed) else ():
         existing = observed.workload_for(group)
-        desired = volume_bytes(group)
         if existing is None or existing.terminating or not existing.storage_size or not existing.update_revision:
             continue
-        if existing.volume.size >= desired or desired_move(observed, group) is not None:
-            continue
-        if existing.replicas == group.count and all(c.requested >= desired for c in group_pvcs(observed, group)):
+        if existing.replicas == group.count and needs_larger_template(member_group(observed, group)):
             renew = renew_stateful_set(observed, existing)
             return step(renew, why=f"Recreating StatefulSet {existing.name} for the new size; its pods keep running")
     return None
@@ -100,68 +58,6 @@ def renew_stateful_set(observed: Observation, existing: Workload) -> calls.Recre
     )
     successor = msgspec.json.encode(observed.environment.registry.manifest(manifest), order="sorted").decode()
     return calls.RecreateStatefulSet(existing.name, existing.uid, existing.resource_version, successor)
-
-
-def unexpandable_pvc(observed: Observation) -> Pvc | None:
-    """Return the first PVC that is too small and whose StorageClass does not allow expansion."""
-    for group in observed.layout.groups:
-        for pvc in _staying_pvcs(observed, group):
-            if pvc.may_grow(volume_bytes(group)) and pvc.storage_class in observed.environment.unexpandable_classes:
-                return pvc
-    return None
-
-
-def expand_full_volumes(observed: Observation) -> Plan | None:
-    """Expand volumes above the low watermark, which get no new shards and are ten points from blocking writes.
-
-    Source: Elasticsearch, "Disk-based shard allocation settings".
-    """
-    return grow_volumes(volume_usages(observed))
-
-
-def expand_replaced_volumes(observed: Observation) -> Plan | None:
-    """Expand a new volume to the size of its predecessor, whose shards might not fit otherwise.
-
-    One that is nearly full, or smaller than the spec, is first expanded by the rule for that.
-    """
-    reached = reached_volume_bytes(observed)
-    full = {usage.pvc.name for usage in volume_usages(observed) if usage.nearly_full}
-    steps: list[Step] = []
-    for group in observed.layout.groups:
-        for pvc in _staying_pvcs(observed, group):
-            size = reached.get(pvc.node, 0) // MEBIBYTE * MEBIBYTE
-            if not pvc.may_grow(size) or pvc.storage_class in observed.environment.unexpandable_classes:
-                continue
-            if pvc.growing or pvc.name in full or pvc.requested < volume_bytes(group):
-                continue
-            why = f"Expanding PVC {pvc.name} to the size of the volume that it replaces"
-            steps.append(Step(GrowClaim(pvc.name, pvc.uid, f"{size // MEBIBYTE}Mi"), why, alone=True))
-    return Plan(tuple(steps), requeue_after=EXPANSION_POLL_SECONDS) if steps else None
-
-
-def volume_usages(observed: Observation) -> list[VolumeUsage]:
-    """Return how full each PVC is. One that is still smaller than the spec is left to `expand_volumes`."""
-    cluster = observed.cluster or ClusterState(uuid="")
-    full = {disk.node: disk.total for disk in cluster.disks if not cluster.watermark.free_bytes(disk.used, disk.total)}
-    return [
-        VolumeUsage(
-            pvc=pvc,
-            used=observed.full_disks.space.get(pvc.node, (0, 0))[0],
-            nearly_full=full.get(pvc.node, 0) > MIN_FILESYSTEM_RATIO * pvc.capacity
-            and pvc.requested >= volume_bytes(group),
-            max_size=to_bytes(group.node_set.storage.max_size or 0),
-            expandable=pvc.storage_class not in observed.environment.unexpandable_classes,
-        )
-        for group in observed.layout.groups
-        for pvc in group_pvcs(observed, group)
-    ]
-
-
-def volume_metrics(observed: Observation) -> dict[str, float]:
-    """Return the usage metric. A file system that is larger than its PVC is shared, and says nothing about it."""
-    totals = {node: total for node, (_, total) in observed.full_disks.space.items()}
-    own = {pvc.name for pvc in observed.claims if 0 < totals.get(pvc.node, 0) <= MAX_FILESYSTEM_RATIO * pvc.capacity}
-    return usage_metrics([usage for usage in volume_usages(observed) if usage.pvc.name in own])
 
 
 def terminating_pvc_blocker(observed: Observation) -> Reason | None:

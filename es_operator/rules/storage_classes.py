@@ -4,22 +4,22 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.sdk import Condition, format_names
+from common.features.volumes import moves
+from common.sdk import Condition, ObservedPVC, format_names
 from es_operator.api.enterprises_v1_storage import REJECTS_ENCRYPTED
 from es_operator.objects.storage import (
     LEGACY_DEFAULT_CLASS,
     desired_storage_class,
-    group_pvcs,
     missing_csi_driver,
     storage_classes_unreadable,
     zone_class,
 )
 from es_operator.observation.cluster import Observation
 from es_operator.observation.environment import ZoneClass
+from es_operator.observation.groups import member_group
 from es_operator.observation.layout import NodeGroup
-from es_operator.observation.workloads import Pvc
-from es_operator.rules.move_records import START_MOVE_ADVICE, desired_move
 
+START_MOVE_ADVICE = "edit any field of the spec to move the data to new volumes"
 _TYPE = "StorageAsAsked"
 
 
@@ -90,7 +90,7 @@ def _changed_class(observed: Observation) -> Condition | None:
         if existing is None or existing.terminating or not existing.storage_size:
             continue
         used = existing.volume.storage_class
-        if used == (desired or "") or desired_move(observed, group) is not None:
+        if used == (desired or "") or moves.planned_move(member_group(observed, group)) is not None:
             continue
         legacy = observed.layout.role_label
         if legacy and desired is None:
@@ -103,12 +103,9 @@ def _changed_class(observed: Observation) -> Condition | None:
     return None
 
 
-def unmoved_pvcs(observed: Observation, group: NodeGroup) -> list[Pvc]:
-    """Return the PVCs that have another class than the spec, although no move is going to replace them."""
-    if observed.layout.role_label or not group.storage_class or group.name == observed.move.group:
-        return []
-    others = [pvc for pvc in group_pvcs(observed, group) if pvc.storage_class not in ("", group.storage_class)]
-    return others if others and desired_move(observed, group) is None else []
+def unmoved_pvcs(observed: Observation, group: NodeGroup) -> list[ObservedPVC]:
+    """Return the PVCs of another class that no move replaces. The extra node of a move is removed with its PVC."""
+    return [] if group.name == observed.move.group else moves.unmoved_pvcs(member_group(observed, group))
 
 
 def _pvc_in_other_class(observed: Observation) -> Condition | None:

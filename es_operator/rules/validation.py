@@ -6,6 +6,7 @@ import re
 from collections import Counter
 from collections.abc import Callable
 
+from common.features.volumes.moves import planned_move, refuse_missing_class
 from common.kube.quantity import QuantityError, to_bytes
 from common.resources.corrections import did_you_mean
 from common.resources.fields import IMAGE_PATTERN, QUANTITY_PATTERN, SUBDOMAIN_PATTERN
@@ -17,11 +18,12 @@ from es_operator.api.versions import OLDEST_ELASTICSEARCH, OLDEST_OPENSEARCH, Ve
 from es_operator.objects.names import GROUP_LABEL, cluster_labels, duplicate_group_name, settings_file
 from es_operator.objects.settings import cluster_security_settings, is_reserved_setting, uniform_settings
 from es_operator.observation.cluster import Observation
+from es_operator.observation.groups import groups, member_group
 from es_operator.observation.master_handover import MAX_HANDOVER_EXCLUSIONS, nodes_losing_master_role
 from es_operator.observation.settings import flatten_settings
-from es_operator.rules.move_records import START_MOVE_ADVICE, desired_move
 from es_operator.rules.node_attributes import check_node_attributes
 from es_operator.rules.risks import check_open_services
+from es_operator.rules.storage_classes import START_MOVE_ADVICE
 from es_operator.rules.validation_names import NAME_CHECKS
 from es_operator.rules.validation_security import SECURITY_CHECKS, check_security_plugin
 
@@ -281,13 +283,19 @@ def check_reserved_settings(observed: Observation) -> None:
             raise Refused("SettingReserved", f"{where}: {message}. Remove it.", field=field)
 
 
+def check_storage_class(observed: Observation) -> None:
+    """Reject a move to a StorageClass that does not exist."""
+    refuse_missing_class(groups(observed), observed.environment.volume_classes)
+
+
 def check_storage_size(observed: Observation) -> None:
     """Reject a smaller volume size that starts no move, because a PVC cannot shrink."""
     for group in observed.layout.groups:
         existing = observed.workload_for(group)
         if existing is None or existing.terminating or not existing.storage_size:
             continue
-        if to_bytes(group.node_set.storage.size) < existing.volume.size and desired_move(observed, group) is None:
+        shrinks = to_bytes(group.node_set.storage.size) < existing.volume.size
+        if shrinks and planned_move(member_group(observed, group)) is None:
             remedy = "restore a snapshot into a new cluster" if observed.layout.role_label else START_MOVE_ADVICE
             problem = f"{group.node_set.name}: the volumes are {existing.storage_size} and cannot shrink"
             raise Refused("StorageShrinks", f"{problem}. Revert the size, or {remedy}.")
@@ -324,6 +332,7 @@ CHECKS: tuple[Callable[[Observation], None], ...] = (
     check_reclaim_policy,
     check_secrets_exist,
     check_storage_size,
+    check_storage_class,
     check_data_role_removal,
     check_master_role_removal,
     check_hibernated_nodes,

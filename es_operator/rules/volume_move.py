@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from common.control.objects.storage import delete_unbound_pvc
+from common.features.volumes.moves import planned_move, replace_unbound_pvc
 from common.sdk import Plan, format_names, step, wait
 from es_operator.observation.calls import DropSurplusCopies, ReplaceVolume
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ShardCopy
+from es_operator.observation.groups import member_group
 from es_operator.observation.layout import NodeGroup
 from es_operator.observation.workloads import Pvc
 from es_operator.rules.admission import base_gate, queued_reason, replacement_operation, with_admission
@@ -18,7 +19,6 @@ from es_operator.rules.move_progress import (
     remaining_pvcs,
     stuck_pvcs,
 )
-from es_operator.rules.move_records import desired_move
 from es_operator.rules.remediation import not_joined_reason
 from es_operator.rules.storage import may_recreate, renew_stateful_set
 from es_operator.rules.voting import release_vote
@@ -31,7 +31,8 @@ def recreate_for_move(observed: Observation) -> Plan | None:
         move = observed.moves.get(group.name)
         if existing is None or existing.terminating or not existing.update_revision or move is None:
             continue
-        if existing.volume != move.target and move == desired_move(observed, group) and _may_recreate(observed, group):
+        is_recorded = move == planned_move(member_group(observed, group))
+        if is_recorded and existing.volume != move.target and _may_recreate(observed, group):
             why = f"Recreating StatefulSet {existing.name} for volumes of {move.target}; its pods keep running"
             return step(renew_stateful_set(observed, existing), why=why)
     return None
@@ -49,10 +50,8 @@ def replace_unbound_pvcs(observed: Observation) -> Plan | None:
     for pvc in observed.pvcs_to_replace:
         group = observed.layout.group(pvc.group)
         if pvc.waits and group is not None and has_current_template(observed, group):
-            pod = observed.pod(pvc.node)
-            pod_uid = "" if pod is None or pod.started else pod.uid
-            deletions = delete_unbound_pvc(observed.key.namespace, pvc, pvc.node, pod_uid)
-            return step(*deletions, why=f"Replacing PVC {pvc.name}: it was never bound, and the spec has changed")
+            member = member_group(observed, group).members[group.nodes.index(pvc.node)]
+            return replace_unbound_pvc(observed.key.namespace, member)
     return None
 
 

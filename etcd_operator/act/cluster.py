@@ -6,11 +6,9 @@ from collections.abc import Awaitable, Callable, Sequence
 
 from common.certificates.calls import PublishCaBundle, TlsCall
 from common.control.objects.ownership import set_secret_owner
-from common.control.objects.storage import AnnotateClaim, GrowClaim
 from common.operations.resize.act import act_on_resize
 from common.operations.resize.observation import ResizeCall
-from common.sdk import POD, PVC, Call, Client, CustomResource, Key, PersistentVolumeClaim, Pod, World
-from common.workload.pvc_annotations import annotate_pvc
+from common.sdk import POD, Call, Client, CustomResource, Key, Pod, World
 from etcd_operator.act.auth import AuthExecutor
 from etcd_operator.act.cert_manager import renew_certificates
 from etcd_operator.act.maintenance import act_maintenance
@@ -60,9 +58,6 @@ async def act(call: Call, key: Key, world: World, client: Client) -> None:
     if isinstance(call, ResizeCall):
         await act_on_resize(call, key.namespace, world, client)
         return
-    if isinstance(call, AnnotateClaim):
-        await _annotate_unless_deleted(call, key, world, client)
-        return
     await _act_on_live_cluster(call, key, resource, world, client)
 
 
@@ -94,13 +89,6 @@ async def _set_serving(call: calls.SetServing, key: Key, world: World, client: C
     world.remember(POD, await client.merge_patch(POD, key.namespace, call.pod, patch))
 
 
-async def _annotate_unless_deleted(call: AnnotateClaim, key: Key, world: World, client: Client) -> None:
-    pvc = await client.get_as(PVC, key.namespace, call.claim, PersistentVolumeClaim)
-    if pvc is None or pvc.metadata.uid != call.uid or pvc.metadata.deletion_timestamp:
-        return
-    await annotate_pvc(client, world.store(PVC), key.namespace, call.claim, call.uid, call.annotations)
-
-
 async def _check_and_act(call: Call, observed: Observation, world: World, client: Client) -> None:
     if is_done(call, observed):
         return
@@ -109,8 +97,8 @@ async def _check_and_act(call: Call, observed: Observation, world: World, client
     if isinstance(call, calls.RestartMember):
         await _restart(call, observed, world, client)
         return
-    if isinstance(call, calls.MaintenanceCall | GrowClaim):
-        await act_maintenance(call, observed, client, world.store(PVC))
+    if isinstance(call, calls.MaintenanceCall):
+        await act_maintenance(call, observed)
         return
     try:
         await _call_leader(call, observed)

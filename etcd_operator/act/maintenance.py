@@ -1,4 +1,4 @@
-"""Executes maintenance calls: compaction, defragmentation, disarming alarms, hash checks and PVC expansion."""
+"""Executes maintenance calls: compaction, defragmentation, disarming alarms and hash checks."""
 
 from __future__ import annotations
 
@@ -6,9 +6,7 @@ import asyncio
 import logging
 import time
 
-from common.control.objects.storage import GrowClaim
-from common.sdk import Client, Conflict, PersistentVolumeClaim, Store
-from common.workload.pvc_expansion import expand_pvc
+from common.sdk import Conflict
 from etcd_operator.client.cluster import EtcdError, session
 from etcd_operator.observation import calls
 from etcd_operator.observation.cluster import Observation
@@ -16,9 +14,7 @@ from etcd_operator.observation.cluster import Observation
 log = logging.getLogger(__name__)
 
 
-async def act_maintenance(
-    call: calls.MaintenanceCall | GrowClaim, observed: Observation, client: Client, pvcs: Store[PersistentVolumeClaim]
-) -> None:
+async def act_maintenance(call: calls.MaintenanceCall, observed: Observation) -> None:
     """Execute one call. Raises EtcdError if the member that it concerns has no running pod."""
     credentials = observed.credentials
     leader_pod = observed.leader.pod if observed.leader is not None else ""
@@ -31,8 +27,6 @@ async def act_maintenance(
                 await leader.disarm(alarm)
         case calls.ConfirmNoVolume() | calls.ConfirmClaimsNotDeleted() | calls.ConfirmNoEarlierCluster():
             return
-        case GrowClaim(claim=name, uid=uid, size=size):
-            await expand_pvc(client, pvcs, observed.key.namespace, name, uid, size)
         case calls.VerifyCopies():
             await _compare_hashes(observed)
         case calls.Defragment(pod=pod):

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from common.control.objects.storage import GrowClaim
-from common.kube.quantity import to_bytes
 from common.sdk import Call, Conflict
 from etcd_operator.observation import calls
 from etcd_operator.observation.cluster import Observation
@@ -14,7 +12,7 @@ from etcd_operator.observation.evidence import (
     lost_voters,
     voters_at_risk,
 )
-from etcd_operator.observation.members import NOSPACE, Member, ObservedPvc
+from etcd_operator.observation.members import NOSPACE, Member
 from etcd_operator.rules.live_import.checks import promotion_blocker, removal_blocker
 from etcd_operator.rules.membership.remediation import corrupt_members, has_healthy_quorum_without, is_lost
 from etcd_operator.rules.membership.scaling import is_caught_up, may_hold_stale_data
@@ -47,9 +45,6 @@ def is_done(call: Call, observed: Observation) -> bool:
             return observed.leader is not None and observed.protocol.downgrade_to is None
         case calls.DisarmAlarm(alarm=alarm):
             return observed.has_quorum and alarm not in observed.alarms
-        case GrowClaim(size=size):
-            pvc = _target_pvc(call, observed)
-            return pvc is not None and pvc.requested >= to_bytes(size)
         case calls.MaintenanceCall():
             return False
     raise TypeError(f"Unknown call {type(call).__name__}")
@@ -57,7 +52,7 @@ def is_done(call: Call, observed: Observation) -> bool:
 
 def unmet_precondition(call: Call, observed: Observation) -> str:
     """Return why the call cannot run now, or "" if it can."""
-    if isinstance(call, calls.MaintenanceCall | GrowClaim):
+    if isinstance(call, calls.MaintenanceCall):
         return _maintenance_blocker(call, observed)
     if observed.leader is None:
         return "the cluster has no quorum"
@@ -145,9 +140,7 @@ def _member_by_id(observed: Observation, member_id: int) -> Member | None:
     return next((m for m in observed.members if m.id == member_id), None)
 
 
-def _maintenance_blocker(call: calls.MaintenanceCall | GrowClaim, observed: Observation) -> str:
-    if isinstance(call, GrowClaim):
-        return _pvc_expansion_blocker(call, observed)
+def _maintenance_blocker(call: calls.MaintenanceCall, observed: Observation) -> str:
     if isinstance(call, calls.ConfirmNoVolume):
         live_uid = observed.stateful_set.uid if observed.stateful_set is not None else ""
         same = live_uid == call.stateful_set
@@ -172,17 +165,6 @@ def _maintenance_blocker(call: calls.MaintenanceCall | GrowClaim, observed: Obse
         case calls.DisarmAlarm():
             return ""
     raise TypeError(f"Unknown maintenance call {type(call).__name__}")
-
-
-def _pvc_expansion_blocker(call: GrowClaim, observed: Observation) -> str:
-    if _target_pvc(call, observed) is None:
-        return f"PVC {call.claim} was deleted or recreated"
-    growing = [c.name for c in observed.claims if c.is_expanding_within(to_bytes(call.size)) and c.uid != call.uid]
-    return f"PVC {', '.join(growing)} is still being expanded" if growing else ""
-
-
-def _target_pvc(call: GrowClaim, observed: Observation) -> ObservedPvc | None:
-    return next((c for c in observed.claims if c.uid == call.uid and not c.terminating), None)
 
 
 def _defragment_blocker(pod: str, member: Member, observed: Observation) -> str:

@@ -1,6 +1,7 @@
 """How the reasons of an etcd cluster affect its Ready condition."""
 
 from common.control.verdict import RESIZED_IN_PLACE
+from common.features.volumes.report import BLOCKED_REASONS as VOLUMES_BLOCKED
 from common.operations.resize.decision import BLOCKED_REASONS
 from common.sdk import Readiness
 
@@ -10,7 +11,6 @@ CLUSTER_READINESS = Readiness(
             "BackupsDiverged",
             "CopyDamaged",
             "CorruptionUnclear",
-            "DataDoesNotFit",
             "DataLost",
             "EarlierBackupsExist",
             "FirstStartFailed",
@@ -27,7 +27,7 @@ CLUSTER_READINESS = Readiness(
             "StandbyPromoted",
             "UpgradeRefused",
             "UpgradeStalled",
-            "VolumesCannotGrow",
+            *VOLUMES_BLOCKED,
             *BLOCKED_REASONS,
         }
     ),

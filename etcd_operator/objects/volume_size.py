@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+from common.features.volumes.recovery import grown_volume_bytes, recovery_volume_bytes
 from common.kube.quantity import QuantityError, to_bytes
-from common.operations.growth import grown_volume_bytes, recovery_volume_bytes
 from common.sdk import JsonDict, JsonMapping
 from etcd_operator.api.v1 import pvc_spec
 from etcd_operator.objects import quota

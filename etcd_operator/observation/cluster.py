@@ -10,6 +10,7 @@ from common.certificates.handshake_error import HandshakeError
 from common.control.condition import epoch
 from common.control.objects import inventory
 from common.control.objects.closed_service import ServiceState
+from common.features.volumes.observation import StorageClasses
 from common.operations.balance import Imbalance
 from common.operations.resize.observation import Resizes
 from common.sdk import CustomResource, Key, ObjectMeta, Operation, Operations, OperationType, Resource
@@ -85,8 +86,7 @@ class Observation(Struct, frozen=True, kw_only=True):
     alike: tuple[int, ...] = ()
     """During a CORRUPT alarm, the members of that majority."""
     maintenance_state: MaintenanceState = MaintenanceState()
-    expandable: bool | None = None
-    """Whether undersized PVCs can be expanded; None if there are none or it is unknown."""
+    storage_classes: StorageClasses = StorageClasses()
     missing_secrets: tuple[str, ...] = ()
     secrets: tuple[ObjectMeta, ...] = ()
     """The Secrets that carry this cluster's labels."""

@@ -16,6 +16,7 @@ from common.control.objects.ownership import find_unmanaged
 from common.control.reconcile.bookkeeping import resource_key
 from common.control.reporting import operation_status
 from common.control.spec import accepted_spec
+from common.features.volumes.observe import observe_classes
 from common.kube.address import pod_address
 from common.kube.lookup import Lookup
 from common.kube.resource import CRD, POD_MONITOR
@@ -56,6 +57,7 @@ from etcd_operator.objects.tls import desired_certificates
 from etcd_operator.observation import state
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import volume_is_empty
+from etcd_operator.observation.groups import groups
 from etcd_operator.observation.members import MAX_MEMBERS, Member, ObservedPvc, ObservedStatefulSet, VolumeState
 from etcd_operator.observation.restore import RestoreObservation
 from etcd_operator.observation.tls import TlsConfig
@@ -72,7 +74,7 @@ from etcd_operator.observe.resize import with_resizes
 from etcd_operator.observe.resources import effective_spec, find_cluster
 from etcd_operator.observe.restore import observe_restores, observe_survivors, restore_destinations
 from etcd_operator.observe.standby import observe_followers
-from etcd_operator.observe.storage import allows_expansion, find_stranded_pods
+from etcd_operator.observe.storage import find_stranded_pods
 from etcd_operator.observe.stream import observe_streams
 from etcd_operator.observe.tls import observe_tls, peer_credentials, with_rejecting_peers, with_stale_members
 from etcd_operator.observe.watches import with_revoked_watches
@@ -267,10 +269,10 @@ async def _build_observation(
         handshake_errors=report.handshake_errors,
     )
     observed = await with_rejecting_peers(observed, running, world)
-    growth = await allows_expansion(observed.claims, spec.storage, lookup)
+    classes = await observe_classes(groups(observed), observed.meta, lookup)
     before = observed.is_new and await _is_run_by_legacy_operator(key, resource, world, lookup)
     search = observe_backup_search(observed, resource, world)
-    observed = replace(observed, expandable=growth, has_predecessor=before, backup_search=search)
+    observed = replace(observed, storage_classes=classes, has_predecessor=before, backup_search=search)
     ages = {p.metadata.name: world.now - epoch(p.metadata.creation_timestamp) for p in objects.pods}
     gone = await find_stranded_pods(objects.pods, objects.claims, world.now, lookup)
     to_members = partial(_observe_members, observed, ages=ages, stranded=gone)

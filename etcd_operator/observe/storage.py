@@ -1,4 +1,4 @@
-"""Checks whether PVCs can be expanded and whether the node of a local volume still exists.
+"""Checks whether the node of a local volume still exists.
 
 A node counts as gone only when its Node object is deleted. A node that is merely down may return with its volumes.
 """
@@ -9,15 +9,8 @@ from collections.abc import Iterable, Sequence
 
 from common.control.condition import epoch
 from common.kube.lookup import Lookup, LookupForbidden
-from common.kube.quantity import QuantityError, to_bytes
 from common.sdk import PersistentVolumeClaim, Pod
 from common.workload.local_volumes import find_volume_nodes
-from common.workload.pvc_expansion import can_expand_to
-from etcd_operator.api.v1 import Storage, pvc_spec
-from etcd_operator.objects.volume_size import (
-    pvc_size,
-)
-from etcd_operator.observation.members import ObservedPvc
 
 UNSCHEDULABLE_TIMEOUT_SECONDS = 600.0
 """Long enough for a node to reboot or to be recreated manually."""
@@ -51,12 +44,3 @@ def _is_long_unschedulable(pod: Pod, now: float) -> bool:
 async def _volume_node_is_gone(name: str, lookup: Lookup) -> bool:
     nodes = await find_volume_nodes(name, lookup)
     return nodes is not None and not nodes.existing
-
-
-async def allows_expansion(pvcs: Sequence[ObservedPvc], storage: Storage, lookup: Lookup | None) -> bool | None:
-    """Whether the PVCs can be expanded to the largest size in the spec; None if that is unknown or not needed."""
-    try:
-        desired = max(pvc_size(pvc_spec(storage)) or 0, to_bytes(storage.max_size or 0))
-    except QuantityError:
-        return None  # a rule rejects the size
-    return await can_expand_to(desired, pvcs, lookup)

@@ -7,12 +7,14 @@ from collections.abc import Iterator
 from msgspec.structs import replace
 
 from common.control.outcome import join_names
+from common.features.volumes import expansion
 from common.operations.resize.rules import resize_operation
 from common.operations.table import STATES
 from common.sdk import Exemption, Gate, Operation, OperationType, Plan
 from etcd_operator.observation.calls import RestartMember
 from etcd_operator.observation.cluster import Observation
-from etcd_operator.observation.volume_move import can_move, pvcs_to_replace, unmoved_volume
+from etcd_operator.observation.groups import can_move
+from etcd_operator.observation.volume_move import unmoved_volume
 from etcd_operator.rules.membership.remediation import corrupt_members, is_lost
 from etcd_operator.rules.rollout.rebalancing import MIN_VOTERS, rebalance_operation
 from etcd_operator.rules.rollout.repair import stuck_pods
@@ -21,11 +23,10 @@ from etcd_operator.rules.rollout.upgrade import pending_upgrade
 from etcd_operator.rules.security.tls import ca_operation
 from etcd_operator.rules.security.tls_switch import switch_operation
 from etcd_operator.rules.state import member_changes
-from etcd_operator.rules.state.gate import RESUME, RESUMED, base_gate
-from etcd_operator.rules.state.move_checks import desired_size, warn_data_does_not_fit
-from etcd_operator.rules.storage.growth import grow_full_volume
+from etcd_operator.rules.state.gate import RESUME, base_gate
+from etcd_operator.rules.state.move_checks import desired_size, warn_move_blocked
 from etcd_operator.rules.storage.maintenance import defragment_operation, reclaim_operation
-from etcd_operator.rules.validation import requested_bytes
+from etcd_operator.rules.storage.volumes import volumes
 
 _INDEPENDENT = (*STATES, OperationType.SNAPSHOT, OperationType.STANDBY, OperationType.CREATE)
 """These go on without the cluster's rules."""
@@ -63,7 +64,7 @@ def halted_gate(observed: Observation, obstacle: str) -> Gate:
 
 
 def _requested(observed: Observation) -> Iterator[Operation | None]:
-    yield _growth(observed)
+    yield expansion.operation(volumes(observed), stopped=observed.operations.hibernation.stopped)
     yield resize_operation(observed.resizes)
     if observed.is_standby:
         if observed.replicas > observed.spec.size:
@@ -94,27 +95,6 @@ def _follower_restart(observed: Observation) -> Operation | None:
     return Operation(OperationType.RESTART, description, exemptions=(Exemption.FOLLOWERS,)) if pods else None
 
 
-def _growth(observed: Observation) -> Operation | None:
-    if observed.ephemeral:
-        return None
-    desired = requested_bytes(observed) or 0
-    leaving = pvcs_to_replace(observed)
-    small = [pvc for pvc in observed.claims if pvc.growing or (pvc.requested < desired and pvc not in leaving)]
-    if not small and grow_full_volume(observed) is None:
-        return None
-    description = (
-        f"expanding PVC {join_names(pvc.name for pvc in small)}" if small else "expanding the nearly full PVCs"
-    )
-    obstacle = ""
-    if observed.expandable is False:
-        obstacle = "a StorageClass that allows expansion"
-    elif observed.operations.hibernation.stopped:
-        obstacle = RESUMED  # a file system grows only while a pod mounts it
-    elif small and not any(pvc.growing or pvc.may_grow(desired) for pvc in small):
-        obstacle = "a PVC that is bound and is not being deleted"
-    return Operation(OperationType.GROWTH, description, obstacle=obstacle)
-
-
 def _repair(observed: Observation) -> Operation | None:
     corrupt = corrupt_members(observed)
     pods = [member.pod for member in observed.own_members if member.id in corrupt or is_lost(member)]
@@ -142,6 +122,6 @@ def _move(observed: Observation) -> Operation | None:
         return Operation(OperationType.VOLUME_MOVE, f"replacing volumes of {present}", obstacle="any edit of the spec")
     if move is None or move.started:
         return move
-    if warn_data_does_not_fit(observed) is not None:
-        return replace(move, obstacle="a size that the data fits in")
+    if warn_move_blocked(observed) is not None:
+        return replace(move, obstacle="the remedy that the VolumesAsAsked condition names")
     return move if observed.has_quorum else replace(move, obstacle="a quorum")

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
+from common.features.volumes.moves import planned_moves
+from common.features.volumes.report import report as report_volumes
 from common.operations.balance import with_balance
 from common.operations.gate import PAUSE
-from common.operations.growth import usage_metrics
 from common.operations.resize.rules import with_resize_condition
 from common.operations.settings import with_operations
 from common.sdk import Condition, Gate, Plan, Reason, with_gate
@@ -16,8 +17,8 @@ from common.snapshot.schedules.schedule_metrics import drill_metrics, schedule_m
 from common.workload.move_record import moves_annotation
 from etcd_operator.api import v1
 from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.groups import groups
 from etcd_operator.observation.resize import RESIZE
-from etcd_operator.observation.volume_move import desired_move
 from etcd_operator.rules import status
 from etcd_operator.rules.backup.snapshots import describe_snapshot, with_schedule_status
 from etcd_operator.rules.backup.stream_status import with_stream_status
@@ -27,8 +28,8 @@ from etcd_operator.rules.rollout.hibernation import with_hibernation_status
 from etcd_operator.rules.rollout.upgrade import release_annotation
 from etcd_operator.rules.security.tls import with_certificate_status
 from etcd_operator.rules.standby.status import with_promotion_status, with_standby_status
-from etcd_operator.rules.storage.growth import volume_usages
 from etcd_operator.rules.storage.maintenance import space_metrics
+from etcd_operator.rules.storage.volumes import volumes
 
 
 def with_report(
@@ -58,15 +59,15 @@ def with_report(
 
 
 def _with_cluster_status(observed: Observation, plan: Plan) -> Plan:
-    usage = usage_metrics(volume_usages(observed) if observed.database_bytes else ())
+    storage = report_volumes(volumes(observed))
     return replace(
         plan,
-        conditions=status.build_conditions(observed, plan),
+        conditions=(*status.build_conditions(observed, plan), *storage.conditions),
         status=status.build_status(observed, plan),
         annotations={**plan.annotations, **import_annotations(observed), **release_annotation(observed)},
         unready_pods=tuple(pod.name for pod in observed.pods if not pod.ready),
         events=plan.events + snapshot_events(observed.snapshots, describe_snapshot),
-        metrics={**plan.metrics, **snapshot_metrics(observed.snapshots), **space_metrics(observed), **usage},
+        metrics={**plan.metrics, **snapshot_metrics(observed.snapshots), **space_metrics(observed), **storage.metrics},
     )
 
 
@@ -86,8 +87,7 @@ def _with_routine_operations(observed: Observation, plan: Plan, gate: Gate) -> P
     """A paused cluster reports these too, but records nothing."""
     paused = PAUSE in gate.operations
     if not paused:
-        desired = desired_move(observed)
-        moves = moves_annotation({} if desired is None else {observed.key.name: desired})
+        moves = moves_annotation(planned_moves(groups(observed)))
         plan = replace(plan, annotations={**plan.annotations, **moves})
     complete = len(observed.pods) == len(observed.voters) == observed.spec.size
     settled = complete and all(pod.ready for pod in observed.pods) and not paused

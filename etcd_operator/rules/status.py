@@ -9,8 +9,7 @@ import msgspec
 from common.certificates.handshake_error import HANDSHAKE_FAILED
 from common.control.objects.closed_service import ServiceState, closed_condition
 from common.control.objects.pvc_protection import terminating_pvcs_condition
-from common.operations.growth import growth_condition
-from common.operations.moves import DATA_DOES_NOT_FIT
+from common.features.volumes.report import BLOCKED_REASONS as VOLUMES_BLOCKED
 from common.operations.resize.decision import BLOCKED_REASONS as RESIZE_BLOCKED
 from common.sdk import Condition, Plan, SpecFinding, timestamp
 from common.snapshot.recovery.search import BACKUPS_EXIST, DIVERGED, PROMOTED, SEARCH_FAILED
@@ -24,10 +23,11 @@ from etcd_operator.objects.flags import etcd_env, unsupported_settings
 from etcd_operator.objects.names import pod_selector
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import deletion_releases_data
+from etcd_operator.observation.groups import can_move
 from etcd_operator.observation.members import Member, ObservedStatefulSet, VolumeState
 from etcd_operator.observation.recovery import MAX_HISTORY
 from etcd_operator.observation.restore import RESTORE_FROM_FIELD, restore_from_id
-from etcd_operator.observation.volume_move import can_move, unmoved_volume
+from etcd_operator.observation.volume_move import unmoved_volume
 from etcd_operator.rules.backup.snapshots import volume_sharers
 from etcd_operator.rules.live_import.differences import source_condition
 from etcd_operator.rules.live_import.leftovers import leftover_risks
@@ -45,7 +45,6 @@ from etcd_operator.rules.state.member_changes import (
     has_lost_voter,
 )
 from etcd_operator.rules.state.volume_space import warn_quota_exceeds_volume, warn_volume_full
-from etcd_operator.rules.storage.growth import volume_usages
 from etcd_operator.rules.storage.maintenance import defragmentation_risks
 
 NEWEST_KNOWN_MINOR = (3, 7)
@@ -69,18 +68,17 @@ _BLOCKED_REASONS = frozenset(
         "RollStalled",
         "NoSpace",
         "VolumeFull",
-        "VolumesCannotGrow",
         "CopyDamaged",
         "FirstStartFailed",
         "CorruptionUnclear",
         "LearnerStuck",
-        DATA_DOES_NOT_FIT,
         "ForeignMember",
         "OperatorDenied",
         "ImportBlocked",
         "ImportSnapshotFailed",
         HANDSHAKE_FAILED,
         *RESIZE_BLOCKED,
+        *VOLUMES_BLOCKED,
     }
 )
 _NOT_PROGRESSING_REASONS = frozenset({"Paused", "MembersDown", "ImportAborted", *_BLOCKED_REASONS, *_FAILED_REASONS})
@@ -92,8 +90,7 @@ def build_conditions(observed: Observation, plan: Plan) -> tuple[Condition, ...]
         observed.snapshots, observed.spec.snapshots, observed.now, sharers=partial(volume_sharers, observed)
     )
     drills = drill_condition(observed.restores.drills, observed.spec.snapshots)
-    room = growth_condition(volume_usages(observed), "spec.storage.maxSize")
-    optional = tuple(c for c in (snapshots, drills, room, source_condition(observed)) if c is not None)
+    optional = tuple(c for c in (snapshots, drills, source_condition(observed)) if c is not None)
     return (
         _available(observed, plan),
         _progressing(plan),

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+from common.features.volumes.moves import named_volume_problem, refuse_missing_class
 from common.kube.quantity import QuantityError
-from common.operations.moves import named_volume_problem
 from common.resources.kind import InvalidResource
 from common.sdk import Refused
 from common.workload.names import check_name
@@ -15,7 +15,8 @@ from etcd_operator.objects.volume_size import (
     pvc_size,
 )
 from etcd_operator.observation.cluster import Observation
-from etcd_operator.observation.volume_move import can_move, pvcs_to_replace, template_volume
+from etcd_operator.observation.groups import can_move, groups, template_volume
+from etcd_operator.observation.volume_move import pvcs_to_replace
 
 
 def validate_name(observed: Observation) -> None:
@@ -86,7 +87,8 @@ def validate_storage_size(observed: Observation) -> None:
 
 
 def validate_move_target(observed: Observation) -> None:
-    """Reject an edit that moves to a named volume. The extra member would take it, and no other could rejoin."""
+    """Reject a move to a missing class, or to a named volume: the extra member would take it from the others."""
+    refuse_missing_class(groups(observed), observed.storage_classes)
     if observed.storage_before_edit in (None, observed.spec.storage) or not pvcs_to_replace(observed):
         return
     if (problem := named_volume_problem(pvc_spec(observed.spec.storage), "spec.storage.claimSpec")) is not None:

@@ -70,8 +70,11 @@ def with_final_size_limit(observed: Workload) -> Workload:
     """Return the observation with the size limit that applies once the PVCs are expanded or replaced."""
     requested = requested_bytes(observed.pvc_template) or 0
     replaced = replaced_pvcs(observed)
-    expanded = 0 if observed.expandable is False else requested
-    sizes = [requested if pvc.uid in replaced else max(pvc.requested, expanded) for pvc in observed.claims]
+    expanded = {pvc.uid for pvc in observed.claims if pvc.storage_class not in observed.storage_classes.fixed}
+    sizes = [
+        requested if pvc.uid in replaced or (pvc.uid in expanded and pvc.requested < requested) else pvc.requested
+        for pvc in observed.claims
+    ]
     return replace(observed, size_limit=size_limit(observed, sizes))
 
 

@@ -9,6 +9,7 @@ from msgspec.structs import replace
 
 from common.cli.units import size
 from common.engine.forecast.result import DataLoss
+from common.features.volumes.expansion import unsupported_expansion
 from common.sdk import Apply, Delete, JsonMapping
 from prom_operator.api.thanos_ruler import ThanosRulerSpec
 from prom_operator.cli.forecast_desired import Desired
@@ -18,9 +19,9 @@ from prom_operator.controllers.prometheus.observation import Observation
 from prom_operator.server import names
 from prom_operator.server.observation.workload import Workload, requested_bytes
 from prom_operator.server.rules.budgets import reconcile_budgets
-from prom_operator.server.rules.growth import NEARLY_FULL
 from prom_operator.server.rules.reports import listed
-from prom_operator.server.rules.storage import expand_pvcs, replaced_pvcs
+from prom_operator.server.rules.storage import replaced_pvcs
+from prom_operator.server.rules.volumes import NEARLY_FULL, volumes
 
 
 def configuration_messages(before: Desired | None, after: Desired, *, restarts: bool) -> Iterator[str]:
@@ -54,11 +55,10 @@ def storage_messages(before: Desired | None, after: Desired) -> Iterator[str]:
     requested = requested_bytes(template) or 0
     replaced = replaced_pvcs(observed)
     if small := [pvc.name for pvc in observed.claims if pvc.may_grow(requested) and pvc.uid not in replaced]:
-        expansion = expand_pvcs(observed)
-        if observed.expandable is False and expansion is not None:
-            yield expansion.reasons[0].message
+        if (unsupported := unsupported_expansion(volumes(observed))) is not None:
+            yield unsupported.message
         else:
-            condition = "" if observed.expandable else ", if their StorageClass allows it"
+            condition = "" if observed.storage_classes.expandable else ", if their StorageClass allows it"
             yield f"These PVCs are expanded to {size(requested)} while the pods run{condition}: {', '.join(small)}."
     elif observed.claims and not replaced:
         yield "Only new PVCs follow the changed volumeClaimTemplate."

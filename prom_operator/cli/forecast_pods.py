@@ -15,6 +15,7 @@ from msgspec.structs import replace
 from common.cli.units import duration
 from common.engine.forecast.result import DataLoss, Forecast, Restart
 from common.engine.forecast.wording import HIBERNATION_NOTE
+from common.features.volumes.moves import planned_moves
 from common.operations.gate import CLOSED_WINDOW
 from common.operations.report import OPERATION_WAITS
 from common.sdk import POD, PVC, JsonDict, JsonMapping, Manifest, PersistentVolumeClaim, Pod, Reason, StatefulSet
@@ -22,6 +23,7 @@ from common.workload.pod_template import as_mapping
 from prom_operator.cli.forecast_desired import Desired, keeps_adopted_pods
 from prom_operator.server import names
 from prom_operator.server.objects.moves import MAX_SHARE
+from prom_operator.server.observation.groups import groups
 from prom_operator.server.observation.shards import Shard, is_on_delete
 from prom_operator.server.observation.workload import Workload, data_volume_name
 from prom_operator.server.rules.admission import scale_down
@@ -31,7 +33,7 @@ from prom_operator.server.rules.moves import move_operation, replicas_to_move
 from prom_operator.server.rules.rebalancing import requested_rebalancing
 from prom_operator.server.rules.rollout import has_desired_volume, immutable_changes, rollout_order
 from prom_operator.server.rules.shard_retention import retention_seconds
-from prom_operator.server.rules.storage import PVC_TERMINATING, desired_moves
+from prom_operator.server.rules.storage import PVC_TERMINATING
 
 _CONTENTS = {
     names.SERVER.kind.key: "its samples",
@@ -104,7 +106,8 @@ def with_moves(forecast: Forecast, observed: Workload) -> Forecast:
     """Add the volume moves that may start. They follow any rollout."""
     pods = [pod for pod, pvc in replicas_to_move(observed) if not pvc.waits]
     # The successor of a Terminating PVC still comes from the old template.
-    replicas = (f"{name}-{ordinal}" for name in desired_moves(observed) for ordinal in range(observed.spec.replicas))
+    moving = planned_moves(groups(observed))
+    replicas = (f"{name}-{ordinal}" for name in moving for ordinal in range(observed.spec.replicas))
     pods += (pod for pod in replicas if observed.pvc_name(pod) in observed.terminating_claims)
     moved = [pod for pod in pods if observed.gate.blocker(move_operation(observed, pod)) != CLOSED_WINDOW]
     if not moved:

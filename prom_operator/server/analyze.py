@@ -8,8 +8,11 @@ from typing import Any
 
 from msgspec.structs import replace
 
+from common.features.volumes.expansion import expand
+from common.features.volumes.moves import planned_moves
 from common.sdk import STATEFUL_SET, Apply, Condition, Delete, Operation, Plan, Refused, Step
 from common.workload.move_record import moves_annotation
+from prom_operator.server.observation.groups import groups
 from prom_operator.server.observation.versions import VERSIONS_ANNOTATION
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.admission import Decision, admit_changes, waiting_reason, without_configuration
@@ -17,7 +20,6 @@ from prom_operator.server.rules.adoption import record_adoption, refuse_outdated
 from prom_operator.server.rules.config_gaps import rollout_gaps, with_gap_first
 from prom_operator.server.rules.data_versions import record_data_versions
 from prom_operator.server.rules.full_rollouts import pause_full_rollouts
-from prom_operator.server.rules.growth import grow_full_volumes
 from prom_operator.server.rules.hibernation import admit_hibernation, hibernate
 from prom_operator.server.rules.last_replica import protect_last_replicas, stalled_rollouts
 from prom_operator.server.rules.moves import move_volumes, refuse_interrupting_move
@@ -29,14 +31,10 @@ from prom_operator.server.rules.rollout import RECREATING, recreate
 from prom_operator.server.rules.safe_defaults import defaults_annotations
 from prom_operator.server.rules.static_volumes import refuse_static_volumes
 from prom_operator.server.rules.status import at_risk_conditions, available_condition, combine_plans, with_status
-from prom_operator.server.rules.storage import (
-    desired_moves,
-    expand_pvcs,
-    protect_terminating_pvcs,
-    without_stateful_sets,
-)
+from prom_operator.server.rules.storage import protect_terminating_pvcs, without_stateful_sets
 from prom_operator.server.rules.stuck_pods import replace_stuck_pods
 from prom_operator.server.rules.validation import namespace_terminating, paused, read_references
+from prom_operator.server.rules.volumes import volumes
 from prom_operator.server.rules.wal_repair import repair_wals
 from prom_operator.server.rules.windows import restarting_edit
 
@@ -139,17 +137,15 @@ def _reconcile(observed: Workload, submitted: Workload, apply: Callable[[Any], P
         annotations = {
             VERSIONS_ANNOTATION: observed.versions_record,
             **defaults_annotations(observed),
-            **moves_annotation(desired_moves(observed)),
+            **moves_annotation(planned_moves(groups(observed))),
         }
         plan = replace(combine_plans(plan, record_data_versions(observed)), annotations=annotations)
         if not any(reason.code == RECREATING for reason in plan.reasons):
             deletions = combine_plans(_replace_outdated_pods(observed), repair_wals(observed))
         starting = (replace(step.admission.operation, started=True) for step in plan.steps if step.admission)
         move = _with_successors(observed, move_volumes(observed, observed.gate.including(*starting)), apply)
-    expansion = expand_pvcs(submitted)
-    growth = None if expansion is not None and expansion.steps else grow_full_volumes(submitted)
     # Pods are deleted last, because a denied deletion skips the steps after it.
-    plan = reduce(combine_plans, (expansion, growth, deletions), plan)
+    plan = reduce(combine_plans, (expand(volumes(submitted)), deletions), plan)
     return Decision(combine_plans(_leave_to_move(observed, _protect(observed, plan)), move), operations)
 
 

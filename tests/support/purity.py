@@ -35,6 +35,8 @@ def must_be_pure(module):
     package, *parts = module.split(".")
     if module.startswith("common.replicated."):
         return parts[1] not in {*EFFECTFUL, "runs", "rehearsal"}
+    if module.startswith("common.features.volumes."):
+        return parts[2] not in {*EFFECTFUL, "default_class"}
     if parts[:1] == ["server"]:
         parts = parts[1:]
     elif parts[:1] == ["controllers"] and len(parts) > 2:  # a controller that is a package has phases of its own

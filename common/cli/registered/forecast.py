@@ -15,6 +15,7 @@ from common.control.plan import Call, Reason, SpecFinding
 from common.control.reconcile.executor import needed_steps
 from common.engine.forecast.result import DataLoss, Forecast, Restart
 from common.engine.forecast.wording import HIBERNATION_NOTE, unknown_effect
+from common.features.volumes.expansion import unsupported_expansion
 from common.kube.apply import Applier
 from common.kube.quantity import to_bytes
 from common.kube.resource import PVC
@@ -96,7 +97,7 @@ def _running(app: ReplicatedApplication, observed: ClusterObservation) -> Foreca
         removed=tuple(dict.fromkeys((*(member.name for member in removed), *extra))),
         data_loss=(*_own_losses(app, observed), *(DataLoss(PVC.kind, name, why, True) for name, why in losses.items())),
         messages=tuple(_notes(app, kept)),
-        blocked=problem or _own_obstacle(app, observed) or stays or _expansion_problem(kept),
+        blocked=problem or _own_obstacle(app, observed) or stays or unsupported_expansion(volumes.volumes(app, kept)),
         unknown=_unknown(app, observed),
     )
 
@@ -152,16 +153,11 @@ def _certificate_changes(observed: ClusterObservation) -> Iterator[str]:
         yield from (cause if at_once else f"{cause}, {_LATER}" for cause in (_REISSUE, _REMOVAL))
 
 
-def _expansion_problem(observed: ClusterObservation) -> Reason | None:
-    expansion = volumes.expand(observed)
-    return expansion.reasons[0] if expansion and expansion.reasons[0].code == "VolumesCannotGrow" else None
-
-
 def _notes(app: ReplicatedApplication, observed: ClusterObservation) -> Iterator[str]:
     size = observed.spec.storage.size
     moving = volume_record.members_to_move(observed)
     small = [m.pvc.name for m in observed.members if m.pvc and m.pvc.may_grow(to_bytes(size)) and m not in moving]
-    if small and _expansion_problem(observed) is None:
+    if small and unsupported_expansion(volumes.volumes(app, observed)) is None:
         yield f"The PVCs {', '.join(small)} expand to {size}."
     if observed.extra_objects:
         for delete in extra_objects.obsolete(observed, extra_objects.desired(app, observed)):

@@ -10,9 +10,11 @@ from common.control.admission import OperationType
 from common.control.key import Key
 from common.control.metadata.manifests import Labeler
 from common.control.objects import preexisting
+from common.control.objects.storage import AnnotateClaim, GrowClaim
 from common.control.operator import Operator, World
 from common.control.plan import Action, Apply, Call, Delete, Manifest, Step, Tolerated
 from common.control.reconcile.live_checks import LiveChecks
+from common.control.reconcile.pvc_calls import act_on_pvc
 from common.kube.apply import Applier, dry_run_create
 from common.kube.client import Client
 from common.kube.errors import Conflict, Invalid, NameTaken
@@ -169,6 +171,9 @@ class Executor:
                 if self._before_delete is not None:
                     await self._before_delete(key, delete)
                 return await execute_delete(self._client, delete, self._operator.name)
+            case GrowClaim() | AnnotateClaim() as call:
+                await act_on_pvc(call, key.namespace, self._world, self._client_for(key))
+                return True
             case Call() as call:
                 await self._operator.act(call, key, self._world, self._client_for(key))
                 return True

@@ -93,6 +93,8 @@ class Volumes:
         }
         name = f"pvc-{pvc['metadata']['uid']}"
         self._api.create({"metadata": {"name": name}, "spec": spec}, PERSISTENT_VOLUME)
+        provisioner = {"volume.kubernetes.io/storage-provisioner": storage_class.get("provisioner", "")}
+        self._api.patch(PVC, name_of(pvc), {"metadata": {"annotations": provisioner}})
         return name
 
     def _expand(self, pvc: JsonDict) -> None:

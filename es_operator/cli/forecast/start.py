@@ -14,6 +14,7 @@ from common.cli.features.forecast import Edit
 from common.cli.features.resizes import predict_resizes
 from common.control.spec import accepted_spec
 from common.engine.forecast.templates import Template
+from common.features.volumes.moves import planned_moves
 from common.kube.resource import DEPLOYMENT
 from common.kube.revisions import read_revisions
 from common.operations.resize.observation import Resizes
@@ -27,18 +28,18 @@ from es_operator.objects.keystore import secure_settings_entries
 from es_operator.objects.repository_needs import s3_destinations
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState, Health
+from es_operator.observation.groups import groups
 from es_operator.observation.state import KeystoreState, SecureSettingsState
 from es_operator.observe.cluster import (
     observe_security,
     used_memory,
     with_cluster_state,
     with_imbalance,
-    with_volume_expansion,
+    with_volume_classes,
 )
 from es_operator.observe.repositories import with_repositories
 from es_operator.rules.keystore import s3_plugin_is_bundled
 from es_operator.rules.move_progress import is_stable
-from es_operator.rules.move_records import has_moves
 from es_operator.rules.resize import RESIZE
 from es_operator.rules.validation import validate
 
@@ -104,7 +105,7 @@ async def _observe(observed: Observation, world: World) -> Observation:
     queried = await with_cluster_state(replace(observed, workloads=edited), world)
     probed = replace(queried.s3, probed=frozenset(queried.s3.volumes))  # the nodes restart once the probes succeed
     observed = await with_imbalance(replace(queried, workloads=observed.workloads, s3=probed), world)
-    return await with_volume_expansion(observed, world)
+    return await with_volume_classes(observed, world)
 
 
 async def _observe_before(edit: Edit) -> Observation | None:
@@ -165,7 +166,7 @@ def _unknown(before: Observation | None, after: Observation, *, queried: bool) -
         return
     if _may_rebalance_later(after):
         yield "Whether a master restarts to leave a crowded Kubernetes node: the cluster is not stable yet."
-    if not queried and has_moves(after):
+    if not queried and planned_moves(groups(after)):
         yield "Whether the data fits on the new volumes: the nodes could not be asked."
     if before is None:
         yield "Whether pods restart for a field that was removed: the spec that is in effect is not recorded."

@@ -29,7 +29,7 @@ class Effects:
         self._removed: list[str] = []
         self._losses: list[DataLoss] = []
         self._expanded: dict[str, str] = {}
-        self._expandable = observed.expandable
+        self._expandable = bool(observed.storage_classes.expandable)
         self._former_leader = ""
         replicas = 0 if observed.operations.hibernation.stopped else observed.replicas
         self._known = {*(pod.name for pod in observed.pods), *map(observed.pod_name, range(replicas))}

@@ -44,7 +44,7 @@ from etcd_operator.rules.live_import.start import BLOCKED_POLL_SECONDS, blocked,
 from etcd_operator.rules.rollout.repair import restart_stuck_pods
 from etcd_operator.rules.security import tls
 from etcd_operator.rules.state.record import desired_replicas, next_record, replicas_to_confirm
-from etcd_operator.rules.storage import pvcs
+from etcd_operator.rules.storage import volumes
 
 _ABORTED = "The import was called off, and the source has no new member. Delete this resource, or unset abort to retry"
 
@@ -66,7 +66,7 @@ def plan_import(observed: Observation) -> Plan:
     if state.stage == "Aborting" and observed.has_quorum and not observed.own_members and not observed.replicas:
         return _clean_up(observed)
     outcome = _next_step(observed, state)
-    expansion = None if state.stage == "Aborting" else pvcs.expand_pvcs(observed)
+    expansion = None if state.stage == "Aborting" else volumes.expand_volumes(observed)
     # A rejected StatefulSet must not keep a member from leaving.
     steps = (*_apply_steps(observed), *remediation_steps(outcome), *(expansion.steps if expansion else ()))
     return replace(outcome, steps=steps)

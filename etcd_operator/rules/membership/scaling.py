@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
-from common.operations.moves import MOVING_VOLUMES
+from common.features.volumes.moves import MOVING_VOLUMES
 from common.sdk import Action, Delete, Plan, proceed, timestamp, wait
 from etcd_operator.api.versions import LEARNERS_SINCE, can_add_member_while_degraded
 from etcd_operator.objects.names import peer_url

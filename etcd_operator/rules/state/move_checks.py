@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.operations.moves import fit_problem
+from common.features.volumes.moves import move_problem
 from common.sdk import Operation, Reason
 from etcd_operator.objects import quota
 from etcd_operator.observation.cluster import Observation
-from etcd_operator.observation.volume_move import active_move, desired_move, template_volume
+from etcd_operator.observation.groups import member_group, template_volume
+from etcd_operator.observation.volume_move import active_move
 from etcd_operator.rules.state.gate import admits
 from etcd_operator.rules.state.member_changes import (
     move_operation,
@@ -16,22 +17,25 @@ from etcd_operator.rules.state.member_changes import (
 )
 
 
-def warn_data_does_not_fit(observed: Observation) -> Reason | None:
-    """Report new volumes that are smaller than the old ones, and too small for the database."""
-    move = desired_move(observed)
-    if move is None or all(pvc.least <= move.target.size for pvc in remaining_pvcs(observed)):
+def warn_move_blocked(observed: Observation) -> Reason | None:
+    """Report a missing StorageClass, or new volumes that are smaller than the old ones and than the database needs."""
+    group = member_group(observed)
+    remaining = remaining_pvcs(observed)
+    if group.volume is None or not remaining:
         return None
-    database = max((member.db_size for member in observed.members), default=0)
-    field = "spec.storage.size" if observed.spec.storage.claim_spec is None else "spec.storage.claimSpec"
-    return fit_problem(quota.volume_for_database(int(database / quota.MAX_QUOTA_USE)), move.target, field)
+    needed = 0
+    if any(pvc.least > group.volume.size for pvc in remaining):
+        database = max((member.db_size for member in observed.members), default=0)
+        needed = quota.volume_for_database(int(database / quota.MAX_QUOTA_USE))
+    return move_problem(group, observed.storage_classes, needed)
 
 
 def may_replace_volumes(observed: Observation) -> bool:
-    """Whether the move has volumes left, they fit, and new PVCs get the desired class and size."""
+    """Whether the move has volumes left, nothing blocks it, and new PVCs get the desired class and size."""
     move = active_move(observed)
     if move is None or template_volume(observed) != move.target:
         return False
-    return bool(remaining_pvcs(observed)) and warn_data_does_not_fit(observed) is None
+    return bool(remaining_pvcs(observed)) and warn_move_blocked(observed) is None
 
 
 def admitted_move(observed: Observation) -> Operation | None:

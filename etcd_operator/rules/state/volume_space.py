@@ -20,7 +20,7 @@ from etcd_operator.objects.volume_size import (
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import Member
 from etcd_operator.observation.volume_move import active_move, pvcs_to_replace
-from etcd_operator.rules.state.move_checks import warn_data_does_not_fit
+from etcd_operator.rules.state.move_checks import warn_move_blocked
 
 
 def default_quota(observed: Observation) -> int:
@@ -39,7 +39,7 @@ def default_quota(observed: Observation) -> int:
     leaving = pvcs_to_replace(observed)
     shrinks = move is not None and any(pvc.least > move.target.size for pvc in leaving)
     recreating = observed.stateful_set is None and observed.has_quorum
-    if move is not None and shrinks and recreating and warn_data_does_not_fit(observed) is None:
+    if move is not None and shrinks and recreating and warn_move_blocked(observed) is None:
         return quota.quota_for_volume(move.target.size, limit)
     holders = (observed.record, observed.stateful_set, *(pvc for pvc in observed.claims if pvc not in leaving))
     before = max((holder.default_quota for holder in holders if holder is not None), default=0)

@@ -3,19 +3,20 @@
 from __future__ import annotations
 
 from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
-from common.operations.moves import MOVING_VOLUMES
+from common.features.volumes.moves import MOVING_VOLUMES
 from common.sdk import Plan, proceed, wait
 from etcd_operator.observation.calls import RemoveMember, VerifyCopies
 from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.groups import template_volume
 from etcd_operator.observation.members import Member
-from etcd_operator.observation.volume_move import active_move, desired_move, pvcs_to_replace, template_volume
+from etcd_operator.observation.volume_move import active_move, desired_move, pvcs_to_replace
 from etcd_operator.rules.membership.scaling import is_caught_up, transfer_leadership
 from etcd_operator.rules.rollout.upgrade import target_release
 from etcd_operator.rules.state.gate import with_admission
 from etcd_operator.rules.state.member_changes import (
     remaining_pvcs,
 )
-from etcd_operator.rules.state.move_checks import admitted_move, warn_data_does_not_fit
+from etcd_operator.rules.state.move_checks import admitted_move, warn_move_blocked
 from etcd_operator.rules.storage.pvcs import orphan_delete
 
 
@@ -34,7 +35,7 @@ def update_pvc_template(observed: Observation) -> Plan | None:
     """
     move = active_move(observed)
     live = observed.stateful_set
-    if move is None or live is None or template_volume(observed) == move.target or warn_data_does_not_fit(observed):
+    if move is None or live is None or template_volume(observed) == move.target or warn_move_blocked(observed):
         return None
     message = f"Recreating StatefulSet {observed.key.name} for volumes of {move.target}; its pods keep running"
     if live.terminating or not live.settled or target_release(observed).version != live.version:

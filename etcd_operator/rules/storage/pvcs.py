@@ -1,17 +1,15 @@
-"""Expands PVCs, and recreates the StatefulSet or unbound PVCs when immutable fields change."""
+"""Recreates the StatefulSet or unbound PVCs when immutable fields change."""
 
 from __future__ import annotations
 
 from msgspec.structs import replace
 
 from common.control.objects.storage import (
-    await_expansion,
-    expansion_unsupported,
     orphan_stateful_set,
-    start_expansion,
 )
-from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS
-from common.sdk import Delete, Plan, Reason, proceed, wait
+from common.control.outcome import REQUEUE_SOON_SECONDS
+from common.features.volumes.moves import needs_larger_template
+from common.sdk import Delete, Plan, proceed, wait
 from etcd_operator.api.v1 import pvc_spec
 from etcd_operator.objects.cluster import ClusterObjects, is_superset
 from etcd_operator.objects.volume_size import (
@@ -20,39 +18,13 @@ from etcd_operator.objects.volume_size import (
 )
 from etcd_operator.observation.calls import ConfirmNoVolume
 from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.groups import member_group
 from etcd_operator.observation.members import ObservedStatefulSet
-from etcd_operator.observation.volume_move import desired_move, pvcs_to_replace
 from etcd_operator.rules.membership.bootstrap import delete_pod
 from etcd_operator.rules.rollout.upgrade import UPGRADE_REFUSED, target_release
 from etcd_operator.rules.state.record import desired_replicas, next_record
-from etcd_operator.rules.validation import requested_bytes
 
 _RECREATE_PVCS_MESSAGE = "Recreating the PVCs from the current spec: none was ever bound"
-
-
-def expand_pvcs(observed: Observation) -> Plan | None:
-    """Expand the PVCs one at a time, full ones first. This needs no quorum, which full volumes may have taken."""
-    desired = requested_bytes(observed)
-    if desired is None or observed.ephemeral:
-        return None
-    if growing := [c for c in observed.claims if c.is_expanding_within(desired)]:
-        return await_expansion(growing, REQUEUE_WAIT_SECONDS)
-    full = {pod.name for pod in observed.pods if pod.volume_is_full}
-    leaving = pvcs_to_replace(observed)
-    candidates = (c for c in observed.claims if c.may_grow(desired) and (c.pod in full or c not in leaving))
-    small = min(candidates, key=lambda c: (c.pod not in full, c.ordinal), default=None)
-    if small is None or observed.expandable is False:
-        return None
-    size = pvc_spec(observed.spec.storage)["resources"]["requests"]["storage"]
-    return start_expansion(small, str(size), REQUEUE_SOON_SECONDS)
-
-
-def warn_expansion_unsupported(observed: Observation) -> Reason | None:
-    """Report PVCs that are too small and whose StorageClass does not allow expansion."""
-    desired = requested_bytes(observed)
-    staying = (c for c in observed.claims if c not in pvcs_to_replace(observed))
-    small = [c for c in staying if desired is not None and c.requested < desired]
-    return expansion_unsupported("spec.storage.size", small[0]) if small and observed.expandable is False else None
 
 
 def recreate_stateful_set(observed: Observation) -> Plan | None:
@@ -67,9 +39,8 @@ def recreate_stateful_set(observed: Observation) -> Plan | None:
     message = f"Recreating StatefulSet {observed.key.name}; its pods keep running"
     if stateful_set.terminating:
         return wait("RenewingStatefulSet", message, REQUEUE_SOON_SECONDS)
-    if observed.leader is None or not (
-        immutable_fields_differ(observed) or (_pvc_template_is_smaller(observed) and _is_stable(observed))
-    ):
+    is_too_small = not observed.spec.storage.ephemeral and needs_larger_template(member_group(observed))
+    if observed.leader is None or not (immutable_fields_differ(observed) or (is_too_small and _is_stable(observed))):
         return None
     return proceed("RenewingStatefulSet", message, orphan_delete(observed, stateful_set))
 
@@ -104,18 +75,6 @@ def immutable_fields_differ(observed: Observation) -> bool:
     return stateful_set is not None and (
         stateful_set.service_name not in ("", observed.key.name) or stateful_set.pod_management not in ("", "Parallel")
     )
-
-
-def _pvc_template_is_smaller(observed: Observation) -> bool:
-    """Whether the PVC template has the old size although all existing PVCs request the new one."""
-    stateful_set = observed.stateful_set
-    desired = requested_bytes(observed)
-    if stateful_set is None or stateful_set.claim_spec is None or desired is None or observed.spec.storage.ephemeral:
-        return False
-    if desired_move(observed) is not None:
-        return False  # the move recreates it
-    before = pvc_size(stateful_set.claim_spec)
-    return before is not None and before < desired and all(c.requested >= desired for c in observed.claims)
 
 
 def _is_stable(observed: Observation) -> bool:

@@ -6,8 +6,8 @@ from collections.abc import Mapping
 
 from msgspec import Struct
 
+from common.features.volumes.recovery import grown_volume_bytes
 from common.keys import label_keys
-from common.operations.growth import grown_volume_bytes
 from common.sdk import Call, Gate, JsonMapping, ObjectMeta, ObservedRun, ObservedSnapshots, Operation, OperationType
 from common.snapshot.lineage.model import Ancestry
 from common.snapshot.schedules.observation import ObservedDrills, OnDemandObservation

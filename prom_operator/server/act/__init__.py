@@ -10,7 +10,6 @@ from contextlib import suppress
 import msgspec
 from msgspec import field
 
-from common.control.objects.storage import AnnotateClaim, GrowClaim
 from common.control.plan import Tolerated
 from common.control.reporting.events import event_manifest
 from common.kube.client import annotate_pod
@@ -18,7 +17,6 @@ from common.kube.errors import Forbidden, Invalid, NotFound
 from common.kube.objects import HIBERNATED_REPLICAS
 from common.sdk import (
     CONFIG_MAP,
-    PVC,
     SECRET,
     STATEFUL_SET,
     ApiError,
@@ -31,8 +29,6 @@ from common.sdk import (
     World,
     timestamp,
 )
-from common.workload.pvc_annotations import annotate_pvc
-from common.workload.pvc_expansion import expand_pvc
 from prom_operator.api import v1_restore
 from prom_operator.config.errors import ResourceRef
 from prom_operator.config.references import Reference
@@ -57,8 +53,6 @@ async def act(call: Call, key: Key, world: World, client: Client, cache: Referen
         case calls.RefreshPods(pods=pods, told=refresh):
             annotation = {names.CONFIG_ANNOTATION: str(refresh)}
             await asyncio.gather(*(annotate_pod(client, key.namespace, name, uid, annotation) for name, uid in pods))
-        case GrowClaim() | AnnotateClaim():
-            await _act_on_pvc(call, key, world, client)
         case calls.CreateConfiguration(secret=secret):
             with suppress(Conflict):
                 await client.create(secret)
@@ -81,13 +75,6 @@ async def act(call: Call, key: Key, world: World, client: Client, cache: Referen
             await act_on_move(call, key.namespace, world, client)
         case _:
             raise TypeError(f"Unknown call: {type(call).__name__}")
-
-
-async def _act_on_pvc(call: GrowClaim | AnnotateClaim, key: Key, world: World, client: Client) -> None:
-    if isinstance(call, GrowClaim):
-        await expand_pvc(client, world.store(PVC), key.namespace, call.claim, call.uid, call.size)
-    else:
-        await annotate_pvc(client, world.store(PVC), key.namespace, call.claim, call.uid, call.annotations)
 
 
 async def _remove_finalizer(finalizer: str, key: Key, world: World, client: Client) -> None:

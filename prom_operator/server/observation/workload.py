@@ -9,6 +9,7 @@ from typing import Any, ClassVar
 from msgspec import Struct
 from msgspec.structs import replace
 
+from common.features.volumes.observation import StorageClasses
 from common.keys import prom_keys
 from common.kube.quantity import QuantityError, to_bytes
 from common.operations.balance import Imbalance
@@ -119,16 +120,11 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     """The versions of all pods, in any phase."""
     claims: tuple[ObservedPVC, ...] = ()
     terminating_claims: tuple[str, ...] = ()
-    expandable: bool | None = None
-    """Whether the undersized PVCs can be expanded; None if there are none or it is unknown."""
-    fixed_classes: frozenset[str] = frozenset()
-    """The StorageClasses of `claims` that allow no expansion. Observed only if the volumes may grow by themselves."""
+    storage_classes: StorageClasses = StorageClasses()
     owned_claims: tuple[ObservedPVC, ...] = ()
     """Like `claims`, but also those of removed replicas."""
     accepted_pvc_template: Manifest | None = None
     """That of the last accepted spec, if one is recorded."""
-    class_is_static: bool = False
-    """The desired StorageClass provisions no volumes. Observed only if a move may need some."""
     shrinking_refused: bool = False
     """The status rejects this generation for its smaller volumes, as releases without volume moves did."""
     move: ReplicaMove | None = None

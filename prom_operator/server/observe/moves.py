@@ -6,13 +6,8 @@ import msgspec
 from msgspec.structs import replace
 
 from common.control.spec import accepted_spec
-from common.keys import core_keys
-from common.kube.lookup import LookupForbidden
-from common.kube.resource import STORAGE_CLASS
 from common.sdk import POD, PVC, CustomResource, Key, PersistentVolumeClaim, World
-from common.workload.move_record import recorded_moves
 from common.workload.pvc import observe_pvc
-from common.workload.pvc_expansion import NO_PROVISIONER, StorageClass
 from prom_operator.server.observation import moves
 from prom_operator.server.observation.moves import MoveRecord, ReplicaMove
 from prom_operator.server.observation.workload import STORAGE_SHRINKS, Workload, pvc_template
@@ -26,7 +21,6 @@ def observe_moves(observed: Workload, resource: CustomResource, world: World) ->
     pvcs: list[PersistentVolumeClaim] = world.owned(key, PVC)
     move = observe_move(key, world)
     replaced = () if move is None else (move.staging.name, move.record.pvc if move.record.phase == "Copied" else "")
-    # An edit is the difference to the last accepted spec, because a webhook may have changed the StatefulSet.
     before = accepted_spec.spec_before_edit(resource) or resource.spec
     template = pvc_template(before.storage, observed.names.database_volume(key.name))
     return replace(
@@ -39,22 +33,6 @@ def observe_moves(observed: Workload, resource: CustomResource, world: World) ->
         shrinking_refused=resource.submitted is None
         and (accepted.get("reason"), accepted.get("observedGeneration")) == (STORAGE_SHRINKS, observed.meta.generation),
     )
-
-
-async def has_static_class(observed: Workload, resource: CustomResource, world: World) -> bool:
-    """Whether a move may be requested, to a StorageClass that is known to be missing or to have no provisioner."""
-    name = observed.pvc_template and observed.pvc_template["spec"].get("storageClassName")
-    if not name or world.lookup is None:
-        return False
-    before = accepted_spec.spec_before_edit(resource) or resource.spec
-    is_interrupted = any(core_keys.PENDING_MOVE in pvc.metadata.annotations for pvc in world.owned(observed.key, PVC))
-    if before.storage == resource.spec.storage and not (recorded_moves(observed.meta.annotations) or is_interrupted):
-        return False
-    try:
-        found = await world.lookup.get(STORAGE_CLASS, None, str(name), StorageClass)
-    except LookupForbidden:
-        return False
-    return found is None or found.provisioner == NO_PROVISIONER
 
 
 def observe_move(key: Key, world: World) -> ReplicaMove | None:

@@ -8,9 +8,10 @@ from msgspec.structs import replace
 
 from common.control.reporting.operation_status import is_reported_running
 from common.control.spec import accepted_spec
+from common.features.volumes.observe import observe_classes
 from common.operations.observe import observe_imbalance, observe_operations
 from common.sdk import POD, STATEFUL_SET, CustomResource, Key, OperationType, Pod, World
-from common.workload.pvc_expansion import allows_expansion
+from prom_operator.server.observation.groups import groups
 from prom_operator.server.observation.operations import RESTARTING_EDIT
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.observe.gate import observe_run_operations
@@ -30,22 +31,24 @@ def with_routine_operations(observe: Observe) -> Observe:
         if resource.submitted is not None:
             resource = _with_retained_pvcs(key, _without_scale_down(key, resource, world), world)
         observed = observe_moves(await observe(key, resource, world), resource, world)
-        classes = {pvc.storage_class for pvc in observed.claims if operations.max_size}
-        fixed = frozenset([name for name in classes if await allows_expansion(name, world.lookup) is False])
         runs = observe_run_operations(key, world)
         new = not resource.condition("Reconciled") or is_reported_running(resource, OperationType.CREATE)
         shards = tuple([await with_pinned_pods(key, shard, world) for shard in observed.shards])
-        observed = replace(observed, shards=shards, operations=operations, runs=runs, new=new, fixed_classes=fixed)
-        observed = await _observe_balance(observed, world)
+        observed = replace(observed, shards=shards, operations=operations, runs=runs, new=new)
+        observed = await _observe_balance(await _with_storage_classes(observed, world), world)
         accepted = accepted_spec.fallback(resource) if resource.submitted is None else None
         if accepted is None or observed.spec.paused or observed.gate.admits(RESTARTING_EDIT):
             return observed
         previous = await observe(key, _with_immediate_fields(accepted, observed), world)
         previous = observe_moves(previous, accepted, world)
         previous = replace(previous, shards=shards, operations=operations, runs=runs, new=new, edit_rejected=False)
-        return replace(observed, previous=previous)
+        return replace(observed, previous=await _with_storage_classes(previous, world))
 
     return observe_all
+
+
+async def _with_storage_classes(observed: Workload, world: World) -> Workload:
+    return replace(observed, storage_classes=await observe_classes(groups(observed), observed.meta, world.lookup))
 
 
 async def _observe_balance(observed: Workload, world: World) -> Workload:

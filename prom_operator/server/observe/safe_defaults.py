@@ -9,11 +9,11 @@ import msgspec
 from msgspec.structs import replace
 
 from common.control.spec import accepted_spec
+from common.features.volumes.default_class import provisions_by_default
 from common.kube.errors import Forbidden
 from common.resources.decode import with_recorded_fields
 from common.sdk import POD, PVC, STATEFUL_SET, CustomResource, Key, Object, ObjectMeta, World
 from common.snapshot.one_time.restore import CREATED_BY_RESTORE
-from common.workload.default_class import provisions_by_default
 from common.workload.names import KIND
 from common.workload.payload import WorkloadSpec, decode_spec
 from common.workload.rehearsal_copy import is_rehearsal_copy

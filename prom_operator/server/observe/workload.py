@@ -31,7 +31,6 @@ from common.workload.mounts import NOT_READ
 from common.workload.names import KIND
 from common.workload.payload import stored_data
 from common.workload.pvc import observe_pvc
-from common.workload.pvc_expansion import can_expand_to
 from prom_operator.config.references import Reference, Value
 from prom_operator.server import names
 from prom_operator.server.observation import workload
@@ -39,7 +38,6 @@ from prom_operator.server.observation.owned import GoverningService, OwnedFile
 from prom_operator.server.observation.versions import DATA_VERSION_ANNOTATION
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.observe.earlier_formats import has_status_of_0_1_0
-from prom_operator.server.observe.moves import has_static_class
 from prom_operator.server.observe.references import ReferenceCache, value_in_file
 from prom_operator.server.observe.shards import observe_shards
 from prom_operator.server.observe.views import find_referenced
@@ -95,10 +93,9 @@ async def observe_workload[Observed: Workload](
         edit_rejected=resource.submitted is not None,
         carried_out=is_reconciled(resource),
         status_of_0_1_0=has_status_of_0_1_0(resource),
-        class_is_static=await has_static_class(observed, resource, world),
         reported=tuple(current_conditions(resource)),
     )
-    return await _with_pvcs(observed, world)
+    return _with_pvcs(observed, world)
 
 
 def recorded_data_versions(key: Key, world: World) -> dict[str, str]:
@@ -165,8 +162,8 @@ def _observe_pod(pod: Pod) -> workload.RunningPod:
     )
 
 
-async def _with_pvcs[Observed: Workload](observed: Observed, world: World) -> Observed:
-    """Add the PVCs of the desired replicas to the observation, and whether they can be expanded."""
+def _with_pvcs[Observed: Workload](observed: Observed, world: World) -> Observed:
+    """Add the PVCs of the desired replicas to the observation."""
     template = observed.pvc_template
     if template is None:
         return observed
@@ -175,8 +172,7 @@ async def _with_pvcs[Observed: Workload](observed: Observed, world: World) -> Ob
     stem = template["metadata"]["name"]
     found = (store.get(observed.key.namespace, f"{stem}-{pod}") for pod in pods)
     pvcs = tuple(observe_pvc(item) for item in found if item is not None and item.metadata.deletion_timestamp is None)
-    expandable = await can_expand_to(workload.requested_bytes(template), pvcs, world.lookup)
-    return replace(observed, claims=pvcs, expandable=expandable)
+    return replace(observed, claims=pvcs)
 
 
 def observe_files(key: Key, world: World, mounted: Collection[tuple[str, str]] = ()) -> Iterator[OwnedFile]:

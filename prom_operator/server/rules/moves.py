@@ -11,10 +11,16 @@ from collections.abc import Iterator
 from msgspec import UNSET
 from msgspec.structs import replace
 
-from common.control.objects.storage import delete_unbound_pvc, orphan_stateful_set
+from common.control.objects.storage import orphan_stateful_set
 from common.control.outcome import REQUEUE_WAIT_SECONDS
+from common.features.volumes.moves import (
+    CLASS_POLL_SECONDS,
+    DATA_DOES_NOT_FIT,
+    MOVING_VOLUMES,
+    STORAGE_CLASS_MISSING,
+    replace_unbound_pvc,
+)
 from common.operations.gate import CLOSED_WINDOW, prepared_steps
-from common.operations.moves import DATA_DOES_NOT_FIT, MOVING_VOLUMES
 from common.sdk import (
     JOB,
     POD,
@@ -37,6 +43,7 @@ from prom_operator.server.names import ALERTMANAGER
 from prom_operator.server.objects import moves as objects
 from prom_operator.server.objects.moves import Task, move_job_name
 from prom_operator.server.observation import calls
+from prom_operator.server.observation.groups import groups
 from prom_operator.server.observation.moves import MoveRecord, Phase, ReplicaMove
 from prom_operator.server.observation.operations import volume_move
 from prom_operator.server.observation.shards import ShardPod
@@ -45,12 +52,13 @@ from prom_operator.server.rules.admission import waiting_reason
 from prom_operator.server.rules.failed_reloads import reload_obstacle
 from prom_operator.server.rules.full_rollouts import confirm_replicas
 from prom_operator.server.rules.rollout import immutable_changes
-from prom_operator.server.rules.static_volumes import REQUEUE_REFUSED_SECONDS, static_volume_problem
+from prom_operator.server.rules.static_volumes import static_volume_problem
 from prom_operator.server.rules.status import combine_plans
 from prom_operator.server.rules.storage import replaced_pvcs
 from prom_operator.server.rules.wal_repair import repairable_pods, restart_blocker
 
 MOVE_FAILED = "VolumeMoveFailed"
+BLOCKED_MOVE_REASONS = (MOVE_FAILED, DATA_DOES_NOT_FIT, STORAGE_CLASS_MISSING)
 _PROGRESS = {
     "check": "Checking that the data of {} fits",
     "copy": "Copying the data of {} to a staging PVC",
@@ -124,12 +132,12 @@ def move_volumes(observed: Workload, gate: Gate) -> Plan:
 
 def _start(observed: Workload, gate: Gate) -> Plan | None:
     if (problem := static_volume_problem(observed)) is not None:
-        return wait(MOVE_FAILED, problem.message, REQUEUE_REFUSED_SECONDS)
+        code = problem.code if problem.code in BLOCKED_MOVE_REASONS else MOVE_FAILED
+        return wait(code, problem.message, CLASS_POLL_SECONDS)
     for pod, pvc in replicas_to_move(observed)[:1]:
         if pvc.waits:
-            deletions = delete_unbound_pvc(observed.meta.namespace, pvc, pod, _pending_pod_uid(observed, pod))
-            unbound = _moving(f"Deleting PVC {pvc.name}, which never got a volume", *deletions)
-            return _await_stateful_set(observed, pod) or unbound
+            member = next(member for group in groups(observed) for member in group.members if member.pod == pod)
+            return _await_stateful_set(observed, pod) or replace_unbound_pvc(observed.meta.namespace, member)
         if (waiting := _await_turn(gate, move_operation(observed, pod))) is not None:
             return waiting
         record = MoveRecord(pod=pod, pvc=pvc.name, source_uid=pvc.uid, spec_digest=objects.spec_digest(observed))
@@ -315,12 +323,6 @@ def _other_pods(observed: Workload, pod: str) -> Iterator[str]:
 
 def _ready_pods(observed: Workload) -> set[str]:
     return {pod.name for pod in observed.pods if pod.ready}
-
-
-def _pending_pod_uid(observed: Workload, pod: str) -> str:
-    """Return an empty string if the pod runs or does not exist."""
-    found = _shard_pod(observed, pod)
-    return "" if found is None or any(running.name == pod for running in observed.pods) else found.uid
 
 
 def _is_failing(observed: Workload, pod: str) -> bool:

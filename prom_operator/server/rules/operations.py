@@ -7,25 +7,25 @@ from collections.abc import Sequence
 from msgspec.structs import replace
 
 from common.control.verdict import HIBERNATED, MAINTENANCE_PENDING, OPERATIONS
-from common.operations.moves import DATA_DOES_NOT_FIT
+from common.features.volumes import report
 from common.operations.settings import with_operations
 from common.sdk import Condition, Operation, Plan, with_gate
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.budgets import BUDGETED, reconcile_budgets
 from prom_operator.server.rules.certificates import certificate_metrics
-from prom_operator.server.rules.growth import ROOM, room_conditions, volume_metrics
 from prom_operator.server.rules.hibernation import with_hibernation_status
-from prom_operator.server.rules.moves import MOVE_FAILED
+from prom_operator.server.rules.moves import BLOCKED_MOVE_REASONS
 from prom_operator.server.rules.rebalancing import BALANCED, with_rebalancing
 from prom_operator.server.rules.requests import reported_gate
 from prom_operator.server.rules.safe_defaults import PERSISTENT, RETENTION_FITS, defaults_conditions
 from prom_operator.server.rules.status import combine_plans
+from prom_operator.server.rules.volumes import unknown_usage_conditions, volumes
 
 REQUEUE_UNWATCHED_SECONDS = 60.0
 """No event says that a snapshot request is gone, or that a Pending pod has become a case for a repair."""
 _CONDITIONS = frozenset(
-    {BALANCED, BUDGETED, HIBERNATED, MAINTENANCE_PENDING, OPERATIONS, ROOM, PERSISTENT, RETENTION_FITS, "Degraded"}
-)
+    {BALANCED, BUDGETED, HIBERNATED, MAINTENANCE_PENDING, OPERATIONS, PERSISTENT, RETENTION_FITS, "Degraded"}
+).union(report.CONDITION_TYPES)
 
 
 def with_routine_status(observed: Workload, plan: Plan, decided: Sequence[Operation] = ()) -> Plan:
@@ -33,13 +33,16 @@ def with_routine_status(observed: Workload, plan: Plan, decided: Sequence[Operat
     if plan.provisional and not decided:
         return plan
     budgets = _budgets(observed, plan)
+    storage = report.report(volumes(observed))
+    reported = {condition.type for condition in storage.conditions}
     conditions = (
         *(c for c in plan.conditions if c.type not in _CONDITIONS),
         *budgets.conditions,
-        *room_conditions(observed),
+        *storage.conditions,
+        *(c for c in unknown_usage_conditions(observed) if c.type not in reported),
         *defaults_conditions(observed),
     )
-    metrics = {**plan.metrics, **volume_metrics(observed), **certificate_metrics(observed)}
+    metrics = {**plan.metrics, **storage.metrics, **certificate_metrics(observed)}
     plan = replace(combine_plans(plan, budgets), conditions=conditions, metrics=metrics)
     plan, rebalancing = with_rebalancing(observed, _with_failed_move(plan))
     gate = observed.gate if plan.refused else reported_gate(observed, plan, decided).including(*rebalancing)
@@ -60,7 +63,7 @@ def _budgets(observed: Workload, plan: Plan) -> Plan:
 
 def _with_failed_move(plan: Plan) -> Plan:
     """Waiting does not resolve it, so Reconciled is False."""
-    reason = next((reason for reason in plan.reasons if reason.code in (DATA_DOES_NOT_FIT, MOVE_FAILED)), None)
+    reason = next((reason for reason in plan.reasons if reason.code in BLOCKED_MOVE_REASONS), None)
     if reason is None:
         return plan
     failed = Condition("Reconciled", "False", reason.code, reason.message)

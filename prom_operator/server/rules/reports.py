@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from common.features.volumes.moves import unmoved_pvcs
 from common.sdk import Condition
+from prom_operator.server.observation.groups import groups
 from prom_operator.server.observation.reloads import FAILED_OUTCOMES, RELOADED, Outcome, PodReload
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.disks import disk_condition
-from prom_operator.server.rules.storage import pvcs_of_other_classes
 
 IGNORED = "FieldsNotActedOn"
 NOT_ACTED_ON = "NotActedOn"
@@ -47,7 +48,7 @@ def report_conditions(observed: Workload, *, refused: bool = False) -> Iterator[
 
 def _ignored_condition(observed: Workload) -> Condition | None:
     lists = [", ".join(observed.ignored_fields)] if observed.ignored_fields else []
-    if pvcs := pvcs_of_other_classes(observed):
+    if pvcs := [pvc.name for group in groups(observed) for pvc in unmoved_pvcs(group)]:
         remedy = "to move the data, remove the field, and set it again once that edit is accepted"
         lists.append(f"the storageClassName of spec.storage, for the existing PVC {listed(pvcs, ', ')} ({remedy})")
     if selected := [item for item in observed.selected if item.ignored_fields]:

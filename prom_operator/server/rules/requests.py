@@ -6,14 +6,14 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
-from common.operations.moves import DATA_DOES_NOT_FIT
-from common.sdk import Gate, Operation, OperationType, Plan, format_names
+from common.features.volumes import expansion
+from common.sdk import Gate, Operation, OperationType, Plan
 from prom_operator.server.observation.operations import WAL_REPAIR, shard_rollout, volume_move
-from prom_operator.server.observation.workload import Workload, requested_bytes
+from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.admission import scale_down, shrinking_shards
-from prom_operator.server.rules.moves import MOVE_FAILED, move_operation, replicas_to_move
-from prom_operator.server.rules.storage import replaced_pvcs
+from prom_operator.server.rules.moves import BLOCKED_MOVE_REASONS, move_operation, replicas_to_move
 from prom_operator.server.rules.stuck_pods import REPLACING_STUCK_POD
+from prom_operator.server.rules.volumes import volumes
 from prom_operator.server.rules.wal_repair import repairable_pods, restart_blocker
 
 _TERMINATING_PVC = "a PVC that is being deleted; see the AtRisk condition"
@@ -21,12 +21,13 @@ _TERMINATING_PVC = "a PVC that is being deleted; see the AtRisk condition"
 
 def reported_gate(observed: Workload, plan: Plan, decided: Sequence[Operation]) -> Gate:
     """Return the gate with every operation. `decided` are those that the rules have started or held back."""
+    growth = expansion.operation(volumes(observed), stopped=observed.operations.hibernation.stopped)
     if observed.hibernates:
-        return observed.gate.including(*_growth(observed))
+        return observed.gate.including(growth)
     rollouts = [one for one in decided if one.type in (OperationType.RESTART, OperationType.UPGRADE)]
     return observed.gate.including(
         *_repairs(observed, plan),
-        *_growth(observed),
+        growth,
         *_rollouts(observed, rollouts),
         *_scaling(observed),
         *_move(observed, plan),
@@ -41,15 +42,6 @@ def _repairs(observed: Workload, plan: Plan) -> Iterator[Operation]:
         yield replace(WAL_REPAIR, obstacle="what the AtRisk condition names" if blocked else "")
     if any(reason.code == REPLACING_STUCK_POD for reason in plan.reasons):
         yield Operation(OperationType.REPAIR, "the replacement of a pod that blocks the rollout")
-
-
-def _growth(observed: Workload) -> Iterator[Operation]:
-    size = requested_bytes(observed.pvc_template) or 0
-    if pvcs := [pvc for pvc in observed.claims if pvc.growing or pvc.may_grow(size)]:
-        replaced = replaced_pvcs(observed)
-        if names := [pvc.name for pvc in pvcs if pvc.uid not in replaced]:
-            obstacle = "a StorageClass that allows it" if observed.expandable is False else ""
-            yield Operation(OperationType.GROWTH, f"the expansion of PVC {format_names(names)}", obstacle=obstacle)
 
 
 def _rollouts(observed: Workload, decided: Sequence[Operation]) -> Iterator[Operation]:
@@ -99,7 +91,7 @@ def _move(observed: Workload, plan: Plan) -> Iterator[Operation]:
         requested = volume_move(move.record.pod, started=True)
     if requested is None:
         return
-    if any(reason.code in (DATA_DOES_NOT_FIT, MOVE_FAILED) for reason in plan.reasons):
+    if any(reason.code in BLOCKED_MOVE_REASONS for reason in plan.reasons):
         requested = replace(requested, obstacle="the remedy that Reconciled names")
     elif move is not None and not requested.started and move.record.stateful_set in observed.blocked_stateful_sets:
         requested = replace(requested, obstacle=_TERMINATING_PVC)

@@ -6,39 +6,34 @@ old PVC has been deleted. Without a provisioner, that can leave the replica stop
 
 from __future__ import annotations
 
+from common.features.volumes import moves
 from common.keys import user_keys
-from common.operations.moves import named_volume_problem
 from common.sdk import Reason, Refused
+from prom_operator.server.observation.groups import CLAIM_SPEC_FIELD, groups
 from prom_operator.server.observation.workload import Workload
-from prom_operator.server.rules.storage import replaced_pvcs
-
-STATIC_MOVES_ANNOTATION = user_keys.STATIC_VOLUME_MOVES
-REQUEUE_REFUSED_SECONDS = 60.0
-"""No watch reports a new StorageClass."""
-_FIELD = "spec.storage.volumeClaimTemplate.spec"
 
 
 def static_volume_problem(observed: Workload) -> Reason | None:
     """Return why the PVCs that have data cannot be replaced by those of the spec."""
     template = observed.pvc_template
-    replaced = replaced_pvcs(observed)
-    if template is None or all(pvc.waits or pvc.uid not in replaced for pvc in observed.owned_claims):
+    moving = next(filter(moves.moves_data, groups(observed)), None)
+    if template is None or moving is None:
         return None
-    if (problem := named_volume_problem(template["spec"], _FIELD)) is not None:
+    spec = template["spec"]
+    problem = moves.named_volume_problem(spec, CLAIM_SPEC_FIELD) or moves.move_problem(moving, observed.storage_classes)
+    if problem is not None or moves.allows_static_moves(observed.meta):
         return problem
-    if observed.meta.annotations.get(STATIC_MOVES_ANNOTATION) == "true":
-        return None
-    if template["spec"].get("selector"):
-        field = f"{_FIELD}.selector"
+    if spec.get("selector"):
+        field = f"{CLAIM_SPEC_FIELD}.selector"
         cause = "a selector matches only existing PersistentVolumes"
-    elif observed.class_is_static:
-        field = f"{_FIELD}.storageClassName"
-        cause = f"StorageClass {template['spec']['storageClassName']} does not exist or has no provisioner"
+    elif spec.get("storageClassName") in observed.storage_classes.static:
+        field = moving.fields.storage_class
+        cause = f"StorageClass {spec['storageClassName']} has no provisioner"
     else:
         return None
     message = (
         f"{field}: {cause}, and a move needs two empty volumes for each replica. Use a class that provisions them, or "
-        f'create them and set the annotation {STATIC_MOVES_ANNOTATION} to "true"'
+        f'create them and set the annotation {user_keys.STATIC_VOLUME_MOVES} to "true"'
     )
     return Reason("InvalidSpec", message, field)
 
@@ -49,4 +44,4 @@ def refuse_static_volumes(observed: Workload) -> None:
     stranded = move is not None and move.record.phase == "Copied" and move.source is None
     edited = observed.accepted_pvc_template not in (None, observed.pvc_template)
     if edited and not stranded and (problem := static_volume_problem(observed)) is not None:
-        raise Refused(problem.code, problem.message, REQUEUE_REFUSED_SECONDS, field=problem.field)
+        raise Refused(problem.code, problem.message, moves.CLASS_POLL_SECONDS, field=problem.field)

@@ -1,4 +1,4 @@
-"""Expand PVCs, validate their size, decide which to replace, and keep a pod running while its PVC is Terminating.
+"""Validate the size of PVCs, and keep a pod running while its PVC is Terminating.
 
 Kubernetes deletes such a PVC as soon as its pod is gone, and replicas do not copy data from each other.
 """
@@ -9,11 +9,9 @@ from collections.abc import Collection, Iterator
 
 from msgspec.structs import replace
 
-from common.control.objects.storage import await_expansion, expansion_unsupported, start_expansion
-from common.operations.moves import next_move, resumed_move
-from common.sdk import POD, STATEFUL_SET, Apply, Delete, Manifest, Plan, Reason, Refused, Step
-from common.workload.manifests import json_digest
-from common.workload.move_record import Move, VolumeSpec, recorded_moves
+from common.features.volumes.moves import planned_moves
+from common.sdk import POD, STATEFUL_SET, Apply, Delete, Plan, Reason, Refused, Step
+from common.workload.move_record import recorded_moves
 from prom_operator.server.names import TEMPLATE_ANNOTATION
 from prom_operator.server.observation.calls import (
     ConfirmClaims,
@@ -22,11 +20,11 @@ from prom_operator.server.observation.calls import (
     ResumeRollout,
     ScaleShard,
 )
+from prom_operator.server.observation.groups import groups
 from prom_operator.server.observation.shards import is_on_delete
 from prom_operator.server.observation.workload import STORAGE_SHRINKS, Workload, requested_bytes
 from prom_operator.server.rules.full_rollouts import confirm_replicas, full_stateful_sets
 
-EXPANSION_POLL_SECONDS = 15.0
 PVC_TERMINATING = "PVCTerminating"
 
 
@@ -64,80 +62,9 @@ def refuse_shrinking(observed: Workload) -> None:
                 )
 
 
-def expand_pvcs(observed: Workload) -> Plan | None:
-    """Expand the PVCs one at a time while the pods run. prometheus-operator never expands them.
-
-    A full one waits for no other, whose expansion may need a restart to complete.
-    """
-    replaced = replaced_pvcs(observed)
-    pvcs = [pvc for pvc in observed.claims if pvc.uid not in replaced]
-    desired = requested_bytes(observed.pvc_template)
-    undersized = [c for c in pvcs if desired is not None and c.may_grow(desired)]
-    full = {observed.pvc_name(pod) for pod in (*observed.pods_needing_room, *observed.out_of_space)}
-    urgent = [c for c in undersized if c.name in full and not c.growing]
-    if not urgent and (growing := [c for c in pvcs if c.growing]):
-        return await_expansion(growing, EXPANSION_POLL_SECONDS)
-    small = next(iter(urgent or undersized), None)
-    if small is None:
-        return None
-    if observed.expandable is False:
-        return Plan(reasons=(expansion_unsupported("spec.storage", small, "New replicas get the larger size."),))
-    return start_expansion(small, str(desired), EXPANSION_POLL_SECONDS)
-
-
-def desired_moves(observed: Workload) -> dict[str, Move]:
-    """Return the moves by StatefulSet name. The core records them before it records the edit as accepted."""
-    template = observed.pvc_template
-    before = observed.accepted_pvc_template
-    recorded = recorded_moves(observed.meta.annotations)
-    is_interrupted = any(pvc.pending_move for pvc in observed.owned_claims)
-    if template is None or not (recorded or before != template or is_interrupted):
-        return {}
-    if before is None or before["metadata"]["name"] != template["metadata"]["name"]:
-        before = template
-    moves = {}
-    for name in observed.stateful_sets:
-        pvcs = (pvc for pvc in observed.owned_claims if pvc.name.rpartition("-")[0] == observed.pvc_name(name))
-        if name in recorded:
-            move = next_move(recorded[name], _deployed_volume(observed, name, before), _volume(template), pvcs)
-        elif before == template:
-            move = resumed_move(_deployed_volume(observed, name, before), _volume(template), pvcs)
-        else:
-            move = next_move(None, _volume(before), _volume(template), pvcs)
-        if move is not None:
-            moves[name] = move
-    return moves
-
-
-def _deployed_volume(observed: Workload, name: str, accepted: Manifest) -> VolumeSpec | None:
-    """A StatefulSet creates PVCs from its old template until it is recreated. Return None in the middle of that.
-
-    A replica's move deletes the StatefulSet too. Its new PVC must not move again if a policy has changed the class.
-    """
-    shard = observed.shard_named(name)
-    if shard is None:
-        moves_replica = observed.move is not None and observed.move.record.stateful_set == name
-        return _volume(accepted) if moves_replica else None
-    if shard.pvc_digest in ("", json_digest(observed.pvc_template)):
-        return _volume(accepted)
-    return _volume(next(iter(shard.claim_templates), accepted))
-
-
-def pvcs_of_other_classes(observed: Workload) -> list[str]:
-    """Return the PVCs that lack the desired class and that no move replaces, as after a recreation in mid-move."""
-    desired = observed.pvc_template and _volume(observed.pvc_template).storage_class
-    others = [pvc for pvc in observed.claims if desired and pvc.storage_class not in ("", desired)]
-    replaced = replaced_pvcs(observed) if others else ()
-    return [pvc.name for pvc in others if pvc.uid not in replaced]
-
-
 def replaced_pvcs(observed: Workload) -> set[str]:
     """Return the UIDs of the PVCs that are still to be replaced."""
-    return {uid for move in desired_moves(observed).values() for uid in move.pvcs}
-
-
-def _volume(template: Manifest) -> VolumeSpec:
-    return VolumeSpec(str(template["spec"].get("storageClassName") or ""), requested_bytes(template) or 0)
+    return {uid for move in planned_moves(groups(observed)).values() for uid in move.pvcs}
 
 
 def protect_terminating_pvcs(observed: Workload, plan: Plan) -> Plan:

@@ -122,7 +122,7 @@ def _may_grow(observed: Workload, pod: str) -> bool:
     pvc = _pvc(observed, pod)
     if pvc is None or observed.key.kind not in BY_KIND or _is_exclusive(observed):
         return False
-    expandable = pvc.storage_class not in observed.fixed_classes
+    expandable = pvc.storage_class not in observed.storage_classes.fixed
     return expandable and pvc.may_grow(observed.operations.max_size) and not pvc.growing
 
 

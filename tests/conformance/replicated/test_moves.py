@@ -44,24 +44,20 @@ def test_a_smaller_size_moves_the_volumes():
         assert [pvc["status"]["capacity"]["storage"] for pvc in scenario.adapter.api.all(PVC)] == ["512Mi"] * 3
 
 
-@pytest.mark.parametrize(
-    ("setting", "value", "reason"),
-    [("storage-class", "fsat", "StorageClassMissing"), ("storage-size", "10Mi", "DataDoesNotFit")],
-)
-def test_an_impossible_move_changes_nothing_and_delays_no_rollout(setting, value, reason):
+def test_an_impossible_move_changes_nothing_and_delays_no_rollout():
     with running_cluster() as scenario:
         adapter = scenario.adapter
         adapter.used_bytes = 100 << 20
         before = adapter.uids()
-        previous = scenario.user.get(setting)
-        scenario.user.set(setting, value)
+        previous = scenario.user.get("storage-size")
+        scenario.user.set("storage-size", "10Mi")
         scenario.hold()
-        assert adapter.condition("Stalled")["reason"] == reason
+        assert adapter.condition("Stalled")["reason"] == "DataDoesNotFit"
         assert adapter.uids() == before
         scenario.request("upgrade")
         scenario.hold()
         assert set(map(adapter.version_of, adapter.members())) == {"1.1"}
-        scenario.user.set(setting, previous)
+        scenario.user.set("storage-size", previous)
         scenario.finish()
 
 

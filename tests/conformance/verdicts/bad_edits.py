@@ -64,6 +64,12 @@ STORAGE = {
     "volume size without a unit": BadEdit(
         "storage-size", "20", "InvalidSpec", "20 is 20 bytes, because it has no unit. Did you mean 20Gi?"
     ),
+    "missing StorageClass": BadEdit(
+        "storage-class",
+        "absent",
+        "StorageClassMissing",
+        "StorageClass absent does not exist. Create it, or correct the field.",
+    ),
     "maximum size without a unit": BadEdit(
         "max-size", "100", "InvalidSpec", "100 is 100 bytes, because it has no unit. Did you mean 100Gi?"
     ),

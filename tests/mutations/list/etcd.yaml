@@ -145,7 +145,7 @@
   edits:
   - file: etcd_operator/act/preconditions.py
     before: |-
-      if isinstance(call, calls.MaintenanceCall | GrowClaim):
+      if isinstance(call, calls.MaintenanceCall):
               return _maintenance_blocker(call, observed)
     after: |-
       if True:

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from common.operations.growth import recovery_volume_bytes
+from common.features.volumes.recovery import recovery_volume_bytes
 from common.sdk import Destination
 from common.snapshot.lineage.model import encode_ancestry
 from common.snapshot.one_time.restore import initial_restore_manifest, without_nulls
@@ -16,7 +16,7 @@ from prom_operator.api import v1, v1_restore
 from prom_operator.api.v1_restore import Recovery, RecoverySource
 from prom_operator.controllers.prometheus.observation import Observation
 from prom_operator.server.observation.workload import requested_bytes
-from prom_operator.server.rules.growth import NEARLY_FULL
+from prom_operator.server.rules.volumes import NEARLY_FULL
 
 
 def recovery_manifest(observed: Observation, results: Sequence[Found]) -> str:

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from common.kube.quantity import QuantityError, parse
+from common.kube.quantity import QuantityError, format_bytes, parse, to_bytes
 
 
 @pytest.mark.parametrize(
@@ -33,3 +33,8 @@ def test_integers_keep_their_order(number: int, suffix: str) -> None:
 def test_decimal_and_binary_suffixes_differ() -> None:
     assert parse("1M") == Decimal(10) ** 6
     assert parse("1Mi") == Decimal(2) ** 20
+
+
+@pytest.mark.parametrize("quantity", ["0", "1024", "1536Mi", "16Gi", "10G", "2Ti", "1000001"])
+def test_bytes_are_formatted_in_the_largest_exact_unit(quantity):
+    assert format_bytes(to_bytes(quantity)) == quantity

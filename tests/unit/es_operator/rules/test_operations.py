@@ -6,6 +6,7 @@ import pytest
 from msgspec.structs import replace
 
 from common.control.admission import OperationType
+from common.features.volumes.observation import StorageClasses
 from common.snapshot.schedules.observation import ObservedRun, ObservedSnapshots
 from es_operator.analyze import analyze
 from es_operator.api.snapshots import SnapshotSummary
@@ -70,7 +71,7 @@ def test_refused_cluster_does_not_claim_that_its_schedules_run():
 def test_hibernated_cluster_reports_a_volume_that_cannot_grow():
     edit = spec_of(node_set(storage={"size": "20Gi"}), hibernated=True)
     observed = replaced(stopped(asks_for(running(), edit)), claims=tuple(map(move.pvc, running().layout.nodes)))
-    environment = replace(observed.environment, unexpandable_classes=frozenset({"slow"}))
+    environment = replace(observed.environment, volume_classes=StorageClasses(fixed=frozenset({"slow"})))
     assert condition(replaced(observed, environment=environment), "VolumesAsAsked").reason == "VolumesCannotGrow"
 
 

@@ -8,6 +8,7 @@ import msgspec
 
 from common.control.objects.storage import GrowClaim
 from common.control.plan import Apply
+from common.features.volumes.observation import StorageClasses
 from es_operator.analyze import analyze
 from es_operator.observation.calls import EnableAllocation, LowerReplicas, RecreateStatefulSet, RetainClaimsWhenScaled
 from es_operator.observation.cluster import Observation
@@ -60,7 +61,7 @@ def test_one_pvc_is_expanded_before_the_others() -> None:
     first = growing(20, (20, 10), (10, 10), (10, 10))
     assert grown(first) == []
     assert "GrowingVolumes" in [r.code for r in analyze(first).reasons]
-    assert grown(growing(20, (20, 20), (10, 10), (10, 10))) == ["data-c-es-all-1", "data-c-es-all-2"]
+    assert grown(growing(20, (20, 20), (10, 10), (10, 10))) == ["data-c-es-all-1"]
 
 
 def test_only_a_failed_expansion_is_degraded() -> None:
@@ -103,7 +104,7 @@ def test_rejected_expansion_blocks_nothing_else() -> None:
 
 def test_storage_class_without_expansion_is_reported() -> None:
     observed = growing(20, (10, 10), (10, 10), (10, 10))
-    fixed = replaced(observed, environment=Environment(unexpandable_classes=frozenset({"fast"})))
+    fixed = replaced(observed, environment=Environment(volume_classes=StorageClasses(fixed=frozenset({"fast"}))))
     assert grown(fixed) == []
     condition = next(c for c in analyze(fixed).conditions if c.type == "VolumesAsAsked")
     assert (condition.reason, "allowVolumeExpansion" in condition.message) == ("VolumesCannotGrow", True)

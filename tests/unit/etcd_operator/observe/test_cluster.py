@@ -10,12 +10,12 @@ import pytest
 
 from common.control.operator import World
 from common.control.plan import Plan
+from common.features.volumes.observe import StorageClass
 from common.kube.lookup import Lookup
 from common.kube.objects import ObjectMeta, Pod, RawObject
 from common.kube.resource import CONFIG_MAP, POD, PVC, SERVICE, STORAGE_CLASS, Resource
 from common.resources.decode import decode
 from common.workload.names import labels
-from common.workload.pvc_expansion import StorageClass
 from etcd_operator.analyze import analyze
 from etcd_operator.api import coreos_v1beta2, v1
 from etcd_operator.client.members import ClusterReport
@@ -230,7 +230,7 @@ async def test_live_observation_ignores_cached_lookups() -> None:
                                 "spec": {"version": "3.6.16", "storage": {"size": "2Gi"}}})  # fmt: skip
     assert await world.lookup.get(STORAGE_CLASS, None, "fast", StorageClass) is not None
     api.patch(STORAGE_CLASS, "fast", {"allowVolumeExpansion": True})
-    assert (await observe_live(KEY, resource, world, server)).expandable is True
+    assert (await observe_live(KEY, resource, world, server)).storage_classes.expandable
 
 
 class TestRecreatedResource:

@@ -4,6 +4,7 @@ import pytest
 from msgspec.structs import replace
 
 from common.control.plan import Apply
+from common.features.volumes.observation import StorageClasses
 from common.snapshot.schedules.observation import ObservedCronJob
 from etcd_operator.analyze import analyze
 from etcd_operator.api.v1 import SnapshotTaken
@@ -40,7 +41,9 @@ class TestWithoutRules:
         assert conditions(cluster(lost="bc", known=False, **fields))["QuorumLost"][0] == "True"
 
     def test_volumes_that_cannot_grow_are_reported(self, fields):
-        observed = replace(cluster(storage={"size": "16Gi"}, **fields), expandable=False)
+        observed = cluster(storage={"size": "16Gi"}, **fields)
+        bound = tuple(replace(pvc, capacity=pvc.requested, storage_class="slow") for pvc in observed.claims)
+        observed = replace(observed, claims=bound, storage_classes=StorageClasses(fixed=frozenset({"slow"})))
         assert conditions(observed)["Degraded"] == ("True", "VolumesCannotGrow")
 
 

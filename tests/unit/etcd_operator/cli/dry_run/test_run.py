@@ -6,6 +6,7 @@ from msgspec.structs import replace
 from common.certificates.observation import ObservedCA, ObservedCertificate
 from common.certificates.secret_annotations import REMOVE_PREVIOUS_CA, ROTATE_CA
 from common.engine.forecast.result import Forecast
+from common.features.volumes.observation import StorageClasses
 from etcd_operator.cli.dry_run.run import dry_run
 from etcd_operator.cli.dry_run.templates import Templates, deployed_template
 from etcd_operator.objects.tls import desired_certificates
@@ -90,7 +91,8 @@ def test_expansion_recreates_the_stateful_set_without_restarts():
             "Recreating StatefulSet db; its pods keep running.",
         )
     )
-    assert edited(replace(before, expandable=False), storage={"size": "16Gi"}).blocked.code == "VolumesCannotGrow"
+    fixed = replace(before, storage_classes=StorageClasses(fixed=frozenset({""})))
+    assert edited(fixed, storage={"size": "16Gi"}).blocked.code == "VolumesCannotGrow"
 
 
 def test_skipped_minor_is_blocked_but_the_rest_of_the_edit_rolls_out():

@@ -197,4 +197,4 @@ def test_operator_upgrade_restarts_no_working_follower(reports, pod, image):
 def test_volume_grows_for_a_snapshot_that_the_follower_could_not_load():
     observed = standby(FollowerReport(snapshot_bytes=4 << 30), storage={"size": "8Gi", "maxSize": "32Gi"})
     bound = tuple(replace(pvc, capacity=pvc.requested) for pvc in observed.claims)
-    assert next_actions(replace(observed, claims=bound)) == ["GrowClaim"]
+    assert next_actions(replace(observed, claims=bound)) == ["GrowClaim"] * 3

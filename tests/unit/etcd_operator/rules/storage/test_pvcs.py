@@ -9,30 +9,26 @@ import pytest
 
 from common.control.objects.storage import GrowClaim
 from common.control.plan import Apply, Delete, Refused
-from common.kube.lookup import LookupForbidden
-from common.workload.pvc_expansion import StorageClass
-from etcd_operator.act.preconditions import is_done, unmet_precondition
+from common.features.volumes.observation import StorageClasses
 from etcd_operator.analyze import analyze
-from etcd_operator.api.v1 import Storage
 from etcd_operator.api.versions import parse_version
 from etcd_operator.observation.cluster import Observation
-from etcd_operator.observation.members import ObservedPvc
 from etcd_operator.observation.state import decode_record
-from etcd_operator.observe.storage import allows_expansion
 from etcd_operator.rules.validation import validate_storage_size
 from tests.support.etcd.observations import applied, cluster, next_actions, non_apply_steps, reasons
 
 GI = 1 << 30
 
 
-def growing(asked: int, *sizes: tuple[int, int], expandable: bool | None = True, **rest: Any) -> Observation:
+def growing(asked: int, *sizes: tuple[int, int], expandable: bool = True, **rest: Any) -> Observation:
     """A cluster with this desired size, and each PVC's request and capacity, all in Gi."""
     observed = cluster("abc", storage={"size": f"{asked}Gi"}, **rest)
     claims = tuple(
         msgspec.structs.replace(c, requested=r * GI, capacity=has * GI, storage_class="fast")
         for c, (r, has) in zip(observed.claims, sizes, strict=True)
     )
-    return msgspec.structs.replace(observed, claims=claims, expandable=expandable)
+    classes = StorageClasses(fixed=frozenset(() if expandable else ("fast",)))
+    return msgspec.structs.replace(observed, claims=claims, storage_classes=classes)
 
 
 def template_of(observed: Observation, **fields: Any) -> Observation:
@@ -75,7 +71,6 @@ def test_unsatisfiable_size_can_be_corrected() -> None:
     corrected = growing(16, *mistyped)
     (step,) = non_apply_steps(analyze(corrected))
     assert step.action == GrowClaim("data-db-1", "claim-b", "16Gi")
-    assert unmet_precondition(step.action, corrected) == ""
     fits, shrinks = (msgspec.structs.replace(growing(size, *[(800, 8)] * 3), shrinking_refused=True) for size in (8, 7))
     validate_storage_size(fits)  # no capacity exceeds the new size, so nothing shrinks
     with pytest.raises(Refused):
@@ -168,67 +163,6 @@ def test_stateful_set_with_other_immutable_fields_is_recreated_not_applied() -> 
     assert not [s for s in plan.steps if isinstance(s.action, Apply) and s.action.object["kind"] == "StatefulSet"]
     assert next_actions(template_of(cluster("abc"), service_name="db", pod_management="Parallel")) == []
     assert next_actions(template_of(cluster("abc"), pod_management="OrderedReady")) == ["Delete StatefulSet db"]
-
-
-def test_expansion_preconditions_are_checked_live() -> None:
-    call = GrowClaim("data-db-0", "claim-a", "16Gi")
-    before = growing(16, (8, 8), (8, 8), (8, 8), known=False)
-    assert not is_done(call, before)
-    assert unmet_precondition(call, before) == ""
-    assert is_done(call, GROWN)
-    assert ("data-db-1 is still being expanded") in unmet_precondition(
-        call, growing(16, (8, 8), (16, 8), (8, 8), known=False)
-    )
-    assert unmet_precondition(call, growing(24, (16, 8), (8, 8), (8, 8), known=False)) == ""
-    another = GrowClaim("data-db-0", "claim-that-was", "16Gi")
-    assert not is_done(another, GROWN)
-    assert "deleted or recreated" in unmet_precondition(another, GROWN)
-
-
-class Classes:
-    """A Lookup that has one StorageClass, or is forbidden to read any."""
-
-    def __init__(self, found: StorageClass | None, *, allowed: bool = True) -> None:
-        self.found = found
-        self.allowed = allowed
-        self.asked = 0
-
-    async def get(self, resource: Any, namespace: str | None, name: str, type_: Any) -> Any:
-        self.asked += 1
-        if not self.allowed:
-            raise LookupForbidden(name)
-        return self.found
-
-
-CLAIM = ObservedPvc(name="data-db-0", pod="db-0", ordinal=0, uid="u", requested=8 * GI, storage_class="fast")
-
-
-def storage_class(*, grows: bool) -> StorageClass:
-    decoded: StorageClass = msgspec.convert({"metadata": {"name": "fast"}, "allowVolumeExpansion": grows}, StorageClass)
-    return decoded
-
-
-@pytest.mark.parametrize(
-    ("classes", "says"),
-    [
-        (Classes(storage_class(grows=True)), True),
-        (Classes(storage_class(grows=False)), False),
-        (Classes(None), False),
-        (Classes(None, allowed=False), None),
-    ],
-)
-async def test_storage_class_is_checked_for_expansion_support(classes: Classes, says: bool | None) -> None:
-    assert await allows_expansion([CLAIM], Storage(size="16Gi"), classes) is says
-
-
-async def test_storage_class_is_not_read_while_all_volumes_are_large_enough() -> None:
-    classes = Classes(storage_class(grows=True))
-    assert await allows_expansion([CLAIM], Storage(size="8Gi"), classes) is None
-    assert (
-        await allows_expansion([CLAIM], Storage(claim_spec={"resources": {"requests": {"storage": "x"}}}), classes)
-        is None
-    )
-    assert classes.asked == 0
 
 
 def test_member_versions_are_used_when_the_template_is_missing() -> None:

@@ -9,9 +9,9 @@ import pytest
 
 from common.control.objects.storage import GrowClaim
 from common.control.plan import Delete, Plan
+from common.features.volumes.observe import StorageClass
 from common.kube.lookup import LookupForbidden
 from common.workload.copies import COPY_OF
-from common.workload.pvc_expansion import StorageClass
 from prom_operator.server.observation.calls import ConfirmClaims
 from tests.support.prom.deployed import Deployed, actions
 from tests.support.prom.observations import Cluster, applied, find_applied, prometheus

@@ -71,5 +71,5 @@ def test_named_volume_can_still_be_expanded():
     world = accepted(replicas=1, storage=storage(volumeName="disk-1"))
     plan = world.edit(storage=storage("2Gi", volumeName="disk-1"))
     assert not plan.rejects_spec
-    assert [call.size for call in actions(plan, GrowClaim)] == [str(2 << 30)]
+    assert [call.size for call in actions(plan, GrowClaim)] == ["2Gi"]
     assert not starts_move(plan)

@@ -2,9 +2,9 @@
 
 import pytest
 
+from common.features.volumes.default_class import provisions_by_default
 from common.kube.errors import Forbidden
 from common.kube.lookup import Lookup
-from common.workload.default_class import provisions_by_default
 from tests.support.kube.in_memory import client_of, new_api
 
 

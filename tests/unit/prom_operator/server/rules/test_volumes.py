@@ -3,6 +3,7 @@
 import pytest
 
 from common.control.objects.storage import GrowClaim
+from common.features.volumes.observation import StorageClasses
 from prom_operator.server.observation.writes import PodWrites, WriteCounters
 from tests.support.prom.deployed import CLOSED, Deployed, actions, condition
 
@@ -36,7 +37,9 @@ def test_without_a_valid_limit_the_usage_is_only_exported(annotations):
     assert result.metrics["volume_usage_ratio"] == pytest.approx(1000 / 1024, abs=1e-5)
 
 
-@pytest.mark.parametrize("fields", [{"annotations": {MAX_SIZE: "1Gi"}}, {"fixed_classes": frozenset({"standard"})}])
+@pytest.mark.parametrize(
+    "fields", [{"annotations": {MAX_SIZE: "1Gi"}}, {"storage_classes": StorageClasses(fixed=frozenset({"standard"}))}]
+)
 def test_a_volume_that_cannot_grow_is_reported(fields):
     result = plan(900, **fields)
     assert (grown(result), condition(result, ROOM).reason) == ([], "MaxSizeReached")

@@ -3,10 +3,14 @@
 import pytest
 from msgspec.structs import replace
 
+from common.control.plan import Refused
+from common.features.volumes.moves import move_problem, planned_move, refuse_missing_class
+from common.features.volumes.observation import StorageClasses
 from common.kube.objects import ObjectMeta
-from common.operations.moves import next_move
+from common.workload.group import Group, GroupMember
 from common.workload.move_record import ANNOTATION, VolumeSpec, moves_annotation, pending_move_record, recorded_moves
 from common.workload.pvc import ObservedPVC
+from tests.support.volumes import GI, moving
 
 DEFAULT = VolumeSpec("", 8)
 FAST = VolumeSpec("fast", 8)
@@ -15,6 +19,12 @@ SMALL = VolumeSpec("", 4)
 
 def pvc(uid, storage_class="standard", size=8, requested=None):
     return ObservedPVC(name=uid, uid=uid, storage_class=storage_class, capacity=size, requested=requested or size)
+
+
+def next_move(recorded, template, desired, pvcs):
+    members = tuple(GroupMember(ordinal=n, pod=f"db-{n}", pvc=one) for n, one in enumerate(pvcs))
+    group = Group(name="db", count=len(members), members=members, volume=desired, movable=True)
+    return planned_move(replace(group, template=template, previous=template, recorded_move=recorded))
 
 
 @pytest.mark.parametrize("desired", [DEFAULT, VolumeSpec("", 16)])
@@ -98,3 +108,28 @@ def test_only_the_resource_that_recorded_a_move_withdraws_it():
 def test_a_move_to_another_class_marks_no_grown_pvc():
     grown = pvc("a", size=12)
     assert pending_move_record(FIRST, [next_move(None, DEFAULT, FAST, [grown])], grown) == ""
+
+
+MISSING = StorageClasses(missing=frozenset({"fast"}))
+
+
+def test_edit_that_moves_data_to_a_missing_class_is_rejected():
+    with pytest.raises(Refused, match="StorageClass fast does not exist") as refused:
+        refuse_missing_class([moving(8)], MISSING)
+    assert refused.value.requeue_after is not None, "no watch reports that it was created"
+
+
+@pytest.mark.parametrize("group", [moving(8, edited=False), moving(8, recorded_move=planned_move(moving(8)))])
+def test_accepted_move_to_a_missing_class_is_stopped_but_not_rejected(group):
+    refuse_missing_class([group], MISSING)
+    assert move_problem(group, MISSING).code == "StorageClassMissing"
+
+
+def test_pvc_without_data_can_be_replaced_by_one_of_any_class():
+    refuse_missing_class([moving((8, 0))], MISSING)
+    assert move_problem(moving((8, 0)), MISSING) is None
+
+
+def test_data_must_fit_the_new_size():
+    assert move_problem(moving(8, size=4), StorageClasses(), needed=4 * GI) is None
+    assert "needs 4097Mi" in move_problem(moving(8, size=4), StorageClasses(), needed=4 * GI + 1).message

@@ -35,10 +35,10 @@ def quota(observed):
     return next((round(int(a.partition("=")[2]) / GIB, 1) for a in arguments if a.startswith("--quota-backend")), None)
 
 
-def test_one_volume_at_a_time_grows_before_the_quota_is_reached():
+def test_volumes_grow_before_the_quota_is_reached():
     assert expansions(filled(1.5)) == []
-    assert expansions(filled(1.7)) == [("data-db-0", "12288Mi")]
-    assert expansions(filled(1.7, (12, 8, 8))) == [("data-db-1", "12288Mi")]
+    assert expansions(filled(1.7)) == [("data-db-0", "12Gi"), ("data-db-1", "12Gi"), ("data-db-2", "12Gi")]
+    assert expansions(filled(1.7, (12, 8, 12))) == [("data-db-1", "12Gi")]
     assert expansions(filled(1.7, max_size="")) == []
 
 
@@ -86,9 +86,9 @@ def test_full_volume_grows_once_until_its_member_has_had_time_to_restart():
             observed, pods=pods, now=now, maintenance_state=MaintenanceState(expanded={"db-0": Expansion(8 * GIB, 0)})
         )
 
-    assert expansions(crashed(8, now=1)) == [("data-db-0", "12288Mi")]
+    assert expansions(crashed(8, now=1)) == [("data-db-0", "12Gi")]
     assert expansions(crashed(12, now=300)) == []
-    assert expansions(crashed(12, now=700)) == [("data-db-0", "18432Mi")]
+    assert expansions(crashed(12, now=700)) == [("data-db-0", "18Gi")]
 
 
 def test_restart_for_the_raised_quota_does_not_wait_for_the_window():

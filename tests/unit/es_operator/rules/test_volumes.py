@@ -6,6 +6,7 @@ import msgspec
 
 from common.control.objects.storage import GrowClaim
 from common.control.plan import Apply
+from common.features.volumes.observation import StorageClasses
 from common.kube.objects import ObjectMeta, RawObject
 from es_operator.analyze import analyze
 from es_operator.cli.forecast.model import without_volume
@@ -35,8 +36,8 @@ def filled(used: int, most: str | None = "100Gi", claim: tuple[int, int] = (10, 
 
 def test_volume_above_the_low_watermark_grows_by_half_up_to_max_size() -> None:
     assert next_calls(filled(8)) == next_calls(filled(9, most=None)) == []
-    assert next_calls(filled(9)) == [GrowClaim("data-c-es-all-0", "claim-0", "15360Mi")]
-    assert next_calls(filled(9, most="12Gi")) == [GrowClaim("data-c-es-all-0", "claim-0", "12288Mi")]
+    assert next_calls(filled(9)) == [GrowClaim("data-c-es-all-0", "claim-0", "15Gi")]
+    assert next_calls(filled(9, most="12Gi")) == [GrowClaim("data-c-es-all-0", "claim-0", "12Gi")]
 
 
 def test_volume_is_not_expanded_again_until_its_file_system_has_grown() -> None:
@@ -46,11 +47,11 @@ def test_volume_is_not_expanded_again_until_its_file_system_has_grown() -> None:
 def test_volume_grows_although_the_log_of_its_file_system_takes_a_large_share():
     total = 10 * GI * 236 // 300  # XFS on 300Mi
     observed = with_cluster(filled(9), disks=(disk("c-es-all-0", used=total, total=total),))
-    assert next_calls(observed) == [GrowClaim("data-c-es-all-0", "claim-0", "15360Mi")]
+    assert next_calls(observed) == [GrowClaim("data-c-es-all-0", "claim-0", "15Gi")]
 
 
 def test_volume_that_cannot_grow_is_reported() -> None:
-    rigid = replaced(filled(9), environment=Environment(unexpandable_classes=frozenset({"fast"})))
+    rigid = replaced(filled(9), environment=Environment(volume_classes=StorageClasses(fixed=frozenset({"fast"}))))
     for observed in (filled(9, most="10Gi"), rigid):
         assert next_calls(observed) == []
         assert [c.reason for c in analyze(observed).conditions if c.type == "DisksHaveRoom"] == ["LowWatermark"]
@@ -87,16 +88,19 @@ def test_replaced_volume_grows_to_the_size_of_its_predecessor():
     unbound = after(without_pvc, grown((10, 0), (10, 10)))
     bound = after(unbound, grown((10, 10), (10, 10)))
     assert expansions(without_pvc) == expansions(unbound) == []
-    assert expansions(bound) == [GrowClaim("data-c-es-all-0", "claim-0", "30720Mi")]
+    assert expansions(bound) == [GrowClaim("data-c-es-all-0", "claim-0", "30Gi")]
     assert expansions(after(bound, grown((30, 10), (10, 10)))) == []
     assert expansions(after(bound, grown((30, 30), (10, 10)))) == []
-    assert expansions(replaced(bound, environment=Environment(unexpandable_classes=frozenset({"fast"})))) == []
+    assert (
+        expansions(replaced(bound, environment=Environment(volume_classes=StorageClasses(fixed=frozenset({"fast"})))))
+        == []
+    )
 
 
 def test_replaced_volume_stays_within_the_current_limit():
     before = grown((30, 30), (10, 10))
     limited = after(before, grown((10, 10), (10, 10), most="20Gi"))
-    assert expansions(limited) == [GrowClaim("data-c-es-all-0", "claim-0", "20480Mi")]
+    assert expansions(limited) == [GrowClaim("data-c-es-all-0", "claim-0", "20Gi")]
     assert expansions(after(before, grown((10, 10), (10, 10), most=None))) == []
 
 
@@ -105,9 +109,7 @@ def test_size_that_a_volume_never_reached_is_not_repeated():
 
 
 def test_replaced_volume_that_is_nearly_full_gets_one_request():
-    assert expansions(after(grown((30, 30), (10, 10)), filled(9))) == [
-        GrowClaim("data-c-es-all-0", "claim-0", "15360Mi")
-    ]
+    assert expansions(after(grown((30, 30), (10, 10)), filled(9))) == [GrowClaim("data-c-es-all-0", "claim-0", "15Gi")]
 
 
 def test_move_to_smaller_volumes_forgets_the_sizes():

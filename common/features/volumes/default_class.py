@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from contextlib import suppress
 
+from common.features.volumes.observe import NO_PROVISIONER, StorageClass
 from common.kube.errors import Invalid, NotFound
 from common.kube.lookup import Lookup, LookupForbidden
 from common.kube.resource import PVC, STORAGE_CLASS
-from common.workload.pvc_expansion import NO_PROVISIONER, StorageClass
 
 _PROBE = "triad-default-class"
 

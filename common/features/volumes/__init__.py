@@ -1,0 +1,1 @@
+"""Expands volumes, decides which ones a move replaces, and reports what prevents either."""

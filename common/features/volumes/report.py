@@ -1,0 +1,66 @@
+"""The conditions and the metric of a cluster's volumes. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from common.control.outcome import format_names
+from common.control.plan import Condition, Plan, SpecFinding
+from common.control.verdict import failing
+from common.features.volumes import expansion, moves
+from common.features.volumes.expansion import Volume
+from common.features.volumes.observation import Volumes
+
+VOLUMES_AS_ASKED = "VolumesAsAsked"
+VOLUMES_HAVE_ROOM = "VolumesHaveRoom"
+STORAGE_CLASS_EXISTS = "StorageClassExists"
+CONDITION_TYPES = (VOLUMES_AS_ASKED, VOLUMES_HAVE_ROOM, STORAGE_CLASS_EXISTS)
+BLOCKED_REASONS = frozenset(
+    {expansion.VOLUMES_CANNOT_GROW, expansion.VOLUMES_DO_NOT_GROW, moves.DATA_DOES_NOT_FIT, moves.STORAGE_CLASS_MISSING}
+)
+"""Waiting does not resolve these."""
+
+
+def report(volumes: Volumes) -> Plan:
+    """Return a plan with only conditions and metrics."""
+    all_volumes = expansion.each_volume(volumes)
+    conditions = (_unmet_spec(volumes), _lack_of_room(all_volumes), _missing_class(volumes))
+    return Plan(conditions=tuple(filter(None, conditions)), metrics=_usage_metrics(all_volumes))
+
+
+def _unmet_spec(volumes: Volumes) -> Condition | None:
+    found = [SpecFinding(problem.code, problem.message, problem.field) for problem in volumes.move_problems]
+    if (unsupported := expansion.unsupported_expansion(volumes)) is not None:
+        found.append(SpecFinding(unsupported.code, unsupported.message, unsupported.field, error=False))
+    return failing(VOLUMES_AS_ASKED, list(dict.fromkeys(found))) if found else None
+
+
+def _lack_of_room(all_volumes: Sequence[Volume]) -> Condition | None:
+    exhausted = [volume for volume in all_volumes if volume.is_exhausted]
+    if not exhausted:
+        return None
+    remedy = f"Raise {exhausted[0].group.fields.max_size}"
+    if fixed := next((volume.pvc for volume in exhausted if not volume.expandable), None):
+        remedy = f"StorageClass {fixed.storage_class} does not allow expansion; move to another class"
+    message = f"PVC {format_names([volume.pvc.name for volume in exhausted])} is nearly full and cannot grow. {remedy}"
+    return Condition(VOLUMES_HAVE_ROOM, "False", "MaxSizeReached", message)
+
+
+def _missing_class(volumes: Volumes) -> Condition | None:
+    """This is only a warning: the class may be part of the same release, or name static PersistentVolumes."""
+    for group in volumes.groups:
+        missing = moves.missing_class(group, volumes.classes)
+        if missing is not None and group.lacks_volumes and missing not in volumes.move_problems:
+            finding = SpecFinding(missing.code, missing.message, missing.field, error=False)
+            return failing(STORAGE_CLASS_EXISTS, [finding])
+    return None
+
+
+def _usage_metrics(all_volumes: Sequence[Volume]) -> dict[str, float]:
+    """Return the usage of the fullest volume, as a share of the size that it can grow to."""
+    ratios = [
+        volume.usage.used / max(volume.pvc.capacity, volume.group.max_size if volume.expandable else 0)
+        for volume in all_volumes
+        if volume.usage.used is not None and volume.pvc.capacity
+    ]
+    return {"volume_usage_ratio": round(max(ratios), 6)} if ratios else {}

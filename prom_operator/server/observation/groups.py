@@ -77,12 +77,13 @@ def _members(observed: Workload) -> dict[str, tuple[GroupMember, ...]]:
 def _deployed_volume(observed: Workload, name: str, desired_digest: str, accepted: Manifest) -> VolumeSpec | None:
     """A StatefulSet creates PVCs from its old template until it is recreated. Return None in the middle of that.
 
-    A replica's move deletes the StatefulSet too. Its new PVC must not move again if a policy has changed the class.
+    Stopping a replica deletes the StatefulSet too. Its new PVC must not move again if a policy has changed the class.
     """
     shard = observed.shard_named(name)
     if shard is None:
-        moves_replica = observed.move is not None and observed.move.record.stateful_set == name
-        return _volume(accepted) if moves_replica else None
+        move = observed.move
+        has_stopped_replica = move is not None and move.record.stateful_set == name and move.record.attempt > 0
+        return _volume(accepted) if has_stopped_replica else None
     if shard.pvc_digest in ("", desired_digest):
         return _volume(accepted)
     return _volume(next(iter(shard.claim_templates), accepted))

@@ -3,6 +3,7 @@
 import pytest
 
 from common.sdk import Delete
+from common.workload.move_record import recorded_moves
 from prom_operator.server.observation.calls import CreateMoveClaim
 from tests.support.prom.deployed import Deployed, actions, condition, storage
 from tests.support.prom.observations import find_applied
@@ -47,6 +48,19 @@ def test_an_unbound_pvc_is_replaced_without_a_copy(phase, deleted):
     plan = world.next_plan()
     assert [item.name for item in actions(plan, Delete)] == deleted
     assert not starts_move(plan)
+
+
+def test_a_pvc_that_the_old_stateful_set_recreated_at_the_start_of_a_move_is_moved_too():
+    world = accepted()
+    plan = world.edit(storage=storage(*NEW))
+    (staging,) = actions(plan, CreateMoveClaim)
+    world.put({**staging.claim, "metadata": {**staging.claim["metadata"], "uid": "staging"}})
+    world.annotate(dict(plan.annotations))
+    world.accept()
+    world.orphan_pods()
+    old = world.pvcs[POD]
+    world.put({**old, "metadata": {**old["metadata"], "uid": "recreated"}})
+    assert "recreated" in recorded_moves(world.next_plan().annotations)[world.name].pvcs
 
 
 def test_a_pvc_that_merely_differs_from_the_spec_stays():

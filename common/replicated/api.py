@@ -14,7 +14,6 @@ from common.control.spec.accepted_spec import LastAcceptedSpec
 from common.control.verdict import RESIZED_IN_PLACE
 from common.features.volumes.report import BLOCKED_REASONS as VOLUMES_BLOCKED
 from common.keys.declaration import MetadataKey
-from common.kube.quantity import to_bytes
 from common.kube.resource import Resource
 from common.operations.api import Hibernated, MaintenanceWindows, MaxSize
 from common.operations.resize.decision import BLOCKED_REASONS
@@ -55,10 +54,6 @@ class Storage(Struct, rename="camel", frozen=True, kw_only=True):
         ObjectName | None, doc("StorageClass. Changing it rebuilds one member at a time on a new volume.")
     ] = None
     max_size: MaxSize = None
-
-    def __post_init__(self) -> None:
-        if to_bytes(self.size) <= 0:
-            raise ValueError("size must be positive, such as 10Gi")
 
 
 class RestoreSource(Struct, rename="camel", frozen=True, kw_only=True):

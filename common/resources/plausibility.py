@@ -30,6 +30,7 @@ _SIZES = {
     "data-volume-size": ("spec",),
 }
 """The fields that hold a number of bytes, with their parents. Legacy kinds match keys in any case."""
+_VOLUME_SIZES = (("storage", "size"), ("storage", "maxsize"), ("requests", "storage"))
 
 
 class Mistake(NamedTuple):
@@ -98,6 +99,13 @@ def _exceeds(request: str, limit: str) -> bool:
         return False
 
 
+def _is_zero_or_less(value: str) -> bool:
+    try:
+        return quantity.parse(value) <= 0
+    except quantity.QuantityError:
+        return False
+
+
 def _mistake(path: FieldPath, value: str, siblings: JsonDict) -> Mistake | None:
     parent, name = (str(step).lower() for step in path[-2:])
     if name in ("repository", "baseimage") and parent in ("spec", "template", "thanos") and not siblings.get("image"):
@@ -105,6 +113,8 @@ def _mistake(path: FieldPath, value: str, siblings: JsonDict) -> Mistake | None:
     if parent in ("requests", "limits") and name in _RESOURCES and not re.match(QUANTITY_PATTERN, value.strip()):
         message = f"Expected {describe_pattern(QUANTITY_PATTERN)}. {did_you_mean(value, QUANTITY_PATTERN, name)}"
         return Mistake(path, value, message.rstrip(), fatal=True, malformed=True)
+    if (parent, name) in _VOLUME_SIZES and _is_zero_or_less(value):
+        return Mistake(path, value, f"A volume cannot have a size of {value}; use a size such as 200Gi.", fatal=True)
     amount = _AMOUNT.fullmatch(value)
     if amount is None or not (number := float(amount["number"])):
         return None

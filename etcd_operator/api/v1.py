@@ -8,7 +8,6 @@ from typing import Annotated, Literal
 from msgspec import Meta, Struct, field
 
 from common.control.spec.accepted_spec import LastAcceptedSpec
-from common.kube.quantity import to_bytes
 from common.operations.api import Hibernated, MaintenanceWindows, MaxSize, Rebalancing
 from common.resources.fields import (
     SUBDOMAIN_PATTERN,
@@ -101,8 +100,8 @@ class Storage(Struct, rename="camel", frozen=True):
 
     def __post_init__(self) -> None:
         check_pvc_spec(self.claim_spec, "claimSpec")
-        if self.max_size is not None and (self.ephemeral or to_bytes(self.max_size) <= 0):
-            raise ValueError("maxSize must be a size such as 32Gi, and requires PVCs; correct or remove it")
+        if self.max_size is not None and self.ephemeral:
+            raise ValueError("maxSize requires PVCs; remove it, or remove ephemeral")
 
 
 def pvc_spec(storage: Storage) -> JsonDict:

@@ -73,6 +73,8 @@ STORAGE = {
     "maximum size without a unit": BadEdit(
         "max-size", "100", "InvalidSpec", "100 is 100 bytes, because it has no unit. Did you mean 100Gi?"
     ),
+    "volume size of zero": BadEdit("storage-size", "0", "InvalidSpec", "use a size such as 200Gi"),
+    "maximum size of zero": BadEdit("max-size", "0", "InvalidSpec", "use a size such as 200Gi"),
 }
 
 PODS = {

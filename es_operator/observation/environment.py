@@ -5,7 +5,7 @@ from __future__ import annotations
 from msgspec import Struct, field
 
 from common.features.volumes.observation import StorageClasses
-from common.sdk import Object, RawObject, Resource
+from common.sdk import Object, RawObject, Resource, SpecFinding
 from common.workload.registry import Registry
 from es_operator.api.versions import Version
 
@@ -33,7 +33,7 @@ class Environment(Struct, frozen=True, kw_only=True):
     storage_classes: frozenset[str] | None = frozenset()
     volume_classes: StorageClasses = StorageClasses()
     """The StorageClasses that an expansion, a move or a new PVC depends on."""
-    missing_secrets: tuple[str, ...] = ()
+    missing_secrets: tuple[SpecFinding, ...] = ()
     secure_settings: tuple[tuple[str, str], ...] = ()
     """The name and resourceVersion of each existing Secret in `spec.secureSettings`."""
     previous_objects: tuple[str, ...] = ()

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator
 import msgspec
 from msgspec.structs import replace
 
+from common.control.checks.missing_mounts import missing_pod_secrets
 from common.control.condition import epoch
 from common.control.objects.closed_service import ServiceState, service_state
 from common.control.operator import oldest_resource, resource_keys
@@ -246,7 +247,7 @@ def _observe_environment(
         secure_settings=_secret_versions(key, hub.secure_settings, world),
         csi_drivers=None if drivers.unknown else frozenset(d.metadata.name for d in drivers),
         storage_classes=None if classes.unknown else frozenset(c.metadata.name for c in classes),
-        missing_secrets=tuple(s for s in pod_secrets(hub) if secrets.get(key.namespace, s) is None),
+        missing_secrets=missing_pod_secrets(resource, pod_secrets(hub), world),
         previous_objects=_previous_cluster_objects(key, resource, layout, world),
         service_closed=_is_service_closed(key, layout, world),
         has_kibana_keys=secrets.get(key.namespace, layout.secrets.kibana_keys) is not None,

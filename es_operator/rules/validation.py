@@ -6,6 +6,7 @@ import re
 from collections import Counter
 from collections.abc import Callable
 
+from common.control.checks.versions import not_a_version
 from common.features.volumes.moves import planned_move, refuse_missing_class
 from common.kube.quantity import QuantityError, to_bytes
 from common.resources.corrections import did_you_mean
@@ -13,7 +14,7 @@ from common.resources.fields import IMAGE_PATTERN, QUANTITY_PATTERN, SUBDOMAIN_P
 from common.resources.kind import InvalidResource
 from common.sdk import Refused, format_names
 from common.workload.names import MAX_NAME_LENGTH, check_name
-from es_operator.api.v1 import NodeSet
+from es_operator.api.v1 import KIND, NodeSet
 from es_operator.api.versions import OLDEST_ELASTICSEARCH, OLDEST_OPENSEARCH, Version, product_name
 from es_operator.objects.names import GROUP_LABEL, cluster_labels, duplicate_group_name, settings_file
 from es_operator.objects.settings import cluster_security_settings, is_reserved_setting, uniform_settings
@@ -61,19 +62,20 @@ def check_name_lengths(observed: Observation) -> None:
 
 def check_version(observed: Observation) -> None:
     """Reject an unusable version. Settings, roles and upgrade paths all depend on it."""
-    requested = observed.hub.version or "nothing"
+    is_opensearch = observed.hub.distribution == "opensearch"
+    if observed.version is None and observed.key.kind == KIND.key:
+        raise not_a_version(observed.hub.version, "2.19.1" if is_opensearch else "8.19.0")
     if observed.version is None:
-        raise Refused(
-            "VersionUnknown",
-            f"{requested[:80]!r} is not an Elasticsearch version. Use one such as 8.19.0 (in a legacy resource, "
-            "as the tag of elastic-search-image).",
-        )
-    if observed.hub.distribution == "opensearch":
+        tag = observed.hub.version or "nothing"
+        message = f"{tag[:80]!r} is not an Elasticsearch version. Give elastic-search-image a tag such as 8.19.0."
+        raise Refused("VersionUnknown", message)
+    if is_opensearch:
         if not OLDEST_OPENSEARCH <= observed.version < OLDEST_ELASTICSEARCH:
-            raise Refused("VersionUnknown", f"{observed.version} is not an OpenSearch version, such as 2.19.1")
+            message = f"{observed.version} is not an OpenSearch version, such as 2.19.1"
+            raise Refused("VersionUnknown", message, field="spec.version")
     elif observed.version < OLDEST_ELASTICSEARCH:
         message = f"Elasticsearch {observed.version} is not supported. Use {OLDEST_ELASTICSEARCH} or later."
-        raise Refused("VersionTooOld", message)
+        raise Refused("VersionTooOld", message, field="spec.version")
 
 
 def check_required_roles(observed: Observation) -> None:
@@ -303,11 +305,8 @@ def check_storage_size(observed: Observation) -> None:
 
 def check_secrets_exist(observed: Observation) -> None:
     """Reject references to missing Secrets, because the pods would never start."""
-    if observed.environment.missing_secrets:
-        problem = (
-            f"Secret {format_names(observed.environment.missing_secrets)} is not in namespace {observed.key.namespace}"
-        )
-        raise Refused("SecretMissing", f"{problem}. Create it, or remove the reference.")
+    for missing in observed.environment.missing_secrets:
+        raise Refused(missing.reason, missing.message, field=missing.field)
 
 
 def check_reclaim_policy(observed: Observation) -> None:

@@ -13,7 +13,7 @@ from common.control.objects.closed_service import ServiceState
 from common.features.volumes.observation import StorageClasses
 from common.operations.balance import Imbalance
 from common.operations.resize.observation import Resizes
-from common.sdk import CustomResource, Key, ObjectMeta, Operation, Operations, OperationType, Resource
+from common.sdk import CustomResource, Key, ObjectMeta, Operation, Operations, OperationType, Resource, SpecFinding
 from common.snapshot.recovery.search import BackupSearch
 from common.workload.manifests import owner_reference
 from etcd_operator.api.v1 import EtcdClusterSpec, Storage
@@ -87,7 +87,7 @@ class Observation(Struct, frozen=True, kw_only=True):
     """During a CORRUPT alarm, the members of that majority."""
     maintenance_state: MaintenanceState = MaintenanceState()
     storage_classes: StorageClasses = StorageClasses()
-    missing_secrets: tuple[str, ...] = ()
+    missing_secrets: tuple[SpecFinding, ...] = ()
     secrets: tuple[ObjectMeta, ...] = ()
     """The Secrets that carry this cluster's labels."""
     monitored: bool = False

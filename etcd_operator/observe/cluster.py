@@ -10,6 +10,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from common.certificates.renewal import due_renewals
+from common.control.checks.missing_mounts import missing_pod_secrets
 from common.control.condition import epoch
 from common.control.objects.closed_service import service_state
 from common.control.objects.ownership import find_unmanaged
@@ -40,7 +41,7 @@ from common.sdk import (
     World,
 )
 from common.snapshot.copies.observe import with_copies
-from common.snapshot.schedules.observe import find_missing_secrets, observe_snapshot_jobs, with_destinations
+from common.snapshot.schedules.observe import observe_snapshot_jobs, with_destinations
 from common.users.accounts import observe_accounts
 from common.workload.manifests import has_previous_owner
 from common.workload.names import selector
@@ -190,7 +191,7 @@ def observe_objects(key: Key, resource: CustomResource, world: World, objects: O
         pods=pods,
         claims=tuple(observe_pvc(key.name, c) for c in objects.claims),
         maintenance_state=state.decode_maintenance_state(stored_data(objects.maintenance)),
-        missing_secrets=find_missing_secrets(key, world, pod_template_secrets(hub.spec.pod_template)),
+        missing_secrets=missing_pod_secrets(resource, pod_template_secrets(hub.spec.pod_template), world),
         secrets=tuple(secret.metadata for secret in world.owned(key, SECRET)),
         snapshots=with_copies(
             observe_snapshot_jobs(key, resource, world, snapshot_secrets(hub.spec), SNAPSHOT_FORMAT),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from common.control.checks.versions import not_a_version
 from common.features.volumes.moves import named_volume_problem, refuse_missing_class
 from common.kube.quantity import QuantityError
 from common.resources.kind import InvalidResource
@@ -51,7 +52,7 @@ def validate_version(observed: Observation) -> None:
     """Reject a malformed or unsupported version."""
     version = parse_version(observed.spec.version)
     if version is None:
-        raise Refused.at("InvalidSpec", "spec.version", f"{observed.spec.version!r} is not a version such as 3.6.16")
+        raise not_a_version(observed.spec.version, "3.6.16")
     if version < OLDEST_SUPPORTED or version.major != OLDEST_SUPPORTED.major:
         raise Refused.at(
             "UnsupportedVersion",
@@ -105,10 +106,8 @@ def requested_bytes(observed: Observation) -> int | None:
 
 def validate_secrets_exist(observed: Observation) -> None:
     """Reject a pod template that refers to a missing Secret, for which the pods would wait silently."""
-    if observed.missing_secrets:
-        raise Refused(
-            "SecretMissing", f"Secret {observed.missing_secrets[0]} in the pod template does not exist; create it"
-        )
+    for missing in observed.missing_secrets:
+        raise Refused(missing.reason, missing.message, field=missing.field)
 
 
 def validate_defragmentation_schedule(observed: Observation) -> None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 
 import msgspec
 
@@ -19,6 +19,7 @@ from common.resources.validate import FieldPath, format_path
 from common.workload.mounts import Mount, find_mounts, walk
 
 POLL_SECONDS = 10.0  # the operators do not watch every ConfigMap
+_ABSENT = "does not exist, so a pod cannot start. Create it"
 
 
 class _Keys(msgspec.Struct, rename="camel"):
@@ -49,7 +50,7 @@ def required_mounts(resource: CustomResource, plan: Plan) -> dict[Mount, FieldPa
     """
     spec = msgspec.json.decode(resource.spec_json or msgspec.json.encode(resource.spec))
     mounts = find_mounts(spec, resource.kind.resource.group)
-    named = {value: path for path, value in walk(spec, ("spec",)) if isinstance(value, str)}
+    named = _fields_by_value(spec)
     applied = [step.action.object for step in plan.steps if isinstance(step.action, Apply)]
     for mount in find_mounts([manifest for manifest in applied if manifest["kind"] == STATEFUL_SET.kind]):
         if mount.name in named:
@@ -63,10 +64,29 @@ async def missing_mounts(mounts: Mapping[Mount, FieldPath], namespace: str, worl
     findings = []
     for mount, path in mounts.items():
         if problem := await _problem(mount, namespace, world):
-            field = format_path(path)
-            message = f"{field}: {mount.resource.kind} {mount.name} {problem}, or remove the reference"
-            findings.append(SpecFinding(missing_reason(mount), message, field))
+            findings.append(_finding(mount, path, problem))
     return findings
+
+
+def missing_pod_secrets(resource: CustomResource, names: Iterable[str], world: World) -> tuple[SpecFinding, ...]:
+    """Return a finding for each of these Secrets that is not in the cache, whether or not an edit has added it."""
+    missing = [name for name in names if world.find_secret(resource.metadata.namespace, name) is None]
+    if world.offline or not missing:
+        return ()
+    spec = accepted_spec.fields_in_effect(resource)
+    mounted = {mount.name: path for mount, path in find_mounts(spec).items() if mount.resource == SECRET}
+    fields = _fields_by_value(spec) | mounted
+    return tuple(_finding(Mount(SECRET, name), fields.get(name, ("spec",)), _ABSENT) for name in missing)
+
+
+def _fields_by_value(spec: object) -> dict[str, FieldPath]:
+    return {value: path for path, value in walk(spec, ("spec",)) if isinstance(value, str)}
+
+
+def _finding(mount: Mount, path: FieldPath, problem: str) -> SpecFinding:
+    field = format_path(path)
+    message = f"{field}: {mount.resource.kind} {mount.name} {problem}, or remove the reference"
+    return SpecFinding(missing_reason(mount), message, field)
 
 
 def missing_reason(mount: Mount) -> str:
@@ -87,7 +107,7 @@ async def _problem(mount: Mount, namespace: str, world: World) -> str:
         except Forbidden:
             return ""
         if found is None:
-            return "does not exist, so a pod cannot start. Create it"
+            return _ABSENT
         keys = frozenset({*found.data, *found.binary_data})
     if mount.key and keys is not None and mount.key not in keys:
         return f"has no key {mount.key}, so a pod cannot start. Add it"

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 
+from common.control.checks.versions import not_a_version
 from common.sdk import Condition, Plan, Reason, Refused, Step, Version
 from common.workload.names import MAX_NAME_LENGTH
 from prom_operator.server.observation.calls import ReadReferences
@@ -31,7 +32,7 @@ def refuse_name(observed: Workload, longest: str) -> None:
 def parsed_version(observed: Workload, example: str) -> Version:
     """Return the desired version, or raise Refused if spec.version is not one."""
     if observed.version is None:
-        raise Refused.at("InvalidSpec", "spec.version", f"{observed.spec.version!r} is not a version such as {example}")
+        raise not_a_version(observed.spec.version, example)
     return observed.version
 
 

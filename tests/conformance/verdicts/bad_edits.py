@@ -78,12 +78,26 @@ STORAGE = {
 }
 
 PODS = {
+    "volume of a missing Secret": BadEdit(
+        "pod",
+        volume(secret={"secretName": "absent"}),
+        "SecretMissing",
+        "Secret absent does not exist, so a pod cannot start. Create it, or remove the reference",
+        ".volumes[0].secret",
+    ),
     "volume of a missing ConfigMap": BadEdit(
         "pod",
         volume(configMap={"name": "absent"}),
         "ConfigMapMissing",
         "ConfigMap absent does not exist, so a pod cannot start. Create it, or remove the reference",
         ".volumes[0].configMap",
+    ),
+    "variables from a missing Secret": BadEdit(
+        "container",
+        {"envFrom": [{"secretRef": {"name": "absent"}}]},
+        "SecretMissing",
+        "Secret absent does not exist, so a pod cannot start. Create it, or remove the reference",
+        ".envFrom[0].secretRef",
     ),
     "variable from a missing key": BadEdit(
         "container",
@@ -249,6 +263,7 @@ AGAINST_A_SCHEMA = {
         "Expected a quantity such as 10Gi, or 500m for CPU. Did you mean 2G or 2Gi?",
         ".limits.memory",
     ),
+    "tag for a version": BadEdit("version", "latest", "InvalidSpec", " such as "),  # each has its own example
 }
 """The API server rejects these for some of the kinds. Their operators see them only if the CRD is outdated."""
 

@@ -75,8 +75,8 @@ class Cluster:
     def __init__(self, name, scenario, settings):
         self.name = name
         self.settings = settings
-        self._scenario = scenario
-        self._api = scenario.kubernetes.api
+        self.scenario = scenario
+        self.api = scenario.kubernetes.api
 
     def is_annotation(self, setting):
         """Whether the value of an annotation stands in for a field."""
@@ -98,19 +98,19 @@ class Cluster:
 
     def _manifest(self, setting):
         if (self.name, setting) != ("prometheus", "schedule"):
-            return self._scenario.user.manifest
-        snapshot = self._api.require(self._scenario.adapter.application.snapshot, "db")
+            return self.scenario.user.manifest
+        snapshot = self.api.require(self.scenario.adapter.application.snapshot, "db")
         return {name: snapshot[name] for name in ("apiVersion", "kind", "spec")} | {"metadata": {"name": "db"}}
 
     def passes_schema(self, manifest):
         """Whether a real API server would store the manifest. The fake has no schemas."""
-        kinds = self._scenario.adapter.application.operator().kinds
+        kinds = self.scenario.adapter.application.operator().kinds
         (kind,) = (kind for kind in kinds if kind.resource == resource_of(manifest))
         return Draft7Validator(json_schema(kind)).is_valid(manifest)
 
     def plan(self, manifest):
         """Return all that `triad plan` objects to."""
-        output = triad_plan(self._scenario.adapter, manifest)
+        output = triad_plan(self.scenario.adapter, manifest)
         found = list(output["findings"])
         for resource in output["resources"]:
             found += filter(None, (resource["rejection"], *resource["findings"]))
@@ -121,13 +121,13 @@ class Cluster:
     def apply(self, manifest):
         """Return the problems that the conditions report once the operator has seen the edit."""
         resource = resource_of(manifest)
-        self._api.patch(resource, "db", manifest)
-        self._scenario.wait(REACTION_SECONDS)
-        conditions = self._api.require(resource, "db")["status"]["conditions"]
+        self.api.patch(resource, "db", manifest)
+        self.scenario.wait(REACTION_SECONDS)
+        conditions = self.api.require(resource, "db")["status"]["conditions"]
         return [Finding(one["reason"], one["message"]) for one in conditions if _is_problem(one)]
 
     def pod_uids(self):
-        return {pod.uid for pod in self._scenario.adapter.members() if pod.ready}
+        return {pod.uid for pod in self.scenario.adapter.members() if pod.ready}
 
 
 def _severity(finding):

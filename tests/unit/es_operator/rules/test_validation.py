@@ -5,7 +5,7 @@ from typing import Any
 import msgspec
 import pytest
 
-from common.control.plan import Plan, Refused
+from common.control.plan import Plan, Refused, SpecFinding
 from es_operator.analyze import analyze
 from es_operator.observation.cluster import Observation
 from es_operator.observation.environment import Environment
@@ -28,10 +28,10 @@ def refusal(observed: Observation) -> str:
 @pytest.mark.parametrize(
     ("spec", "code"),
     [
-        (spec_of(version="latest"), "VersionUnknown"),
-        (spec_of(version="latest", paused=True), "VersionUnknown"),
+        (spec_of(version="latest"), "InvalidSpec"),
+        (spec_of(version="latest", paused=True), "InvalidSpec"),
         (spec_of(version="2.4.6"), "VersionTooOld"),
-        (spec_of(version="{{ 7 * 7 }}"), "VersionUnknown"),
+        (spec_of(version="{{ 7 * 7 }}"), "InvalidSpec"),
         (spec_of(node_set(count=0)), "NoMasters"),
         (spec_of(node_set(roles=["data"])), "NoMasters"),
         (spec_of(node_set(roles=["master"])), "NoDataNodes"),
@@ -83,7 +83,8 @@ def test_a_heap_that_fits_is_accepted() -> None:
 
 
 def test_a_missing_secret_is_named() -> None:
-    observed = replaced(new(), environment=Environment(missing_secrets=("pull",)))
+    missing = SpecFinding("SecretMissing", "Secret pull does not exist", "spec.imagePullSecrets[0]")
+    observed = replaced(new(), environment=Environment(missing_secrets=(missing,)))
     assert refusal(observed) == "SecretMissing"
 
 

@@ -8,7 +8,7 @@ import msgspec
 import pytest
 
 from common.control.key import Key
-from common.control.plan import Refused
+from common.control.plan import Refused, SpecFinding
 from etcd_operator.analyze import analyze
 from etcd_operator.api import coreos_v1beta2
 from etcd_operator.observation.cluster import Observation
@@ -49,7 +49,8 @@ def test_smaller_volume_size_is_rejected_for_a_legacy_kind() -> None:
 
 
 def test_missing_secret_is_rejected() -> None:
-    assert refusal(msgspec.structs.replace(new(), missing_secrets=("token",))) == "SecretMissing"
+    missing = SpecFinding("SecretMissing", "Secret token does not exist", "spec.podTemplate.spec.volumes[0].secret")
+    assert refusal(msgspec.structs.replace(new(), missing_secrets=(missing,))) == "SecretMissing"
 
 
 def condition(observed: Observation, type_: str) -> Any:

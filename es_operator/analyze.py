@@ -76,7 +76,7 @@ INDEPENDENT_RULES = (
     auth.load_users,
     move_progress.report_move,
     user_revocation.invalidate_credentials,
-    volumes.expand_volumes,
+    volumes.update_volumes,
 )
 """Rules that neither wait for nor block any other. Their steps come last, so that a volume expansion that a quota keeps
 rejecting cannot prevent a node from being replaced.

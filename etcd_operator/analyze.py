@@ -58,12 +58,12 @@ CONCURRENT_RULES = (
     record_history,
     serving.label_serving_pods,
     volumes.record_growth,
-    volumes.expand_volumes,
+    volumes.update_volumes,
 )
 """Rules that run in every reconcile. Their calls come last, so that one that keeps failing cannot block the replacement
 of a member. PVC expansion is the very last: a storage quota can block it for months.
 """
-STANDBY_RULES = (secrets.set_secret_owners, volumes.record_growth, volumes.expand_volumes)
+STANDBY_RULES = (secrets.set_secret_owners, volumes.record_growth, volumes.update_volumes)
 """The concurrent rules of a standby."""
 RULES = (
     promotion.replace_followers,

@@ -38,6 +38,9 @@ SCHEMA_REVISION = record(
 # Generated objects
 APPLIED_HASH = record("applied-hash", [On.GENERATED], ValueType.DIGEST, "The manifest that was last applied.")
 BUILT_HASH = record("built-hash", ["Job"], ValueType.DIGEST, "The manifest without the common metadata.")
+CREATED_FOR_VOLUME = record(
+    "created-for-volume", ["StatefulSet"], ValueType.TEXT, "The volume settings that it was created for."
+)
 EXCLUSIVE = record("exclusive", ["Job"], ValueType.TEXT, "No other Job replaces it while its pod may still run.")
 COMMON_METADATA_KEYS = record(
     "common-metadata-keys",

@@ -25,9 +25,6 @@ UNSIZED_TEMPLATE_HASH = record(
     ValueType.DIGEST,
     "The pod template of `template-hash`, without its resources.",
 )
-CREATED_FOR_VOLUME = record(
-    "created-for-volume", ["StatefulSet"], ValueType.TEXT, "The StorageClass and size that it was created for."
-)
 TLS = record("es-tls", ["StatefulSet", "PVC"], ValueType.JSON, "The TLS settings, in case the ConfigMap is lost.")
 SETTINGS = record("es-settings", ["StatefulSet"], ValueType.TEXT, "The settings file, in case the ConfigMap is lost.")
 SERVER_HOST = record("server-host", ["Deployment"], ValueType.TEXT, "The address that Kibana listens on.")

@@ -10,8 +10,8 @@ from msgspec.structs import replace
 from common.control.admission import OperationType
 from common.control.outcome import REQUEUE_WAIT_SECONDS
 from common.control.plan import Apply, Manifest, Plan, Refused, Step, apply_all, merge_plans, remediation_steps
-from common.features.volumes.expansion import expand
 from common.features.volumes.moves import refuse_missing_class
+from common.features.volumes.rules import update_pvcs
 from common.operations import hibernation
 from common.operations.gate import admitted_steps
 from common.operations.resize.rules import with_resize_steps
@@ -34,6 +34,7 @@ from common.replicated.api import ClusterStatus
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import ClusterObservation, resizes_of
 from common.replicated.resize import resize_application
+from common.replicated.volume_record import groups, storage_classes
 from common.snapshot.copies.rules import copy_steps
 from common.snapshot.schedules import rules as snapshots
 from common.snapshot.schedules.pause import resume_schedules
@@ -72,8 +73,7 @@ def _validate(app: ReplicatedApplication, observed: ClusterObservation) -> None:
             field="spec.snapshots",
         )
     if not observed.spec.paused:
-        storage = volumes.volumes(app, observed)
-        refuse_missing_class(storage.groups, storage.classes)
+        refuse_missing_class(groups(observed), storage_classes(observed))
     if app.validate is not None:
         app.validate(observed.spec)
 
@@ -102,7 +102,7 @@ def _decide(app: ReplicatedApplication, observed: ClusterObservation) -> tuple[P
     plan, deferred = _run_rules(app, observed)
     if not any(isinstance(step.action, Apply) and step.action.replicas_seen is not None for step in plan.steps):
         steps += workload  # otherwise two applies with different replicas would run concurrently
-    expansion = expand(volumes.volumes(app, observed)) or Plan()
+    expansion = update_pvcs(volumes.volumes(app, observed)) or Plan()
     marks = tuple(Step(call, objects.APPLYING, quiet=True) for call in origin.missing_marks(app, observed))
     # A rule's steps are remediation: a rejected Service or CronJob must not block them.
     plan = replace(plan, steps=remediation_steps(plan) + cleanup + marks + publication)

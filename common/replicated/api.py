@@ -12,7 +12,7 @@ from msgspec import Meta, Struct, defstruct
 from common.control.admission import OperationStatuses
 from common.control.spec.accepted_spec import LastAcceptedSpec
 from common.control.verdict import RESIZED_IN_PLACE
-from common.features.volumes.report import BLOCKED_REASONS as VOLUMES_BLOCKED
+from common.features.volumes.rules import BLOCKED_REASONS as VOLUMES_BLOCKED
 from common.keys.declaration import MetadataKey
 from common.kube.resource import Resource
 from common.operations.api import Hibernated, MaintenanceWindows, MaxSize
@@ -21,7 +21,7 @@ from common.rehearsal.api import RehearsalOptions, rehearsal_kind
 from common.rehearsal.upgrade.api import RehearsalSettings
 from common.replicated.copy_spec import isolate_copy
 from common.resources import fields
-from common.resources.fields import Embedded, Image, Label, ObjectName, Quantity, Resources, Text, doc, keyed
+from common.resources.fields import Embedded, Image, Label, Quantity, Resources, Text, doc, keyed
 from common.resources.kind import AGE, Column, Kind, Readiness, Scale
 from common.snapshot import api as snapshot
 from common.snapshot.api import Destination, SnapshotSchedule
@@ -29,6 +29,7 @@ from common.snapshot.job_settings import JOB_RESOURCES, JobSettings
 from common.snapshot.one_time.kinds import KEY, PHASE, BaseRunStatus, CopyOf, SnapshotDestination, run_kind
 from common.workload.client_service import ClientService
 from common.workload.common_metadata import CommonMetadata
+from common.workload.volume_spec import VolumeSettings
 
 MAX_SIZE = 9
 _STALLED = frozenset(
@@ -44,15 +45,12 @@ _STALLED = frozenset(
 )
 
 
-class Storage(Struct, rename="camel", frozen=True, kw_only=True):
+class Storage(VolumeSettings, frozen=True, kw_only=True):
     """The volume of each member."""
 
     size: Annotated[
         Quantity, doc("Requested size. Raising it expands the volumes, and lowering it replaces them.", defaulted=True)
     ] = "1Gi"
-    storage_class_name: Annotated[
-        ObjectName | None, doc("StorageClass. Changing it rebuilds one member at a time on a new volume.")
-    ] = None
     max_size: MaxSize = None
 
 

@@ -9,6 +9,7 @@ from common.control.condition import epoch
 from common.control.outcome import format_names, proceed, wait
 from common.control.plan import Plan, Reason, Step, apply_all
 from common.control.reporting.operation_status import is_reported_running
+from common.features.volumes.moves import missing_class
 from common.operations import repair
 from common.replicated import objects, origin, recovery
 from common.replicated.application import ReplicatedApplication
@@ -22,6 +23,7 @@ from common.replicated.observation import (
     core_operation,
     record,
 )
+from common.replicated.volume_record import member_group, storage_classes
 from common.workload.manifests import has_previous_owner
 
 SLOW_START_SECONDS = 300.0
@@ -170,9 +172,8 @@ def remedy(observed: ClusterObservation) -> str:
         )
     if not pvcs or any(member.ready or member.facts is not None for member in observed.members):
         return ""
-    name = observed.spec.storage.storage_class_name
-    if pvcs[0].waits and name in observed.missing_classes:
-        return f"StorageClass {name} does not exist. Create it, or correct spec.storage.storageClassName"
+    if pvcs[0].waits and (missing := missing_class(member_group(observed), storage_classes(observed))) is not None:
+        return missing.message
     if pvcs[0].waits and observed.restore is not None and observed.restore.start_error:
         return f"If you have corrected spec.storage, delete the empty PVC {pvcs[0].name}"
     is_creating = core_operation(observed, OperationType.CREATE) is not None

@@ -6,6 +6,8 @@ from collections.abc import Mapping
 from copy import deepcopy
 from posixpath import dirname
 
+from msgspec.structs import replace
+
 from common.certificates.secret_keys import certificate_volume
 from common.certificates.spec import DesiredCertificates, Subject, dns_names
 from common.control.key import Key
@@ -17,7 +19,7 @@ from common.helm.keep import PRUNE_PROTECTION
 from common.keys import core_keys
 from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import ObjectMeta
-from common.kube.quantity import format_bytes, to_bytes
+from common.kube.quantity import format_bytes
 from common.kube.resource import CONFIG_MAP, PVC, SERVICE, STATEFUL_SET, Resource
 from common.rehearsal.pod_isolation import separate_pod_spec
 from common.replicated import job_context
@@ -40,11 +42,11 @@ from common.snapshot.workloads.jobs import JobTemplate, SecretMount
 from common.workload import manifests, names
 from common.workload.client_service import ClientService, with_service_settings
 from common.workload.common_metadata import entries_of, with_pod_metadata
-from common.workload.move_record import VolumeSpec
 from common.workload.pod_template import merge_pod_template
 from common.workload.registry import image_tag
 from common.workload.spreading import preferred_anti_affinity
 from common.workload.templates import Templates
+from common.workload.volume_spec import VolumeSpec, created_for, created_for_annotation, new_pvc_spec
 
 DIGEST = core_keys.TEMPLATE_DIGEST
 TRUST = core_keys.TRUST_REVISION
@@ -176,9 +178,8 @@ def desired_version(app: ReplicatedApplication, observed: ClusterObservation) ->
 
 
 def desired_volume(observed: ClusterObservation) -> VolumeSpec:
-    """Return the class and size in the spec."""
-    storage = observed.spec.storage
-    return VolumeSpec(storage.storage_class_name or "", to_bytes(storage.size))
+    """Return the volume in the spec."""
+    return VolumeSpec.of(new_pvc_spec(observed.spec.storage))
 
 
 def template_volume(observed: ClusterObservation) -> VolumeSpec | None:
@@ -202,8 +203,10 @@ def _annotated_volume(observed: ClusterObservation, metadata: ObjectMeta) -> Vol
     """An earlier release recorded no size, and ignored a lower one. Upgrading the operator must move nothing."""
     annotations = metadata.annotations
     size = annotations.get(STORAGE_SIZE, "")
-    return VolumeSpec(
-        annotations.get(STORAGE_CLASS, ""), int(size) if size.isdecimal() else desired_volume(observed).size
+    return replace(
+        created_for(metadata) or VolumeSpec("", 0),
+        storage_class=annotations.get(STORAGE_CLASS, ""),
+        size=int(size) if size.isdecimal() else desired_volume(observed).size,
     )
 
 
@@ -219,13 +222,12 @@ def pod_annotations(app: ReplicatedApplication, observed: ClusterObservation) ->
 def claim_template(app: ReplicatedApplication, observed: ClusterObservation, name: str = "data") -> JsonDict:
     """Return the metadata and spec of a member's PVC. It outlives the resource, unless that is disposable."""
     storage = observed.spec.storage
-    spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": str(storage.size)}}}
     metadata: JsonDict = {"name": name, "labels": labels(app, observed.key), "annotations": dict(PRUNE_PROTECTION)}
     if observed.is_disposable:
         owner = manifests.owner_reference(app.kind.resource, observed.resource.metadata)
         del owner["blockOwnerDeletion"]  # the StatefulSet controller may lack the permission to set it
         metadata["ownerReferences"] = [owner]
-    return {"metadata": metadata, "spec": spec | without_empty({"storageClassName": storage.storage_class_name})}
+    return {"metadata": metadata, "spec": new_pvc_spec(replace(storage, size=str(storage.size)))}
 
 
 def stateful_set(app: ReplicatedApplication, observed: ClusterObservation, replicas: int) -> JsonDict:
@@ -253,7 +255,8 @@ def stateful_set(app: ReplicatedApplication, observed: ClusterObservation, repli
     spec["template"] = with_pod_metadata(merge_pod_template(template, _pod_template(app, observed)), observed.spec)
     manifest = owned(app, observed.resource, STATEFUL_SET, "", spec=spec)
     volume = template_volume(observed) or desired_volume(observed)  # the claim template is immutable
-    manifest["metadata"]["annotations"] = {DIGEST: annotations[DIGEST], **_volume_annotations(volume)}
+    records = _volume_annotations(volume) | created_for_annotation(volume)
+    manifest["metadata"]["annotations"] = {DIGEST: annotations[DIGEST], **records}
     return manifest
 
 

@@ -10,6 +10,7 @@ from msgspec.structs import replace
 
 from common.control.spec.accepted_spec import spec_before_edit
 from common.features.volumes.moves import planned_move
+from common.features.volumes.observation import StorageClasses
 from common.kube.quantity import to_bytes
 from common.replicated import objects
 from common.replicated.observation import ClusterObservation, Member, RecordState
@@ -78,6 +79,11 @@ def member_group(observed: ClusterObservation) -> Group:
         recorded_move=recorded(observed).move,
         edited=spec_before_edit(observed.resource) is not None,
     )
+
+
+def storage_classes(observed: ClusterObservation) -> StorageClasses:
+    """Return what is known about the StorageClasses."""
+    return StorageClasses(fixed=observed.fixed_classes, missing=observed.missing_classes)
 
 
 def planned(observed: ClusterObservation) -> VolumeRecord:

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from common.features.volumes.moves import move_problem
-from common.features.volumes.observation import StorageClasses, Usage, Volumes
+from common.features.volumes.observation import Usage, Volumes
 from common.features.volumes.recovery import recovery_volume_bytes
 from common.replicated import origin
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import ClusterObservation
-from common.replicated.volume_record import member_group
+from common.replicated.volume_record import member_group, storage_classes
 from common.snapshot.formats.listing import StoredSnapshot
 
 NEARLY_FULL = 0.8
@@ -17,7 +17,7 @@ NEARLY_FULL = 0.8
 def volumes(app: ReplicatedApplication, observed: ClusterObservation) -> Volumes:
     """Return the volumes of the members."""
     group = member_group(observed)
-    classes = StorageClasses(fixed=observed.fixed_classes, missing=observed.missing_classes)
+    classes = storage_classes(observed)
     usage = _usage(app, observed)
     problem = move_problem(group, classes, needed=max((one.used or 0 for one in usage.values()), default=0))
     return Volumes(groups=(group,), classes=classes, usage=usage, move_problems=[problem] if problem else [])

@@ -110,6 +110,7 @@ from common.snapshot.failure import Failure as Failure
 from common.workload.client_service import ClientService as ClientService
 from common.workload.client_service import ServiceSettings as ServiceSettings
 from common.workload.common_metadata import CommonMetadata as CommonMetadata
+from common.workload.volume_spec import VolumeSettings as VolumeSettings
 
 # isort: split
 # Tests

@@ -9,8 +9,9 @@ from __future__ import annotations
 
 from msgspec import Struct
 
-from common.workload.move_record import Move, VolumeSpec
+from common.workload.move_record import Move
 from common.workload.pvc import ObservedPVC
+from common.workload.volume_spec import VolumeSpec
 
 
 class GroupMember(Struct, frozen=True, kw_only=True):

@@ -12,31 +12,12 @@ import msgspec
 from msgspec import Struct
 
 from common.keys import core_keys
-from common.kube.json_types import JsonMapping
 from common.kube.objects import ObjectMeta
-from common.kube.quantity import MEBIBYTE, to_bytes
 from common.workload.manifests import decode_or, decode_or_none
 from common.workload.pvc import ObservedPVC
+from common.workload.volume_spec import VolumeSpec
 
 ANNOTATION = core_keys.VOLUME_MOVES
-
-
-class VolumeSpec(Struct, frozen=True, rename="camel"):
-    """What a move can change."""
-
-    storage_class: str
-    """Empty for the default class."""
-    size: int
-    """In bytes."""
-
-    @classmethod
-    def of(cls, pvc_spec: JsonMapping) -> VolumeSpec:
-        """Read the spec of a PVC or of a template. Raises QuantityError."""
-        size = ((pvc_spec.get("resources") or {}).get("requests") or {}).get("storage")
-        return cls(pvc_spec.get("storageClassName") or "", to_bytes(size or 0))
-
-    def __str__(self) -> str:
-        return f"{self.size // MEBIBYTE}Mi" + (f" of StorageClass {self.storage_class}" if self.storage_class else "")
 
 
 class Move(Struct, frozen=True, kw_only=True):

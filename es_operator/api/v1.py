@@ -25,6 +25,7 @@ from common.sdk import (
     Resource,
     Resources,
     ValidationRule,
+    VolumeSettings,
     doc,
     matching,
 )
@@ -65,15 +66,12 @@ class DefaultRoles(list[Role]):
         super().__init__(ALL_ROLES)
 
 
-class Storage(Struct, rename="camel", kw_only=True):
+class Storage(VolumeSettings, frozen=True, kw_only=True):
     """Persistent volume of each master or data node."""
 
     size: Annotated[Quantity, doc("Volume size. A smaller one moves the data. Defaults to 10Gi.")] = "10Gi"
     max_size: Annotated[
         Quantity | None, doc("Limit for automatic expansion, which grows a nearly full volume by 50%. Off if unset.")
-    ] = None
-    storage_class_name: Annotated[
-        ObjectName | None, doc("StorageClass of the volumes; the default class if unset. Another one moves the data.")
     ] = None
     when_scaled_down: Annotated[
         Literal["Delete", "Retain"], doc("Whether to delete a node's PVC after it is drained. Defaults to Delete.")

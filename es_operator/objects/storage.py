@@ -8,7 +8,7 @@ from contextlib import suppress
 from common.features.volumes.recovery import grown_volume_bytes, recovery_volume_bytes
 from common.kube.quantity import QuantityError, to_bytes
 from common.sdk import Manifest
-from common.workload.move_record import VolumeSpec
+from common.workload.volume_spec import VolumeSpec, new_pvc_spec
 from es_operator.objects.metadata import TEMPLATES
 from es_operator.objects.names import OPERATOR
 from es_operator.observation.cluster import Observation
@@ -144,8 +144,8 @@ def new_volume_size(observed: Observation, group: NodeGroup) -> str | int:
 
 
 def desired_volume(group: NodeGroup) -> VolumeSpec:
-    """Return the StorageClass and size that the spec asks for."""
-    return VolumeSpec(group.storage_class or "", volume_bytes(group))
+    """Return the volume that the spec asks for."""
+    return VolumeSpec.of(new_pvc_spec(group.node_set.storage))
 
 
 def group_pvcs(observed: Observation, group: NodeGroup) -> list[Pvc]:

@@ -6,7 +6,6 @@ from collections.abc import Sequence
 from functools import partial
 from typing import NamedTuple
 
-import msgspec
 from msgspec.structs import replace
 
 from common.control.spec import retained
@@ -16,9 +15,9 @@ from common.operations.resize.sizes import with_sizes
 from common.sdk import JsonDict, Manifest
 from common.workload.common_metadata import with_pod_metadata
 from common.workload.manifests import container_security, json_digest, pod_security
-from common.workload.move_record import VolumeSpec
 from common.workload.pod_template import merge_pod_template
 from common.workload.spreading import preferred_anti_affinity
+from common.workload.volume_spec import VolumeSpec, created_for_annotation, new_pvc_spec
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.v1 import DefaultRoles
 from es_operator.api.versions import Version, parse_version
@@ -64,8 +63,6 @@ DEFAULTS_ANNOTATION = es_keys.POD_DEFAULTS
 """Annotation of pods that have the preStop hook and the node attribute, which 0.1.0 did not set."""
 TEMPLATE_HASH_ANNOTATION = es_keys.TEMPLATE_HASH
 """Annotation of workloads that still have the pod defaults of an earlier release."""
-VOLUME_ANNOTATION = es_keys.CREATED_FOR_VOLUME
-"""Records the StorageClass and size that a StatefulSet was created for."""
 
 
 def workload_manifest(observed: Observation, group: NodeGroup, release: Release, replicas: int) -> Manifest:
@@ -79,7 +76,7 @@ def workload_manifest(observed: Observation, group: NodeGroup, release: Release,
     if group.workload == "StatefulSet":
         annotations[WHEN_SCALED_DOWN_ANNOTATION] = group.node_set.storage.when_scaled_down
     if (volume := _created_for(observed, group)) is not None:
-        annotations[VOLUME_ANNOTATION] = msgspec.json.encode(volume).decode()
+        annotations |= created_for_annotation(volume)
     defaults = pod_defaults(observed, group, effective)
     if defaults.template_hash:
         annotations[TEMPLATE_HASH_ANNOTATION] = defaults.template_hash
@@ -224,6 +221,8 @@ def _volume_values(observed: Observation, group: NodeGroup) -> dict[str, object]
     """Return the volume values of the template. Immutable fields keep the values of an existing StatefulSet."""
     existing = observed.workload_for(group)
     storage = group.node_set.storage
+    size = existing.storage_size if existing and existing.storage_size else new_volume_size(observed, group)
+    storage_class = existing.storage_class if existing else storage_class_for(observed, group)
     serves_data = observed.layout.data_service and group.node_set.data
     service = observed.layout.data_service if serves_data else observed.layout.discovery_service
     return {
@@ -231,10 +230,7 @@ def _volume_values(observed: Observation, group: NodeGroup) -> dict[str, object]
         "claim": "" if group.ephemeral else observed.layout.claim_of(group),
         "claim_labels": {**cluster_labels(observed.key, observed.layout), GROUP_LABEL: group.name},
         "claim_annotations": existing.claim_annotations if existing else _claim_annotations(observed, group),
-        "storage_size": existing.storage_size
-        if existing and existing.storage_size
-        else new_volume_size(observed, group),
-        "storage_class": existing.storage_class if existing else storage_class_for(observed, group),
+        "claim_spec": new_pvc_spec(replace(storage, size=size, storage_class_name=storage_class)),
         "when_deleted": storage.when_deleted,
     }
 

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from msgspec.structs import replace
+
 from common.kube.quantity import QuantityError, to_bytes
 from common.workload.group import Group, GroupMember, VolumeFields
-from common.workload.move_record import VolumeSpec
+from common.workload.volume_spec import VolumeSpec, new_pvc_spec
 from es_operator.observation.cluster import Observation
 from es_operator.observation.layout import NodeGroup
 
@@ -60,9 +62,10 @@ def _desired_volume(observed: Observation, group: NodeGroup) -> tuple[VolumeSpec
     if group.ephemeral:
         return None, 0
     storage = group.node_set.storage
-    storage_class = "" if observed.layout.role_label else group.storage_class or ""
+    if observed.layout.role_label:
+        storage = replace(storage, storage_class_name=None)
     try:
-        return VolumeSpec(storage_class, to_bytes(storage.size)), to_bytes(storage.max_size or 0)
+        return VolumeSpec.of(new_pvc_spec(storage)), to_bytes(storage.max_size or 0)
     except QuantityError:
         return None, 0  # a validation rejects the size
 

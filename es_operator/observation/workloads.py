@@ -8,8 +8,8 @@ from msgspec import Struct, field
 
 from common.kube.quantity import to_bytes
 from common.sdk import ObservedPVC
-from common.workload.move_record import VolumeSpec
 from common.workload.volume_refresh import VolumeRefresh
+from common.workload.volume_spec import VolumeSpec
 from es_operator.api.versions import Version
 from es_operator.observation.state import TLS_OFF, InitialRestore, TlsConfig
 

@@ -13,9 +13,8 @@ from common.keys import core_keys, es_keys
 from common.kube import objects as kube
 from common.workload import volume_refresh
 from common.workload.full_volumes import exited_on_full_volume
-from common.workload.manifests import decode_or
-from common.workload.move_record import VolumeSpec
 from common.workload.payload import TemplateMeta, WorkloadSpec, decode_spec
+from common.workload.volume_spec import created_for
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.versions import Version, image_tag, parse_version
 from es_operator.objects import workloads
@@ -92,7 +91,7 @@ def parse_stateful_set(found: kube.StatefulSet) -> Workload:
         _workload(found, spec),
         replicas=found.resumed_replicas if stopped else spec.replicas,
         stopped=stopped,
-        created_for=_created_for(found.metadata),
+        created_for=created_for(found.metadata),
         update_revision=found.status.update_revision if current else "",
         storage_size=claim.resources.requests.get("storage", ""),
         storage_class=claim.storage_class_name,
@@ -102,12 +101,6 @@ def parse_stateful_set(found: kube.StatefulSet) -> Workload:
         parting=policy == "Delete",
         claims=tuple(template.metadata.name for template in spec.volume_claim_templates),
     )
-
-
-def _created_for(meta: kube.ObjectMeta) -> VolumeSpec | None:
-    text = meta.annotations.get(workloads.VOLUME_ANNOTATION)
-    recorded = None if text is None else decode_or(text, VolumeSpec("", 0))
-    return recorded if recorded is not None and recorded.size else None
 
 
 def parse_deployment(found: kube.Deployment) -> Workload:

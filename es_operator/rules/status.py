@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from common.certificates.calls import PublishCaBundle
 from common.control.objects.closed_service import SERVICE_CLOSED, closed_condition
 from common.control.objects.pvc_protection import terminating_pvcs_condition
+from common.features.volumes.rules import PROGRESS_REASONS as VOLUME_PROGRESS
 from common.sdk import Call, Condition, Gate, OperationType, Plan, Reason, format_names, timestamp, wait
 from common.snapshot.schedules.rules import (
     drill_condition,
@@ -47,9 +48,9 @@ UNKNOWN = "unknown"
 MAX_PENDING_NODES = 50  # otherwise a large rolling restart would rewrite a long list at every step
 _EXPECTED_REASONS = frozenset({
     "Draining", "WaitingForPodToGo", "RestartUnderWay", "Forming", "WaitingForPods", "NodesStart", "PasswordSpreads",
-    "RotatingAuthority", "SnapshotRuns", "UpgradeWaits", "Recovering", "PodsNotReady", "OthersFirst", "GrowingVolumes",
-    "PreparingShutdown", "Restoring", "StatefulSetPending", "TakingOver", "MovingVolumes", "OperationWaits",
-    "ResizingInPlace", "VolumesCannotGrow",
+    "RotatingAuthority", "SnapshotRuns", "UpgradeWaits", "Recovering", "PodsNotReady", "OthersFirst",
+    "PreparingShutdown", "Restoring", "StatefulSetPending", "TakingOver", "OperationWaits",
+    "ResizingInPlace", "VolumesCannotGrow", *VOLUME_PROGRESS,
 })  # fmt: skip
 """Reasons that are a normal part of a requested change, and so do not make the cluster Degraded."""
 HEALTH_POLL_SECONDS = 40.0  # so that a full disk is reported within a minute; a poll makes up to seven requests

@@ -8,7 +8,7 @@ import msgspec
 from msgspec.structs import replace
 
 from common.control.outcome import REQUEUE_SOON_SECONDS
-from common.features.volumes.moves import needs_larger_template
+from common.features.volumes.moves import has_outdated_template
 from common.sdk import Plan, Reason, Step, format_names, step
 from es_operator.observation import calls
 from es_operator.observation.cluster import Observation
@@ -29,7 +29,7 @@ def scale_down_in_progress(workload: str, replicas: int, pods: Iterable[Pod], cl
 
 
 def recreate_stateful_set(observed: Observation) -> Plan | None:
-    """Recreate a StatefulSet, keeping its pods, so that new nodes get the larger volume size.
+    """Recreate a StatefulSet, keeping its pods, so that new nodes get the volumes in the spec.
 
     Volume claim templates are immutable. This waits until every PVC requests the new size and nothing else is in
     progress, because no pod is recreated in the meantime. Source: Kubernetes, "Delete a StatefulSet", --cascade=orphan.
@@ -38,9 +38,11 @@ def recreate_stateful_set(observed: Observation) -> Plan | None:
         existing = observed.workload_for(group)
         if existing is None or existing.terminating or not existing.storage_size or not existing.update_revision:
             continue
-        if existing.replicas == group.count and needs_larger_template(member_group(observed, group)):
+        if existing.replicas == group.count and has_outdated_template(member_group(observed, group)):
             renew = renew_stateful_set(observed, existing)
-            return step(renew, why=f"Recreating StatefulSet {existing.name} for the new size; its pods keep running")
+            return step(
+                renew, why=f"Recreating StatefulSet {existing.name} for the edited volumes; its pods keep running"
+            )
     return None
 
 

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from common.features.volumes import expansion
 from common.features.volumes.observation import Usage, Volumes
+from common.features.volumes.rules import update_pvcs
 from common.sdk import Plan
 from es_operator.objects.storage import reached_volume_bytes
 from es_operator.observation.cluster import Observation
@@ -46,6 +46,6 @@ def _usage(observed: Observation) -> dict[str, Usage]:
     return usage
 
 
-def expand_volumes(observed: Observation) -> Plan | None:
-    """Expand the PVCs."""
-    return expansion.expand(volumes(observed))
+def update_volumes(observed: Observation) -> Plan | None:
+    """Change the PVCs in place."""
+    return update_pvcs(volumes(observed))

@@ -38,6 +38,7 @@ from common.sdk import (
     Resource,
     Resources,
     Scale,
+    VolumeSettings,
     doc,
     matching,
 )
@@ -51,6 +52,7 @@ from common.snapshot.api import (
     reject_source_with_optional,
 )
 from common.snapshot.job_settings import JOB_RESOURCES
+from common.workload.volume_spec import new_pvc_spec
 from etcd_operator.api.copy_spec import isolate_copy
 from etcd_operator.api.readiness import CLUSTER_READINESS
 from etcd_operator.api.v1_import import ImportFrom, ImportStatus
@@ -74,20 +76,16 @@ COLUMNS = (
 )
 
 
-class Storage(Struct, rename="camel", frozen=True):
+class Storage(VolumeSettings, frozen=True, kw_only=True):
     """Storage for each member's data."""
 
     size: Annotated[Quantity, doc("Volume size per member. A smaller one replaces the volumes.", defaulted=True)] = (
         "8Gi"
     )
-    storage_class_name: Annotated[
-        ObjectName | None,
-        doc("StorageClass of the volumes. If unset, the default class. A change replaces the volumes."),
-    ] = None
     ephemeral: Annotated[
         bool, doc("Use an emptyDir instead of a PVC. Losing a majority of the pods at once then loses the data.")
     ] = False
-    claim_spec: Annotated[Embedded | None, doc("Complete PVC spec. Overrides size and storageClassName.")] = None
+    claim_spec: Annotated[Embedded | None, doc("Complete PVC spec, in place of size and the class.")] = None
     when_deleted: Annotated[
         Literal["Retain", "Delete"],
         doc(
@@ -106,12 +104,9 @@ class Storage(Struct, rename="camel", frozen=True):
 
 def pvc_spec(storage: Storage) -> JsonDict:
     """Return the PVC spec for one member."""
-    spec: JsonDict = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": storage.size}}}
-    if storage.storage_class_name is not None:
-        spec["storageClassName"] = storage.storage_class_name
-    if storage.claim_spec is not None:
-        return {"accessModes": ["ReadWriteOnce"], **storage.claim_spec}
-    return spec
+    if storage.claim_spec is None:
+        return new_pvc_spec(storage)
+    return {"accessModes": ["ReadWriteOnce"], **storage.claim_spec}
 
 
 class EtcdOptions(Struct, rename="camel", frozen=True):

@@ -28,7 +28,7 @@ from etcd_operator.objects.flags import etcd_env
 from etcd_operator.objects.resources import restore_resources, spec_resources
 from etcd_operator.objects.standby import follower_pod
 from etcd_operator.objects.volume_size import (
-    new_pvc_spec,
+    new_pvc_template,
 )
 from etcd_operator.observation.auth import ManagedAuth, auth_config_map_name, encode_managed_auth
 from etcd_operator.observation.cluster import Observation
@@ -218,7 +218,7 @@ class ClusterObjects:
         desired = pvc_spec(self._observed.spec.storage)
         stateful_set = self._observed.stateful_set
         if stateful_set is None:
-            return new_pvc_spec(self._observed)
+            return new_pvc_template(self._observed)
         if stateful_set.claim_spec is None or is_superset(stateful_set.claim_spec, desired):
             return desired
         return stateful_set.claim_spec

@@ -50,7 +50,7 @@ def recovery_bytes(observed: Observation) -> int:
     return larger if larger > size else 0
 
 
-def new_pvc_spec(observed: Observation) -> JsonDict:
+def new_pvc_template(observed: Observation) -> JsonDict:
     """Return the PVC template of a new StatefulSet."""
     desired = pvc_spec(observed.spec.storage)
     if not (size := recovery_bytes(observed)):

@@ -6,9 +6,10 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from common.kube.quantity import QuantityError, to_bytes
+from common.kube.quantity import to_bytes
 from common.workload.group import Group, GroupMember, VolumeFields
-from common.workload.move_record import VolumeSpec, recorded_moves
+from common.workload.move_record import recorded_moves
+from common.workload.volume_spec import VolumeSpec
 from etcd_operator.api import v1
 from etcd_operator.api.versions import LEARNERS_SINCE
 from etcd_operator.observation.cluster import Observation
@@ -50,10 +51,7 @@ def _members(observed: Observation) -> tuple[GroupMember, ...]:
 
 
 def _volume(storage: v1.Storage) -> VolumeSpec | None:
-    try:
-        return VolumeSpec.of(v1.pvc_spec(storage))
-    except QuantityError:
-        return None  # a validation rejects the size
+    return VolumeSpec.if_valid(v1.pvc_spec(storage))
 
 
 def _fields(observed: Observation) -> VolumeFields:

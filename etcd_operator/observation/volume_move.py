@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from common.features.volumes.moves import needs_new_volumes, planned_move
-from common.workload.move_record import Move, VolumeSpec
+from common.workload.move_record import Move
+from common.workload.volume_spec import VolumeSpec
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.groups import deployed_volume, member_group
 from etcd_operator.observation.members import ObservedPvc

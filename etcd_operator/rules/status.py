@@ -9,7 +9,7 @@ import msgspec
 from common.certificates.handshake_error import HANDSHAKE_FAILED
 from common.control.objects.closed_service import ServiceState, closed_condition
 from common.control.objects.pvc_protection import terminating_pvcs_condition
-from common.features.volumes.report import BLOCKED_REASONS as VOLUMES_BLOCKED
+from common.features.volumes.rules import BLOCKED_REASONS as VOLUMES_BLOCKED
 from common.operations.resize.decision import BLOCKED_REASONS as RESIZE_BLOCKED
 from common.sdk import Condition, Plan, SpecFinding, timestamp
 from common.snapshot.recovery.search import BACKUPS_EXIST, DIVERGED, PROMOTED, SEARCH_FAILED

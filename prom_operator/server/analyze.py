@@ -8,8 +8,8 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from common.features.volumes.expansion import expand
 from common.features.volumes.moves import planned_moves
+from common.features.volumes.rules import update_pvcs
 from common.sdk import STATEFUL_SET, Apply, Condition, Delete, Operation, Plan, Refused, Step
 from common.workload.move_record import moves_annotation
 from prom_operator.server.observation.groups import groups
@@ -145,7 +145,7 @@ def _reconcile(observed: Workload, submitted: Workload, apply: Callable[[Any], P
         starting = (replace(step.admission.operation, started=True) for step in plan.steps if step.admission)
         move = _with_successors(observed, move_volumes(observed, observed.gate.including(*starting)), apply)
     # Pods are deleted last, because a denied deletion skips the steps after it.
-    plan = reduce(combine_plans, (expand(volumes(submitted)), deletions), plan)
+    plan = reduce(combine_plans, (update_pvcs(volumes(submitted)), deletions), plan)
     return Decision(combine_plans(_leave_to_move(observed, _protect(observed, plan)), move), operations)
 
 

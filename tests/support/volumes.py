@@ -2,8 +2,8 @@
 
 from common.features.volumes.observation import StorageClasses, Usage, Volumes
 from common.workload.group import Group, GroupMember
-from common.workload.move_record import VolumeSpec
 from common.workload.pvc import ObservedPVC
+from common.workload.volume_spec import VolumeSpec
 
 GI = 1 << 30
 FIXED = StorageClasses(fixed=frozenset({"slow"}))

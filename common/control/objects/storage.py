@@ -5,18 +5,43 @@ Source: Kubernetes, "Delete a StatefulSet".
 
 from __future__ import annotations
 
+from abc import abstractmethod
 from collections.abc import Mapping
 
 from common.control.plan import Call, Delete, Manifest
+from common.kube.json_types import JsonDict
+from common.kube.quantity import to_bytes
 from common.kube.resource import STATEFUL_SET
+from common.workload.pvc import ObservedPVC
 
 
-class GrowClaim(Call, frozen=True):
-    """Raise the storage request of a PVC to the quantity `size`. This cannot be undone."""
+class ChangeClaim(Call, frozen=True):
+    """Change the spec of a PVC in place."""
 
     claim: str
     uid: str
+
+    @abstractmethod
+    def spec_patch(self) -> JsonDict:
+        """Return the fields to set."""
+
+    @abstractmethod
+    def is_done(self, pvc: ObservedPVC) -> bool:
+        """Whether the PVC needs no patch."""
+
+
+class GrowClaim(ChangeClaim, frozen=True):
+    """Raise the storage request of a PVC to the quantity `size`. This cannot be undone."""
+
     size: str
+
+    def spec_patch(self) -> JsonDict:
+        """Return the request."""
+        return {"resources": {"requests": {"storage": self.size}}}
+
+    def is_done(self, pvc: ObservedPVC) -> bool:
+        """A larger request counts too. The patch would lower one that is pending."""
+        return pvc.requested >= to_bytes(self.size)
 
 
 class AnnotateClaim(Call, frozen=True):

@@ -10,7 +10,7 @@ from common.control.admission import OperationType
 from common.control.key import Key
 from common.control.metadata.manifests import Labeler
 from common.control.objects import preexisting
-from common.control.objects.storage import AnnotateClaim, GrowClaim
+from common.control.objects.storage import AnnotateClaim, ChangeClaim
 from common.control.operator import Operator, World
 from common.control.plan import Action, Apply, Call, Delete, Manifest, Step, Tolerated
 from common.control.reconcile.live_checks import LiveChecks
@@ -171,7 +171,7 @@ class Executor:
                 if self._before_delete is not None:
                     await self._before_delete(key, delete)
                 return await execute_delete(self._client, delete, self._operator.name)
-            case GrowClaim() | AnnotateClaim() as call:
+            case ChangeClaim() | AnnotateClaim() as call:
                 await act_on_pvc(call, key.namespace, self._world, self._client_for(key))
                 return True
             case Call() as call:

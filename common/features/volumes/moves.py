@@ -20,8 +20,9 @@ from common.kube.objects import ObjectMeta
 from common.kube.quantity import MEBIBYTE
 from common.kube.resource import POD, PVC
 from common.workload.group import Group, GroupMember
-from common.workload.move_record import Move, VolumeSpec, awaits_move
+from common.workload.move_record import Move, awaits_move
 from common.workload.pvc import ObservedPVC
+from common.workload.volume_spec import VolumeSpec
 
 MOVING_VOLUMES = "MovingVolumes"
 DATA_DOES_NOT_FIT = "DataDoesNotFit"
@@ -117,12 +118,14 @@ def unmoved_pvcs(group: Group) -> list[ObservedPVC]:
     return [pvc for pvc in others if not pvc.terminating and pvc not in replaced]
 
 
-def needs_larger_template(group: Group) -> bool:
-    """Whether only the PVC template still has the size before an expansion. A move recreates the template itself."""
-    if group.template is None or group.volume is None or planned_move(group) is not None:
+def has_outdated_template(group: Group) -> bool:
+    """Whether the PVC template lacks an edit that existing PVCs get in place. A move recreates the template itself."""
+    template = group.template
+    volume = group.volume
+    if template is None or volume is None or planned_move(group) is not None:
         return False
-    size = group.volume.size
-    return 0 < group.template.size < size and all(pvc.requested >= size for pvc in group.active_pvcs)
+    differs = replace(template, storage_class=volume.storage_class) != volume and 0 < template.size <= volume.size
+    return differs and all(pvc.requested >= volume.size for pvc in group.active_pvcs)
 
 
 def replace_unbound_pvc(namespace: str, member: GroupMember) -> Plan | None:

@@ -15,10 +15,6 @@ VOLUMES_AS_ASKED = "VolumesAsAsked"
 VOLUMES_HAVE_ROOM = "VolumesHaveRoom"
 STORAGE_CLASS_EXISTS = "StorageClassExists"
 CONDITION_TYPES = (VOLUMES_AS_ASKED, VOLUMES_HAVE_ROOM, STORAGE_CLASS_EXISTS)
-BLOCKED_REASONS = frozenset(
-    {expansion.VOLUMES_CANNOT_GROW, expansion.VOLUMES_DO_NOT_GROW, moves.DATA_DOES_NOT_FIT, moves.STORAGE_CLASS_MISSING}
-)
-"""Waiting does not resolve these."""
 
 
 def report(volumes: Volumes) -> Plan:

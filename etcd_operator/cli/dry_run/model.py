@@ -26,7 +26,7 @@ from common.sdk import (
     OperationType,
     StatefulSet,
 )
-from common.workload.move_record import VolumeSpec
+from common.workload.volume_spec import VolumeSpec
 from etcd_operator.api.versions import AUTH_LOG_CHANGED_IN, Version
 from etcd_operator.cli.dry_run import certificates
 from etcd_operator.cli.dry_run.known_calls import InertCall, KnownCall, MembershipCall

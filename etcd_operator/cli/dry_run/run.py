@@ -5,7 +5,7 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.certificates.calls import PublishCaBundle, TlsCall
-from common.control.objects.storage import AnnotateClaim, GrowClaim
+from common.control.objects.storage import AnnotateClaim, ChangeClaim
 from common.control.plan import refused_plan
 from common.control.reconcile.executor import restarts_pod
 from common.engine.forecast.result import Forecast
@@ -90,7 +90,7 @@ def _run(model: Model, effects: Effects) -> Plan | None:
 
 def _is_postponed(action: Action, observed: Observation) -> bool:
     """Whether `act` refuses a call."""
-    metadata = calls.SetSecretOwner | calls.SetServing | AnnotateClaim | GrowClaim | PublishCaBundle
+    metadata = calls.SetSecretOwner | calls.SetServing | AnnotateClaim | ChangeClaim | PublishCaBundle
     unchecked = TlsCall | TlsSwitchCall | metadata | calls.RestoreCall | calls.AuthCall
     return isinstance(action, Call) and not isinstance(action, unchecked) and bool(unmet_precondition(action, observed))
 

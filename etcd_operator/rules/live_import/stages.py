@@ -66,7 +66,7 @@ def plan_import(observed: Observation) -> Plan:
     if state.stage == "Aborting" and observed.has_quorum and not observed.own_members and not observed.replicas:
         return _clean_up(observed)
     outcome = _next_step(observed, state)
-    expansion = None if state.stage == "Aborting" else volumes.expand_volumes(observed)
+    expansion = None if state.stage == "Aborting" else volumes.update_volumes(observed)
     # A rejected StatefulSet must not keep a member from leaving.
     steps = (*_apply_steps(observed), *remediation_steps(outcome), *(expansion.steps if expansion else ()))
     return replace(outcome, steps=steps)

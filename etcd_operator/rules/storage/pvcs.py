@@ -8,7 +8,7 @@ from common.control.objects.storage import (
     orphan_stateful_set,
 )
 from common.control.outcome import REQUEUE_SOON_SECONDS
-from common.features.volumes.moves import needs_larger_template
+from common.features.volumes.moves import has_outdated_template
 from common.sdk import Delete, Plan, proceed, wait
 from etcd_operator.api.v1 import pvc_spec
 from etcd_operator.objects.cluster import ClusterObjects, is_superset
@@ -30,7 +30,7 @@ _RECREATE_PVCS_MESSAGE = "Recreating the PVCs from the current spec: none was ev
 def recreate_stateful_set(observed: Observation) -> Plan | None:
     """Recreate the StatefulSet to change an immutable field. Its pods keep running and are adopted (orphan deletion).
 
-    This is only done for fields that an older release set differently, and for a PVC template with the old size. The
+    This is only done for fields that an older release set differently, and for an outdated PVC template. The
     latter waits for a stable cluster: during the gap no pod is recreated, and the pod template is lost.
     """
     stateful_set = observed.stateful_set
@@ -39,8 +39,8 @@ def recreate_stateful_set(observed: Observation) -> Plan | None:
     message = f"Recreating StatefulSet {observed.key.name}; its pods keep running"
     if stateful_set.terminating:
         return wait("RenewingStatefulSet", message, REQUEUE_SOON_SECONDS)
-    is_too_small = not observed.spec.storage.ephemeral and needs_larger_template(member_group(observed))
-    if observed.leader is None or not (immutable_fields_differ(observed) or (is_too_small and _is_stable(observed))):
+    is_outdated = not observed.spec.storage.ephemeral and has_outdated_template(member_group(observed))
+    if observed.leader is None or not (immutable_fields_differ(observed) or (is_outdated and _is_stable(observed))):
         return None
     return proceed("RenewingStatefulSet", message, orphan_delete(observed, stateful_set))
 

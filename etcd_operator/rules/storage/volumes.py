@@ -6,6 +6,7 @@ from msgspec.structs import replace
 
 from common.features.volumes import expansion
 from common.features.volumes.observation import Usage, Volumes
+from common.features.volumes.rules import update_pvcs
 from common.sdk import Plan, Reason
 from etcd_operator.objects import quota
 from etcd_operator.objects.volume_size import GROWTH_THRESHOLD
@@ -57,9 +58,9 @@ def _is_full(observed: Observation, pvc: ObservedPvc) -> bool:
     return pod is not None and pod.volume_is_full and not just_grown
 
 
-def expand_volumes(observed: Observation) -> Plan | None:
-    """Expand the PVCs. This needs no quorum, which full volumes may have taken."""
-    return expansion.expand(volumes(observed))
+def update_volumes(observed: Observation) -> Plan | None:
+    """Change the PVCs in place. This needs no quorum, which full volumes may have taken."""
+    return update_pvcs(volumes(observed))
 
 
 def warn_expansion_unsupported(observed: Observation) -> Reason | None:

@@ -9,8 +9,9 @@ from common.operations.api import MAX_SIZE_ANNOTATION
 from common.sdk import Manifest
 from common.workload.group import Group, GroupMember, VolumeFields
 from common.workload.manifests import json_digest
-from common.workload.move_record import VolumeSpec, recorded_moves
-from prom_operator.server.observation.workload import Workload, requested_bytes
+from common.workload.move_record import recorded_moves
+from common.workload.volume_spec import VolumeSpec
+from prom_operator.server.observation.workload import Workload
 
 CLAIM_SPEC_FIELD = "spec.storage.volumeClaimTemplate.spec"
 _FIELDS = VolumeFields(
@@ -39,12 +40,12 @@ def groups(observed: Workload) -> Sequence[Group]:
             name=name,
             count=observed.spec.replicas,
             members=own,
-            volume=None if requested_bytes(desired) is None else _volume(desired),
+            volume=VolumeSpec.if_valid(desired["spec"]),
             max_size=observed.operations.max_size,
             fields=_FIELDS,
             template=_deployed_volume(observed, name, digest, accepted),
             movable=True,
-            previous=_volume(accepted),
+            previous=VolumeSpec.if_valid(accepted["spec"]),
             recorded_move=recorded.get(name),
             edited=accepted != desired,
         )
@@ -83,11 +84,7 @@ def _deployed_volume(observed: Workload, name: str, desired_digest: str, accepte
     if shard is None:
         move = observed.move
         has_stopped_replica = move is not None and move.record.stateful_set == name and move.record.attempt > 0
-        return _volume(accepted) if has_stopped_replica else None
-    if shard.pvc_digest in ("", desired_digest):
-        return _volume(accepted)
-    return _volume(next(iter(shard.claim_templates), accepted))
-
-
-def _volume(template: Manifest) -> VolumeSpec:
-    return VolumeSpec(str(template["spec"].get("storageClassName") or ""), requested_bytes(template) or 0)
+        return VolumeSpec.if_valid(accepted["spec"]) if has_stopped_replica else None
+    is_current = shard.pvc_digest in ("", desired_digest)
+    template = accepted if is_current else next(iter(shard.claim_templates), accepted)
+    return VolumeSpec.if_valid(template["spec"])

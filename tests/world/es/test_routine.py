@@ -6,9 +6,9 @@ from dataclasses import replace
 
 import pytest
 
+from common.keys.core_keys import CREATED_FOR_VOLUME
 from common.kube.resource import POD, PVC, STATEFUL_SET
 from es_operator.api import v1
-from es_operator.objects.workloads import VOLUME_ANNOTATION
 from tests.support.sampling import sampled
 from tests.support.simulation.es.invariants import WINDOW, WINDOW_PERIOD_SECONDS, WINDOW_SECONDS
 from tests.support.simulation.es.scenario import ES
@@ -122,7 +122,7 @@ async def test_nothing_changes_while_the_data_does_not_fit():
 async def test_edit_that_an_earlier_release_refused_moves_nothing_until_the_next_edit(storage, condition, reason):
     world = await converged(0, node_set("all", 1), replicas=0)
     before = pvc_uids(world)
-    world.api.server.patch(STATEFUL_SET, "db-es-all", {"metadata": {"annotations": {VOLUME_ANNOTATION: None}}})
+    world.api.server.patch(STATEFUL_SET, "db-es-all", {"metadata": {"annotations": {CREATED_FOR_VOLUME: None}}})
     set_storage(world, storage)
     observed = {"observedGeneration": world.resource.metadata.generation}
     world.api.server.patch(v1.RESOURCE, NAME, {"status": observed}, "status")

@@ -5,7 +5,7 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.control.plan import Delete
-from common.workload.move_record import VolumeSpec
+from common.workload.volume_spec import VolumeSpec
 from es_operator.analyze import analyze
 from es_operator.cli.forecast.model import with_annotations
 from es_operator.observation import calls

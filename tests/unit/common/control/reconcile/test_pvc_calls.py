@@ -5,9 +5,10 @@ import pytest
 from common.control.objects.storage import AnnotateClaim, GrowClaim
 from common.control.operator import World
 from common.control.reconcile.pvc_calls import act_on_pvc
-from common.kube.errors import Conflict
+from common.kube.errors import Conflict, Invalid
 from common.kube.resource import PVC, STORAGE_CLASS
 from common.kube.store import Store
+from common.testing.kubernetes.documents import merged
 from tests.support.kube.in_memory import client_of, new_api, put
 
 
@@ -42,3 +43,10 @@ async def test_pvc_that_was_recreated_or_deleted_is_a_conflict(api, name, call, 
     with pytest.raises(Conflict):
         await execute(api, call(name, "earlier", value))
     assert api.require(PVC, "data-0") == before
+
+
+async def test_change_that_the_api_server_does_not_store_is_an_error(api):
+    before = api.require(PVC, "data-0")
+    api.update_policies.append(lambda pvc: merged(pvc, {"spec": before["spec"]}))
+    with pytest.raises(Invalid, match=r"did not keep spec\.resources"):
+        await execute(api, GrowClaim("data-0", before["metadata"]["uid"], "20Gi"))

@@ -8,8 +8,9 @@ from common.features.volumes.moves import move_problem, planned_move, refuse_mis
 from common.features.volumes.observation import StorageClasses
 from common.kube.objects import ObjectMeta
 from common.workload.group import Group, GroupMember
-from common.workload.move_record import ANNOTATION, VolumeSpec, moves_annotation, pending_move_record, recorded_moves
+from common.workload.move_record import ANNOTATION, moves_annotation, pending_move_record, recorded_moves
 from common.workload.pvc import ObservedPVC
+from common.workload.volume_spec import VolumeSpec
 from tests.support.volumes import GI, moving
 
 DEFAULT = VolumeSpec("", 8)

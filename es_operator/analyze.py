@@ -1,31 +1,28 @@
-"""Turns an observation into a plan. The order of the rules is the policy."""
+"""What the engine needs to know about an Elasticsearch cluster. The order of the rules is the policy."""
 
 from __future__ import annotations
 
-from functools import partial
+from collections.abc import Iterable, Iterator, Sequence
+from functools import cached_property, partial
+from typing import override
 
 from msgspec.structs import replace
 
-from common.control.outcome import with_reason
-from common.control.plan import in_lane, merge_plans, refused_with_steps, remediation_steps
-from common.features.volumes.report import report as report_volumes
-from common.operations.hibernation import hibernation_blocker, with_stop_blocker
-from common.operations.resize.rules import with_resize_condition, with_resize_steps
-from common.operations.settings import with_operations
-from common.sdk import Apply, Gate, OperationType, Plan, Refused, Step, apply_all, with_gate
-from common.snapshot.copies.rules import with_copy_status
-from common.snapshot.recovery.search import IGNORED_METRIC
-from common.snapshot.recovery.search_rules import with_search
-from common.snapshot.schedules.pause import resume_schedules
-from common.snapshot.schedules.rules import snapshot_events
+from common.control.combine import combine
+from common.control.plan import in_lane, remediation_steps
+from common.engine.application import Application, Cluster, Outcome, State
+from common.engine.pipeline import plan_cluster
+from common.features.volumes.observation import Volumes
+from common.sdk import Apply, Gate, OperationType, Plan, Reason, Step, apply_all, wait
 from es_operator.objects.companions import companion_objects, delete_unused_objects, network_policies
 from es_operator.objects.services import disruption_budgets, services
 from es_operator.objects.storage import storage_classes
 from es_operator.observation.calls import SetSecretOwners
 from es_operator.observation.cluster import Observation
-from es_operator.observation.initial_restore import is_closed, restored_ancestry
+from es_operator.observation.initial_restore import is_closed
 from es_operator.observation.upgrade import Release
 from es_operator.rules import (
+    admission,
     auth,
     backup,
     bootstrap,
@@ -41,6 +38,7 @@ from es_operator.rules import (
     rebalancing,
     remediation,
     repair,
+    report,
     repositories,
     restore,
     rollout,
@@ -57,11 +55,11 @@ from es_operator.rules import (
     volumes,
     voting,
 )
-from es_operator.rules.conditions import unmigrated_eck_data
 from es_operator.rules.drain import drain
 from es_operator.rules.operations import cluster_gate
 from es_operator.rules.resize import RESIZE
 from es_operator.rules.restrictions import unless_read_only
+from es_operator.rules.takeover_verdict import takeover_stop
 
 INDEPENDENT_RULES = (
     takeover_release.release_pvcs,
@@ -76,10 +74,9 @@ INDEPENDENT_RULES = (
     auth.load_users,
     move_progress.report_move,
     user_revocation.invalidate_credentials,
-    volumes.update_volumes,
 )
-"""Rules that neither wait for nor block any other. Their steps come last, so that a volume expansion that a quota keeps
-rejecting cannot prevent a node from being replaced.
+"""Rules that neither wait for nor block any other. Their steps come last, so that one that keeps failing cannot
+prevent a node from being replaced.
 """
 RULES = (
     remediation.replace_broken_pods,
@@ -121,106 +118,145 @@ REMEDIATION_RULES = (
 
 def analyze(observed: Observation) -> Plan:
     """Return the plan for one cluster, or raise Refused if manual action is required."""
-    try:
-        plan = user_revocation.with_user_problems(observed, _plan_with_status(observed))
-    except Refused as refused:
-        return refused_with_steps(refused, helm_release.protect_from_release(observed))
-    return helm_release.with_release_protection(observed, plan)
-
-
-def _plan_with_status(observed: Observation) -> Plan:
-    if (plan := _plan_without_rules(observed)) is not None:
-        return _with_search(observed, plan)
-    gate = cluster_gate(observed)
-    plan = _with_status(observed, gate, _plan_cluster(observed, gate))
-    return _with_hibernation(observed, gate, _with_search(observed, plan))
-
-
-def _with_search(observed: Observation, plan: Plan) -> Plan:
-    search = replace(observed.backup_search, ancestry=restored_ancestry(observed))
-    return with_search(plan, search, restore.ELASTICSEARCH, restore.data_origin(observed))
-
-
-def _hibernates(observed: Observation, gate: Gate) -> bool:
-    """Whether the cluster is stopping, stopped or about to resume."""
-    state = observed.operations.hibernation
-    return (state.requested or state.stopped) and hibernation_blocker(gate) is None
-
-
-def _plan_without_rules(observed: Observation) -> Plan | None:
-    """Return the plan of a cluster whose objects or spec the rules cannot work with."""
-    deletion = bootstrap.await_previous_cluster_deletion(observed)
-    if deletion is not None:
+    if (deletion := bootstrap.await_previous_cluster_deletion(observed)) is not None:
         # No status is written: the nodes that answer belong to the previous cluster, which has another UUID.
         return replace(deletion, provisional=True)
-    if observed.hub.paused:
-        validation.check_version(observed)  # the status depends on the version
-        return None
-    try:
-        validation.validate(observed)
-        takeover.check_takeover(observed)
-    except Refused as refused:
-        health_poll = Plan(requeue_after=status.HEALTH_POLL_SECONDS) if observed.workloads else None
-        allocation = cluster_settings.enable_allocation_despite_invalid_spec(observed)
-        records = node_shutdown.delete_records_despite_invalid_spec(observed)
-        renewal = tls.renew_despite_invalid_spec(observed)
-        plan = status.with_health(observed, refused_with_steps(refused, health_poll, allocation, records, renewal))
-        return hibernation.with_stopped_state(observed, tls.with_certificate_status(observed, plan))
-    return None
+    return plan_cluster(Elasticsearch(observed))
 
 
-def _plan_cluster(observed: Observation, gate: Gate) -> Plan:
-    if gate.find(OperationType.PAUSE) is not None:
-        return _plan_pause(observed, gate)
-    if (searching := restore.await_backup_search(observed)) is not None:
-        return searching
-    if (first := keystore.sync_secure_settings(observed)) is not None:
-        return replace(first, provisional=True)
-    replacement = bootstrap.replace_initial_masters(observed)
-    if replacement is not None:
-        # Record this before the pods are deleted: they are the only evidence that their volumes are empty.
-        apply = Apply(bootstrap.desired_config_map(observed, upgrade.target_release(observed)))
-        record = Step(apply, "Recording that none of the initial masters ever ran", alone=True, quiet=True)
-        ordered = (record, *replacement.steps) if replacement.steps else ()
-        return replace(replacement, steps=ordered)
-    release = upgrade.target_release(observed)
-    prepare = partial(_mounted_object_steps, takeover.with_baseline(observed), release, "Taking over the cluster")
-    if (adoption := takeover.adopt_source(observed, release, prepare)) is not None:
-        return adoption
-    if _hibernates(observed, gate):
-        return _plan_hibernation(observed, gate, release)
+class Elasticsearch(Application):
+    """One observed Elasticsearch cluster."""
 
-    independent = [plan for rule in INDEPENDENT_RULES if (plan := rule(observed)) is not None]
-    independent += filter(None, [takeover.commit(observed, release)])
-    rule, outcome = next((rule, plan) for rule in RULES if (plan := rule(observed)) is not None)
-    independent = [unless_read_only(observed, plan) for plan in independent]
-    outcome = unless_read_only(observed, outcome)
-    plan = takeover.with_verdict(observed, merge_plans([*independent, outcome]))
-    if release.blocker is not None:
-        plan = with_reason(plan, release.blocker, upgrade.UPGRADE_POLL_SECONDS)
-    next_steps = remediation_steps(outcome) if rule in REMEDIATION_RULES else outcome.steps
-    steps = (
-        *apply_objects(observed, release),
-        *earlier_formats.retention_policy_steps(observed, outcome),
-        *next_steps,
-        *_job_steps(observed, gate, release),
-    )
-    steps += tuple(step for one in independent for step in one.steps)
-    plan = Plan(steps, reasons=plan.reasons, requeue_after=plan.requeue_after)
-    return with_resize_steps(plan, RESIZE, observed.resizes, gate)
+    independent_operations = (OperationType.RESTORE,)
 
+    def __init__(self, observed: Observation) -> None:
+        super().__init__(
+            Cluster(
+                key=observed.key,
+                now=observed.now,
+                paused=observed.hub.paused,
+                operations=observed.operations,
+                pods=[pod.name for pod in observed.pods],
+                is_complete=not observed.missing and observed.ready == len(observed.pods),
+                imbalance=observed.imbalance,
+                snapshots=observed.snapshots,
+                resizes=observed.resizes,
+                resize_driver=RESIZE,
+            )
+        )
+        self.observed = observed
 
-def _plan_pause(observed: Observation, gate: Gate) -> Plan:
-    job_steps = partial(_job_steps, observed, gate, upgrade.target_release(observed))
-    return Plan(resume_schedules(observed.snapshots, gate, job_steps), requeue_after=status.HEALTH_POLL_SECONDS)
+    @override
+    def validate(self) -> None:
+        validation.validate(self.observed)
+        takeover.check_takeover(self.observed)
 
+    @override
+    def safeguards(self, state: State) -> Plan | None:
+        observed = self.observed
+        protection = helm_release.protect_from_release(observed)
+        if state is State.PAUSED:
+            return combine(protection, Plan(requeue_after=status.HEALTH_POLL_SECONDS))
+        if state is not State.REJECTED:
+            return protection
+        return combine(
+            protection,
+            Plan(requeue_after=status.HEALTH_POLL_SECONDS) if observed.workloads else None,
+            cluster_settings.enable_allocation_despite_invalid_spec(observed),
+            node_shutdown.delete_records_despite_invalid_spec(observed),
+            tls.renew_despite_invalid_spec(observed),
+        )
 
-def _plan_hibernation(observed: Observation, gate: Gate, release: Release) -> Plan:
-    """Apply the objects, with or without their pods. No rule runs, because the nodes are missing on purpose."""
-    steps = (*apply_objects(observed, release), *_job_steps(observed, gate, release))
-    if not hibernation.stays_stopped(observed):
-        return Plan(steps)
-    return Plan(hibernation.stop_steps(observed, gate, steps))
+    @override
+    def prepare(self) -> Plan | None:
+        observed = self.observed
+        if (searching := restore.await_backup_search(observed)) is not None:
+            return searching
+        if (first := keystore.sync_secure_settings(observed)) is not None:
+            return replace(first, provisional=True)
+        if (replacement := bootstrap.replace_initial_masters(observed)) is not None:
+            # Record this before the pods are deleted: they are the only evidence that their volumes are empty.
+            apply = Apply(bootstrap.desired_config_map(observed, self._release))
+            record = Step(apply, "Recording that none of the initial masters ever ran", alone=True, quiet=True)
+            return combine(Plan((record,)) if replacement.steps else None, replacement)
+        mounted = partial(
+            _mounted_object_steps, takeover.with_baseline(observed), self._release, "Taking over the cluster"
+        )
+        return takeover.adopt_source(observed, self._release, mounted)
+
+    @override
+    def base_gate(self, *, is_valid: bool) -> Gate:
+        return hibernation.hibernation_gate(self.observed) if is_valid else admission.base_gate(self.observed)
+
+    @override
+    def rules(self) -> Iterator[Plan]:
+        for rule in RULES:
+            if (plan := rule(self.observed)) is not None:
+                plan = unless_read_only(self.observed, plan)
+                yield replace(plan, steps=remediation_steps(plan)) if rule in REMEDIATION_RULES else plan
+
+    @override
+    def objects(self, state: State, decision: Plan) -> Plan:
+        observed = self.observed
+        applies = helm_release.guarded_steps(observed, apply_objects(observed, self._release))
+        if state is State.HIBERNATED:
+            return Plan((*hibernation.preparation_steps(observed), *applies))
+        return Plan((*applies, *earlier_formats.retention_policy_steps(observed, decision)))
+
+    @override
+    def independent_rules(self, state: State) -> Iterator[Plan | None]:
+        if state is State.HIBERNATED:
+            return
+        observed = self.observed
+        for rule in (*INDEPENDENT_RULES, partial(takeover.commit, release=self._release)):
+            if (plan := rule(observed)) is not None:
+                yield unless_read_only(observed, plan)
+        yield rebalancing.mark_master(observed, self._gate)
+        yield takeover.await_verdict(observed)
+        if (blocker := self._release.blocker) is not None:
+            yield wait(blocker.code, blocker.message, upgrade.UPGRADE_POLL_SECONDS)
+
+    @override
+    def schedules(self, state: State, gate: Gate) -> Sequence[Step]:
+        return _job_steps(self.observed, gate, self._release)
+
+    @override
+    def may_resume(self) -> bool:
+        return not hibernation.stays_stopped(self.observed)
+
+    @override
+    def volumes(self) -> Volumes:
+        return volumes.volumes(self.observed)
+
+    @override
+    def full_gate(self, work: Plan) -> Gate:
+        return self._gate
+
+    @override
+    def explain(self, outcome: Outcome) -> Iterable[Reason]:
+        """A takeover that has stopped explains the other reasons."""
+        stop = takeover_stop(self.observed) if outcome.state is State.RUNNING else None
+        return outcome.work.reasons if stop is None else (stop, *outcome.work.reasons)
+
+    @override
+    def health(self, outcome: Outcome) -> Plan | None:
+        return report.health(self.observed, outcome)
+
+    @override
+    def missing_pvcs(self) -> Sequence[str]:
+        return hibernation.lost_pvcs(self.observed)
+
+    @override
+    def findings(self, outcome: Outcome, health: Plan) -> Iterable[Plan | None]:
+        return report.findings(self.observed, outcome, health)
+
+    @cached_property
+    def _gate(self) -> Gate:
+        return cluster_gate(self.observed)
+
+    @cached_property
+    def _release(self) -> Release:
+        return upgrade.target_release(self.observed)
 
 
 def _job_steps(observed: Observation, gate: Gate, release: Release) -> tuple[Step, ...]:
@@ -286,34 +322,3 @@ def _mounted_object_steps(observed: Observation, release: Release, why: str) -> 
 def _secret_owner_steps(observed: Observation) -> tuple[Step, ...]:
     why = "Keeping the credentials for as long as the volumes exist"
     return (Step(SetSecretOwners(observed.wrongly_owned), why, quiet=True),) if observed.wrongly_owned else ()
-
-
-def _with_status(observed: Observation, gate: Gate, plan: Plan) -> Plan:
-    ignored_data = {IGNORED_METRIC: 1.0} if unmigrated_eck_data(observed) is not None else {}
-    volume_report = report_volumes(volumes.volumes(observed))
-    reported: Plan = Plan(
-        steps=plan.steps,
-        conditions=(*status.cluster_conditions(observed, plan), *volume_report.conditions),
-        status=status.cluster_status(observed, plan),
-        unready_pods=tuple(pod.name for pod in observed.pods if not pod.ready),
-        reasons=plan.reasons,
-        requeue_after=plan.requeue_after,
-        provisional=plan.provisional,
-        events=snapshot_events(observed.snapshots, backup.describe_snapshot),
-        metrics={**status.backup_metrics(observed), **volume_report.metrics, **ignored_data},
-        annotations={} if observed.hub.paused else move_progress.move_annotations(observed),
-    )
-    reported = tls.with_certificate_status(observed, reported)
-    reported = with_resize_condition(reported, RESIZE, observed.resizes)
-    reported = with_copy_status(reported, observed.snapshots)
-    reported = with_gate(rebalancing.with_rebalancing(observed, reported, gate), gate)
-    return with_operations(reported, observed.operations, observed.now, gate.deferred)
-
-
-def _with_hibernation(observed: Observation, gate: Gate, plan: Plan) -> Plan:
-    state = observed.operations.hibernation
-    if observed.hub.paused and state.stopped:
-        return hibernation.with_stopped_state(observed, plan)
-    if (blocker := hibernation_blocker(gate)) is not None:
-        return with_stop_blocker(plan, blocker)
-    return hibernation.with_state(observed, plan, state) if _hibernates(observed, gate) else plan

@@ -1,44 +1,61 @@
-"""The policy for an etcd cluster: its rules in order of priority, and the plan that they produce."""
+"""What the engine needs to know about an etcd cluster, with its rules in order of priority."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
+from functools import cached_property, partial
+from typing import override
 
 from msgspec.structs import replace
 
+from common.control.combine import combine
 from common.control.objects.closed_service import ServiceState
-from common.control.plan import in_lane, merge_plans, refused_with_steps, remediation_steps, with_rejection
-from common.operations.resize.rules import with_resize_steps
-from common.sdk import Apply, Call, Gate, Plan, Reason, Refused, Step
-from common.snapshot.schedules.pause import resume_schedules
+from common.control.plan import in_lane, remediation_steps
+from common.engine.application import Application, Cluster, Outcome, State
+from common.engine.pipeline import plan_cluster
+from common.features.volumes.observation import Volumes
+from common.kube.resource import DEPLOYMENT
+from common.operations.hibernation import hibernates
+from common.sdk import Apply, Call, Gate, OperationType, Plan, Reason, Refused, Step
 from etcd_operator.objects.cluster import ClusterObjects
+from etcd_operator.objects.names import DATA_VOLUME
 from etcd_operator.observation.calls import ConfirmNoEarlierCluster
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import CONTAINER_CREATION_TIMEOUT_SECONDS
 from etcd_operator.observation.resize import RESIZE
-from etcd_operator.rules import health, validation
+from etcd_operator.rules import health, report, validation
 from etcd_operator.rules.backup import snapshots, stream
-from etcd_operator.rules.backup.snapshots import with_backup_search
 from etcd_operator.rules.live_import.checks import validate_import
 from etcd_operator.rules.live_import.stages import plan_import
 from etcd_operator.rules.membership import remediation, scaling, serving
 from etcd_operator.rules.membership.bootstrap import await_garbage_collection, bootstrap
 from etcd_operator.rules.membership.rehearsal import report_damaged_copy
-from etcd_operator.rules.operations import full_gate, halted_gate
-from etcd_operator.rules.report import with_report
+from etcd_operator.rules.operations import full_gate
 from etcd_operator.rules.restore import new_cluster, quorum_loss
 from etcd_operator.rules.restore.safety import safety_snapshot_is_blocked
 from etcd_operator.rules.restore.stages import await_safety_snapshot, clean_up_old_data, restore
-from etcd_operator.rules.rollout import hibernation, repair, restarts, upgrade
+from etcd_operator.rules.rollout import repair, restarts, upgrade
 from etcd_operator.rules.rollout.rebalancing import rebalance
 from etcd_operator.rules.security import auth, opening, risks, secrets, tls, tls_switch, users
 from etcd_operator.rules.standby import promotion
 from etcd_operator.rules.state import move_checks, recovery_progress, volume_space
+from etcd_operator.rules.state.gate import base_gate
 from etcd_operator.rules.state.history import record_history
 from etcd_operator.rules.state.record import desired_replicas, next_record, replicas_to_confirm, with_pending_votes
 from etcd_operator.rules.storage import maintenance, move, pvcs, volumes
 
+VALIDATIONS = (
+    *validation.VALIDATIONS,
+    *tls.TLS_VALIDATIONS,
+    auth.validate_auth,
+    stream.validate_streams,
+    risks.validate_new_cluster,
+    risks.validate_token_type,
+    validate_import,
+    promotion.validate_standby,
+    validation.requested_bytes,
+)
 WARNING_RULES = (
     auth.warn_operator_denied,
     maintenance.warn_no_space,
@@ -58,13 +75,10 @@ CONCURRENT_RULES = (
     record_history,
     serving.label_serving_pods,
     volumes.record_growth,
-    volumes.update_volumes,
 )
 """Rules that run in every reconcile. Their calls come last, so that one that keeps failing cannot block the replacement
-of a member. PVC expansion is the very last: a storage quota can block it for months.
+of a member.
 """
-STANDBY_RULES = (secrets.set_secret_owners, volumes.record_growth, volumes.update_volumes)
-"""The concurrent rules of a standby."""
 RULES = (
     promotion.replace_followers,
     repair.restart_stuck_pods,
@@ -110,105 +124,155 @@ REMEDIATION_REASONS = frozenset({"Replacing", "Joining"})
 
 def analyze(observed: Observation) -> Plan:
     """Plan the next safe steps for one cluster, without I/O. Raises Refused for a new cluster with an invalid spec."""
-    return with_backup_search(observed, _plan_cluster(observed))
+    return plan_cluster(Etcd(observed))
 
 
-def _plan_cluster(observed: Observation) -> Plan:
-    refused = _rejection(observed)
-    if observed.spec.paused:
-        return _plan_pause(observed, valid=refused is None)
-    if refused is not None:
-        return _plan_for_rejected_spec(observed, refused)
-    if (blocked := await_garbage_collection(observed)) is not None:
-        return with_report(observed, blocked, full_gate(observed))
-    if observed.importing:
-        return with_report(observed, plan_import(observed), full_gate(observed))
-    if (recreation := pvcs.recreate_unbound_pvcs(observed)) is not None:
-        return with_report(observed, recreation, full_gate(observed))
-    if hibernation.keeps_stopped(observed):
-        return _plan_hibernation(observed)
-    if observed.is_standby:
-        concurrent = [plan for rule in STANDBY_RULES if (plan := rule(observed)) is not None]
-        outcome = promotion.plan_standby(observed)
-    else:
-        concurrent = [plan for rule in CONCURRENT_RULES if (plan := rule(observed)) is not None]
-        outcome = next(plan for rule in RULES if (plan := rule(observed)) is not None)
-    gate = full_gate(observed, outcome)
-    plan = with_resize_steps(_with_objects(observed, gate, concurrent, outcome), RESIZE, observed.resizes, gate)
-    return with_report(observed, _with_idle_delay(observed, plan), gate)
+class Etcd(Application):
+    """One observed etcd cluster."""
+
+    independent_operations = (OperationType.STANDBY,)
+
+    def __init__(self, observed: Observation) -> None:
+        has_all_members = len(observed.pods) == len(observed.voters) == observed.spec.size
+        super().__init__(
+            Cluster(
+                key=observed.key,
+                now=observed.now,
+                paused=observed.spec.paused,
+                operations=observed.operations,
+                pods=[pod.name for pod in observed.pods],
+                is_complete=has_all_members and all(pod.ready for pod in observed.pods),
+                imbalance=observed.imbalance,
+                snapshots=observed.snapshots,
+                resizes=observed.resizes,
+                resize_driver=RESIZE,
+            )
+        )
+        self.observed = observed
+
+    @override
+    def validate(self) -> None:
+        for check in VALIDATIONS:
+            check(self.observed)
+
+    @override
+    def safeguards(self, state: State) -> Plan | None:
+        if state not in (State.PAUSED, State.REJECTED):
+            return None
+        observed = self.observed
+        renewal = tls.renew_despite_invalid_spec(observed) if state is State.REJECTED else None
+        if state is State.REJECTED and not report.is_deployed(observed):
+            return renewal
+        diagnosis = Plan(reasons=health.diagnose(observed).reasons, requeue_after=health.HEALTH_CHECK_SECONDS)
+        return _with_idle_delay(observed, combine(diagnosis, renewal))
+
+    @override
+    def prepare(self) -> Plan | None:
+        observed = self.observed
+        if (blocked := await_garbage_collection(observed)) is not None:
+            return blocked
+        return plan_import(observed) if observed.importing else pvcs.recreate_unbound_pvcs(observed)
+
+    @override
+    def base_gate(self, *, is_valid: bool) -> Gate:
+        return base_gate(self.observed)
+
+    @override
+    def rules(self) -> Iterator[Plan]:
+        for rule in (promotion.plan_standby,) if self.observed.is_standby else RULES:
+            if (plan := rule(self.observed)) is None:
+                continue
+            if any(reason.code in REMEDIATION_REASONS for reason in plan.reasons):
+                plan = replace(plan, steps=remediation_steps(plan))
+            yield _with_idle_delay(self.observed, plan)
+
+    @override
+    def objects(self, state: State, decision: Plan) -> Plan:
+        observed = self.observed
+        release = self._release
+        record = next_record(observed)
+        if record.existing:
+            history = recovery_progress.without_retained_restore(observed, record.recovery, release.version)
+            record = replace(record, version=str(release.version), image=release.image, recovery=history)
+            record = with_pending_votes(record, [step.action for step in decision.steps])
+        objects = ClusterObjects(
+            observed,
+            record,
+            desired_replicas(observed),
+            release.version,
+            release.image,
+            awaits_revocation=opening.awaits_revocation(observed),
+        )
+        records = (step for step in self._concurrent.steps if not isinstance(step.action, Call))
+        return Plan((*_apply_steps(observed, objects, release.why), *records))
+
+    @override
+    def independent_rules(self, state: State) -> Iterator[Plan]:
+        observed = self.observed
+        calls = tuple(step for step in self._concurrent.steps if isinstance(step.action, Call))
+        yield Plan((*tls.publication_steps(observed), *promotion.notification_steps(observed)))
+        yield _with_idle_delay(observed, replace(self._concurrent, steps=calls))
+        yield Plan(tuple(users.user_certificate_steps(observed)))
+        if state is State.RUNNING and self._release.blocked_by is not None:
+            yield Plan(reasons=(self._release.blocked_by,))
+
+    @override
+    def schedules(self, state: State, gate: Gate) -> Sequence[Step]:
+        """A streamer stops after the members, so that it stores their last writes."""
+        observed = self.observed
+        streams = tuple(stream.stream_steps(observed))
+        if state is State.HIBERNATED and observed.pods:
+            streams = tuple(step for step in streams if not _applies_deployment(step))
+        return (*snapshots.snapshot_steps(observed, gate), *snapshots.drill_steps(observed, gate), *streams)
+
+    @override
+    def may_resume(self) -> bool:
+        return bool(self.observed.pods) or not tls.certificate_steps(self.observed)
+
+    @override
+    def volumes(self) -> Volumes:
+        return volumes.volumes(self.observed)
+
+    @override
+    def full_gate(self, work: Plan) -> Gate:
+        return full_gate(self.observed, work)
+
+    @override
+    def explain(self, outcome: Outcome) -> Iterable[Reason]:
+        has_warnings = outcome.is_halted or outcome.state is State.RUNNING
+        return (*outcome.work.reasons, *(_warnings(self.observed) if has_warnings else ()))
+
+    @override
+    def health(self, outcome: Outcome) -> Plan | None:
+        return report.health(self.observed, outcome)
+
+    @override
+    def missing_pvcs(self) -> Sequence[str]:
+        volumes = self.observed.recorded_volumes
+        voters = (pod for pod, entry in volumes.items() if entry.voter and not entry.vote_uncertain)
+        return [f"{DATA_VOLUME}-{pod}" for pod in voters if self.observed.pvc_of(pod) is None]
+
+    @override
+    def findings(self, outcome: Outcome, health: Plan) -> Iterable[Plan | None]:
+        return report.findings(self.observed, outcome)
+
+    @cached_property
+    def _release(self) -> upgrade.TargetRelease:
+        return upgrade.target_release(self.observed)
+
+    @cached_property
+    def _concurrent(self) -> Plan:
+        observed = self.observed
+        rules: Sequence[Callable[[Observation], Plan | None]] = CONCURRENT_RULES
+        if hibernates(observed.operations.hibernation, partial(base_gate, observed)):
+            rules = (secrets.set_secret_owners,)
+        elif observed.is_standby:
+            rules = (secrets.set_secret_owners, volumes.record_growth)
+        return combine(*(rule(observed) for rule in rules))
 
 
-def _rejection(observed: Observation) -> Refused | None:
-    try:
-        for check in (*validation.VALIDATIONS, *tls.TLS_VALIDATIONS, auth.validate_auth, stream.validate_streams):
-            check(observed)
-        risks.validate_new_cluster(observed)
-        risks.validate_token_type(observed)
-        validate_import(observed)
-        promotion.validate_standby(observed)
-        validation.requested_bytes(observed)
-    except Refused as refused:
-        return refused
-    return None
-
-
-def _plan_pause(observed: Observation, *, valid: bool) -> Plan:
-    """Keep reporting and taking backups. An invalid spec is rejected only once the pause ends."""
-    gate = full_gate(observed) if valid else halted_gate(observed, _VALID_SPEC)
-    reasons = (health.PAUSED, *health.diagnose(observed).reasons, *_warnings(observed))
-    steps = resume_schedules(observed.snapshots, gate, lambda: _schedule_steps(observed, gate)) if valid else ()
-    plan = Plan(steps, reasons=reasons, requeue_after=health.HEALTH_CHECK_SECONDS)
-    return with_report(observed, _with_idle_delay(observed, plan), gate, halted=health.PAUSED)
-
-
-def _schedule_steps(observed: Observation, gate: Gate) -> tuple[Step, ...]:
-    return (*snapshots.snapshot_steps(observed, gate), *snapshots.drill_steps(observed, gate))
-
-
-def _plan_hibernation(observed: Observation) -> Plan:
-    """Keep the objects and certificates up to date, with nothing running."""
-    gate = full_gate(observed)
-    plan = _with_objects(observed, gate, list(filter(None, [secrets.set_secret_owners(observed)])), Plan())
-    steps = tuple(hibernation.hibernation_steps(observed, gate, plan.steps))
-    return with_report(observed, Plan(steps), gate, stopped=True)
-
-
-def _with_objects(observed: Observation, gate: Gate, concurrent: Sequence[Plan], outcome: Plan) -> Plan:
-    """Return the plans of the rules, with the steps that apply the desired objects and with the warnings."""
-    release = upgrade.target_release(observed)
-    record = next_record(observed)
-    if record.existing:
-        history = recovery_progress.without_retained_restore(observed, record.recovery, release.version)
-        record = replace(record, version=str(release.version), image=release.image, recovery=history)
-        record = with_pending_votes(record, [step.action for step in outcome.steps])
-    objects = ClusterObjects(
-        observed,
-        record,
-        desired_replicas(observed),
-        release.version,
-        release.image,
-        awaits_revocation=opening.awaits_revocation(observed),
-    )
-    applies = _apply_steps(observed, objects, release.why)
-    late_steps = [step for entry in concurrent for step in entry.steps if isinstance(step.action, Call)]
-    state_steps = [step for entry in concurrent for step in entry.steps if step not in late_steps]
-    remediating = any(reason.code in REMEDIATION_REASONS for reason in outcome.reasons)
-    next_steps = remediation_steps(outcome) if remediating else outcome.steps
-    steps = (
-        *applies,
-        *state_steps,
-        *next_steps,
-        *tls.publication_steps(observed),
-        *_schedule_steps(observed, gate),
-        *stream.stream_steps(observed),
-        *promotion.notification_steps(observed),
-        *late_steps,
-        *users.user_certificate_steps(observed),
-    )
-    plan = replace(merge_plans([*concurrent, outcome]), steps=steps)
-    warnings = (release.blocked_by, *_warnings(observed))
-    more = tuple(r for r in warnings if r is not None and r not in plan.reasons)
-    return replace(plan, reasons=(*plan.reasons, *more))
+def _applies_deployment(step: Step) -> bool:
+    return isinstance(step.action, Apply) and step.action.object["kind"] == DEPLOYMENT.kind
 
 
 def _warnings(observed: Observation) -> list[Reason]:
@@ -218,17 +282,6 @@ def _warnings(observed: Observation) -> list[Reason]:
         with suppress(Refused):  # a paused or rejected spec may have an invalid size
             found.append(rule(observed))
     return [reason for reason in found if reason is not None]
-
-
-def _plan_for_rejected_spec(observed: Observation, refused: Refused) -> Plan:
-    """Only renew certificates and report member health. Raises Refused for a cluster that does not exist yet."""
-    renewal = tls.renew_despite_invalid_spec(observed)
-    if observed.stateful_set is None and not observed.pods:
-        return refused_with_steps(refused, renewal)
-    plan = merge_plans([renewal or Plan(), Plan(reasons=tuple(_warnings(observed))), health.diagnose(observed)])
-    gate = halted_gate(observed, _VALID_SPEC)
-    plan = with_report(observed, _with_idle_delay(observed, plan), gate, halted=refused.reason)
-    return with_rejection(refused.reason, plan, refused.requeue_after)
 
 
 def _apply_steps(observed: Observation, objects: ClusterObjects, why: str) -> tuple[Step, ...]:
@@ -262,7 +315,6 @@ def _apply_steps(observed: Observation, objects: ClusterObjects, why: str) -> tu
 
 
 _CREATED = "Creating the cluster"
-_VALID_SPEC = "a valid spec"
 
 
 NO_PODS_REQUEUE_SECONDS = CONTAINER_CREATION_TIMEOUT_SECONDS + 5.0

@@ -2,10 +2,7 @@
 
 from __future__ import annotations
 
-import math
 from collections.abc import Mapping
-
-from msgspec.structs import replace
 
 from common.certificates import overlap
 from common.certificates.observation import ObservedCertificates
@@ -19,24 +16,21 @@ DEADLINE_METRIC = "client_restart_deadline_timestamp_seconds"
 _FINISH = f"set the annotation {REMOVE_PREVIOUS_CA} to a new value"
 
 
-def with_deadlines(
-    plan: Plan, desired: DesiredCertificates, observed: ObservedCertificates, annotations: Mapping[str, str], now: float
+def report_certificates(
+    desired: DesiredCertificates,
+    observed: ObservedCertificates,
+    annotations: Mapping[str, str],
+    now: float,
+    *other_deadlines: tuple[float, Reason],
 ) -> Plan:
-    """Add the expiry gauges, and the deadline for as long as a client may depend on a previous CA."""
-    plan = replace(plan, metrics={**plan.metrics, **observed.metrics})
-    deadlines = filter(None, (_deadline(observed, part, annotations, now) for part in desired.client_facing))
-    for deadline, reason in deadlines:
-        plan = with_client_deadline(plan, deadline, reason)
-    return plan
-
-
-def with_client_deadline(plan: Plan, deadline: float, reason: Reason) -> Plan:
-    """Report by when clients must have loaded a CA, unless the plan has an earlier deadline."""
-    if plan.metrics.get(DEADLINE_METRIC, math.inf) <= deadline:
-        return plan
-    others = (condition for condition in plan.conditions if condition.type != CLIENT_RESTART_REQUIRED)
+    """Report the expiry gauges, and the earliest deadline for as long as a client may depend on a previous CA."""
+    own = filter(None, (_deadline(observed, part, annotations, now) for part in desired.client_facing))
+    deadlines = [*own, *other_deadlines]
+    if not deadlines:
+        return Plan(metrics=observed.metrics)
+    deadline, reason = min(deadlines, key=lambda found: found[0])
     condition = Condition(CLIENT_RESTART_REQUIRED, "True", reason.code, reason.message)
-    return replace(plan, conditions=(*others, condition), metrics={**plan.metrics, DEADLINE_METRIC: deadline})
+    return Plan(conditions=(condition,), metrics={**observed.metrics, DEADLINE_METRIC: deadline})
 
 
 def _deadline(

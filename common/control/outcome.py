@@ -26,12 +26,6 @@ def proceed(code: str, message: str, *actions: Action, requeue_after: float = RE
     return Plan(steps, reasons=(Reason(code, message),), requeue_after=requeue_after)
 
 
-def with_reason(plan: Plan, why: Reason, requeue_after: float) -> Plan:
-    """Return the plan's steps and reasons with one more reason, requeued after `requeue_after` at the latest."""
-    delay = requeue_after if plan.requeue_after is None else min(requeue_after, plan.requeue_after)
-    return Plan(plan.steps, reasons=plan.reasons if why in plan.reasons else (*plan.reasons, why), requeue_after=delay)
-
-
 def join_names(names: Iterable[str]) -> str:
     """Return all names, sorted."""
     return ", ".join(sorted(names))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from typing import ClassVar, Literal, cast
 
 import msgspec
@@ -144,6 +144,8 @@ class Plan[StatusT = JsonMapping](msgspec.Struct, frozen=True, repr_omit_default
     """Pods that no Service sends requests to yet. A new or edited cluster does not become Ready before them."""
     operations: tuple[OperationStatus, ...] = ()
     """What runs and what waits. The core reports it in `status.operations`, or as a condition."""
+    decided: tuple[Operation, ...] = ()
+    """The operations that the rules start or hold back, if the observation alone does not show them."""
     accepted_json: bytes = b""
     """Set by the core while an upgrade waits for its rehearsal: what to record in place of the submitted spec."""
 
@@ -156,18 +158,6 @@ class Plan[StatusT = JsonMapping](msgspec.Struct, frozen=True, repr_omit_default
     def rejects_spec(self) -> bool:
         """Whether the submitted spec is not in effect. The cluster may still be reconciled with an earlier one."""
         return self.refused or any(c.type == "Accepted" and c.status == "False" for c in self.conditions)
-
-
-def merge_plans(plans: Sequence[Plan]) -> Plan:
-    """Return the last plan with the steps and reasons of the others, and the earliest requeue."""
-    *others, last = plans
-    delays = [p.requeue_after for p in plans if p.requeue_after is not None]
-    return msgspec.structs.replace(
-        last,
-        steps=tuple(s for p in others for s in p.steps) + last.steps,
-        reasons=last.reasons + tuple(r for p in others for r in p.reasons),
-        requeue_after=min(delays, default=None),
-    )
 
 
 class Refused(Exception):
@@ -228,12 +218,3 @@ def refused_plan(reason: Reason, requeue_after: float | None = None) -> Plan:
     """Return the plan for a resource that requires manual action."""
     accepted = Condition("Accepted", "False", reason.code, reason.message)
     return Plan(conditions=(accepted,), reasons=(reason,), refused=True, requeue_after=requeue_after)
-
-
-def refused_with_steps(refused: Refused, *rest: Plan | None) -> Plan:
-    """Return a refused plan that keeps the steps of `rest`, since an error can last for months. Raise it if no plan."""
-    plans = [plan for plan in rest if plan is not None]
-    if not plans:
-        raise refused
-    others = merge_plans([*plans, Plan(requeue_after=refused.requeue_after)])
-    return msgspec.structs.replace(refused_plan(refused.reason), steps=others.steps, requeue_after=others.requeue_after)

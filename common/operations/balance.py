@@ -5,11 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 
 from msgspec import Struct
-from msgspec.structs import replace
 
-from common.control.outcome import format_names
+from common.control.admission import Operation, OperationType
+from common.control.combine import combine
+from common.control.outcome import REQUEUE_SOON_SECONDS, format_names
 from common.control.plan import Condition, Plan
 from common.keys import core_keys
+from common.operations.settings import Operations
 from common.workload.manifests import json_digest
 
 ANNOTATION = core_keys.REBALANCED
@@ -33,29 +35,55 @@ class Imbalance(Struct, frozen=True, kw_only=True):
         return json_digest([self.node, self.pods, self.targets])
 
 
-def pod_to_move(imbalance: Imbalance, annotations: Mapping[str, str], preferred: Iterable[str]) -> str | None:
-    """Return the first of the `preferred` pods that can move, unless that was tried in this situation.
+class Relocation(Struct, frozen=True):
+    """The restart of one pod, so that the scheduler can place it on another node."""
 
-    The caller records the attempt with `attempt_annotation`, and then restarts the pod.
-    """
+    imbalance: Imbalance
+    pod: str
+
+    @property
+    def uid(self) -> str:
+        """The UID of the pod."""
+        return self.imbalance.movable[self.pod]
+
+    @property
+    def operation(self) -> Operation:
+        """What the gate must admit."""
+        return Operation(OperationType.REBALANCE, f"moving {self.pod} off node {self.imbalance.node}")
+
+    @property
+    def message(self) -> str:
+        """What the restart tells the user."""
+        return f"Restarting {self.pod} to move it off node {self.imbalance.node}"
+
+
+def due_relocation(
+    imbalance: Imbalance | None, operations: Operations, annotations: Mapping[str, str], order: Iterable[str]
+) -> Relocation | None:
+    """Choose the first pod in `order` that can move, unless that was tried in this situation."""
+    if imbalance is None or not operations.rebalances:
+        return None
+    movable = [pod for pod in order if pod in imbalance.movable]
     situation, _, uid = annotations.get(ANNOTATION, "").partition(" ")
     if situation == imbalance.situation:
-        return next((pod for pod, found in imbalance.movable.items() if found == uid), None)
-    return next((pod for pod in preferred if pod in imbalance.movable), None)
+        movable = [pod for pod in movable if imbalance.movable[pod] == uid]
+    return Relocation(imbalance, movable[0]) if movable else None
 
 
-def attempt_annotation(imbalance: Imbalance, pod: str) -> dict[str, str | None]:
-    """Return the entry of `Plan.annotations` that records an attempt. Restart the pod once the resource has it."""
-    return {ANNOTATION: f"{imbalance.situation} {imbalance.movable[pod]}"}
+def relocate(relocation: Relocation, annotations: Mapping[str, str], restart: Plan | None) -> Plan:
+    """Record the attempt, and return the application's `restart` once the resource has that record."""
+    attempt = {ANNOTATION: f"{relocation.imbalance.situation} {relocation.uid}"}
+    recording: Plan = Plan(annotations=attempt, requeue_after=REQUEUE_SOON_SECONDS)
+    return combine(recording, restart) if attempt.items() <= annotations.items() else recording
 
 
-def with_balance(plan: Plan, imbalance: Imbalance | None, *, settled: bool, moves: bool, setting: str) -> Plan:
-    """Add the Balanced condition. `setting` names the field that turns `moves` on.
+def report_balance(imbalance: Imbalance | None, *, settled: bool, moves: bool, setting: str) -> Plan | None:
+    """Report the Balanced condition. `setting` names the field that turns `moves` on.
 
     The last attempt is forgotten once the cluster is balanced and `settled`, which means that all its pods are ready.
     """
     if imbalance is None:
-        return replace(plan, annotations={**plan.annotations, ANNOTATION: None}) if settled else plan
+        return Plan(annotations={ANNOTATION: None}) if settled else None
     if imbalance.targets is None:
         remedy = "The operator may not read nodes and PersistentVolumes, so it moves none"
     elif not imbalance.movable:
@@ -65,4 +93,4 @@ def with_balance(plan: Plan, imbalance: Imbalance | None, *, settled: bool, move
     else:
         remedy = f"To have one moved, set {setting} to Move"
     message = f"{format_names(imbalance.pods)} run on node {imbalance.node}, so losing it is an outage. {remedy}"
-    return replace(plan, conditions=(*plan.conditions, Condition("Balanced", "False", "NodeCrowded", message)))
+    return Plan(conditions=(Condition("Balanced", "False", "NodeCrowded", message),))

@@ -10,7 +10,7 @@ from common.control.admission import OperationType
 from common.control.annotations.check import invalid_value
 from common.control.annotations.values import parse_windows
 from common.control.condition import epoch
-from common.control.plan import Plan, SpecFinding
+from common.control.plan import SpecFinding
 from common.control.reporting.operation_status import reported_running
 from common.control.verdict import HIBERNATED
 from common.keys import user_keys
@@ -18,7 +18,7 @@ from common.kube.objects import HIBERNATED_REPLICAS, StatefulSet
 from common.kube.quantity import to_bytes
 from common.operations.hibernation import Hibernation
 from common.operations.repair import Outage, read_outage
-from common.operations.window import Window, window_at, with_window
+from common.operations.window import Window, window_at
 from common.resources.kind import CustomResource
 from common.workload.maintenance_window import MaintenanceWindow
 
@@ -79,11 +79,6 @@ def _was_down(resource: CustomResource) -> bool:
     """Whether the status last reported a hibernation or a resume. Earlier releases have only the condition."""
     reported = reported_running(resource) & {OperationType.HIBERNATE, OperationType.RESUME}
     return bool(reported) or resource.condition(HIBERNATED).get("status") == "True"
-
-
-def with_operations(plan: Plan, operations: Operations, now: float, deferred: Sequence[str] = ()) -> Plan:
-    """Add the condition for the `deferred` work to a plan that has its others."""
-    return with_window(plan, operations.window, now, deferred)
 
 
 class _Annotations:

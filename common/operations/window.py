@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
-from typing import NamedTuple
+from collections.abc import Sequence
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -45,39 +44,23 @@ def defer(work: str) -> Plan:
     return Plan(reasons=(Reason(_DEFERRED, work),))
 
 
-class Selection(NamedTuple):
-    """The first rule that has something to do now."""
-
-    position: int
-    plan: Plan
-    deferred: tuple[str, ...]
-    """The work of the earlier rules that wait for the window."""
+def deferred_work(plan: Plan) -> str | None:
+    """Return the work of a plan that `defer` has built, and None for any other plan."""
+    return plan.reasons[0].message if plan.reasons and plan.reasons[0].code == _DEFERRED else None
 
 
-def select_rule[Observed](rules: Iterable[Callable[[Observed], Plan | None]], observed: Observed) -> Selection:
-    """Run the rules in order, skipping those that `defer`. The last rule must always return a plan."""
-    deferred: list[str] = []
-    for position, rule in enumerate(rules):
-        if (plan := rule(observed)) is None:
-            continue
-        if not plan.reasons or plan.reasons[0].code != _DEFERRED:
-            return Selection(position, plan, tuple(deferred))
-        deferred.append(plan.reasons[0].message)
-    raise AssertionError("no rule returned a plan")
-
-
-def with_window(plan: Plan, window: Window, now: float, deferred: Sequence[str]) -> Plan:
-    """Add the MaintenancePending condition to a plan that has its other conditions, and requeue for the next change."""
+def report_window(window: Window, now: float, deferred: Sequence[str], conditions: Sequence[Condition]) -> Plan:
+    """Report the `deferred` work, and requeue for the window's next change. `conditions` are the cluster's others."""
     if window == Window():
-        return plan
-    conditions = plan.conditions
+        return Plan()
     pending = _pending_condition(window, tuple(dict.fromkeys(deferred)))
-    if pending.status == "True":  # the cluster is at rest, but it does not match its spec
-        waiting = Condition("Progressing", "False", pending.reason, pending.message)
-        conditions = tuple(waiting if (c.type, c.reason) == (waiting.type, "Settled") else c for c in conditions)
-    delays = (plan.requeue_after, None if window.changes_at is None else max(window.changes_at - now, 1.0))
-    requeue_after = min((delay for delay in delays if delay is not None), default=None)
-    return replace(plan, conditions=(*conditions, pending), requeue_after=requeue_after)
+    waiting = []
+    for condition in conditions if pending.status == "True" else ():
+        # The cluster is at rest, but it does not match its spec.
+        if (condition.type, condition.reason) in (("Progressing", "Settled"), ("Reconciled", MAINTENANCE_PENDING)):
+            waiting.append(replace(condition, reason=pending.reason, message=pending.message))
+    requeue_after = None if window.changes_at is None else max(window.changes_at - now, 1.0)
+    return Plan(conditions=(*waiting, pending), requeue_after=requeue_after)
 
 
 def _pending_condition(window: Window, deferred: Sequence[str]) -> Condition:

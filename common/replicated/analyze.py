@@ -1,21 +1,21 @@
-"""The order of a replicated cluster's rules. Pure."""
+"""What the engine needs to know about a replicated cluster, with the order of its rules. Pure."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
-from functools import partial
+from collections.abc import Iterable, Iterator, Sequence
+from functools import cached_property
+from typing import Any, override
 
 from msgspec.structs import replace
 
-from common.control.admission import OperationType
+from common.control.combine import combine
 from common.control.outcome import REQUEUE_WAIT_SECONDS
-from common.control.plan import Apply, Manifest, Plan, Refused, Step, apply_all, merge_plans, remediation_steps
+from common.control.plan import Apply, Manifest, Plan, Reason, Refused, Step, apply_all, remediation_steps
+from common.engine.application import Application, Cluster, Outcome, State
+from common.engine.pipeline import plan_cluster
 from common.features.volumes.moves import refuse_missing_class
-from common.features.volumes.rules import update_pvcs
-from common.operations import hibernation
-from common.operations.gate import admitted_steps
-from common.operations.resize.rules import with_resize_steps
-from common.operations.window import select_rule
+from common.features.volumes.observation import Volumes
+from common.operations.gate import Gate
 from common.replicated import (
     certificates,
     creation,
@@ -35,9 +35,8 @@ from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import ClusterObservation, resizes_of
 from common.replicated.resize import resize_application
 from common.replicated.volume_record import groups, storage_classes
-from common.snapshot.copies.rules import copy_steps
+from common.snapshot.copies.rules import copy_steps, report_copies
 from common.snapshot.schedules import rules as snapshots
-from common.snapshot.schedules.pause import resume_schedules
 from common.snapshot.workloads.jobs import build_cron_job, cron_job_name
 from common.workload.names import check_name
 from common.workload.schedule import schedule_error
@@ -53,71 +52,161 @@ _FIRST = (
 )
 """These precede the application's rules, which may be waiting for them."""
 _LAST = (scaling.scale_down, rollout.roll_out, moves.move_volume)
-_Rule = Callable[[ClusterObservation], Plan | None]
 
 
 def analyze(app: ReplicatedApplication, observed: ClusterObservation) -> Plan[ClusterStatus]:
     """Return the next steps of a cluster. Raises Refused or InvalidResource."""
-    _validate(app, observed)
-    observed = replace(observed, gate=operations.derive_gate(app, observed))
-    plan, deferred = _decide(app, observed)
-    return status.report(app, observed, plan, deferred)
+    plan: Plan[Any] = plan_cluster(Replicated(app, observed))
+    return plan if app.reports_operations else replace(plan, operations=())
 
 
-def _validate(app: ReplicatedApplication, observed: ClusterObservation) -> None:
-    check_name(observed.key.name)
-    if app.backups is None and (observed.spec.snapshots or observed.spec.restore_from):
-        raise Refused(
-            "InvalidSpec",
-            f"{app.operator_name} has no backups; remove spec.snapshots and spec.restoreFrom",
-            field="spec.snapshots",
+class Replicated(Application):
+    """One observed cluster of a ReplicatedApplication."""
+
+    def __init__(self, app: ReplicatedApplication, observed: ClusterObservation) -> None:
+        super().__init__(
+            Cluster(
+                key=observed.key,
+                now=observed.now,
+                paused=observed.spec.paused,
+                operations=observed.operations,
+                pods=[member.name for member in observed.members if member.pod],
+                snapshots=observed.snapshots,
+                resizes=resizes_of(observed),
+                resize_driver=resize_application(app),
+            )
         )
-    if not observed.spec.paused:
-        refuse_missing_class(groups(observed), storage_classes(observed))
-    if app.validate is not None:
-        app.validate(observed.spec)
+        self.app = app
+        self._unvalidated = observed
+
+    @cached_property
+    def observed(self) -> ClusterObservation:
+        """The observation with its gate, which only a valid spec has."""
+        return replace(self._unvalidated, gate=operations.derive_gate(self.app, self._unvalidated))
+
+    @override
+    def validate(self) -> None:
+        app = self.app
+        spec = self._unvalidated.spec
+        check_name(self.cluster.key.name)
+        if app.backups is None and (spec.snapshots or spec.restore_from):
+            message = f"{app.operator_name} has no backups; remove spec.snapshots and spec.restoreFrom"
+            raise Refused("InvalidSpec", message, field="spec.snapshots")
+        refuse_missing_class(groups(self._unvalidated), storage_classes(self._unvalidated))
+        if app.validate is not None:
+            app.validate(spec)
+
+    @override
+    def safeguards(self, state: State) -> Plan | None:
+        return Plan(requeue_after=POLL_SECONDS) if state in (State.PAUSED, State.RUNNING) else None
+
+    @override
+    def prepare(self) -> Plan | None:
+        preparation = creation.prepare(self.app, self.observed)
+        if preparation is None and self.observed.workload is None:
+            preparation = moves.update_record(self.app, self.observed)
+        return None if preparation is None else combine(Plan(self._supporting_steps()), preparation)
+
+    @override
+    def base_gate(self, *, is_valid: bool) -> Gate:
+        return self.observed.gate if is_valid else operations.cached_gate(self._unvalidated)
+
+    @override
+    def rules(self) -> Iterator[Plan]:
+        """A passive plan joins that of the rule that acts. Of two conditions of one type, the earlier rule's wins."""
+        app = self.app
+        observed = self.observed
+        yield from (_remediation(plan) for rule in _FIRST if (plan := rule(app, observed)) is not None)
+        passive: Plan = Plan()
+        for plan in filter(None, (rule(observed) for rule in app.rules)):
+            allowed = replace(plan, steps=tuple(filter(self._is_allowed, plan.steps)), status={})
+            joined = combine(passive, _remediation(allowed), Plan(conditions=passive.conditions))
+            if is_passive(plan):
+                passive = joined
+            else:
+                yield joined
+        for rule in (*_LAST, _await_members):
+            if (last := rule(app, observed)) is not None:
+                yield combine(passive, _remediation(last))
+
+    def _is_allowed(self, step: Step) -> bool:
+        action = step.action
+        return not isinstance(action, Apply) or extra_objects.is_allowed(self.app, self.observed, action.object)
+
+    @override
+    def objects(self, state: State, decision: Plan) -> Plan:
+        observed = self.observed
+        steps = self._supporting_steps() + apply_all(self._extras, objects.APPLYING)
+        if any(isinstance(step.action, Apply) and step.action.replicas_seen is not None for step in decision.steps):
+            return Plan(steps)  # otherwise two applies with different replicas would run concurrently
+        replicas = None if observed.workload is None else observed.workload.replicas
+        workload = Apply(objects.stateful_set(self.app, observed, len(observed.members)), replicas_seen=replicas)
+        return Plan((*steps, Step(workload, objects.APPLYING)))
+
+    def _supporting_steps(self) -> tuple[Step, ...]:
+        return (
+            *creation.state_steps(self.app, self.observed),
+            *apply_all(objects.supporting_objects(self.app, self.observed), objects.APPLYING),
+            *certificates.steps(self.app, self.observed),
+        )
+
+    @cached_property
+    def _extras(self) -> Sequence[Manifest]:
+        return extra_objects.desired(self.app, self.observed)
+
+    @override
+    def independent_rules(self, state: State) -> Iterator[Plan | None]:
+        app = self.app
+        observed = self.observed
+        yield Plan(_cleanup_steps(app, observed, self._extras) + recovery.cleanup_steps(observed))
+        if state is State.RUNNING:
+            yield Plan(tuple(Step(call, objects.APPLYING, quiet=True) for call in origin.missing_marks(app, observed)))
+        yield Plan(certificates.publish_steps(observed, self._extras))
+
+    @override
+    def schedules(self, state: State, gate: Gate) -> Sequence[Step]:
+        return _schedule_steps(self.app, self.observed)
+
+    @override
+    def volumes(self) -> Volumes:
+        return volumes.volumes(self.app, self._unvalidated)
+
+    @override
+    def full_gate(self, work: Plan) -> Gate:
+        return self.observed.gate
+
+    @override
+    def explain(self, outcome: Outcome) -> Iterable[Reason]:
+        return () if outcome.is_halted else status.explain(self.app, self.observed, outcome.work)
+
+    @override
+    def health(self, outcome: Outcome) -> Plan[ClusterStatus] | None:
+        if outcome.state is State.REJECTED:
+            return None
+        return status.health(self.app, replace(self._unvalidated, gate=outcome.gate), outcome)
+
+    @override
+    def missing_pvcs(self) -> Sequence[str]:
+        lost = (m for m in self._unvalidated.members if m.losing_volume or not (m.pvc or m.has_unmanaged_pvc))
+        return [f"data-{member.name}" for member in lost]
+
+    @override
+    def findings(self, outcome: Outcome, health: Plan) -> Iterator[Plan | None]:
+        observed = self._unvalidated
+        yield report_copies(observed.snapshots, idle=outcome.is_stopped)
+        yield certificates.report(observed)
+        yield recovery.report_backup_search(
+            self.app, observed, advances=outcome.is_accepted and creation.is_decided(observed)
+        )
 
 
-def _decide(app: ReplicatedApplication, observed: ClusterObservation) -> tuple[Plan, tuple[str, ...]]:
-    """Return the steps, and the work that the application's rules defer."""
-    if observed.gate.find(OperationType.PAUSE) is not None:
-        resumed = resume_schedules(observed.snapshots, observed.gate, partial(_schedule_steps, app, observed))
-        return Plan(resumed, requeue_after=POLL_SECONDS), ()
-    steps = creation.state_steps(app, observed)
-    steps += apply_all(objects.supporting_objects(app, observed), objects.APPLYING)
-    steps += certificates.steps(app, observed)
-    if (preparation := creation.prepare(app, observed)) is not None:
-        return merge_plans([Plan(steps), preparation]), ()
-    if observed.workload is None and (recording := moves.update_record(app, observed)) is not None:
-        return merge_plans([Plan(steps), recording]), ()
-    extras = extra_objects.desired(app, observed)
-    steps += apply_all(extras, objects.APPLYING) + _schedule_steps(app, observed)
-    workload = _workload_steps(app, observed)
-    cleanup = _cleanup_steps(app, observed, extras) + recovery.cleanup_steps(observed)
-    publication = certificates.publish_steps(observed, extras)
-    if operations.is_stopping(observed):
-        return Plan(hibernation.stopped_steps(steps + workload + cleanup + publication), requeue_after=POLL_SECONDS), ()
-    if observed.operations.hibernation.stopped:
-        return Plan(steps + workload, requeue_after=POLL_SECONDS), ()
-    plan, deferred = _run_rules(app, observed)
-    if not any(isinstance(step.action, Apply) and step.action.replicas_seen is not None for step in plan.steps):
-        steps += workload  # otherwise two applies with different replicas would run concurrently
-    expansion = update_pvcs(volumes.volumes(app, observed)) or Plan()
-    marks = tuple(Step(call, objects.APPLYING, quiet=True) for call in origin.missing_marks(app, observed))
-    # A rule's steps are remediation: a rejected Service or CronJob must not block them.
-    plan = replace(plan, steps=remediation_steps(plan) + cleanup + marks + publication)
-    plan = merge_plans([Plan(steps, requeue_after=POLL_SECONDS), expansion, plan])
-    return with_resize_steps(plan, resize_application(app), resizes_of(observed), observed.gate), deferred
+def _remediation(plan: Plan) -> Plan:
+    """A rejected Service or CronJob must not block the steps of a rule."""
+    return replace(plan, steps=remediation_steps(plan))
 
 
-def _workload_steps(app: ReplicatedApplication, observed: ClusterObservation) -> tuple[Step, ...]:
-    replicas = None if observed.workload is None else observed.workload.replicas
-    workload = Apply(objects.stateful_set(app, observed, len(observed.members)), replicas_seen=replicas)
-    steps = (Step(workload, objects.APPLYING),)
-    stop = observed.gate.find(OperationType.HIBERNATE)
-    if stop is not None and not stop.started and operations.is_stopping(observed):
-        return admitted_steps(steps, observed.key, stop)
-    return steps
+def _await_members(app: ReplicatedApplication, observed: ClusterObservation) -> Plan:
+    return Plan(requeue_after=REQUEUE_WAIT_SECONDS if observed.blocker else None)
 
 
 def _cleanup_steps(
@@ -136,37 +225,6 @@ def is_passive(plan: Plan) -> bool:
     """Whether the plan of an application's rule only applies objects or reports, and so postpones no other rule."""
     only_applies = all(isinstance(step.action, Apply) for step in plan.steps)
     return only_applies and not plan.reasons and bool(plan.steps or plan.conditions or plan.events)
-
-
-def _run_rules(app: ReplicatedApplication, observed: ClusterObservation) -> tuple[Plan, tuple[str, ...]]:
-    passive: list[Plan] = []
-
-    def is_allowed(step: Step) -> bool:
-        return not isinstance(step.action, Apply) or extra_objects.is_allowed(app, observed, step.action.object)
-
-    def unless_passive(rule: _Rule, observed: ClusterObservation) -> Plan | None:
-        if (plan := rule(observed)) is None:
-            return None
-        allowed = replace(plan, steps=tuple(filter(is_allowed, plan.steps)))
-        if not is_passive(plan):
-            return allowed
-        passive.append(allowed)
-        return None
-
-    rules: list[_Rule] = [partial(rule, app) for rule in _FIRST]
-    rules += [partial(unless_passive, rule) for rule in app.rules]
-    rules += [partial(rule, app) for rule in _LAST]
-    selection = select_rule([*rules, _await_members], observed)
-    plans = [*passive, selection.plan]
-    conditions = {condition.type: condition for plan in reversed(plans) for condition in plan.conditions}
-    events = tuple(event for plan in plans for event in plan.events)
-    annotations = {name: value for plan in plans for name, value in plan.annotations.items()}
-    merged = replace(merge_plans(plans), conditions=tuple(conditions.values()), events=events, annotations=annotations)
-    return merged, selection.deferred
-
-
-def _await_members(observed: ClusterObservation) -> Plan:
-    return Plan(requeue_after=REQUEUE_WAIT_SECONDS if observed.blocker else None)
 
 
 def _schedule_steps(app: ReplicatedApplication, observed: ClusterObservation) -> tuple[Step, ...]:

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from common.certificates.calls import PublishCaBundle
 from common.certificates.observation import RotationContext
-from common.certificates.report import with_deadlines
+from common.certificates.report import report_certificates
 from common.certificates.rules import certificate_steps, deferred_ca_change, publication_steps
 from common.certificates.spec import bundle_config_map_name
 from common.control.admission import Exemption, Operation, OperationType
@@ -49,11 +49,11 @@ def steps(app: ReplicatedApplication, observed: ClusterObservation) -> tuple[Ste
     return certificate_steps(objects.desired_certificates(observed.key), observed.certificates, context)
 
 
-def with_status(observed: ClusterObservation, plan: Plan) -> Plan:
-    """Add when the certificates expire, and by when clients must have loaded a new CA."""
+def report(observed: ClusterObservation) -> Plan:
+    """Report when the certificates expire, and by when clients must have loaded a new CA."""
     desired = objects.desired_certificates(observed.key)
     annotations = observed.resource.metadata.annotations
-    return with_deadlines(plan, desired, observed.certificates, annotations, observed.now)
+    return report_certificates(desired, observed.certificates, annotations, observed.now)
 
 
 def publication(key: Key) -> PublishCaBundle:

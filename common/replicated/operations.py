@@ -73,6 +73,8 @@ def _hibernation(observed: ClusterObservation) -> Operation | None:
         return None
     if observed.state.get(BOOTSTRAP) == "" and not any(m.pod for m in observed.members):
         state = replace(state, stopped=state.stopped or observed.workload is None)  # it was recreated while hibernated
+    if state.stopped:
+        return hibernation.hibernation_operation(state, (), persistent=True)
     pvcs = [member.pvc for member in observed.members if member.pvc is not None]
     is_unmanaged = any(member.has_unmanaged_pvc for member in observed.members)
     obstacle = "an unmanaged PVC to be labeled" if is_unmanaged else ""

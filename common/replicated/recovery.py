@@ -16,7 +16,7 @@ from common.replicated.observation import BOOTSTRAP, RESTORED, ClusterObservatio
 from common.snapshot.lineage.model import decode_ancestry, encode_ancestry
 from common.snapshot.one_time.restore import SKIP_INITIAL_RESTORE, skips_initial_restore
 from common.snapshot.recovery import search
-from common.snapshot.recovery.search_rules import await_choice, await_search, with_search
+from common.snapshot.recovery.search_rules import await_choice, await_search, report_search
 from common.snapshot.schedules.observation import ObservedJob
 from common.snapshot.workloads.jobs import build_job, job_name
 
@@ -166,12 +166,12 @@ def cleanup_steps(observed: ClusterObservation) -> tuple[Step, ...]:
     return (Step(_delete_job(observed, job.name, observed.restore_uid), "The restore has ended", quiet=True),)
 
 
-def with_backup_search(app: ReplicatedApplication, observed: ClusterObservation, plan: Plan, *, decided: bool) -> Plan:
-    """Add the search for earlier backups. It advances once the cluster has `decided` whether it has data."""
+def report_backup_search(app: ReplicatedApplication, observed: ClusterObservation, *, advances: bool) -> Plan | None:
+    """Return the search for earlier backups. It `advances` once the cluster has decided whether it has data."""
     if app.backups is None:
-        return plan
-    start = _start_of(observed) if decided and not observed.spec.paused else "undecided"
-    return with_search(plan, _search(observed, start), _application(app), start)
+        return None
+    start = _start_of(observed) if advances else "undecided"
+    return report_search(_search(observed, start), _application(app), start)
 
 
 def _application(app: ReplicatedApplication) -> search.Application:

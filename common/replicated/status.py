@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 
 from msgspec.structs import replace
 
@@ -11,28 +11,22 @@ from common.control.condition import timestamp
 from common.control.objects.closed_service import closed_condition
 from common.control.objects.pvc_protection import terminating_pvcs_condition
 from common.control.plan import Condition, Plan, Reason
-from common.features.volumes.report import report as report_volumes
-from common.operations import hibernation, table
+from common.engine.application import Outcome
+from common.operations import table
 from common.operations.gate import waiting_message
-from common.operations.report import OPERATION_WAITS, with_gate
-from common.operations.resize.rules import with_resize_condition
-from common.operations.settings import with_operations
+from common.operations.report import OPERATION_WAITS
 from common.replicated import (
-    certificates,
     creation,
     moves,
     operations,
     origin,
-    recovery,
     scaling,
     volume_record,
-    volumes,
 )
 from common.replicated.api import ClusterStatus
 from common.replicated.application import ReplicatedApplication
-from common.replicated.observation import ClusterObservation, resizes_of
-from common.replicated.resize import resize_application
-from common.snapshot.copies.rules import copy_statuses, with_copy_status
+from common.replicated.observation import ClusterObservation
+from common.snapshot.copies.rules import copy_statuses
 from common.snapshot.schedules import rules as snapshots
 from common.snapshot.schedules.schedule_metrics import schedule_metrics
 
@@ -40,33 +34,14 @@ _NOT_EDITS = (OperationType.SNAPSHOT, OperationType.MAINTENANCE, OperationType.H
 """The members match the spec while these are requested, or another condition says that they do not."""
 
 
-def report(
-    app: ReplicatedApplication, observed: ClusterObservation, plan: Plan, deferred: Sequence[str]
-) -> Plan[ClusterStatus]:
-    """Add the status to the plan of the rules. `deferred` is the work for which the application has used `defer`."""
-    gate = observed.gate
-    if not observed.spec.paused:
-        plan = replace(plan, reasons=_reasons(app, observed, plan))
-    plan = with_gate(_with_health(app, observed, plan), gate)
-    plan = with_operations(plan, observed.operations, observed.now, (*deferred, *gate.deferred))
-    plan = with_resize_condition(plan, resize_application(app), resizes_of(observed))
-    plan = with_copy_status(plan, observed.snapshots)
-    plan = certificates.with_status(observed, plan)
-    plan = _with_hibernation(observed, plan)
-    plan = recovery.with_backup_search(app, observed, plan, decided=creation.is_decided(observed))
-    if not app.reports_operations:
-        plan = replace(plan, operations=())
-    return plan.with_status(_status(app, observed))
-
-
-def _reasons(app: ReplicatedApplication, observed: ClusterObservation, plan: Plan) -> tuple[Reason, ...]:
-    """What needs manual action comes first, because a rule may only be waiting for its consequences."""
+def explain(app: ReplicatedApplication, observed: ClusterObservation, plan: Plan) -> tuple[Reason, ...]:
+    """Order the reasons. What needs manual action comes first, because a rule may only wait for its consequences."""
     unknown_data = creation.unknown_data_problem(observed)
     problems = filter(None, (creation.unmanaged_pvc_problem(app, observed), unknown_data, moves.problem(app, observed)))
     reasons = plan.reasons or tuple(_unfinished(app, observed))[:1]
     if reasons and (remedy := creation.remedy(observed)):
         reasons = (replace(reasons[0], message=f"{reasons[0].message.rstrip('.')}. {remedy}"), *reasons[1:])
-    return tuple(dict.fromkeys((*problems, *reasons)))
+    return (*problems, *reasons)
 
 
 def _unfinished(app: ReplicatedApplication, observed: ClusterObservation) -> Iterator[Reason]:
@@ -93,12 +68,13 @@ def _available(app: ReplicatedApplication, observed: ClusterObservation, unhealt
     return Condition("Available", "False", "NotServing", unhealthy)
 
 
-def _with_health(app: ReplicatedApplication, observed: ClusterObservation, plan: Plan) -> Plan:
+def health(app: ReplicatedApplication, observed: ClusterObservation, outcome: Outcome) -> Plan[ClusterStatus]:
+    """Report the members and the backups."""
+    reasons = outcome.work.reasons
     unhealthy = "; ".join(f"{member.name} {member.problem}" for member in observed.members if member.problem)
-    progress = Condition("Progressing", "False", "Paused" if observed.spec.paused else "Settled")
-    if plan.reasons:
-        progress = Condition("Progressing", "True", plan.reasons[0].code, plan.reasons[0].message)
-    storage = report_volumes(volumes.volumes(app, observed))
+    progress = Condition("Progressing", "False", "Settled")
+    if reasons:
+        progress = Condition("Progressing", "True", reasons[0].code, reasons[0].message)
     at_risk = (m for m in observed.members if m.pod and m.losing_volume and not volume_record.is_given_up(observed, m))
     conditions = (
         _available(app, observed, unhealthy),
@@ -107,40 +83,24 @@ def _with_health(app: ReplicatedApplication, observed: ClusterObservation, plan:
         ),
         progress,
         snapshots.snapshot_condition(observed.snapshots, observed.spec.snapshots, observed.now),
-        *storage.conditions,
         terminating_pvcs_condition(member.pvc.name for member in at_risk if member.pvc),
         moves.unmoved_condition(observed),
     )
-    return replace(
-        plan,
-        conditions=(*plan.conditions, *filter(None, conditions)),
-        events=(*plan.events, *snapshots.snapshot_events(observed.snapshots, lambda taken: f"{taken.size} bytes")),
+    return Plan(
+        conditions=tuple(filter(None, conditions)),
+        status=_status(app, observed, is_valid=outcome.rejection is None),
+        events=snapshots.snapshot_events(observed.snapshots, lambda taken: f"{taken.size} bytes"),
         metrics={
             **snapshots.snapshot_metrics(observed.snapshots),
             **schedule_metrics(observed.snapshots, observed.spec.snapshots, observed.now),
-            **storage.metrics,
         },
     )
 
 
-def _with_hibernation(observed: ClusterObservation, plan: Plan) -> Plan:
-    state = observed.operations.hibernation
-    if not state.stopped and not operations.is_stopping(observed):
-        blocker = hibernation.hibernation_blocker(observed.gate)
-        return plan if blocker is None else hibernation.with_stop_blocker(plan, blocker)
-    pods = [member.name for member in observed.members if member.pod]
-    lost = (m for m in observed.members if m.losing_volume or not (m.pvc or m.has_unmanaged_pvc))
-    stopped = hibernation.with_hibernation(plan, state, pods, missing_pvcs=[f"data-{m.name}" for m in lost])
-    if not observed.spec.paused:
-        return stopped
-    paused = Condition("Progressing", "False", "Paused")
-    return replace(stopped, conditions=tuple(paused if c.type == paused.type else c for c in stopped.conditions))
-
-
-def _status(app: ReplicatedApplication, observed: ClusterObservation) -> ClusterStatus:
+def _status(app: ReplicatedApplication, observed: ClusterObservation, *, is_valid: bool) -> ClusterStatus:
     last = observed.snapshots.last
     expires = observed.certificates.expires
-    own = ClusterStatus() if app.status is None else app.status(observed)
+    own = app.status(observed) if app.status is not None and is_valid else ClusterStatus()
     if (restored := origin.recorded(observed)) is not None and not app.redefines_status("restored_from"):
         own = replace(own, restored_from=restored.snapshot)
     return replace(

@@ -6,11 +6,10 @@ get a second owner, and the other objects are recreated from copies. The record 
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
-from common.control.plan import merge_plans
 from common.control.spec.retained import WHEN_DELETED, protected
 from common.helm.keep import missing_keep_annotations
 from common.kube.resource import DISRUPTION_BUDGET
@@ -26,7 +25,7 @@ _ALL_VOLUMES = Retained(volumes=lambda name: (WHEN_DELETED,))
 
 def protect_from_release(observed: Observation) -> Plan | None:
     """Return the steps that run in every state of the cluster, also during a pause."""
-    if observed.helm == HelmObservation() or observed.environment.previous_objects:
+    if observed.helm == HelmObservation():
         return None
     steps = (*_repair_steps(observed), *protection_steps(observed))
     if observed.helm.obsolete_copies:
@@ -34,12 +33,11 @@ def protect_from_release(observed: Observation) -> Plan | None:
     return Plan(steps, requeue_after=RELEASE_POLL_SECONDS)
 
 
-def with_release_protection(observed: Observation, plan: Plan) -> Plan:
-    """Put those steps first, and keep the plan's own from undoing them."""
-    if (protection := protect_from_release(observed)) is None:
-        return plan
-    steps = tuple(guarded for step in plan.steps for guarded in _guarded(observed.helm, step))
-    return merge_plans([protection, replace(plan, steps=steps)])
+def guarded_steps(observed: Observation, steps: Sequence[Step]) -> Sequence[Step]:
+    """Return the steps that apply the objects, in a form that does not undo that protection."""
+    if observed.helm == HelmObservation():
+        return steps
+    return [guarded for step in steps for guarded in _guarded(observed.helm, step)]
 
 
 def protection_steps(observed: Observation) -> Iterator[Step]:

@@ -2,25 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-
 import msgspec
 from msgspec.structs import replace
 
 from common.control.objects import inventory
-from common.operations.hibernation import hibernation_operation, stopped_steps, with_hibernation
+from common.operations.hibernation import hibernation_operation
 from common.operations.repair import start_has_failed
 from common.sdk import (
     PVC,
-    STATEFUL_SET,
-    Apply,
     Call,
     Gate,
-    Hibernation,
-    OperationType,
     Plan,
     Step,
-    admitted_steps,
     format_names,
 )
 from common.workload.pod_template import as_mappings, find_container
@@ -109,25 +102,11 @@ def _needs_drain(observed: Observation, workload: Workload) -> bool:
 
 
 def stays_stopped(observed: Observation) -> bool:
-    """Whether no pod may run. A resuming cluster first gets certificates with which its nodes accept each other."""
-    renewing = expires_before_start(observed) and bool(certificate_steps(observed))
-    return observed.operations.hibernation.requested or renewing
+    """Whether a resuming cluster first needs certificates with which its nodes accept each other."""
+    return expires_before_start(observed) and bool(certificate_steps(observed))
 
 
-def stop_steps(observed: Observation, gate: Gate, steps: Iterable[Step]) -> tuple[Step, ...]:
-    """Rewrite the steps that apply the objects, so that they stop the nodes if it is still the hibernation's turn."""
-    operation = gate.find(OperationType.HIBERNATE)
-    found = list(_preparation_steps(observed))
-    for step in stopped_steps(steps):
-        stops_nodes = isinstance(step.action, Apply) and step.action.object["kind"] == STATEFUL_SET.kind
-        if stops_nodes and operation is not None and not operation.started:
-            found += admitted_steps([step], observed.key, operation)
-        else:
-            found.append(step)
-    return tuple(found)
-
-
-def _preparation_steps(observed: Observation) -> tuple[Step, ...]:
+def preparation_steps(observed: Observation) -> tuple[Step, ...]:
     """Return the calls that precede the stop.
 
     With allocation limited, no replica is rebuilt while the nodes stop and start at different times.
@@ -143,32 +122,22 @@ def _preparation_steps(observed: Observation) -> tuple[Step, ...]:
     return tuple(Step(call, "Preparing the nodes to hibernate", alone=True) for call in (*calls, ConfirmStop()))
 
 
-def with_state(observed: Observation, plan: Plan, state: Hibernation) -> Plan:
-    """Report a cluster that is stopping, stopped or about to resume."""
-    missing = missing_pvcs(observed) if state.requested and state.stopped else []
+def lost_pvcs(observed: Observation) -> list[str]:
+    """Return the PVCs that held data of the stopped nodes, and are gone."""
+    missing = missing_pvcs(observed) if observed.operations.hibernation.stopped else []
     listed = inventory.recorded(observed.meta.annotations)
-    if listed is not None:
-        # An earlier release also counted the nodes that were added during hibernation, which never had a PVC.
-        missing = [name for name in missing if name in listed.objects.get(PVC.kind, ())]
-        plan = _with_complete_inventory(observed, plan, listed)
-    return with_hibernation(plan, state, [pod.name for pod in observed.pods], missing)
+    # An earlier release also counted the nodes that were added during hibernation, which never had a PVC.
+    return missing if listed is None else [name for name in missing if name in listed.objects.get(PVC.kind, ())]
 
 
-def _with_complete_inventory(observed: Observation, plan: Plan, listed: inventory.Inventory) -> Plan:
-    """The core lists PVCs only while the cluster is available, but a red cluster also stores data on new ones."""
+def complete_inventory(observed: Observation) -> Plan | None:
+    """Record all PVCs. The core lists them only while the cluster is available, but a red one stores data too."""
+    listed = inventory.recorded(observed.meta.annotations)
+    if listed is None:
+        return None
     known = set(listed.objects.get(PVC.kind, ()))
     present = {pvc.name for pvc in observed.claims if not pvc.terminating}
     if present <= known:
-        return plan
+        return None
     complete = replace(listed, objects={**listed.objects, PVC.kind: sorted(known | present)})
-    return replace(plan, annotations={**plan.annotations, inventory.ANNOTATION: msgspec.json.encode(complete).decode()})
-
-
-def with_stopped_state(observed: Observation, plan: Plan) -> Plan:
-    """Report a paused or refused cluster as hibernated, and not as down, for as long as its pods are stopped."""
-    if not observed.operations.hibernation.stopped:
-        return plan
-    stopped = with_state(observed, plan, Hibernation(requested=True, stopped=True))
-    kept = {condition.type: condition for condition in plan.conditions if condition.type == "Progressing"}
-    conditions = tuple(kept.get(condition.type, condition) for condition in stopped.conditions)
-    return replace(plan, conditions=conditions, metrics=stopped.metrics)
+    return Plan(annotations={inventory.ANNOTATION: msgspec.json.encode(complete).decode()})

@@ -4,13 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from msgspec.structs import replace
-
 from common.certificates.calls import PublishCaBundle
 from common.control.objects.closed_service import SERVICE_CLOSED, closed_condition
 from common.control.objects.pvc_protection import terminating_pvcs_condition
 from common.features.volumes.rules import PROGRESS_REASONS as VOLUME_PROGRESS
-from common.sdk import Call, Condition, Gate, OperationType, Plan, Reason, format_names, timestamp, wait
+from common.sdk import Call, Condition, Plan, Reason, format_names, timestamp, wait
 from common.snapshot.schedules.rules import (
     drill_condition,
     drill_status,
@@ -26,7 +24,6 @@ from es_operator.observation.initial_restore import is_closed
 from es_operator.observation.settings import ALLOCATION_SETTING
 from es_operator.observation.workloads import Pod
 from es_operator.rules import remediation
-from es_operator.rules.admission import base_gate
 from es_operator.rules.backup import describe_snapshot, schedules_condition
 from es_operator.rules.companions import companion_conditions, kibana_status
 from es_operator.rules.conditions import advisory_conditions
@@ -99,16 +96,15 @@ def cluster_status(observed: Observation, plan: Plan) -> dict[str, object]:
     }
 
 
-def with_health(observed: Observation, refused: Plan) -> Plan:
-    """Add the current state of the running cluster to a refusal, which may last for months.
+def health_despite_rejection(observed: Observation, reason: Reason) -> Plan | None:
+    """Report the running cluster under a rejected spec, which may last for months.
 
     The spec may lack what the other conditions need, so node counts come from the existing workloads.
     """
     if not observed.workloads:
-        return refused
+        return None
     sizes = {workload.name: workload.replicas for workload in observed.workloads}
     status = {**_common_status(observed), "ready": f"{observed.ready}/{sum(sizes.values())}"}
-    reason = refused.reasons[0]
     if observed.resource == enterprises_v1.KIND.resource:
         status |= {"state": "Refused", "message": reason.message}
     else:
@@ -121,13 +117,12 @@ def with_health(observed: Observation, refused: Plan) -> Plan:
         _unmanaged_schedules(observed, reason),
         drill_condition(observed.drills, observed.hub.snapshots),
     )
-    return replace(
-        refused,
+    return Plan(
         status=status,
-        conditions=(*refused.conditions, *filter(None, conditions)),
+        conditions=tuple(filter(None, conditions)),
         events=snapshot_events(observed.snapshots, describe_snapshot),
         metrics=backup_metrics(observed),
-        operations=_despite_refusal(base_gate(observed)).statuses(),
+        refused=True,
     )
 
 
@@ -147,12 +142,6 @@ def _unmanaged_schedules(observed: Observation, refusal: Reason) -> Condition | 
         return found
     message = f"{found.message}. No CronJob is updated or resumed until the spec is accepted"
     return Condition(found.type, "Unknown", refusal.code, message)
-
-
-def _despite_refusal(gate: Gate) -> Gate:
-    """Leave out the edits. They are not carried out, and one that is derived from a rejected spec may never be."""
-    edits = (OperationType.SCALE_DOWN, OperationType.VOLUME_MOVE, OperationType.UPGRADE)
-    return Gate(tuple(operation for operation in gate.operations if operation.type not in edits))
 
 
 def _node_set_status(observed: Observation, sizes: dict[str, int]) -> dict[str, object]:

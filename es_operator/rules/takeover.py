@@ -11,7 +11,6 @@ from collections.abc import Callable, Iterable, Iterator
 from msgspec.structs import replace
 
 from common.control.objects.storage import orphan_stateful_set
-from common.control.outcome import with_reason
 from common.kube.resource import DISRUPTION_BUDGET
 from common.sdk import Action, Apply, Condition, Delete, Plan, Reason, Refused, Step, format_names, proceed, wait
 from es_operator.objects.workloads import workload_manifest
@@ -128,15 +127,13 @@ def _await_checks(observed: Observation, release: Release) -> Plan | None:
     return None
 
 
-def with_verdict(observed: Observation, plan: Plan) -> Plan:
-    """Add why the takeover does not continue. A stop comes first, because it explains the other reasons."""
+def await_verdict(observed: Observation) -> Plan | None:
+    """Report why the takeover does not continue."""
     verdict = takeover_verdict(observed)
     if verdict is None:
-        return plan
-    if not verdict.stopped:
-        return with_reason(plan, verdict.reason, RECOVERY_POLL_SECONDS)
-    plan = with_reason(plan, verdict.reason, SOURCE_POLL_SECONDS)
-    return replace(plan, reasons=tuple(sorted(plan.reasons, key=lambda reason: reason != verdict.reason)))
+        return None
+    delay = SOURCE_POLL_SECONDS if verdict.stopped else RECOVERY_POLL_SECONDS
+    return Plan(reasons=(verdict.reason,), requeue_after=delay)
 
 
 def commit_blocker(observed: Observation) -> Reason | None:

@@ -12,7 +12,7 @@ from common.certificates import overlap, rules
 from common.certificates.calls import CompleteRotation, RemovePreviousCas
 from common.certificates.handshake_error import HANDSHAKE_FAILED, describe_handshake_errors
 from common.certificates.observation import RotationContext
-from common.certificates.report import with_client_deadline, with_deadlines
+from common.certificates.report import report_certificates
 from common.keys import user_keys
 from common.sdk import Plan, Reason, Refused, Step, format_names, timestamp, wait
 from es_operator.objects.tls import desired_certificates, publication
@@ -101,14 +101,14 @@ def await_ca_rotation(observed: Observation) -> Plan | None:
     return None
 
 
-def with_certificate_status(observed: Observation, plan: Plan) -> Plan:
-    """Add when the certificates expire, and by when clients must have loaded a new CA."""
+def report_tls(observed: Observation) -> Plan | None:
+    """Report when the certificates expire, and by when clients must have loaded a new CA."""
     if not observed.tls.leaves:
-        return plan
+        return None
     needed = desired_certificates(observed.key, observed.layout, observed.hub.tls, observed.tls.config)
-    plan = with_deadlines(plan, needed, observed.tls, observed.meta.annotations, observed.now)
     deadline = observed.tls.client_deadline
-    return with_client_deadline(plan, deadline, _renewed_ca_reason(observed)) if deadline else plan
+    renewed_ca = [(deadline, _renewed_ca_reason(observed))] if deadline else []
+    return report_certificates(needed, observed.tls, observed.meta.annotations, observed.now, *renewed_ca)
 
 
 def _renewed_ca_reason(observed: Observation) -> Reason:

@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
-from msgspec.structs import replace
-
+from common.control.combine import combine
 from common.control.objects.closed_service import SERVICE_CLOSED
-from common.control.plan import merge_plans
 from common.control.verdict import failing, findings
+from common.engine.application import Outcome, State
 from common.sdk import Condition, Plan, Reason, SpecFinding, Step, format_names, wait
 from es_operator.objects.users import revocations_role
 from es_operator.observation.auth import LoadUsers
@@ -32,7 +31,7 @@ _CONDITION = "UsersAsAsked"
 def invalidate_credentials(observed: Observation) -> Plan | None:
     """Invalidate what revoked users have created for themselves, until no node lets them create more."""
     plans = [plan for rule in (_invalidate, _await_nodes, _poll_while_closed) if (plan := rule(observed)) is not None]
-    return merge_plans(plans) if plans else None
+    return combine(*plans) if plans else None
 
 
 def _invalidate(observed: Observation) -> Plan | None:
@@ -78,20 +77,21 @@ def _owners(call: InvalidateCredentials) -> list[str]:
     return sorted({*call.key_owners, *call.token_owners})
 
 
-def with_user_problems(observed: Observation, plan: Plan) -> Plan:
-    """Report what the plan leaves undone for the user resources, in whatever state the cluster is."""
-    found = [SpecFinding(reason.code, reason.message, error=False) for reason in _problems(observed, plan)]
-    if not found or not plan.conditions:
-        return plan
-    found += findings([condition for condition in plan.conditions if condition.type == _CONDITION])
-    others = (condition for condition in plan.conditions if condition.type != _CONDITION)
-    return replace(plan, conditions=(*others, failing(_CONDITION, found)))
+def report_user_problems(observed: Observation, outcome: Outcome, conditions: Sequence[Condition]) -> Plan | None:
+    """Report what a reconcile leaves undone for the user resources, together with what `conditions` say about users."""
+    found = [SpecFinding(reason.code, reason.message, error=False) for reason in _problems(observed, outcome)]
+    if not found:
+        return None
+    found += findings([condition for condition in conditions if condition.type == _CONDITION])
+    return Plan(conditions=(failing(_CONDITION, found),))
 
 
-def _problems(observed: Observation, plan: Plan) -> Iterator[Reason]:
+def _problems(observed: Observation, outcome: Outcome) -> Iterator[Reason]:
     users = observed.auth.resources
-    if pending := sorted(set(_pending_revocations(observed, plan))):
-        message = f"The previous access of {format_names(pending)} is not revoked yet. {_remedy(observed, plan)}"
+    if pending := sorted(set(_pending_revocations(observed, outcome.work))):
+        message = (
+            f"The previous access of {format_names(pending)} is not revoked yet. {_remedy(observed, outcome.state)}"
+        )
         yield Reason("RevocationPending", message)
     if users.issued.error and may_have_revoked_keys(observed) and not observed.is_restoring:
         message = f"Cannot check whether revoked users still have API keys: {users.issued.error}"
@@ -116,9 +116,9 @@ def _pending_revocations(observed: Observation, plan: Plan) -> Iterator[str]:
         yield from users.ledger.revoked if observed.hub.paused else recent_revocations(observed)
 
 
-def _remedy(observed: Observation, plan: Plan) -> str:
-    if observed.hub.paused:
+def _remedy(observed: Observation, state: State) -> str:
+    if state is State.PAUSED:
         return "Unset spec.paused"
-    if plan.rejects_spec or observed.auth.resources.denied_by_edit:
+    if state is State.REJECTED or observed.auth.resources.denied_by_edit:
         return "Correct the rejected spec"
     return "The Progressing condition says what the operator waits for"

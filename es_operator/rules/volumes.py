@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 from common.features.volumes.observation import Usage, Volumes
-from common.features.volumes.rules import update_pvcs
-from common.sdk import Plan
 from es_operator.objects.storage import reached_volume_bytes
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState
@@ -44,8 +42,3 @@ def _usage(observed: Observation) -> dict[str, Usage]:
             required=reached.get(pvc.node, 0),
         )
     return usage
-
-
-def update_volumes(observed: Observation) -> Plan | None:
-    """Change the PVCs in place."""
-    return update_pvcs(volumes(observed))

@@ -1,9 +1,9 @@
-"""Rules that only wait and report: paused, no quorum, members down and steady state."""
+"""Rules that only wait and report: no quorum, members down and steady state."""
 
 from __future__ import annotations
 
 from common.control.outcome import join_names
-from common.sdk import Plan, Reason, wait
+from common.sdk import Plan, wait
 from etcd_operator.api import v1
 from etcd_operator.api.versions import AUTH_LOG_CHANGED_IN
 from etcd_operator.observation.cluster import Observation
@@ -18,7 +18,6 @@ from etcd_operator.rules.state.quorum import count_lost_voters, quorum_is_lost
 
 HEALTH_CHECK_SECONDS = 30.0
 CLUSTER_VERSION_POLL_SECONDS = 4.0
-PAUSED = Reason("Paused", "spec.paused is set; the operator makes no changes")
 _DATA_LOSS_ADVICE = (
     "Restore a snapshot in place with an EtcdRestore, or into a new cluster. To start empty instead, delete this "
     "resource and its PVCs, and then recreate it"

@@ -9,7 +9,6 @@ from msgspec.structs import replace
 from common.control.outcome import join_names
 from common.features.volumes import expansion
 from common.operations.resize.rules import resize_operation
-from common.operations.table import STATES
 from common.sdk import Exemption, Gate, Operation, OperationType, Plan
 from etcd_operator.observation.calls import RestartMember
 from etcd_operator.observation.cluster import Observation
@@ -28,39 +27,25 @@ from etcd_operator.rules.state.move_checks import desired_size, warn_move_blocke
 from etcd_operator.rules.storage.maintenance import defragment_operation, reclaim_operation
 from etcd_operator.rules.storage.volumes import volumes
 
-_INDEPENDENT = (*STATES, OperationType.SNAPSHOT, OperationType.STANDBY, OperationType.CREATE)
-"""These go on without the cluster's rules."""
 _TAKING_TURNS = (OperationType.SCALE_DOWN, OperationType.VOLUME_MOVE, OperationType.RESTART)
 """Which of these is next depends on the members' health."""
 
 
-def full_gate(observed: Observation, outcome: Plan | None = None) -> Gate:
-    """Return what runs and what is requested under a valid spec. `outcome` is the plan of the rule that acts."""
+def full_gate(observed: Observation, work: Plan) -> Gate:
+    """Return what runs and what is requested under a valid spec. `work` is what this reconcile does."""
     gate = base_gate(observed)
     started = {operation.type for operation in gate.operations if operation.started}
     requested = (one for one in _requested(observed) if one is not None and (one.started or one.type not in started))
-    return gate.including(*requested, *_starting(observed, outcome or Plan()))
+    return gate.including(*requested, *_starting(observed, work))
 
 
-def _starting(observed: Observation, outcome: Plan) -> Iterator[Operation]:
+def _starting(observed: Observation, work: Plan) -> Iterator[Operation]:
     """Yield what this reconcile starts. A restart that is an outage must not release a missed scheduled snapshot."""
-    for step in outcome.steps:
+    for step in work.steps:
         if step.admission is not None and step.admission.operation.type in _TAKING_TURNS:
             yield replace(step.admission.operation, started=True)
         if isinstance(step.action, RestartMember) and len(observed.voters) < MIN_VOTERS:
             yield RESUME
-
-
-def halted_gate(observed: Observation, obstacle: str) -> Gate:
-    """Return the operations of a cluster whose rules cannot run."""
-
-    def halted(operation: Operation) -> Operation:
-        stays_stopped = operation.type is OperationType.HIBERNATE and operation.started
-        if stays_stopped or operation.type in _INDEPENDENT:
-            return operation
-        return replace(operation, obstacle=operation.obstacle or obstacle)
-
-    return Gate(tuple(map(halted, base_gate(observed).operations)))
 
 
 def _requested(observed: Observation) -> Iterator[Operation | None]:

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from functools import partial
-
 import msgspec
 
 from common.certificates.handshake_error import HANDSHAKE_FAILED
@@ -13,7 +11,7 @@ from common.features.volumes.rules import BLOCKED_REASONS as VOLUMES_BLOCKED
 from common.operations.resize.decision import BLOCKED_REASONS as RESIZE_BLOCKED
 from common.sdk import Condition, Plan, SpecFinding, timestamp
 from common.snapshot.recovery.search import BACKUPS_EXIST, DIVERGED, PROMOTED, SEARCH_FAILED
-from common.snapshot.schedules.rules import drill_condition, drill_status, snapshot_condition, snapshot_status
+from common.snapshot.schedules.rules import drill_condition, drill_status, snapshot_status
 from etcd_operator.api import coreos_v1beta1
 from etcd_operator.api.images import schema_1_warning
 from etcd_operator.api.ports import CLIENT_PORT
@@ -28,7 +26,6 @@ from etcd_operator.observation.members import Member, ObservedStatefulSet, Volum
 from etcd_operator.observation.recovery import MAX_HISTORY
 from etcd_operator.observation.restore import RESTORE_FROM_FIELD, restore_from_id
 from etcd_operator.observation.volume_move import unmoved_volume
-from etcd_operator.rules.backup.snapshots import volume_sharers
 from etcd_operator.rules.live_import.differences import source_condition
 from etcd_operator.rules.live_import.leftovers import leftover_risks
 from etcd_operator.rules.live_import.status import ignored_import_fields, import_status
@@ -81,16 +78,13 @@ _BLOCKED_REASONS = frozenset(
         *VOLUMES_BLOCKED,
     }
 )
-_NOT_PROGRESSING_REASONS = frozenset({"Paused", "MembersDown", "ImportAborted", *_BLOCKED_REASONS, *_FAILED_REASONS})
+_NOT_PROGRESSING_REASONS = frozenset({"MembersDown", "ImportAborted", *_BLOCKED_REASONS, *_FAILED_REASONS})
 
 
-def build_conditions(observed: Observation, plan: Plan) -> tuple[Condition, ...]:
+def build_conditions(observed: Observation, plan: Plan, schedules: Condition | None) -> tuple[Condition, ...]:
     """Return Available, Progressing and Degraded, and any optional conditions that apply."""
-    snapshots = snapshot_condition(
-        observed.snapshots, observed.spec.snapshots, observed.now, sharers=partial(volume_sharers, observed)
-    )
     drills = drill_condition(observed.restores.drills, observed.spec.snapshots)
-    optional = tuple(c for c in (snapshots, drills, source_condition(observed)) if c is not None)
+    optional = tuple(c for c in (schedules, drills, source_condition(observed)) if c is not None)
     return (
         _available(observed, plan),
         _progressing(plan),

@@ -1,78 +1,151 @@
-"""The order of the rules for every kind of server, and the plan for a rejected spec."""
+"""What the engine needs to know about any kind of server, with the order of its rules."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from functools import reduce
-from typing import Any
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any, override
 
 from msgspec.structs import replace
 
+from common.control.combine import combine
+from common.engine.application import Application, Cluster, Outcome, State
+from common.engine.pipeline import plan_cluster
 from common.features.volumes.moves import planned_moves
-from common.features.volumes.rules import update_pvcs
-from common.sdk import STATEFUL_SET, Apply, Condition, Delete, Operation, Plan, Refused, Step
+from common.features.volumes.observation import Volumes
+from common.operations.api import REBALANCING_ANNOTATION
+from common.sdk import (
+    STATEFUL_SET,
+    Apply,
+    Delete,
+    Gate,
+    OperationType,
+    Plan,
+    Reason,
+    Refused,
+    Step,
+)
 from common.workload.move_record import moves_annotation
 from prom_operator.server.observation.groups import groups
 from prom_operator.server.observation.versions import VERSIONS_ANNOTATION
 from prom_operator.server.observation.workload import Workload
-from prom_operator.server.rules.admission import Decision, admit_changes, waiting_reason, without_configuration
+from prom_operator.server.rules import report
+from prom_operator.server.rules.admission import admit_changes, waiting_reason, without_configuration
 from prom_operator.server.rules.adoption import record_adoption, refuse_outdated_fallback
-from prom_operator.server.rules.config_gaps import rollout_gaps, with_gap_first
+from prom_operator.server.rules.config_gaps import gap_first, rollout_gaps
 from prom_operator.server.rules.data_versions import record_data_versions
 from prom_operator.server.rules.full_rollouts import pause_full_rollouts
-from prom_operator.server.rules.hibernation import admit_hibernation, hibernate
+from prom_operator.server.rules.hibernation import missing_pvcs, scale_retained_shards
 from prom_operator.server.rules.last_replica import protect_last_replicas, stalled_rollouts
 from prom_operator.server.rules.moves import move_volumes, refuse_interrupting_move
 from prom_operator.server.rules.new_volumes import refuse_abandoning_pvcs, replace_pods_without_pvcs
-from prom_operator.server.rules.operations import with_routine_status
-from prom_operator.server.rules.reports import report_conditions
+from prom_operator.server.rules.rebalancing import is_settled, rebalance
+from prom_operator.server.rules.requests import reported_gate
 from prom_operator.server.rules.resumes import admit_resumes
 from prom_operator.server.rules.rollout import RECREATING, recreate
 from prom_operator.server.rules.safe_defaults import defaults_annotations
 from prom_operator.server.rules.static_volumes import refuse_static_volumes
-from prom_operator.server.rules.status import at_risk_conditions, available_condition, combine_plans, with_status
-from prom_operator.server.rules.storage import protect_terminating_pvcs, without_stateful_sets
+from prom_operator.server.rules.status import workload_status
+from prom_operator.server.rules.storage import (
+    protect_terminating_pvcs,
+    without_stateful_sets,
+)
 from prom_operator.server.rules.stuck_pods import replace_stuck_pods
-from prom_operator.server.rules.validation import namespace_terminating, paused, read_references
+from prom_operator.server.rules.validation import read_references
 from prom_operator.server.rules.volumes import volumes
 from prom_operator.server.rules.wal_repair import repair_wals
 from prom_operator.server.rules.windows import restarting_edit
 
 
-def analyze_workload[Observed: Workload](
-    observed: Observed,
-    refuse_invalid: Callable[[Observed], None],
-    apply: Callable[[Observed], Plan],
-    status_of: Callable[[Observed], Mapping[str, object]],
-) -> Plan:
-    """Run the rules. A refusal becomes a refused plan that still reports the pods and protects their PVCs."""
-    try:
-        plan, operations = run_rules(observed, refuse_invalid, apply)
-    except Refused as refused:
-        deployed = _as_deployed(observed)
-        return with_routine_status(deployed, _refused_plan(deployed, refused, status_of))
-    return with_routine_status(observed, with_status(observed, with_gap_first(plan), status_of(observed)), operations)
+@dataclass(frozen=True)
+class ServerKind[Observed: Workload]:
+    """What differs between the kinds of servers."""
+
+    refuse_invalid: Callable[[Observed], None]
+    apply: Callable[[Observed], Plan]
+    """Returns the plan that applies every object."""
+    status: Callable[[Observed], Mapping[str, object]] = workload_status
+    findings: Callable[[Observed, Outcome], Plan | None] = lambda observed, outcome: None
 
 
-def _refused_plan[Observed: Workload](
-    observed: Observed, refused: Refused, status_of: Callable[[Observed], Mapping[str, object]]
-) -> Plan:
-    reason = refused.reason
-    rejected = (Condition(type_, "False", reason.code, reason.message) for type_ in ("Accepted", "Reconciled"))
-    protection = _protect(observed, Plan())
-    return Plan(
-        steps=protection.steps,
-        conditions=(
-            *rejected,
-            available_condition(observed),
-            *at_risk_conditions(observed),
-            *report_conditions(observed, refused=True),
-        ),
-        status=status_of(observed),
-        reasons=(reason, *protection.reasons),
-        requeue_after=refused.requeue_after,
-        refused=True,
-    )
+def analyze_workload[Observed: Workload](observed: Observed, kind: ServerKind[Observed]) -> Plan:
+    """Return the plan for one server."""
+    if observed.namespace_ends:  # deleted objects cannot be recreated there
+        return combine(report.preliminary_health(observed, Plan()), Plan(status=kind.status(observed)))
+    return plan_cluster(Server(observed, kind))
+
+
+class Server[Observed: Workload](Application):
+    """One observed server. The StatefulSet controller replaces its pods, so its rules decide what is applied."""
+
+    independent_operations = (OperationType.RESTORE, OperationType.SCALE_DOWN)
+    rebalancing_setting = f"the annotation {REBALANCING_ANNOTATION}"
+
+    def __init__(self, observed: Observed, kind: ServerKind[Observed]) -> None:
+        controlled = (f"{shard.name}-{pod.ordinal}" for shard in observed.shards for pod in shard.pods)
+        super().__init__(
+            Cluster(
+                key=observed.key,
+                now=observed.now,
+                paused=observed.spec.paused,
+                operations=observed.operations,
+                pods=sorted({*controlled, *(pod.name for pod in observed.pods)}),
+                is_complete=is_settled(observed),
+                imbalance=observed.imbalance,
+            )
+        )
+        self.observed = observed
+        self.kind = kind
+
+    @override
+    def validate(self) -> None:
+        refuse_outdated_fallback(self.observed)
+        self.kind.refuse_invalid(self.observed)
+        refuse_interrupting_move(self.observed)
+        refuse_static_volumes(self.observed)
+        refuse_abandoning_pvcs(self.observed)
+
+    @override
+    def safeguards(self, state: State) -> Plan | None:
+        return _protect(_as_deployed(self.observed), Plan()) if state is State.REJECTED else None
+
+    @override
+    def base_gate(self, *, is_valid: bool) -> Gate:
+        return (self.observed if is_valid else _as_deployed(self.observed)).gate
+
+    @override
+    def objects(self, state: State, decision: Plan) -> Plan:
+        plan = _plan_edit(self.observed, self.kind.apply)
+        return combine(plan, rebalance(self.observed, plan))
+
+    @override
+    def volumes(self) -> Volumes:
+        return volumes(self.observed)
+
+    @override
+    def full_gate(self, work: Plan) -> Gate:
+        """A pause holds back every rollout, so they are derived from a plan that is not carried out."""
+        observed = self.observed
+        if observed.spec.paused and not (record_adoption(observed) or read_references(observed)):
+            work = Plan(decided=_apply_or_recreate(observed, self.kind.apply).decided)
+        return reported_gate(observed, work)
+
+    @override
+    def explain(self, outcome: Outcome) -> Iterable[Reason]:
+        return gap_first(outcome.work.reasons)
+
+    @override
+    def health(self, outcome: Outcome) -> Plan:
+        observed = self.observed if outcome.rejection is None else _as_deployed(self.observed)
+        return combine(report.health(observed, outcome), Plan(status=self.kind.status(observed)))
+
+    @override
+    def missing_pvcs(self) -> Sequence[str]:
+        return missing_pvcs(_as_deployed(self.observed))
+
+    @override
+    def findings(self, outcome: Outcome, health: Plan) -> Iterable[Plan | None]:
+        return [self.kind.findings(self.observed, outcome)]
 
 
 def _as_deployed[Observed: Workload](observed: Observed) -> Observed:
@@ -85,74 +158,49 @@ def _as_deployed[Observed: Workload](observed: Observed) -> Observed:
     return replace(observed, spec=spec, refused=True)
 
 
-def run_rules[Observed: Workload](
-    observed: Observed,
-    refuse_invalid: Callable[[Observed], None],
-    apply: Callable[[Observed], Plan],
-) -> Decision:
-    """Return the next plan, or raise Refused."""
-    if (plan := namespace_terminating(observed)) is not None:
-        return Decision(plan)
-    if (plan := paused(observed)) is not None:
-        return Decision(plan, _paused_operations(observed, refuse_invalid, apply))
-    refuse_outdated_fallback(observed)
-    refuse_invalid(observed)
-    refuse_interrupting_move(observed)
-    refuse_static_volumes(observed)
-    refuse_abandoning_pvcs(observed)
-    decision = _reconcile(observed, observed, apply)  # also if it waits, so that an invalid edit is refused at once
-    edit = None if decision.plan.provisional else restarting_edit(observed, apply)
+def _plan_edit(observed: Workload, apply: Callable[[Any], Plan]) -> Plan:
+    """Plan for the submitted spec, or for the last accepted one while an edit that restarts the pods must wait."""
+    plan = _reconcile(observed, apply)  # also if it waits, so that an invalid edit is refused at once
+    edit = None if plan.provisional else restarting_edit(observed, apply)
     if observed.previous is None or edit is None or edit.blocker is None:
-        return decision
+        return plan
     try:
-        kept, operations = _reconcile(observed.previous, observed, apply)
+        kept = _reconcile(observed.previous, apply)
     except Refused:  # the edit is accepted, and its rollouts wait
-        return decision
-    reasons = (waiting_reason(edit.operation, edit.blocker), *kept.reasons, *edit.gaps)
-    kept = replace(kept, reasons=reasons, provisional=True)
-    return Decision(without_configuration(observed, kept) if edit.need else kept, (*operations, edit.operation))
+        return plan
+    kept = combine(
+        Plan(reasons=(waiting_reason(edit.operation, edit.blocker),)),
+        kept,
+        Plan(reasons=edit.gaps, provisional=True, decided=(edit.operation,)),
+    )
+    return without_configuration(observed, kept) if edit.need else kept
 
 
-def _paused_operations[Observed: Workload](
-    observed: Observed, refuse_invalid: Callable[[Observed], None], apply: Callable[[Observed], Plan]
-) -> tuple[Operation, ...]:
-    """Return the rollouts that wait for the pause to end. A paused spec is never rejected."""
-    if record_adoption(observed) or read_references(observed):
-        return ()
-    try:
-        refuse_invalid(observed)
-        return _apply_or_recreate(observed, apply).operations
-    except Refused:
-        return ()
-
-
-def _reconcile(observed: Workload, submitted: Workload, apply: Callable[[Any], Plan]) -> Decision:
-    """Plan for the spec of `observed`. The volumes always grow to the size of the `submitted` one."""
+def _reconcile(observed: Workload, apply: Callable[[Any], Plan]) -> Plan:
     plan = record_adoption(observed) or read_references(observed)
-    operations: tuple[Operation, ...] = ()
     deletions = None
     move = None
     if plan is None:
-        plan, operations = _apply_or_recreate(observed, apply)
         annotations = {
             VERSIONS_ANNOTATION: observed.versions_record,
             **defaults_annotations(observed),
             **moves_annotation(planned_moves(groups(observed))),
         }
-        plan = replace(combine_plans(plan, record_data_versions(observed)), annotations=annotations)
+        plan = _apply_or_recreate(observed, apply)
+        plan = combine(plan, record_data_versions(observed), Plan(annotations=annotations))
         if not any(reason.code == RECREATING for reason in plan.reasons):
-            deletions = combine_plans(_replace_outdated_pods(observed), repair_wals(observed))
+            deletions = combine(_replace_outdated_pods(observed), repair_wals(observed))
         starting = (replace(step.admission.operation, started=True) for step in plan.steps if step.admission)
         move = _with_successors(observed, move_volumes(observed, observed.gate.including(*starting)), apply)
     # Pods are deleted last, because a denied deletion skips the steps after it.
-    plan = reduce(combine_plans, (update_pvcs(volumes(submitted)), deletions), plan)
-    return Decision(combine_plans(_leave_to_move(observed, _protect(observed, plan)), move), operations)
+    plan = combine(plan, deletions)
+    return combine(_leave_to_move(observed, _protect(observed, plan)), move)
 
 
 def _replace_outdated_pods(observed: Workload) -> Plan:
     """Delete the pods that the StatefulSet controller does not replace, and first those that are down."""
     stuck = replace_stuck_pods(observed)
-    return stuck if stuck.steps else combine_plans(stuck, replace_pods_without_pvcs(observed))
+    return stuck if stuck.steps else combine(stuck, replace_pods_without_pvcs(observed))
 
 
 def _protect(observed: Workload, plan: Plan) -> Plan:
@@ -167,15 +215,15 @@ def _leave_to_move(observed: Workload, plan: Plan) -> Plan:
     return without_stateful_sets(plan, [move.record.stateful_set]) if move is not None and move.stops_pod else plan
 
 
-def _apply_or_recreate[Observed: Workload](observed: Observed, apply: Callable[[Observed], Plan]) -> Decision:
-    full = hibernate(observed, apply(observed))  # first, so that a refusal comes before any StatefulSet is deleted
+def _apply_or_recreate[Observed: Workload](observed: Observed, apply: Callable[[Observed], Plan]) -> Plan:
+    # This is first, so that a refusal comes before any StatefulSet is deleted.
+    full = combine(apply(observed), Plan(tuple(scale_retained_shards(observed))))
     stopping = observed.move is not None and observed.move.stops_pod
     plan = _with_successors(observed, (None if stopping else recreate(observed)) or full, apply)
-    plan, operations = admit_changes(observed, admit_hibernation(observed, plan), full, apply)
-    if not any(reason.code == RECREATING for reason in plan.reasons):
-        waits = (*stalled_rollouts(observed), *rollout_gaps(observed, plan, full, apply))
-        plan = replace(plan, reasons=(*plan.reasons, *waits))
-    return Decision(plan, operations)
+    plan = admit_changes(observed, plan, full, apply)
+    if any(reason.code == RECREATING for reason in plan.reasons):
+        return plan
+    return combine(plan, Plan(reasons=(*stalled_rollouts(observed), *rollout_gaps(observed, plan, full, apply))))
 
 
 def _with_successors[Observed: Workload](observed: Observed, plan: Plan, apply: Callable[[Observed], Plan]) -> Plan:

@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-from msgspec.structs import replace
-
 from common.control import verdict
 from common.control.annotations.check import REASON, check_metadata, faulty_keys
 from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Plan, Refused
-from common.control.reporting import one_shot
 from common.keys import DECLARED, user_keys
 from common.kube.resource import POD, PVC, STATEFUL_SET
 from common.resources.kind import CustomResource
@@ -17,13 +14,10 @@ from common.resources.kind import CustomResource
 CONDITION = "AnnotationsValid"
 
 
-def with_annotation_findings(plan: Plan, resource: CustomResource) -> Plan:
-    """Add the condition that lists them, or remove one that the rules carried over."""
-    if not plan.conditions or one_shot.is_final(resource.kind, plan.status):
-        return plan
+def report_annotations(resource: CustomResource) -> Plan | None:
+    """Report them in one condition."""
     found = check_metadata(resource.kind, resource.metadata)
-    others = tuple(condition for condition in plan.conditions if condition.type != CONDITION)
-    return replace(plan, conditions=(*others, verdict.failing(CONDITION, found)) if found else others)
+    return Plan(conditions=(verdict.failing(CONDITION, found),)) if found else None
 
 
 def refuse_missed_restore(key: Key, resource: CustomResource, world: World) -> None:

@@ -8,7 +8,6 @@ from common.control import verdict
 from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Plan, Refused, SpecFinding
-from common.control.reporting import one_shot
 from common.control.spec import accepted_spec
 from common.kube.resource import POD, PVC, STATEFUL_SET
 from common.resources.kind import CustomResource
@@ -33,15 +32,12 @@ def refuse_new_mistakes(key: Key, resource: CustomResource, world: World) -> Non
         raise Refused("InvalidSpec", message[: verdict.MAX_MESSAGE_LENGTH], field=fatal[0].field)
 
 
-def with_mistakes(plan: Plan, resource: CustomResource) -> Plan:
-    """Add the condition that lists the values. A snapshot or restore has not run with them yet."""
+def report_mistakes(resource: CustomResource) -> Plan | None:
+    """Report the values in one condition. A snapshot or restore has not run with them yet."""
     runs_once = resource.kind.one_shot is not None
-    if not plan.conditions or plan.rejects_spec or one_shot.is_final(resource.kind, plan.status):
-        return plan
     spec = msgspec.json.encode(resource.spec) if runs_once else accepted_spec.json_in_effect(resource)
     found = [_finding(mistake, error=runs_once and mistake.fatal) for mistake in _mistakes(resource, spec)]
-    others = tuple(condition for condition in plan.conditions if condition.type != CONDITION)
-    return msgspec.structs.replace(plan, conditions=(*others, verdict.failing(CONDITION, found)) if found else others)
+    return Plan(conditions=(verdict.failing(CONDITION, found),)) if found else None
 
 
 def _mistakes(resource: CustomResource, spec: bytes) -> list[Mistake]:

@@ -9,6 +9,7 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
+from common.control.combine import combine
 from common.control.isolation.copies import copy_protections, is_copy_policy
 from common.control.isolation.drills import DrillStep, drill_protection, is_drill_policy
 from common.control.isolation.observe import RBAC_REMEDY, live_policies, recent_policies, service_openings, why_denied
@@ -16,7 +17,7 @@ from common.control.isolation.protection import CONDITION, Protection, denied, u
 from common.control.key import Key
 from common.control.metadata.manifests import Labeler
 from common.control.operator import World
-from common.control.plan import Apply, Condition, Delete, Manifest, Plan, Step, merge_plans
+from common.control.plan import Apply, Condition, Delete, Manifest, Plan, Step
 from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.lookup import Lookup
 from common.kube.resource import CRON_JOB, NETWORK_POLICY, POD, STATEFUL_SET
@@ -57,7 +58,7 @@ async def with_network_policies(operator: str, key: Key, resource: CustomResourc
         return _reporting(plan, denied(subject, cause, RBAC_REMEDY))
     if protections:
         return _reporting(plan, unverified(protections))
-    return merge_plans([Plan(requeue_after=REQUEUE_SECONDS), plan])
+    return combine(Plan(requeue_after=REQUEUE_SECONDS), plan)
 
 
 async def _drill_protections(
@@ -159,4 +160,4 @@ def _reporting(plan: Plan, isolation: Condition) -> Plan:
         else found
         for found in plan.conditions
     ]
-    return merge_plans([Plan(requeue_after=REQUEUE_SECONDS), replace(plan, conditions=(*conditions, isolation))])
+    return combine(Plan(requeue_after=REQUEUE_SECONDS), replace(plan, conditions=(*conditions, isolation)))

@@ -12,6 +12,7 @@ from contextlib import AsyncExitStack
 from msgspec.structs import replace
 
 from common.control import metrics
+from common.control.combine import combine
 from common.control.errors.failures import failure_of, tolerated, with_failures
 from common.control.key import Key
 from common.control.metadata.existing import Relabeler
@@ -28,7 +29,7 @@ from common.control.reporting.events import EventRecorder, record_plan_events, r
 from common.control.reporting.failure_log import RECONCILE, RECORD, STEP, FailureLog, Subject, subject_of
 from common.control.reporting.pod_creation import PodCreation
 from common.control.reporting.resource_metrics import RESOURCE_METRICS
-from common.control.retention.act import Protector, with_outdated_pods
+from common.control.retention.act import Protector, report_outdated_pods
 from common.control.spec.accepted_spec import is_paused
 from common.kube.apply import Applier
 from common.kube.client import Client
@@ -193,7 +194,7 @@ class Controller:
         if (due := await self._pod_creation.check(key, resource)) is not None:
             self.queue.add_after(key, due)
         with memory_account(key.namespace):
-            plan = with_outdated_pods(await self._compute_plan(key, resource, slot), outdated_pods)
+            plan = combine(await self._compute_plan(key, resource, slot), report_outdated_pods(outdated_pods))
         await self._releaser.release(key, resource, plan.steps)
         steps = needed_steps(plan.steps, self._applier)
         if await self._bookkeeper.rejects(key, resource, plan, steps):

@@ -8,9 +8,10 @@ from typing import Any
 
 import msgspec
 
-from common.control.annotations.report import refuse_missed_restore, with_annotation_findings
+from common.control.annotations.report import refuse_missed_restore, report_annotations
 from common.control.checks import implausible
 from common.control.checks.missing_mounts import refuse_new_missing_mounts
+from common.control.combine import combine
 from common.control.isolation.planning import with_network_policies
 from common.control.key import Key
 from common.control.metadata.manifests import Labeler
@@ -26,19 +27,18 @@ from common.control.plan import (
     Reason,
     Refused,
     Step,
-    merge_plans,
     refused_plan,
     with_rejection,
 )
 from common.control.reconcile.selinux import with_shared_level
 from common.control.reporting import one_shot
-from common.control.reporting.copy_status import with_copy_condition
-from common.control.reporting.local_volumes import with_lost_volumes
+from common.control.reporting.copy_status import report_copy
+from common.control.reporting.local_volumes import report_lost_volumes
 from common.control.reporting.operation_status import with_operation_status
 from common.control.retention.observe import observe_retained, with_protection
 from common.control.spec import accepted_spec, legacy
 from common.control.stranded.observe import observe_terminating_pods
-from common.control.stranded.rules import with_stranded_pods
+from common.control.stranded.rules import release_stranded_pods
 from common.kube.resource import SERVICE, STATEFUL_SET
 from common.resources.kind import CustomResource, InvalidResource
 from common.workload.claim_templates import with_live_claim_templates
@@ -64,15 +64,27 @@ async def compute_plan(
     """
     plan = await _plan_with_fallback(operator, key, resource.submitted or resource, world, acquire_slot)
     plan = _with_expiry(plan, resource, world.now)
-    plan = with_stranded_pods(plan, observe_terminating_pods(key, resource, world), world.now)
-    plan = with_annotation_findings(plan, resource)
-    plan = with_copy_condition(plan, resource)
+    # These steps come first, because others may keep failing while a node is down.
+    stranded = release_stranded_pods(observe_terminating_pods(key, resource, world), world.now)
+    plan = combine(stranded, plan, await _findings(key, resource, plan, world))
     plan = with_operation_status(world.hold.with_operations(key, plan), resource.kind)
     if resource.kind.is_cluster:
-        plan = await with_lost_volumes(plan, key, world)
         plan = with_one_budget_per_pod(plan, key, world)
     retained = observe_retained(operator, key, resource, world)
     return plan if retained is None else with_protection(plan, retained, world)
+
+
+async def _findings(key: Key, resource: CustomResource, plan: Plan, world: World) -> Plan | None:
+    """Return what any kind of resource reports, whether or not its spec is accepted."""
+    if not _takes_findings(resource, plan):
+        return None
+    lost_volumes = await report_lost_volumes(key, world) if resource.kind.is_cluster else None
+    return combine(report_annotations(resource), report_copy(resource), lost_volumes)
+
+
+def _takes_findings(resource: CustomResource, plan: Plan) -> bool:
+    """A plan without conditions writes no status, and the status of a finished run does not change."""
+    return bool(plan.conditions) and not one_shot.is_final(resource.kind, plan.status)
 
 
 def _with_expiry(plan: Plan, resource: CustomResource, now: float) -> Plan:
@@ -81,7 +93,7 @@ def _with_expiry(plan: Plan, resource: CustomResource, now: float) -> Plan:
     if (deadline := orphan_deadline(meta)) is None:
         return plan
     if now < deadline:
-        return merge_plans([Plan(requeue_after=deadline - now), plan])
+        return combine(Plan(requeue_after=deadline - now), plan)
     kind = resource.kind.resource
     delete = Delete(kind.api_version, kind.kind, meta.namespace, meta.name, meta.uid, meta.resource_version)
     return msgspec.structs.replace(plan, steps=(Step(delete, "The deadline of this copy's rehearsal has passed"),))
@@ -144,7 +156,8 @@ async def _observe_and_analyze(
         plan = _with_manifests(plan, Labeler(resource, world).manifest)
         plan = await with_shared_level(plan, world)
         plan = await with_network_policies(operator.name, key, resource, plan, world)
-        plan = implausible.with_mistakes(plan, resource)
+        if _takes_findings(resource, plan) and not plan.rejects_spec:
+            plan = combine(plan, implausible.report_mistakes(resource))
         plan = _with_claim_templates(plan, world)
         if operator.check_edit and resource.kind.is_cluster and accepted_spec.spec_before_edit(resource) is not None:
             await operator.check_edit(observed, plan, world)

@@ -7,12 +7,10 @@ from __future__ import annotations
 
 from contextlib import suppress
 
-from msgspec.structs import replace
-
 from common.control.condition import epoch
 from common.control.key import Key
 from common.control.operator import World
-from common.control.plan import Plan, SpecFinding, merge_plans
+from common.control.plan import Plan, SpecFinding
 from common.control.verdict import VOLUMES_REACHABLE, failing
 from common.kube.lookup import LookupForbidden
 from common.kube.objects import PersistentVolumeClaim, Pod
@@ -24,20 +22,21 @@ NODE_DOWN_SECONDS = 300.0  # as long as Kubernetes waits before it evicts the po
 POLL_SECONDS = 30.0  # not every operator watches the nodes
 
 
-async def with_lost_volumes(plan: Plan, key: Key, world: World) -> Plan:
-    """Add the condition to the plan of a cluster. Nothing is read unless a pod looks as if its node had failed."""
+async def report_lost_volumes(key: Key, world: World) -> Plan | None:
+    """Return the condition of a cluster. Nothing is read unless a pod looks as if its node had failed."""
     lookup = world.lookup
-    if lookup is None or not plan.conditions or not {POD, PVC} <= world.stores.keys():
-        return plan
+    if lookup is None or not {POD, PVC} <= world.stores.keys():
+        return None
     findings = []
+    requeue_after = None
     for pod, pvc in _suspects(key, world):
         with suppress(LookupForbidden):  # `triad why` then has only the scheduler's message to go by
             if (nodes := await find_volume_nodes(pvc.spec.volume_name, lookup)) is None:
                 continue
-            plan = merge_plans([Plan(requeue_after=POLL_SECONDS), plan])
+            requeue_after = POLL_SECONDS
             if all(_is_down(node, world.now) for node in nodes.existing):
                 findings.append(SpecFinding(VOLUME_NODE_LOST, _message(pod, pvc, nodes), error=False))
-    return replace(plan, conditions=(*plan.conditions, failing(VOLUMES_REACHABLE, findings))) if findings else plan
+    return Plan(conditions=(failing(VOLUMES_REACHABLE, findings),) if findings else (), requeue_after=requeue_after)
 
 
 def _suspects(key: Key, world: World) -> list[tuple[Pod, PersistentVolumeClaim]]:

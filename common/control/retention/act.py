@@ -199,17 +199,17 @@ class Protector:
             self._world.remember(kind, response)
 
 
-def with_outdated_pods(plan: Plan, pods: list[str]) -> Plan:
+def report_outdated_pods(pods: list[str]) -> Plan | None:
     """Report the pods that still delete backups under the previous retention."""
     if not pods:
-        return plan
+        return None
     message = (
         f"Pod {format_names(pods)} deletes backups under the previous retention until it is replaced. "
         "If its replacement does not become ready, check the events of its Deployment. "
         "If it is stuck in Terminating, bring its node back, or mark that as out of service"
     )
     condition = Condition("RetentionApplied", "False", "RetentionPending", message)
-    return replace(plan, conditions=(*plan.conditions, condition))
+    return Plan(conditions=(condition,))
 
 
 def _without_owners(uids: Collection[str], live: Manifest) -> Manifest:

@@ -13,9 +13,9 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from msgspec import Struct
-from msgspec.structs import replace
 
-from common.control.plan import Delete, Event, Plan, SpecFinding, Step, merge_plans
+from common.control.combine import combine
+from common.control.plan import Delete, Event, Plan, SpecFinding, Step
 from common.control.stranded.pods import stranded_at, stranded_pod_problem
 from common.control.verdict import failing
 from common.keys import core_keys
@@ -40,29 +40,29 @@ class TerminatingPod(Struct, frozen=True):
     job_is_managed: bool = False
 
 
-def with_stranded_pods(plan: Plan, pods: Iterable[TerminatingPod], now: float) -> Plan:
-    """Add the deletion of each Job with a stranded pod if it can be repeated, and a condition for the other pods."""
+def release_stranded_pods(pods: Iterable[TerminatingPod], now: float) -> Plan:
+    """Delete each Job with a stranded pod if it can be repeated, and report the other pods."""
+    plans: list[Plan] = []
     findings = []
     for found in pods:
         pod = found.pod
         job = found.job
         if now < stranded_at(pod):
-            plan = merge_plans([Plan(requeue_after=stranded_at(pod) - now), plan])
+            plans.append(Plan(requeue_after=stranded_at(pod) - now))
         elif job is None:
             findings.append(SpecFinding(POD_STRANDED, stranded_pod_problem([pod], now), error=False))
         elif found.job_is_managed and is_repeatable(job):
-            plan = _with_deletion(plan, job.metadata, pod)
+            plans.append(_delete_job(job.metadata, pod))
         else:
             message = f"Job {job.metadata.name} cannot finish. {stranded_pod_problem([pod], now)}"
             findings.append(SpecFinding(JOB_STRANDED, message, error=False))
-    return replace(plan, conditions=(*plan.conditions, failing(CONDITION, findings))) if findings else plan
+    return combine(*plans, Plan(conditions=(failing(CONDITION, findings),)) if findings else None)
 
 
-def _with_deletion(plan: Plan, job: ObjectMeta, pod: Pod) -> Plan:
-    """The deletion comes first, because other steps may keep failing while a node is down."""
+def _delete_job(job: ObjectMeta, pod: Pod) -> Plan:
     why = f"Deleting Job {job.name}: its pod is stuck in Terminating on node {pod.spec.node_name}"
     step = Step(Delete(JOB.api_version, JOB.kind, job.namespace, job.name, job.uid), why, quiet=True)
-    return replace(plan, steps=(step, *plan.steps), events=(*plan.events, Event("Warning", JOB_STRANDED, why)))
+    return Plan((step,), events=(Event("Warning", JOB_STRANDED, why),))
 
 
 def is_repeatable(job: Job) -> bool:

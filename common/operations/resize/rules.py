@@ -1,4 +1,4 @@
-"""Adds the steps and the status of a resize to a cluster's plan. Pure."""
+"""The steps and the status of a resize. Pure."""
 
 from __future__ import annotations
 
@@ -39,18 +39,16 @@ def with_resize_obstacle(rollout: Operation, resizes: Resizes) -> Operation:
     return replace(rollout, obstacle=f"the correction that the {RESIZED_IN_PLACE} condition names")
 
 
-def with_resize_steps(plan: Plan, app: ResizeApplication, resizes: Resizes, gate: Gate) -> Plan:
-    """Add the calls and the reasons to the plan of the rules. A resize neither waits for them nor delays them."""
+def resize_pods(app: ResizeApplication, resizes: Resizes, gate: Gate) -> Plan:
+    """Return the next calls. A resize neither waits for the cluster's rules nor delays them."""
     if not resizes.verdicts or not gate.admits(_ANY_RESIZE):
-        return plan
+        return Plan()
     steps = tuple(_step(app, verdict.call) for verdict in resizes.verdicts.values() if verdict.call)
-    plan = replace(plan, steps=(*steps, *plan.steps))
     reason = resizes.blocker or _progress(resizes)
     if reason is None:
-        return plan
+        return Plan(steps)
     delay = REQUEUE_WAIT_SECONDS if resizes.in_place else BLOCKED_POLL_SECONDS
-    reasons = tuple(dict.fromkeys((*plan.reasons, reason)))
-    return replace(plan, reasons=reasons, requeue_after=min(plan.requeue_after or delay, delay))
+    return Plan(steps, reasons=(reason,), requeue_after=delay)
 
 
 def _step(app: ResizeApplication, call: ResizeCall) -> Step:
@@ -82,10 +80,10 @@ def restart_messages(resizes: Resizes) -> Iterator[str]:
         yield f"The new resources of {format_names(names)} need a restart: {cause.rstrip('.')}."
 
 
-def with_resize_condition(plan: Plan, app: ResizeApplication, resizes: Resizes) -> Plan:
-    """Add the condition to a plan that has its others."""
+def report_resize(app: ResizeApplication, resizes: Resizes) -> Plan | None:
+    """Report how the pods get their new resources."""
     condition = _condition(app, resizes)
-    return plan if condition is None else replace(plan, conditions=(*plan.conditions, condition))
+    return None if condition is None else Plan(conditions=(condition,))
 
 
 def _condition(app: ResizeApplication, resizes: Resizes) -> Condition | None:

@@ -15,6 +15,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from common.control import verdict
+from common.control.combine import combine
 from common.control.errors.failures import failure_of, summarize
 from common.control.key import Key
 from common.control.operator import Operator, World
@@ -26,7 +27,6 @@ from common.control.plan import (
     Reason,
     Step,
     Tolerated,
-    merge_plans,
     refused_plan,
     with_rejection,
 )
@@ -170,7 +170,7 @@ class UpgradeHold(SpecHold):
         if plan.rejects_spec:
             return plan
         if upgrade.rehearsal is None:
-            plan = merge_plans([Plan(requeue_after=RETRY_SECONDS), replace(plan, steps=(*plan.steps, *creation))])
+            plan = combine(plan, Plan(creation, requeue_after=RETRY_SECONDS))
         return report.with_upgrade(plan, upgrade, obstacle, self._world.now)
 
     def _creation(self, key: Key, upgrade: Upgrade) -> tuple[tuple[Step, ...], str]:

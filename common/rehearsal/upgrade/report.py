@@ -7,10 +7,11 @@ from collections.abc import Iterable
 from msgspec.structs import replace
 
 from common.control.admission import Operation, OperationStatus, OperationType
+from common.control.combine import combine
 from common.control.plan import Condition, Plan, Reason
 from common.control.verdict import MAINTENANCE_PENDING, MAX_MESSAGE_LENGTH, UPGRADE_REHEARSED
 from common.operations.gate import CLOSED_WINDOW, Gate
-from common.operations.window import with_window
+from common.operations.window import report_window
 from common.rehearsal.api import FAILED, PENDING
 from common.rehearsal.upgrade.api import how_to_turn_off
 from common.rehearsal.upgrade.decision import Upgrade, is_finished
@@ -89,12 +90,10 @@ def _with_closed_window(plan: Plan, upgrade: Upgrade, now: float) -> Plan:
     plan = _with_waiting_operation(plan, upgrade, CLOSED_WINDOW)
     if any((c.type, c.status) == (MAINTENANCE_PENDING, "True") for c in plan.conditions):
         return plan
-    others = tuple(c for c in plan.conditions if c.type != MAINTENANCE_PENDING)
-    plan = with_window(replace(plan, conditions=others), upgrade.window, now, [upgrade.description])
-    pending = replace(plan.conditions[-1], status="Unknown")
-    return replace(
-        plan, conditions=tuple(_unsettled(c, pending) if c.type == "Reconciled" else c for c in plan.conditions)
-    )
+    window = report_window(upgrade.window, now, [upgrade.description], plan.conditions)
+    pending = replace(window.conditions[-1], status="Unknown")
+    reconciled = tuple(_unsettled(c, pending) for c in plan.conditions if c.type == "Reconciled")
+    return combine(plan, window, Plan(conditions=reconciled))
 
 
 def _unsettled(condition: Condition, cause: Condition) -> Condition:

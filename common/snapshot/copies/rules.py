@@ -49,25 +49,27 @@ def copy_steps[T: SnapshotEntry](snapshots: ObservedSnapshots[T], *, suspend: bo
     return (*applied, *deleted)
 
 
-def with_copy_status[T: SnapshotEntry](plan: Plan, snapshots: ObservedSnapshots[T], *, idle: bool = False) -> Plan:
-    """Add everything that the copies report. A hibernated or standby cluster is `idle`, and raises no alert."""
+def report_copies[T: SnapshotEntry](snapshots: ObservedSnapshots[T], *, idle: bool = False) -> Plan | None:
+    """Report the copies, apart from their status. A hibernated or standby cluster is `idle`, and raises no alert."""
     copies = snapshots.copies
     if not copies.desired:
-        return plan
+        return None
     statuses = copy_statuses(snapshots)
     active = [status for copy, status in zip(copies.desired, statuses, strict=True) if not copy.spec.suspend]
     problems = [found for copy in copies.desired if (found := next(_findings(snapshots, copy), None))]
-    plan = replace(
-        plan,
-        status={**plan.status, "copies": msgspec.to_builtins(statuses)},
-        events=(*plan.events, *_events(copies)),
-    )
+    events = tuple(_events(copies))
     if not problems and not active:
-        return plan
+        return Plan(events=events)
     condition = failing(COPIES_CONDITION, problems) if problems else _progress(copies, active)
     condition = with_risks(condition, list(_risks(snapshots)))
     metrics = {} if idle else _metrics(active, failed=condition.status == "False") | _schedule_metrics(snapshots)
-    return replace(plan, conditions=(*plan.conditions, condition), metrics={**plan.metrics, **metrics})
+    return Plan(conditions=(condition,), events=events, metrics=metrics)
+
+
+def copies_status[T: SnapshotEntry](snapshots: ObservedSnapshots[T]) -> dict[str, object]:
+    """Return the entry of an untyped status, if there are copies."""
+    statuses = copy_statuses(snapshots)
+    return {"copies": msgspec.to_builtins(statuses)} if statuses else {}
 
 
 def copy_statuses[T: SnapshotEntry](snapshots: ObservedSnapshots[T]) -> list[CopyStatus]:

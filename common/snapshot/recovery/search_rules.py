@@ -6,6 +6,7 @@ from collections.abc import Sequence
 
 import msgspec
 
+from common.control.combine import combine
 from common.control.key import Key
 from common.control.outcome import REQUEUE_WAIT_SECONDS, format_names
 from common.control.plan import Apply, Condition, Delete, Plan, Reason, SpecFinding, Step
@@ -58,10 +59,10 @@ def _wait(condition: Condition) -> Plan:
     return Plan(reasons=(Reason(condition.reason, condition.message),), requeue_after=REQUEUE_WAIT_SECONDS)
 
 
-def with_search(plan: Plan, search: BackupSearch, application: Application, origin: Origin) -> Plan:
-    """Add the steps, condition and metric of the search. The steps come last, so that a rejected Job blocks nothing."""
-    if origin == "undecided" or plan.rejects_spec or plan.provisional:
-        return _with_condition(plan, search.reported) if plan.conditions else plan
+def report_search(search: BackupSearch, application: Application, origin: Origin) -> Plan:
+    """Return the steps, condition and metric of the search. Put the steps last, so that a rejected Job blocks none."""
+    if origin == "undecided":
+        return _report(search.reported)
     awaited = origin == "unspecified" or (origin == "optional" and not search.found_nothing)
     condition = _condition(search, application, origin, awaited=awaited)
     searching = condition is not None and condition.status == "Unknown"
@@ -71,8 +72,7 @@ def with_search(plan: Plan, search: BackupSearch, application: Application, orig
     # The Jobs hold the result until the status does.
     in_use = search.locations if searching or awaited or condition != search.reported else {}
     steps += tuple(_delete(search, name, "The search has finished") for name in search.jobs if name not in in_use)
-    delay = min((due for due in (plan.requeue_after, delay) if due is not None), default=None)
-    return _with_condition(msgspec.structs.replace(plan, steps=(*plan.steps, *steps), requeue_after=delay), condition)
+    return combine(Plan(steps, requeue_after=delay), _report(condition))
 
 
 def _reports_left_out(search: BackupSearch) -> bool:
@@ -80,16 +80,14 @@ def _reports_left_out(search: BackupSearch) -> bool:
     return reported is not None and reported.status == "True" and reported.reason == SELECTED
 
 
-def _with_condition(plan: Plan, condition: Condition | None) -> Plan:
-    others = tuple(c for c in plan.conditions if c.type != CONDITION)
+def _report(condition: Condition | None) -> Plan:
     if condition is None:
-        return msgspec.structs.replace(plan, conditions=others)
+        return Plan()
+    conditions: tuple[Condition, ...] = (condition,)
     if condition.reason == PROMOTED:
-        superseded = Condition(messages.SUPERSEDED, "True", PROMOTED, condition.message)
-        others = (*(c for c in others if c.type != superseded.type), superseded)
+        conditions = (Condition(messages.SUPERSEDED, "True", PROMOTED, condition.message), condition)
     needs_attention = condition.status == "True" or condition.reason in (DIVERGED, PROMOTED, BACKUPS_EXIST)
-    metric = {IGNORED_METRIC: 1.0} if needs_attention else {}
-    return msgspec.structs.replace(plan, conditions=(*others, condition), metrics={**plan.metrics, **metric})
+    return Plan(conditions=conditions, metrics={IGNORED_METRIC: 1.0} if needs_attention else {})
 
 
 def _condition(search: BackupSearch, application: Application, origin: Origin, *, awaited: bool) -> Condition | None:

@@ -2,17 +2,23 @@
 
 from __future__ import annotations
 
+from functools import partial
+
 from msgspec.structs import replace
 
-from common.sdk import Apply, Gate, Operation, OperationType, Plan, SnapshotSchedule, Step
+from common.sdk import Apply, Condition, Gate, Operation, OperationType, Plan, SnapshotSchedule, Step
 from common.snapshot.copies.rules import copy_steps
 from common.snapshot.formats.result import MAX_LISTED_SNAPSHOTS
-from common.snapshot.lineage.messages import SUPERSEDED
 from common.snapshot.recovery.search import Origin
-from common.snapshot.recovery.search_rules import with_search
+from common.snapshot.recovery.search_rules import report_search
 from common.snapshot.schedules.drill_isolation import drill_step
-from common.snapshot.schedules.observation import SNAPSHOTS_CONDITION
-from common.snapshot.schedules.rules import delete_obsolete_cron_jobs, delete_obsolete_drills, schedules_with_drills
+from common.snapshot.schedules.risks import with_risks
+from common.snapshot.schedules.rules import (
+    delete_obsolete_cron_jobs,
+    delete_obsolete_drills,
+    schedules_with_drills,
+    snapshot_condition,
+)
 from common.snapshot.workloads.arguments import default_destination, key_prefix
 from common.snapshot.workloads.jobs import cron_job_name
 from common.workload.schedule import schedule_error
@@ -22,7 +28,7 @@ from etcd_operator.objects.backup import snapshot_cron_job
 from etcd_operator.objects.restore import drill_cron_job
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.restore import RESTORING_MEMBERS
-from etcd_operator.rules.backup.unprotected import endangered_restore
+from etcd_operator.rules.backup.unprotected import endangered_restore, suspended_schedules
 from etcd_operator.rules.state.first_data import ETCD, awaits_restore, lineage_decides, origin_is_unspecified
 
 _SCHEDULED = Operation(OperationType.SNAPSHOT, "a scheduled snapshot")
@@ -53,20 +59,21 @@ def _suspends_schedules(gate: Gate) -> bool:
     return gate.suspends_schedules or (restore is not None and gate.admits(restore))
 
 
-def with_schedule_status(plan: Plan, gate: Gate, *, idle: bool) -> Plan:
+def schedules_condition(observed: Observation, gate: Gate, *, idle: bool) -> Condition | None:
     """Say what the schedules wait for. A hibernated or standby cluster is `idle`, and reports only their problems."""
-    found = next((condition for condition in plan.conditions if condition.type == SNAPSHOTS_CONDITION), None)
+    sharers = partial(volume_sharers, observed)
+    found = snapshot_condition(observed.snapshots, observed.spec.snapshots, observed.now, sharers=sharers)
     if found is None:
-        return plan
+        return None
+    found = with_risks(found, suspended_schedules(observed))
     rests_on_purpose = idle and all(finding.reason == "ScheduleSuspended" for finding in found.findings)
     if found.status == "False" and not rests_on_purpose:
-        return plan
+        return found
     if idle:
-        return replace(plan, conditions=tuple(condition for condition in plan.conditions if condition is not found))
+        return None
     if (blocker := gate.blocker(_SCHEDULED)) is None:
-        return plan
-    waiting = replace(found, message=f"{found.message}. The schedules wait for {blocker.description}")
-    return replace(plan, conditions=tuple(waiting if c is found else c for c in plan.conditions))
+        return found
+    return replace(found, message=f"{found.message}. The schedules wait for {blocker.description}")
 
 
 def describe_snapshot(taken: SnapshotTaken) -> str:
@@ -126,19 +133,17 @@ def volume_sharers(observed: Observation, schedule: SnapshotSchedule) -> str:
     return "the streamer and the snapshot Jobs" if getattr(schedule, "continuous", False) else ""
 
 
-def with_backup_search(observed: Observation, plan: Plan) -> Plan:
-    """Add the search for earlier backups, which depends on where the cluster's data comes from."""
+def report_backup_search(observed: Observation, *, advances: bool) -> Plan:
+    """Return the search for earlier backups, which depends on where the cluster's data comes from."""
     restoring = observed.recovery_state.restoring
     ancestry = observed.history.ancestry if restoring is None else restoring.chosen.ancestry
-    plan = with_search(plan, replace(observed.backup_search, ancestry=ancestry), ETCD, _origin(observed))
-    if any(condition.type == SUPERSEDED for condition in plan.conditions):  # found by the search or by a streamer
-        return replace(plan, metrics={**plan.metrics, "etcd_superseded": 1.0})
-    return plan
+    search = replace(observed.backup_search, ancestry=ancestry)
+    return report_search(search, ETCD, _origin(observed) if advances else "undecided")
 
 
 def _origin(observed: Observation) -> Origin:
     state = observed.recovery_state
-    if observed.spec.paused or observed.former:
+    if observed.former:
         return "undecided"
     if origin_is_unspecified(observed):
         return "unspecified"

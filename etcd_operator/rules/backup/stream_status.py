@@ -30,22 +30,21 @@ _NOT_RESPONDING = "StreamerNotResponding"
 _WARNING = "StreamCleanupFailed"
 
 
-def with_stream_status(observed: Observation, plan: Plan, *, idle: bool = False) -> Plan:
-    """Add what the streamers report to a plan. None runs for a cluster that is `idle`."""
+def report_streams(observed: Observation, *, idle: bool) -> Plan | None:
+    """Return what the streamers report. None runs for a cluster that is `idle`."""
     schedules = [schedule for schedule in observed.spec.snapshots if schedule.continuous]
     if not schedules:
-        return plan
+        return None
     entries = [_status(observed, schedule) for schedule in schedules]
     fields = ({name: value for name, value in msgspec.to_builtins(e).items() if value is not None} for e in entries)
-    plan = replace(plan, status={**plan.status, "continuousBackup": list(fields)})
+    status = {"continuousBackup": list(fields)}
     if idle or (condition := _condition(observed)) is None:
-        return plan
-    soon = STARTING_POLL_SECONDS if condition.status == "Unknown" else None
-    return replace(
-        plan,
-        conditions=(*plan.conditions, condition),
-        events=(*plan.events, *_events(observed, entries, condition)),
-        requeue_after=min(filter(None, (plan.requeue_after, soon)), default=None),
+        return Plan(status=status)
+    return Plan(
+        conditions=(condition,),
+        status=status,
+        events=tuple(_events(observed, entries, condition)),
+        requeue_after=STARTING_POLL_SECONDS if condition.status == "Unknown" else None,
     )
 
 

@@ -5,11 +5,7 @@ Schedules run while a restore is stuck, and in a full bucket it is, because its 
 
 from __future__ import annotations
 
-from msgspec.structs import replace
-
-from common.sdk import Plan, Retention, SnapshotSchedule, SpecFinding
-from common.snapshot.schedules.observation import SNAPSHOTS_CONDITION
-from common.snapshot.schedules.risks import with_risks
+from common.sdk import Retention, SnapshotSchedule, SpecFinding
 from common.snapshot.workloads.arguments import key_prefix
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.restore import RestoreRequest
@@ -32,9 +28,9 @@ def endangered_restore(observed: Observation, schedule: SnapshotSchedule) -> Res
     return None
 
 
-def with_suspended_schedules(observed: Observation, plan: Plan) -> Plan:
+def suspended_schedules(observed: Observation) -> list[SpecFinding]:
     """Report the schedules that are suspended for this reason, because a restore can wait for a long time."""
-    findings = [
+    return [
         SpecFinding(
             "ScheduleSuspended",
             f"Schedule {schedule.name} is suspended, because {request.asked_by} could not protect its snapshot from "
@@ -44,5 +40,3 @@ def with_suspended_schedules(observed: Observation, plan: Plan) -> Plan:
         for schedule in observed.spec.snapshots
         if (request := endangered_restore(observed, schedule)) is not None
     ]
-    conditions = (with_risks(one, findings) if one.type == SNAPSHOTS_CONDITION else one for one in plan.conditions)
-    return replace(plan, conditions=tuple(conditions))

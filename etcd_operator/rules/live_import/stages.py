@@ -14,8 +14,9 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
+from common.control.combine import combine
 from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
-from common.control.plan import merge_plans, remediation_steps
+from common.control.plan import remediation_steps
 from common.sdk import Apply, Delete, Plan, Step, apply_all, proceed, wait
 from etcd_operator.api.v1_import import ImportFrom
 from etcd_operator.api.versions import parse_version
@@ -58,7 +59,7 @@ def plan_import(observed: Observation) -> Plan:
         return wait("ImportAborted", _ABORTED, None)
     if state.stage == "Checking":
         certificates = apply_all(_objects(observed).certificates(), "Requesting the certificates")
-        return merge_plans([Plan(certificates), tls.await_certificates(observed) or start_import(observed, requested)])
+        return combine(Plan(certificates), tls.await_certificates(observed) or start_import(observed, requested))
     state = with_member_changes(observed, state)
     observed = replace(observed, import_state=state)
     if (change := _next_stage(observed, state, requested)) is not None:

@@ -13,7 +13,7 @@ from msgspec.structs import replace
 from common.certificates import overlap, rules
 from common.certificates.handshake_error import HANDSHAKE_FAILED, Cause, describe_handshake_errors
 from common.certificates.observation import RotationContext
-from common.certificates.report import with_deadlines
+from common.certificates.report import report_certificates
 from common.certificates.spec import DesiredCertificates, matches_hostname
 from common.control.outcome import join_names
 from common.kube.address import is_ip_address
@@ -288,12 +288,12 @@ def await_ca_rotation(observed: Observation) -> Plan | None:
     return None
 
 
-def with_certificate_status(observed: Observation, plan: Plan) -> Plan:
-    """Add when the certificates expire, and by when clients must have loaded a new CA."""
+def report_tls(observed: Observation) -> Plan | None:
+    """Report when the certificates expire, and by when clients must have loaded a new CA."""
     if not observed.tls.leaves:
-        return plan
+        return None
     desired = tls_objects.desired_certificates(observed.key, observed.spec)
-    return with_deadlines(plan, desired, observed.tls, observed.meta.annotations, observed.now)
+    return report_certificates(desired, observed.tls, observed.meta.annotations, observed.now)
 
 
 def all_members_trust_ca(observed: Observation) -> bool:

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 
 import msgspec
-from msgspec.structs import replace
 
 from common.control.verdict import HIBERNATED, STANDBY
+from common.engine.application import Outcome
 from common.sdk import Condition, Plan, Reason
 from etcd_operator.api.v1_standby import StandbyStatus
 from etcd_operator.observation.cluster import Observation
@@ -22,29 +22,25 @@ STANDBY_METRIC_HELP = {
 }
 
 
-def with_standby_status(observed: Observation, plan: Plan, *, stopped: bool, halted: bool) -> Plan:
-    """Replace the health in the plan of a standby, whose followers go on even if the rules are `halted`."""
-    if stopped:
+def report_standby(observed: Observation, outcome: Outcome) -> Plan:
+    """Report the health of a standby, whose followers go on even if the rules are halted."""
+    if outcome.is_stopped:
         resting = Condition(STANDBY, "False", HIBERNATED, "The standby follows the backup again once it is resumed")
-        return replace(plan, conditions=(*plan.conditions, resting))
+        return Plan(conditions=(resting,))
     status = _standby_status(observed)
-    state, code, message = _state(observed, () if halted else plan.reasons, status)
-    health = {
-        "Available": Condition("Available", "False", STANDBY, "A standby serves no clients until it is promoted"),
-        "Degraded": Condition("Degraded", "True" if state == "Degraded" else "False", code, message),
-    }
+    state, code, message = _state(observed, () if outcome.is_halted else outcome.work.reasons, status)
+    conditions = [
+        Condition("Available", "False", STANDBY, "A standby serves no clients until it is promoted"),
+        Condition("Degraded", "True" if state == "Degraded" else "False", code, message),
+        Condition(STANDBY, "True" if state == STANDBY else "False", code, message),
+    ]
     if state == "Progressing":
-        health[state] = Condition(state, "True", code, message)
-    own = Condition(STANDBY, "True" if state == STANDBY else "False", code, message)
+        conditions.append(Condition(state, "True", code, message))
     fields = {} if status is None else {k: v for k, v in msgspec.to_builtins(status).items() if v is not None}
     seconds = _majority_lag((report.lag_seconds for report in observed.followers.values()), observed.spec.size)
     lag = {} if status is None or seconds is None else {"etcd_standby_lag_seconds": seconds}
-    return replace(
-        plan,
-        conditions=(*(health.get(condition.type, condition) for condition in plan.conditions), own),
-        status={**plan.status, "standby": fields},
-        metrics={**plan.metrics, **lag, "etcd_standby_healthy": float(state == STANDBY)},
-    )
+    metrics = {**lag, "etcd_standby_healthy": float(state == STANDBY)}
+    return Plan(conditions=tuple(conditions), status={"standby": fields}, metrics=metrics)
 
 
 def _standby_status(observed: Observation) -> StandbyStatus | None:
@@ -91,15 +87,15 @@ def _state(observed: Observation, reasons: Sequence[Reason], status: StandbyStat
     return STANDBY, "Following", f"Following timeline {status.timeline}. To promote it, set {STANDBY_FIELD}.promote"
 
 
-def with_promotion_status(observed: Observation, plan: Plan) -> Plan:
+def report_promotion(observed: Observation) -> Plan:
     """Report a primary that could not be notified, or that a standby of this cluster was promoted."""
+    return Plan(conditions=tuple(filter(None, (_not_notified(observed), superseded_condition(observed)))))
+
+
+def _not_notified(observed: Observation) -> Condition | None:
     failed = next((run for run in observed.restores.runs if run.part == "notify" and not run.succeeded), None)
-    if failed is not None and pending_notice(observed) is not None:
-        cause = failed.why or failed.complaint or "The Job is running"
-        message = f"The former primary is not told of the promotion yet, so make sure that no client uses it. {cause}"
-        plan = replace(
-            plan, conditions=(*plan.conditions, Condition("PrimaryNotified", "False", "NotNotified", message))
-        )
-    if (superseded := superseded_condition(observed)) is None:
-        return plan
-    return replace(plan, conditions=(*plan.conditions, superseded))
+    if failed is None or pending_notice(observed) is None:
+        return None
+    cause = failed.why or failed.complaint or "The Job is running"
+    message = f"The former primary is not told of the promotion yet, so make sure that no client uses it. {cause}"
+    return Condition("PrimaryNotified", "False", "NotNotified", message)

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from msgspec.structs import replace
-
+from common.control.combine import combine
+from common.engine.application import Outcome
 from common.sdk import Plan
-from common.snapshot.recovery.search_rules import with_search
+from common.snapshot.recovery.search_rules import report_search
 from prom_operator.controllers.prometheus.objects.sidecar_secrets import first_secrets_annotation
 from prom_operator.controllers.prometheus.observation import Observation
 from prom_operator.controllers.prometheus.rules.apply import apply, prometheus_status, refuse_invalid
@@ -15,15 +15,19 @@ from prom_operator.controllers.prometheus.rules.initial_restore import (
     data_origin,
     reported_search,
 )
-from prom_operator.server.analyze import analyze_workload
+from prom_operator.server.analyze import ServerKind, analyze_workload
 
 
 def analyze(observed: Observation) -> Plan:
     """Return the plan for one Prometheus or PrometheusAgent."""
-    plan = analyze_workload(observed, refuse_invalid, _apply, prometheus_status)
-    if not (plan.refused or plan.provisional or observed.spec.paused):
-        plan = replace(plan, annotations={**plan.annotations, **first_secrets_annotation(observed)})
-    return with_search(plan, reported_search(observed), PROMETHEUS, data_origin(observed))
+    return analyze_workload(observed, ServerKind(refuse_invalid, _apply, prometheus_status, _findings))
+
+
+def _findings(observed: Observation, outcome: Outcome) -> Plan:
+    if not outcome.is_accepted:
+        return report_search(reported_search(observed), PROMETHEUS, "undecided")
+    search = report_search(reported_search(observed), PROMETHEUS, data_origin(observed))
+    return combine(search, Plan(annotations=first_secrets_annotation(observed)))
 
 
 def _apply(observed: Observation) -> Plan:

@@ -7,6 +7,7 @@ from functools import partial
 
 import msgspec
 
+from common.control.combine import combine
 from common.control.condition import epoch
 from common.control.verdict import failing
 from common.operations.report import OPERATION_WAITS
@@ -27,7 +28,7 @@ from common.sdk import (
     admitted_steps,
     timestamp,
 )
-from common.snapshot.copies.rules import INVALID_COPY, copy_steps, with_copy_status
+from common.snapshot.copies.rules import INVALID_COPY, copies_status, copy_steps, report_copies
 from common.snapshot.one_time.on_demand import (
     FINAL_PHASES,
     final_condition,
@@ -87,8 +88,9 @@ def analyze_snapshot(observed: SnapshotObservation) -> Plan:
         plan = _on_demand(observed)
     else:
         plan = with_drill_status(_scheduled(observed), observed)
-        plan = with_copy_status(plan, observed.snapshots, idle=observed.hibernated)
-    return msgspec.structs.replace(plan, steps=(*discard_predecessors_jobs(observed), *plan.steps))
+        copies = report_copies(observed.snapshots, idle=observed.hibernated)
+        plan = combine(plan, copies, Plan(status=copies_status(observed.snapshots)))
+    return combine(Plan(tuple(discard_predecessors_jobs(observed))), plan)
 
 
 def blocker(observed: SnapshotObservation) -> Reason | None:

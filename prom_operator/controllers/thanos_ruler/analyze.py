@@ -5,10 +5,9 @@ from __future__ import annotations
 from common.sdk import Plan
 from prom_operator.controllers.thanos_ruler.observation import Observation
 from prom_operator.controllers.thanos_ruler.rules import apply, refuse_invalid
-from prom_operator.server.analyze import analyze_workload
-from prom_operator.server.rules.status import workload_status
+from prom_operator.server.analyze import ServerKind, analyze_workload
 
 
 def analyze(observed: Observation) -> Plan:
     """Return the plan for one ThanosRuler."""
-    return analyze_workload(observed, refuse_invalid, apply, workload_status)
+    return analyze_workload(observed, ServerKind(refuse_invalid, apply))

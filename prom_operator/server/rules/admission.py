@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Iterator
 from itertools import filterfalse, starmap
-from typing import Any, NamedTuple
+from typing import Any
 
 from msgspec.structs import replace
 
@@ -31,13 +31,6 @@ from prom_operator.server.rules.rollout import ROLLING_SHARDS, immutable_changes
 from prom_operator.server.rules.storage import stateful_set_of, without_stateful_sets
 
 CONFIGURATION_WAITS = "ConfigurationWaits"
-
-
-class Decision(NamedTuple):
-    """A plan, and the operations that it starts or holds back."""
-
-    plan: Plan
-    operations: tuple[Operation, ...] = ()
 
 
 def waiting_reason(operation: Operation, blocker: Operation) -> Reason:
@@ -68,11 +61,11 @@ def is_repair(shard: Shard, desired: Manifest) -> bool:
     return stuck or shard.is_down or bool(unmounted)
 
 
-def admit_changes(observed: Workload, plan: Plan, full: Plan, apply: Callable[[Any], Plan]) -> Decision:
+def admit_changes(observed: Workload, plan: Plan, full: Plan, apply: Callable[[Any], Plan]) -> Plan:
     """Return the admitted part of `plan`. If that recreates a StatefulSet which has to wait, use the `full` plan."""
     changes = {} if observed.hibernates else _changes(observed, (plan, full), apply)
     if not changes:
-        return Decision(plan)
+        return plan
     operations = tuple(dict.fromkeys(operation for own in changes.values() for operation in own))
     blockers = {operation: blocker for operation in operations if (blocker := _blocker(observed, operation))}
     if blockers:
@@ -86,7 +79,7 @@ def admit_changes(observed: Workload, plan: Plan, full: Plan, apply: Callable[[A
     for step in plan.steps:
         admitted = [operation for operation in changes.get(stateful_set_of(step), ()) if operation not in blockers]
         steps += admitted_steps([step], observed.key, admitted[-1]) if admitted else [step]
-    return Decision(replace(plan, steps=tuple(steps)), operations)
+    return replace(plan, steps=tuple(steps), decided=operations)
 
 
 def without_configuration(observed: Workload, plan: Plan) -> Plan:

@@ -54,7 +54,7 @@ def record_adoption(observed: Workload) -> Plan | None:
         if s.adoption is not None
     )
     release = Step(RemoveFinalizer(FINALIZER), "Removing prometheus-operator's finalizer, if it is set", quiet=True)
-    return Plan((release, *steps), conditions=observed.reported, requeue_after=REQUEUE_NOW_SECONDS, provisional=True)
+    return Plan((release, *steps), requeue_after=REQUEUE_NOW_SECONDS, provisional=True)
 
 
 class Adoption(Struct, frozen=True):

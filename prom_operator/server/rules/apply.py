@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
+from common.control.combine import combine
 from common.control.outcome import REQUEUE_SOON_SECONDS
 from common.sdk import SECRET, STATEFUL_SET, Delete, Manifest, Plan, Step, apply_all
 from common.workload.volume_refresh import schedule_refreshes
@@ -20,7 +21,6 @@ from prom_operator.server.rules.corrections import (
     with_deferral,
 )
 from prom_operator.server.rules.rollout import has_desired_template
-from prom_operator.server.rules.status import combine_plans
 
 
 def apply_objects(
@@ -78,8 +78,7 @@ def apply_unsharded(
         files = [*files, *web_files]
         servers = [*servers, *stateful_sets]
     plan = apply_objects(observed, adoption, files=files, digest=digest, servers=servers, stateful_sets=stateful_sets)
-    conditions = with_deferral(report.conditions, deferred)
-    return replace(combine_plans(plan, report), conditions=conditions, metrics=report.metrics)
+    return combine(plan, replace(report, conditions=with_deferral(report.conditions, deferred)))
 
 
 def _delete_unused(

@@ -6,7 +6,7 @@ keep reaching the pods meanwhile. Whether they use a sidecar or a ServiceAccount
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
 from msgspec.structs import replace
@@ -56,16 +56,15 @@ def edit_gaps(observed: Workload, previous: Workload, before: Plan, after: Plan)
             yield Reason(NEEDS_RESTART, f"The configuration may need {added} of the edit that waits. {_OPEN_WINDOW}")
 
 
-def with_gap_first(plan: Plan) -> Plan:
+def gap_first(reasons: Sequence[Reason]) -> Sequence[Reason]:
     """Make the first reason, which Reconciled shows, mention a gap. It goes before a reason that counts as healthy."""
-    gap = next((reason for reason in plan.reasons if reason.code == NEEDS_RESTART), None)
+    gap = next((reason for reason in reasons if reason.code == NEEDS_RESTART), None)
     if gap is None:
-        return plan
-    others = [reason for reason in plan.reasons if reason.code != NEEDS_RESTART]
+        return reasons
+    others = [reason for reason in reasons if reason.code != NEEDS_RESTART]
     if not others or others[0].code in (MAINTENANCE_PENDING, PODS_KEPT):
-        return replace(plan, reasons=(gap, *others))
-    first = replace(others[0], message=f"{others[0].message}. {gap.message}")
-    return replace(plan, reasons=(first, *others[1:]))
+        return (gap, *others)
+    return (replace(others[0], message=f"{others[0].message}. {gap.message}"), *others[1:])
 
 
 def _missing(observed: Workload, old: PodVariant, template: Manifest, apply: Callable[[Any], Plan]) -> str:

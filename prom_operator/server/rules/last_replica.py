@@ -98,7 +98,7 @@ def _protected(observed: Workload, step: Step, apply: Apply) -> Iterator[Step]:
 def _restarts_first_pod(observed: Workload, manifest: Manifest) -> bool:
     """Whether applying a StatefulSet may make its controller replace the pod with the highest ordinal."""
     spec = manifest["spec"]
-    if spec["replicas"] <= observed.partition or is_on_delete(spec["updateStrategy"]):
+    if observed.hibernates or spec["replicas"] <= observed.partition or is_on_delete(spec["updateStrategy"]):
         return False
     shard = observed.shard_named(manifest["metadata"]["name"])
     if shard is None:  # a new StatefulSet adopts the pods that are left

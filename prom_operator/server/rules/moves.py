@@ -11,6 +11,7 @@ from collections.abc import Iterator
 from msgspec import UNSET
 from msgspec.structs import replace
 
+from common.control.combine import combine
 from common.control.objects.storage import orphan_stateful_set
 from common.control.outcome import REQUEUE_WAIT_SECONDS
 from common.features.volumes.moves import (
@@ -53,7 +54,6 @@ from prom_operator.server.rules.failed_reloads import reload_obstacle
 from prom_operator.server.rules.full_rollouts import confirm_replicas
 from prom_operator.server.rules.rollout import immutable_changes
 from prom_operator.server.rules.static_volumes import static_volume_problem
-from prom_operator.server.rules.status import combine_plans
 from prom_operator.server.rules.storage import replaced_pvcs
 from prom_operator.server.rules.wal_repair import repairable_pods, restart_blocker
 
@@ -118,7 +118,7 @@ def move_volumes(observed: Workload, gate: Gate) -> Plan:
     """Return the next step of the move in progress, or start one. `gate` includes what the same plan starts."""
     move = observed.move
     if move is None:
-        return combine_plans(_delete_jobs(observed), _start(observed, gate))
+        return combine(_delete_jobs(observed), _start(observed, gate))
     match move.record.phase:
         case "Checking":
             return _check(observed, move, gate)
@@ -159,7 +159,7 @@ def _check(observed: Workload, move: ReplicaMove, gate: Gate) -> Plan:
     operation = move_operation(observed, pod)
     if (waiting := _await_turn(gate, operation)) is not None:
         # The result of the check would be days old when the window opens.
-        return combine_plans(waiting, _delete_jobs(observed) if gate.blocker(operation) == CLOSED_WINDOW else None)
+        return combine(waiting, _delete_jobs(observed) if gate.blocker(operation) == CLOSED_WINDOW else None)
     if operation.obstacle:
         remedy = "Free space on the volume, or delete the pod and lose the silences that no other replica has"
         return _moving(f"Waiting for {pod} to save its silences before moving its full volume. {remedy}")
@@ -201,7 +201,7 @@ def _replace(observed: Workload, move: ReplicaMove) -> Plan:
         return _moving(f"Creating the new PVC {name}", calls.CreateMoveClaim(objects.target_pvc(observed, move)))
     if move.target is None:
         release = Step(calls.ReleaseClaim(name), f"Deleting the finished Job pods that keep PVC {name}", quiet=True)
-        return combine_plans(_moving(f"Waiting for PVC {name} to be deleted"), _delete_jobs(observed, release))
+        return combine(_moving(f"Waiting for PVC {name} to be deleted"), _delete_jobs(observed, release))
     if move.origin != objects.target_origin(observed, move):
         return _delete_current(observed, move, move.target, f"Deleting the unused PVC {name}: spec.storage has changed")
     verified = f"Starting {pod} on its new volume"
@@ -218,7 +218,7 @@ def _finish(observed: Workload, move: ReplicaMove) -> Plan:
         move.record.stateful_set in observed.stateful_sets and int(pod.rpartition("-")[2]) < observed.spec.replicas
     )
     if expected and pod not in _ready_pods(observed):
-        return combine_plans(_moving(f"Waiting for {pod} to be ready on its new volume"), _delete_jobs(observed))
+        return combine(_moving(f"Waiting for {pod} to be ready on its new volume"), _delete_jobs(observed))
     return _delete_staging(observed, move, f"The volume of {pod} is moved", calls.ConfirmClaim(target.name, target.uid))
 
 
@@ -354,7 +354,7 @@ def _delete_current(observed: Workload, move: ReplicaMove, pvc: ObservedPVC, why
 def _delete_staging(observed: Workload, move: ReplicaMove, why: str, *checks: Action) -> Plan:
     """Its resourceVersion is a precondition, so the phase cannot have changed."""
     delete = () if move.staging.terminating else (*checks, _delete_pvc(observed, move.staging))
-    return combine_plans(_delete_jobs(observed), _moving(f"{why}; deleting PVC {move.staging.name}", *delete))
+    return combine(_delete_jobs(observed), _moving(f"{why}; deleting PVC {move.staging.name}", *delete))
 
 
 def _delete_pvc(observed: Workload, pvc: ObservedPVC) -> Delete:
@@ -363,7 +363,7 @@ def _delete_pvc(observed: Workload, pvc: ObservedPVC) -> Delete:
 
 def _await_no_jobs(observed: Workload, progress: str) -> Plan:
     stranded = observed.move_jobs.stranded_pod
-    return combine_plans(_moving(f"{progress}: {stranded}" if stranded else progress), _delete_jobs(observed))
+    return combine(_moving(f"{progress}: {stranded}" if stranded else progress), _delete_jobs(observed))
 
 
 def _delete_jobs(observed: Workload, *then: Step) -> Plan:

@@ -19,12 +19,12 @@ from prom_operator.server.rules.wal_repair import repairable_pods, restart_block
 _TERMINATING_PVC = "a PVC that is being deleted; see the AtRisk condition"
 
 
-def reported_gate(observed: Workload, plan: Plan, decided: Sequence[Operation]) -> Gate:
-    """Return the gate with every operation. `decided` are those that the rules have started or held back."""
+def reported_gate(observed: Workload, plan: Plan) -> Gate:
+    """Return the gate with every operation, including those that the plan starts or holds back."""
     growth = expansion.operation(volumes(observed), stopped=observed.operations.hibernation.stopped)
     if observed.hibernates:
         return observed.gate.including(growth)
-    rollouts = [one for one in decided if one.type in (OperationType.RESTART, OperationType.UPGRADE)]
+    rollouts = [one for one in plan.decided if one.type in (OperationType.RESTART, OperationType.UPGRADE)]
     return observed.gate.including(
         *_repairs(observed, plan),
         growth,
@@ -33,6 +33,7 @@ def reported_gate(observed: Workload, plan: Plan, decided: Sequence[Operation]) 
         *_move(observed, plan),
         *_recreations(observed),
         *_unobserved_writes(observed),
+        *(one for one in plan.decided if one.type is OperationType.REBALANCE),
     )
 
 

@@ -6,28 +6,23 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import islice
 
-from msgspec.structs import replace
-
 from common.control.errors.failures import FAILED
 from common.control.objects.pvc_protection import terminating_pvcs_condition
 from common.control.verdict import failing
-from common.sdk import Condition, CustomResource, JsonDict, Kind, Plan, SpecFinding, Step
+from common.sdk import Condition, CustomResource, JsonDict, Kind, SpecFinding, Step
 from prom_operator.config.errors import ResourceRef, Selected, Skipped
 from prom_operator.config.packing import NEARLY_TOO_LARGE
 from prom_operator.config.strict.decode import NOT_CHECKED
 from prom_operator.server.names import SHARD
 from prom_operator.server.observation.bindings import BindingState, binding_changes
 from prom_operator.server.observation.calls import WriteBindingStatus
-from prom_operator.server.observation.reloads import RELOADED
 from prom_operator.server.observation.workload import Workload
-from prom_operator.server.observation.writes import DISKS
 from prom_operator.server.rules import disks, reports
 
 COMPLETE = "ConfigurationComplete"
 PODS_KEPT = "PodsKept"
 """The only reason that leaves Reconciled True: the spec is in effect, with pods that prometheus-operator created."""
 MAX_BINDING_UPDATES = 100  # per reconcile; another reconcile follows every call
-_ALWAYS_OBSERVED = ("Available", "AtRisk", reports.IGNORED, RELOADED, DISKS)
 
 
 def shard_counts(observed: Workload, number: int) -> dict[str, int]:
@@ -116,35 +111,6 @@ def config_warnings(found: Sequence[SpecFinding]) -> Iterator[Condition]:
     for type_, reason in (("ConfigurationChecked", NOT_CHECKED), ("ConfigurationFits", NEARLY_TOO_LARGE)):
         if own := [finding for finding in found if finding.reason == reason]:
             yield failing(type_, own)
-
-
-def combine_plans(plan: Plan, other: Plan | None) -> Plan:
-    """Merge the steps, reasons and requeue delay of `other` into `plan`."""
-    if other is None:
-        return plan
-    dues = [due for due in (plan.requeue_after, other.requeue_after) if due is not None]
-    steps = (*plan.steps, *other.steps)
-    reasons = (*plan.reasons, *other.reasons)
-    return replace(plan, steps=steps, reasons=reasons, requeue_after=min(dues, default=None))
-
-
-def with_status(observed: Workload, plan: Plan, status_: Mapping[str, object]) -> Plan:
-    """Add the status to the plan. A plan without conditions keeps the reported ones that depend on the files."""
-    others = (c for c in plan.conditions or observed.reported if c.type not in _ALWAYS_OBSERVED)
-    conditions = (
-        available_condition(observed),
-        *others,
-        *at_risk_conditions(observed),
-        *reports.report_conditions(observed),
-    )
-    if plan.reasons:
-        first = plan.reasons[0]
-        pending = Condition("Reconciled", "True" if first.code == PODS_KEPT else "Unknown", first.code, first.message)
-        conditions = tuple(pending if c.type == "Reconciled" else c for c in conditions)
-    if observed.edit_rejected:
-        rejected = Condition("Reconciled", "False", "SpecRejected", "The last edit is not applied; see Accepted.")
-        conditions = tuple(rejected if c.type == "Reconciled" else c for c in conditions)
-    return replace(plan, status=status_, conditions=conditions)
 
 
 def update_bindings(

@@ -133,7 +133,8 @@ def _may_stop_pods(observed: Workload, name: str, step: Step) -> bool:
     match step.action:
         case Apply(object=manifest):
             template = manifest["metadata"]["annotations"][TEMPLATE_ANNOTATION]
-            return bool(template != shard.template_digest or manifest["spec"]["replicas"] < shard.desired)
+            replicas = 0 if observed.hibernates else manifest["spec"]["replicas"]
+            return bool(template != shard.template_digest or replicas < shard.desired)
         case PatchAdoptedStatefulSet(replicas=replicas):
             return replicas is not None and replicas < shard.desired
         case _:

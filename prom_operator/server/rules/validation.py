@@ -1,11 +1,11 @@
-"""Checks that come before any change: valid names, a paused resource, a terminating namespace, unread references."""
+"""Checks that come before any change: valid names and versions, and unread references."""
 
 from __future__ import annotations
 
 import re
 
 from common.control.checks.versions import not_a_version
-from common.sdk import Condition, Plan, Reason, Refused, Step, Version
+from common.sdk import Plan, Refused, Step, Version
 from common.workload.names import MAX_NAME_LENGTH
 from prom_operator.server.observation.calls import ReadReferences
 from prom_operator.server.observation.workload import WebSpec, Workload
@@ -44,21 +44,6 @@ def refuse_headers(web: WebSpec | None, version: Version, first: Version) -> Non
         )
 
 
-def namespace_terminating(observed: Workload) -> Plan | None:
-    """Do nothing in a terminating namespace, where deleted objects cannot be recreated."""
-    return Plan(conditions=observed.reported, provisional=True) if observed.namespace_ends else None
-
-
-def paused(observed: Workload) -> Plan | None:
-    """Report the status without changing anything while spec.paused is set."""
-    if not observed.spec.paused:
-        return None
-    message = "Reconciliation is paused by spec.paused"
-    return Plan(
-        conditions=(Condition("Reconciled", "Unknown", "Paused", message),), reasons=(Reason("Paused", message),)
-    )
-
-
 def read_references(observed: Workload) -> Plan | None:
     """Read uncached references first, because a configuration without them would briefly drop live targets.
 
@@ -70,7 +55,6 @@ def read_references(observed: Workload) -> Plan | None:
     why = f"Reading {', '.join(objects[:3])}{' and more' if len(objects) > 3 else ''}"
     return Plan(
         steps=(Step(ReadReferences(observed.unread), why, quiet=True),),
-        conditions=observed.reported,
         requeue_after=REQUEUE_NOW_SECONDS,
         provisional=True,
     )

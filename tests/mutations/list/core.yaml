@@ -62,14 +62,14 @@
   - file: common/operations/hibernation.py
     before: obstacle = (_terminating(pvcs) or obstacle) if persistent else _NO_PVCS
     after: obstacle = _terminating(pvcs) or obstacle
-  caught_by: tests/unit/etcd_operator/rules/rollout/test_hibernation.py::test_cluster_in_empty_dirs_keeps_running
+  caught_by: tests/unit/etcd_operator/test_hibernation.py::test_cluster_in_empty_dirs_keeps_running
 
 - name: Hibernation deletes the PVCs by scaling to zero
   edits:
-  - file: common/operations/hibernation.py
+  - file: common/features/hibernation/steps.py
     before: '{**policy, "whenScaled": "Retain"}'
     after: policy
-  caught_by: tests/unit/common/operations/test_hibernation.py::test_stateful_set_keeps_its_volumes_and_remembers_its_replicas
+  caught_by: tests/unit/common/features/hibernation/test_steps.py::test_stateful_set_keeps_its_volumes_and_remembers_its_replicas
 
 - name: A pod is deleted although its PVC began to terminate after the observation
   edits:

@@ -151,16 +151,16 @@
 - name: The nodes are never checked without an event
   edits:
   - file: es_operator/analyze.py
-    before: return helm_release.with_release_protection(observed, plan)
-    after: return replace(helm_release.with_release_protection(observed, plan), requeue_after=None)
+    before: return plan_cluster(Elasticsearch(observed))
+    after: return replace(plan_cluster(Elasticsearch(observed)), requeue_after=None)
   caught_by: tests/unit/es_operator/rules/test_remediation.py::test_paused_cluster_still_reports_its_health
 
 - name: The phase is written at every reconcile
   edits:
   - file: es_operator/analyze.py
-    before: return helm_release.with_release_protection(observed, plan)
+    before: return plan_cluster(Elasticsearch(observed))
     after: |-
-      plan = helm_release.with_release_protection(observed, plan)
+      plan = plan_cluster(Elasticsearch(observed))
           return replace(plan, status={**plan.status, "phase": f"Since {observed.now}"})
   caught_by: tests/unit/es_operator/rules/test_status.py::test_a_refused_spec_leaves_nothing_stale
 

@@ -107,16 +107,16 @@
 - name: The cluster is never reconciled without an event
   edits:
   - file: etcd_operator/analyze.py
-    before: return with_backup_search(observed, _plan_cluster(observed))
-    after: return replace(with_backup_search(observed, _plan_cluster(observed)), requeue_after=None)
+    before: return plan_cluster(Etcd(observed))
+    after: return replace(plan_cluster(Etcd(observed)), requeue_after=None)
   caught_by: tests/unit/etcd_operator/rules/membership/test_bootstrap.py::test_one_reconcile_creates_everything_with_the_member_list_first
 
 - name: The status is written at every reconcile
   edits:
   - file: etcd_operator/analyze.py
-    before: return with_backup_search(observed, _plan_cluster(observed))
+    before: return plan_cluster(Etcd(observed))
     after: |-
-      plan = with_backup_search(observed, _plan_cluster(observed))
+      plan = plan_cluster(Etcd(observed))
           return replace(plan, status={**plan.status, "phase": f"Running since {observed.now}"})
   caught_by: tests/unit/etcd_operator/rules/test_status.py::test_status_of_an_idle_cluster_does_not_change_with_time
 

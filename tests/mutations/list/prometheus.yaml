@@ -49,9 +49,9 @@
 
 - name: Hibernation stops the pods under a snapshot that has just started
   edits:
-  - file: prom_operator/server/rules/hibernation.py
-    before: admitted_steps([step], observed.key, operation) if stateful_set_of(step) else [step]
-    after: '[step]'
+  - file: common/features/hibernation/steps.py
+    before: None if operation is None or operation.started else Admission(cluster, operation)
+    after: None
   caught_by: tests/unit/prom_operator/server/rules/test_admission.py::test_a_snapshot_that_starts_after_the_plan_stops_its_steps[hibernate]
 
 - name: A move deletes the old PVC without copying its data

@@ -7,6 +7,7 @@ from functools import partial
 
 from msgspec.structs import replace
 
+from common.engine.application import Outcome
 from common.sdk import STATEFUL_SET, Apply, Condition, Delete, Manifest, Plan, Refused, SpecFinding
 from common.workload.mounts import NOT_READ
 from prom_operator.api.alertmanager_config import V1ALPHA1
@@ -53,11 +54,11 @@ def configured_condition(observed: Observation) -> Condition:
     return Condition(CONFIGURED, "False", "SecretMissing", message)
 
 
-def with_unapplied_config(observed: Observation, plan: Plan) -> Plan:
-    """Add the Configured condition to a plan that writes no configuration."""
-    waits = any(reason.code == CONFIGURATION_WAITS for reason in plan.reasons)
-    if not (plan.refused or observed.spec.paused or waits) or not any(c.type == CONFIGURED for c in observed.reported):
-        return plan
+def report_unapplied_config(observed: Observation, outcome: Outcome) -> Plan | None:
+    """Report Configured for a reconcile that writes no configuration."""
+    waits = any(reason.code == CONFIGURATION_WAITS for reason in outcome.work.reasons)
+    if not (outcome.is_halted or waits) or not any(c.type == CONFIGURED for c in observed.reported):
+        return None
     if _was_configured(observed):
         message = "The configuration that was last applied stays in effect; see Reconciled"
         condition = Condition(CONFIGURED, "True", "PreviousKept", message)
@@ -65,7 +66,7 @@ def with_unapplied_config(observed: Observation, plan: Plan) -> Plan:
         condition = Condition(CONFIGURED, "False", "NotApplied", "No base configuration is in use yet; see Reconciled")
     else:
         condition = configured_condition(observed)
-    return replace(plan, conditions=(*(c for c in plan.conditions if c.type != CONFIGURED), condition))
+    return Plan(conditions=(condition,))
 
 
 def _was_configured(observed: Observation) -> bool:

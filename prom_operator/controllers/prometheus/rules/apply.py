@@ -8,6 +8,7 @@ from functools import partial
 
 from msgspec.structs import replace
 
+from common.control.combine import combine
 from common.kube.quantity import QuantityError
 from common.kube.quantity import parse as parse_quantity
 from common.resources.fields import TIME_PATTERN
@@ -257,7 +258,7 @@ def apply(observed: Observation) -> Plan:
     )
     selected = (*(m.ref for m in observed.monitors), *(r.ref for r in observed.rule_sets))
     bindings = update_bindings(observed.bindings, rendered.skipped, selected, observed.selected)
-    plan = status.combine_plans(plan, expire_shards(observed))
+    plan = combine(plan, expire_shards(observed))
     conditions = list(prometheus_conditions(observed, rendered))
     if observed.retention is None or not rendered.configuration:  # otherwise the configuration overrides the flags
         conditions += report_outdated_flags(observed, desired[0])

@@ -9,8 +9,9 @@ from common.control.operator import World
 from common.kube.lookup import LookupForbidden
 from common.kube.objects import PersistentVolumeClaim, Pod
 from common.kube.resource import PVC
-from common.operations.balance import attempt_annotation, pod_to_move
+from common.operations.balance import due_relocation, relocate
 from common.operations.observe import observe_imbalance
+from common.operations.settings import Operations
 from etcd_operator.operator import OPERATOR
 
 
@@ -91,10 +92,16 @@ def test_pod_stays_unless_its_data_is_known_to_follow(case):
     assert (found.pods, found.movable) == (("db-0", "db-1"), {})
 
 
+def pod_to_move(found, annotations, order):
+    relocation = due_relocation(found, Operations(rebalances=True), annotations, order)
+    return relocation and relocation.pod
+
+
 def test_one_attempt_is_made_in_each_situation():
     found = imbalance()
-    recorded = attempt_annotation(found, pod_to_move(found, {}, ["db-2", "db-1", "db-0"]))
-    assert pod_to_move(found, recorded, ["db-0"]) == "db-1"
+    first = due_relocation(found, Operations(rebalances=True), {}, ["db-2", "db-1", "db-0"])
+    recorded = relocate(first, {}, restart=None).annotations
+    assert pod_to_move(found, recorded, ["db-0", "db-1"]) == "db-1"
     returned = msgspec.structs.replace(found, movable={"db-0": "uid-0", "db-1": "new"})
     assert pod_to_move(returned, recorded, ["db-1", "db-0"]) is None
     assert pod_to_move(msgspec.structs.replace(returned, targets=("c", "d")), recorded, ["db-1"]) == "db-1"

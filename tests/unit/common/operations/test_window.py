@@ -3,9 +3,8 @@
 import pytest
 
 from common.control.condition import epoch, timestamp
-from common.control.outcome import wait
 from common.control.plan import Condition, Plan
-from common.operations.window import Window, defer, select_rule, window_at, with_window
+from common.operations.window import Window, report_window, window_at
 from common.workload.maintenance_window import MaintenanceWindow
 
 SATURDAY = MaintenanceWindow(schedule="0 2 * * sat", duration="4h", time_zone="Europe/Berlin")
@@ -75,18 +74,13 @@ def test_only_a_certificate_that_outlasts_the_next_window_waits():
     assert not Window(is_closed=True).defers(1e12)
 
 
-def test_later_rules_run_while_earlier_ones_are_deferred():
-    rules = (lambda _: None, lambda _: defer("a restart"), lambda _: wait("MembersDown", ""), lambda _: defer("more"))
-    assert select_rule(rules, None) == (2, wait("MembersDown", ""), ("a restart",))
-
-
 def test_pending_work_replaces_settled_and_requeues_for_the_window():
-    settled = Plan(conditions=(Condition("Progressing", "False", "Settled"),), requeue_after=30)
-    plan = with_window(settled, Window(is_closed=True, changes_at=1010), 1000, ["a restart of db-0"])
+    settled = [Condition("Progressing", "False", "Settled")]
+    plan = report_window(Window(is_closed=True, changes_at=1010), 1000, ["a restart of db-0"], settled)
     assert [(c.type, c.status, c.reason) for c in plan.conditions] == [
         ("Progressing", "False", "MaintenancePending"),
         ("MaintenancePending", "True", "MaintenancePending"),
     ]
     assert "a restart of db-0. The next maintenance window opens at 1970-01-01T00:16:50Z" in plan.conditions[1].message
     assert (plan.requeue_after, plan.reasons) == (10, ())
-    assert with_window(settled, Window(), 1000, []) is settled
+    assert report_window(Window(), 1000, [], settled) == Plan()

@@ -58,4 +58,4 @@ def test_mark_is_dropped_if_the_masters_are_balanced_before_the_restart():
 def test_it_waits_for_the_window():
     observed = recorded(crowded(rebalancing="Move", **CLOSED_WINDOW))
     assert next_calls(observed) == []
-    assert "moving a master off Kubernetes node worker-1" in condition(observed, "MaintenancePending").message
+    assert "moving c-es-all-1 off node worker-1" in condition(observed, "MaintenancePending").message

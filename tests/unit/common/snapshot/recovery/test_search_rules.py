@@ -3,10 +3,10 @@
 import msgspec
 import pytest
 
-from common.sdk import Destination, JobSettings, Plan
+from common.sdk import Destination, JobSettings
 from common.snapshot.programs.list_program import search_result
 from common.snapshot.recovery.search import Application, BackupSearch, Location, SearchJob
-from common.snapshot.recovery.search_rules import with_search
+from common.snapshot.recovery.search_rules import report_search
 from tests.support.lineage.records import at, backup, branch, holding
 from tests.unit.common.snapshot.recovery.test_search import Scenario
 
@@ -81,7 +81,7 @@ def test_named_source_does_not_hide_the_backups_of_the_cluster_that_it_filled_be
     location = Location("daily", Destination(bucket="backups"), "ns/db", {}, {}, JobSettings())
     job = SearchJob(uid="job", ended=1, result=search_result(holding(*records), "ns/db"))
     search = BackupSearch(locations={"job": location}, jobs={"job": job}, ancestry=branch("c", 4, "a", 1).ancestry)
-    (condition,) = with_search(Plan(), search, Application(package="db", reference="db"), "data").conditions
+    (condition,) = report_search(search, Application(package="db", reference="db"), "data").conditions
     assert condition.reason == reason
 
 

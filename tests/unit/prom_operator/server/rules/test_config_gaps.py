@@ -3,8 +3,8 @@
 import pytest
 
 from common.kube.errors import Forbidden
-from common.sdk import Plan, Reason
-from prom_operator.server.rules.config_gaps import NEEDS_RESTART, with_gap_first
+from common.sdk import Reason
+from prom_operator.server.rules.config_gaps import NEEDS_RESTART, gap_first
 from tests.support.prom.deployed import CLOSED, SPECS, Deployed, condition
 from tests.support.prom.observations import config_text, service_monitor
 from tests.support.prom.operations import FakePodLookup, disrupted, finish_rollout, replace_pod, start_rollout
@@ -112,4 +112,4 @@ def test_adopted_pods_do_not_hide_a_gap():
     """As the first reason, PodsKept would leave Reconciled True."""
     kept = Reason("PodsKept", "Keeping the pods of shard 0")
     gap = Reason(NEEDS_RESTART, "Shard 1 lacks a mount")
-    assert with_gap_first(Plan(reasons=(kept, gap))).reasons == (gap, kept)
+    assert gap_first((kept, gap)) == (gap, kept)

@@ -46,7 +46,7 @@ def test_a_hibernated_server_says_so_and_resumes_with_its_template(kind):
     plan = world.annotate({ANNOTATION: None})
     assert desired(world, plan)["replicas"] == 2
     assert desired(world, plan)["template"] == world.stateful_sets[world.name]["spec"]["template"]
-    assert "Hibernated" not in [c.type for c in plan.conditions]
+    assert (condition(plan, "Hibernated").status, condition(plan, "Hibernated").reason) == ("False", "Resuming")
 
 
 def test_an_invalid_value_neither_stops_nor_starts_a_server():

@@ -1,0 +1,75 @@
+"""Assembles what a cluster reports. Every state goes through here, so none hides another. Pure."""
+
+from __future__ import annotations
+
+from msgspec.structs import replace
+
+from common.control.combine import combine
+from common.control.plan import Condition, Plan, Reason, Refused, refused_plan, with_rejection
+from common.engine.application import Application, Outcome, State
+from common.features.hibernation.status import report_blocked, report_missing_pvcs, report_stopped
+from common.features.volumes.report import report as report_volumes
+from common.operations.balance import report_balance
+from common.operations.hibernation import Hibernation
+from common.operations.report import report_gate
+from common.operations.resize.rules import report_resize
+from common.operations.window import report_window
+
+PAUSED = Reason("Paused", "spec.paused is set; the operator makes no changes")
+
+
+def report(app: Application, outcome: Outcome) -> Plan:
+    """Return the work of a reconcile together with the status."""
+    outcome = replace(outcome, work=replace(outcome.work, reasons=tuple(dict.fromkeys(app.explain(outcome)))))
+    rejection = outcome.rejection if outcome.state is State.REJECTED else None
+    health = app.health(outcome)
+    if health is None:
+        return outcome.work if rejection is None else _reject_without_status(rejection, outcome.work)
+    findings = app.findings(outcome, health)
+    if health.provisional:
+        return combine(outcome.work, health, *findings)
+    plan = combine(_members(app, outcome, health), *findings, _features(app, outcome))
+    if outcome.is_halted:
+        halt = PAUSED if rejection is None else rejection.reason
+        plan = combine(Plan(reasons=(halt,)), plan, _without_progress(plan, halt))
+    plan = combine(plan, report_gate(outcome.gate, plan.conditions))
+    deferred = (*outcome.deferred, *outcome.gate.deferred)
+    plan = combine(plan, report_window(app.cluster.operations.window, app.cluster.now, deferred, plan.conditions))
+    return plan if rejection is None else with_rejection(rejection.reason, plan, rejection.requeue_after)
+
+
+def _reject_without_status(rejection: Refused, safeguards: Plan) -> Plan:
+    if safeguards == Plan():
+        raise rejection
+    return combine(refused_plan(rejection.reason, rejection.requeue_after), safeguards)
+
+
+def _members(app: Application, outcome: Outcome, health: Plan) -> Plan:
+    """A stopped cluster has no metrics of its members, so that no alert fires for an outage or for old snapshots."""
+    plan = combine(outcome.work, health, report_volumes(app.volumes()))
+    if not outcome.is_stopped:
+        return combine(plan, report_blocked(outcome.gate))
+    hibernation = app.cluster.operations.hibernation
+    if outcome.is_halted:
+        hibernation = Hibernation(requested=True, stopped=True)  # nothing starts the pods
+    stopped = report_stopped(hibernation, app.cluster.pods, health.conditions)
+    quiet = replace(plan, metrics={}, unready_pods=())
+    return combine(Plan(reasons=stopped.reasons), quiet, stopped, report_missing_pvcs(app.missing_pvcs()))
+
+
+def _features(app: Application, outcome: Outcome) -> Plan:
+    cluster = app.cluster
+    resize = None if cluster.resize_driver is None else report_resize(cluster.resize_driver, cluster.resizes)
+    balance = report_balance(
+        cluster.imbalance,
+        settled=cluster.is_complete and outcome.state is State.RUNNING,
+        moves=cluster.operations.rebalances,
+        setting=app.rebalancing_setting,
+    )
+    return combine(resize, balance)
+
+
+def _without_progress(plan: Plan, halt: Reason) -> Plan | None:
+    if all(condition.type != "Progressing" for condition in plan.conditions):
+        return None
+    return Plan(conditions=(Condition("Progressing", "False", halt.code, halt.message),))

@@ -1,0 +1,1 @@
+"""Hibernation: stops a cluster's pods, keeps its volumes and suspends its schedules."""

@@ -63,8 +63,9 @@ class Writes:
     @pytest.mark.parametrize("resource", [CONFIG_MAP, WIDGET], ids=lambda resource: resource.kind)
     @pytest.mark.parametrize("write", ["patch", "apply"])
     async def test_write_with_another_uid_is_invalid(self, kube, write, resource):
+        """The server answers 422 for metadata.uid, which is the only error that the client reports as a replacement."""
         created = await kube.create(resource, "x")
-        with pytest.raises(Invalid, match="uid"):
+        with pytest.raises(Conflict, match="x was replaced"):
             await getattr(kube, write)(resource, "x", metadata={"uid": "another", "labels": {"k": "1"}})
         assert await kube.get(resource, "x") == created
 
@@ -107,7 +108,7 @@ class Writes:
 
     async def test_status_patch_of_a_built_in_kind_with_another_uid_is_invalid(self, kube):
         await kube.create(STATEFUL_SET, "db", spec=STATEFUL_SET_SPEC)
-        with pytest.raises(Invalid, match="uid"):
+        with pytest.raises(Conflict, match="db was replaced"):
             await kube.patch(STATEFUL_SET, "db", "status", metadata={"uid": "another"}, status={"collisionCount": 1})
 
     async def test_status_patch_of_a_custom_resource_ignores_the_uid(self, kube):

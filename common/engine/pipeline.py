@@ -29,30 +29,20 @@ def plan_cluster(app: Application) -> Plan:
     """Return the next steps of a cluster and its status. Raises Refused for a new cluster with an invalid spec."""
     try:
         app.validate()
-        outcome = _pause(app) if app.cluster.paused else _reconcile(app)
+        outcome = _halt(app, app.full_gate(Plan())) if app.cluster.paused else _reconcile(app)
     except Refused as rejection:
-        outcome = _reject(app, rejection)
+        operations = app.base_gate(is_valid=False).operations
+        outcome = _halt(app, Gate(tuple(_await_valid_spec(app, one) for one in operations)), rejection)
     return report(app, outcome)
 
 
-def _pause(app: Application) -> Outcome:
-    """Resume the schedules that an operation has suspended, because it now waits for the pause to end."""
-    gate = app.full_gate(Plan())
-    resumed = resume_schedules(app.cluster.snapshots, gate, partial(app.schedules, State.PAUSED, gate))
-    work = combine(app.safeguards(State.PAUSED), Plan(resumed))
-    return Outcome(state=State.PAUSED, work=work, gate=gate, is_stopped=app.cluster.operations.hibernation.stopped)
-
-
-def _reject(app: Application, rejection: Refused) -> Outcome:
+def _halt(app: Application, gate: Gate, rejection: Refused | None = None) -> Outcome:
+    """Run no rule. A pause resumes the schedules, because the operation that suspended them now waits for its end."""
     state = State.PAUSED if app.cluster.paused else State.REJECTED
-    operations = app.base_gate(is_valid=False).operations
-    return Outcome(
-        state=state,
-        work=app.safeguards(state) or Plan(),
-        gate=Gate(tuple(_await_valid_spec(app, operation) for operation in operations)),
-        rejection=rejection,
-        is_stopped=app.cluster.operations.hibernation.stopped,
-    )
+    resumed = resume_schedules(app.cluster.snapshots, gate, partial(app.schedules, state, gate))
+    work = combine(app.safeguards(state), Plan(resumed))
+    is_stopped = app.cluster.operations.hibernation.stopped
+    return Outcome(state=state, work=work, gate=gate, rejection=rejection, is_stopped=is_stopped)
 
 
 def _await_valid_spec(app: Application, operation: Operation) -> Operation:

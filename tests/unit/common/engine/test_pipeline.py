@@ -1,6 +1,7 @@
 """The states of the pipeline, with an application that has one of everything."""
 
 import pytest
+from msgspec.structs import replace
 
 from common.control.admission import Operation, OperationType
 from common.control.key import Key
@@ -13,13 +14,15 @@ from common.operations.gate import Gate
 from common.operations.hibernation import Hibernation, hibernation_operation
 from common.operations.settings import Operations
 from common.operations.window import Window, defer
+from common.snapshot.schedules.observation import ObservedSnapshots
 
 INVALID = Refused.at("InvalidSpec", "spec.size", "must be at least 1")
 RESTART = Operation(OperationType.RESTART, "a restart of db-0")
 
 
 def work(name, kind="ConfigMap", **fields):
-    return Plan((Step(Apply({"kind": kind, "metadata": {"name": name}, "spec": {"replicas": 3}}), name),), **fields)
+    spec = {"suspend": False} if kind == "CronJob" else {"replicas": 3}
+    return Plan((Step(Apply({"kind": kind, "metadata": {"name": name}, "spec": spec}), name),), **fields)
 
 
 class Database(Application):
@@ -112,6 +115,14 @@ def test_a_paused_cluster_is_neither_changed_nor_rejected(invalid):
     plan = plan_cluster(Database(paused=True, invalid=invalid, results=[work("rule")]))
     assert (plan.steps, plan.rejects_spec) == ((), False)
     assert reasons(plan) == {"Available": "Serving", "Progressing": "Paused"}
+
+
+@pytest.mark.parametrize("invalid", [False, True])
+def test_a_pause_does_not_stop_the_backups(invalid):
+    """An accepted spec can fail a check later, as when one of its Secrets is deleted."""
+    database = Database(paused=True, invalid=invalid)
+    database.cluster = replace(database.cluster, snapshots=ObservedSnapshots(resumable=frozenset({"schedule"})))
+    assert list(applied(plan_cluster(database))) == ["schedule"]
 
 
 @pytest.mark.parametrize("database", [Database(invalid=True), Database(results=[INVALID])], ids=["check", "rule"])

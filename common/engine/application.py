@@ -151,5 +151,5 @@ class Application(ABC):
         return ()
 
     def findings(self, outcome: Outcome, health: Plan[Any]) -> Iterable[Plan | None]:
-        """Yield what holds even while the pods are stopped, such as the expiry of certificates."""
+        """Yield what the application's other subjects report, such as the expiry of certificates."""
         return ()

@@ -28,7 +28,8 @@ def report(app: Application, outcome: Outcome) -> Plan:
     findings = app.findings(outcome, health)
     if health.provisional:
         return combine(outcome.work, health, *findings)
-    plan = combine(_members(app, outcome, health), *findings, _features(app, outcome))
+    plan = combine(outcome.work, health, *findings, _features(app, outcome))
+    plan = _stopped(app, outcome, plan) if outcome.is_stopped else combine(plan, report_blocked(outcome.gate))
     if outcome.is_halted:
         halt = PAUSED if rejection is None else rejection.reason
         plan = combine(Plan(reasons=(halt,)), plan, _without_progress(plan, halt))
@@ -44,15 +45,12 @@ def _reject_without_status(rejection: Refused, safeguards: Plan) -> Plan:
     return combine(refused_plan(rejection.reason, rejection.requeue_after), safeguards)
 
 
-def _members(app: Application, outcome: Outcome, health: Plan) -> Plan:
-    """A stopped cluster has no metrics of its members, so that no alert fires for an outage or for old snapshots."""
-    plan = combine(outcome.work, health, report_volumes(app.volumes()))
-    if not outcome.is_stopped:
-        return combine(plan, report_blocked(outcome.gate))
+def _stopped(app: Application, outcome: Outcome, plan: Plan) -> Plan:
+    """A stopped cluster has no other metrics, so that no alert fires for an outage or for old snapshots."""
     hibernation = app.cluster.operations.hibernation
     if outcome.is_halted:
         hibernation = Hibernation(requested=True, stopped=True)  # nothing starts the pods
-    stopped = report_stopped(hibernation, app.cluster.pods, health.conditions)
+    stopped = report_stopped(hibernation, app.cluster.pods, plan.conditions)
     quiet = replace(plan, metrics={}, unready_pods=())
     return combine(Plan(reasons=stopped.reasons), quiet, stopped, report_missing_pvcs(app.missing_pvcs()))
 
@@ -66,7 +64,7 @@ def _features(app: Application, outcome: Outcome) -> Plan:
         moves=cluster.operations.rebalances,
         setting=app.rebalancing_setting,
     )
-    return combine(resize, balance)
+    return combine(report_volumes(app.volumes()), resize, balance)
 
 
 def _without_progress(plan: Plan, halt: Reason) -> Plan | None:

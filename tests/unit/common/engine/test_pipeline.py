@@ -145,9 +145,9 @@ def test_no_rule_runs_while_the_pods_stop():
     assert reasons(plan)["Hibernated"] == "Hibernating"
 
 
-def test_a_hibernated_cluster_raises_no_alert_for_its_members():
+def test_a_hibernated_cluster_raises_no_alert():
     plan = plan_cluster(Database(hibernation=Hibernation(requested=True, stopped=True), pods=()))
-    assert set(plan.metrics) == {"cluster_hibernated", "certificate_expiry"}
+    assert set(plan.metrics) == {"cluster_hibernated"}
     assert set(reasons(plan).values()) == {"Hibernated"}
 
 

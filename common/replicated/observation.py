@@ -13,7 +13,9 @@ from common.control.admission import Operation, OperationType
 from common.control.key import Key
 from common.control.objects.closed_service import ServiceState
 from common.control.outcome import proceed, wait
-from common.control.plan import Call, Delete, Plan
+from common.control.plan import Delete, Plan
+from common.control.prediction import PredictedCall, SimulatedCluster
+from common.keys import core_keys
 from common.kube.objects import ObjectMeta
 from common.kube.resource import POD, PVC, Resource
 from common.operations.gate import Gate, admitted_steps
@@ -171,19 +173,32 @@ class ClusterObservation[SpecT: ClusterSpec = ClusterSpec, FactsT = Any](Struct,
         return next((m for m in self.members if m.name == name), Member(name=name, problem="does not exist"))
 
 
-class RecordState(Call, frozen=True):
+class RecordState(PredictedCall, frozen=True):
     """Change keys of the state ConfigMap, unless it has changed since it was observed."""
 
     values: Mapping[str, str]
     resource_version: str
 
+    def predict(self, cluster: SimulatedCluster[ClusterObservation]) -> None:
+        """The state has the values."""
+        cluster.update(state={**cluster.observed.state, **self.values})
 
-class AdoptState(Call, frozen=True):
+
+class AdoptState(PredictedCall, frozen=True):
     """Mark the state ConfigMap as this resource's, and let it outlive the resource."""
 
     resource_uid: str
     resource_version: str
     obsolete_keys: tuple[str, ...] = ()
+
+    def predict(self, cluster: SimulatedCluster[ClusterObservation]) -> None:
+        """The state is this resource's."""
+        state = {key: value for key, value in cluster.observed.state.items() if key not in self.obsolete_keys}
+        metadata = cluster.observed.state_metadata
+        if metadata is not None:
+            annotations = {**metadata.annotations, core_keys.RESOURCE_UID: self.resource_uid}
+            metadata = replace(metadata, annotations=annotations, owner_references=())
+        cluster.update(state=state, state_metadata=metadata)
 
 
 def when_admitted[SpecT: ClusterSpec, FactsT](

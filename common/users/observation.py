@@ -8,7 +8,8 @@ from msgspec import Struct
 
 from common.control.key import Key
 from common.control.outcome import format_names
-from common.control.plan import Call, Reason
+from common.control.plan import Reason
+from common.control.prediction import InertCall
 from common.kube.objects import ObjectMeta
 from common.resources.kind import CustomResource
 from common.users.api import ALLOWED_NAMESPACES_FIELD, UserSpec
@@ -52,7 +53,7 @@ class Accounts[UserSpecT: UserSpec](Struct, frozen=True, kw_only=True):
         )
 
 
-class WriteBinding(Call, frozen=True):
+class WriteBinding(InertCall, frozen=True):
     """Write a user's Secret, and generate the credentials that it lacks."""
 
     secret: str

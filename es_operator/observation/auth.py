@@ -6,7 +6,7 @@ from collections.abc import Mapping
 
 from msgspec import Struct
 
-from common.sdk import Call
+from common.control.prediction import InertCall
 from es_operator.observation.users import UserResources
 
 ELASTIC_USER = "elastic"
@@ -21,7 +21,7 @@ SECURITY_INDEX = ".opendistro_security"
 """The index in which OpenSearch keeps its users and roles."""
 
 
-class LoadUsers(Call, frozen=True):
+class LoadUsers(InertCall, frozen=True):
     """Merge the users and roles in this Secret into OpenSearch's security index, and have the nodes load them."""
 
     secret: str

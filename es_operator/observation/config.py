@@ -9,8 +9,9 @@ from typing import Literal, NamedTuple
 import msgspec
 from msgspec import Struct
 
+from common.control.prediction import InertCall
 from common.keys import es_keys
-from common.sdk import Call, Key, Reason
+from common.sdk import Key, Reason
 from common.workload.manifests import decode_or, decode_or_none, json_digest
 from es_operator.api.v1_config import ElasticsearchConfigSpec
 from es_operator.observation import settings
@@ -177,7 +178,7 @@ class ConfigObservation(Struct, frozen=True, kw_only=True):
     record_error: str = ""
 
 
-class SyncItems(Call, frozen=True):
+class SyncItems(InertCall, frozen=True):
     """Write and delete these items, if a new read still calls for it. A rejected item does not stop the others."""
 
     items: tuple[str, ...]

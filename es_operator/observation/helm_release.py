@@ -6,8 +6,9 @@ from typing import ClassVar
 
 from msgspec import Struct
 
+from common.control.prediction import InertCall
 from common.helm.record import ReleaseRecord
-from common.sdk import Call, ObjectMeta
+from common.sdk import ObjectMeta
 
 
 class SharedObject(Struct, frozen=True):
@@ -47,7 +48,7 @@ class HelmObservation(Struct, frozen=True, kw_only=True):
         return bool(self.holders or self.unrecorded)
 
 
-class AddPodOwner(Call, frozen=True):
+class AddPodOwner(InertCall, frozen=True):
     """Make the resource a second owner of these pods."""
 
     printed_name: ClassVar[str] = "OwnPods"
@@ -55,7 +56,7 @@ class AddPodOwner(Call, frozen=True):
     pods: tuple[str, ...]
 
 
-class LabelReleaseObject(Call, frozen=True):
+class LabelReleaseObject(InertCall, frozen=True):
     """Add these labels and annotations to an object."""
 
     printed_name: ClassVar[str] = "KeepReleaseObject"
@@ -67,7 +68,7 @@ class LabelReleaseObject(Call, frozen=True):
     annotations: tuple[tuple[str, str], ...]
 
 
-class ResetSelector(Call, frozen=True):
+class ResetSelector(InertCall, frozen=True):
     """Patch the selector of a Service. None removes a label."""
 
     service: str
@@ -75,21 +76,21 @@ class ResetSelector(Call, frozen=True):
     selector: tuple[tuple[str, str | None], ...]
 
 
-class CopyReleaseObjects(Call, frozen=True):
+class CopyReleaseObjects(InertCall, frozen=True):
     """Update the copies of these objects, given by kind and name, and note that these releases have a record."""
 
     objects: tuple[tuple[str, str], ...]
     recorded: tuple[str, ...]
 
 
-class RecreateReleaseObject(Call, frozen=True):
+class RecreateReleaseObject(InertCall, frozen=True):
     """Create an object from its copy."""
 
     kind: str
     name: str
 
 
-class DeleteReleaseCopies(Call, frozen=True):
+class DeleteReleaseCopies(InertCall, frozen=True):
     """Delete all copies."""
 
 

@@ -7,7 +7,8 @@ from typing import Literal
 
 from msgspec import Struct
 
-from common.sdk import Call, JsonMapping, ObjectMeta, Resource
+from common.control.prediction import InertCall
+from common.sdk import JsonMapping, ObjectMeta, Resource
 from es_operator.observation.state import TakeoverRecord
 from es_operator.observation.workloads import Workload
 
@@ -109,28 +110,28 @@ class Source(Struct, frozen=True, kw_only=True):
     secrets: Mapping[str, str] = {}
 
 
-class AdoptNodes(Call, frozen=True):
+class AdoptNodes(InertCall, frozen=True):
     """Give the source's PVCs and pods, by name and UID, the operator's labels."""
 
     claims: tuple[tuple[str, str], ...]
     pods: tuple[tuple[str, str], ...]
 
 
-class ReleaseClaims(Call, frozen=True):
+class ReleaseClaims(InertCall, frozen=True):
     """Remove an owner reference from PVCs. Each is given by its name and the owner's UID."""
 
     claims: tuple[tuple[str, str], ...]
 
 
-class DeleteEckRecords(Call, frozen=True):
+class DeleteEckRecords(InertCall, frozen=True):
     """Delete ECK's desired nodes and restart records from Elasticsearch."""
 
 
-class ConfirmTakeover(Call, frozen=True):
+class ConfirmTakeover(InertCall, frozen=True):
     """Fail unless live reads show that the takeover may be committed."""
 
 
-class AdoptClientObjects(Call, frozen=True):
+class AdoptClientObjects(InertCall, frozen=True):
     """Become the owner of these Services, and keep ECK from deleting these Secrets. Both are given by name and UID."""
 
     services: tuple[tuple[str, str], ...]

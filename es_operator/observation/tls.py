@@ -7,8 +7,9 @@ from collections.abc import Mapping
 from msgspec import field
 
 from common.certificates.handshake_error import HandshakeError
+from common.control.prediction import InertCall
 from common.kube.address import is_ip_address
-from common.sdk import Call, ObservedCertificates
+from common.sdk import ObservedCertificates
 from es_operator.observation.state import TLS_OFF, TlsConfig
 
 # The purposes of certificates: clients, other nodes, and the companions of a legacy cluster.
@@ -19,7 +20,7 @@ PUBLIC_TRUST_PREFIX = "public-"
 """Marks the `trust` of a certificate whose CAs come from the system's trust store."""
 
 
-class PublishCertificate(Call, frozen=True):
+class PublishCertificate(InertCall, frozen=True):
     """Write the HTTP certificate and its CA, without a key, to the Secret in which ECK published them."""
 
     secret: str

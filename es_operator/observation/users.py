@@ -7,8 +7,8 @@ from collections.abc import Mapping
 from msgspec import Struct
 
 from common.control.objects.closed_service import ServiceState
+from common.control.prediction import InertCall
 from common.keys import es_keys
-from common.sdk import Call
 from common.users.observation import Accounts
 from es_operator.api.user_permissions import Permissions
 from es_operator.api.v1_user import ElasticsearchUserSpec
@@ -54,7 +54,7 @@ class Ledger(Struct, rename="camel", frozen=True, kw_only=True):
         return sorted(name for name in self.revoked if now <= self.cutoff(name))
 
 
-class InvalidateCredentials(Call, frozen=True):
+class InvalidateCredentials(InertCall, frozen=True):
     """Invalidate the API keys and tokens of these users, which keep the permissions that they were created with."""
 
     key_owners: tuple[str, ...]
@@ -63,7 +63,7 @@ class InvalidateCredentials(Call, frozen=True):
     """Recorded afterwards, because tokens cannot be listed."""
 
 
-class RecordLoadedRevocations(Call, frozen=True):
+class RecordLoadedRevocations(InertCall, frozen=True):
     """Record in the ledger that every node has loaded the revocations of these users."""
 
     users: tuple[str, ...]

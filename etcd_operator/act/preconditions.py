@@ -50,6 +50,20 @@ def is_done(call: Call, observed: Observation) -> bool:
     raise TypeError(f"Unknown call {type(call).__name__}")
 
 
+CheckedCall = (
+    calls.MaintenanceCall
+    | calls.AddLearner
+    | calls.PromoteMember
+    | calls.RemoveMember
+    | calls.MoveLeader
+    | calls.RestartMember
+    | calls.EnableDowngrade
+    | calls.CancelDowngrade
+    | calls.AdvanceRaftLog
+)
+"""The calls that `unmet_precondition` judges."""
+
+
 def unmet_precondition(call: Call, observed: Observation) -> str:
     """Return why the call cannot run now, or "" if it can."""
     if isinstance(call, calls.MaintenanceCall):

@@ -5,27 +5,42 @@ from __future__ import annotations
 from typing import ClassVar
 
 from msgspec import Struct
+from msgspec.structs import replace
 
-from common.sdk import Call
+from common.control.prediction import InertCall, PredictedCall, SimulatedCluster
 from etcd_operator.observation.auth import Grant
-from etcd_operator.observation.members import Alarm
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.members import Alarm, ClusterProtocol, Member
+from etcd_operator.observation.watches import with_watch_restarts
 
 
-class AddLearner(Call, frozen=True):
+class AddLearner(PredictedCall, frozen=True):
     """Add a learner for a pod with an empty volume."""
 
     pod: str
     url: str
 
+    def predict(self, cluster: SimulatedCluster[Observation]) -> None:
+        """The learner is listed, and has not started."""
+        ordinal = int(self.pod.rpartition("-")[2])
+        learner = Member(
+            id=cluster.unique_id(), pod=self.pod, url=self.url, ordinal=ordinal, learner=True, started=False
+        )
+        cluster.update(members=(*cluster.observed.members, learner))
 
-class PromoteMember(Call, frozen=True):
+
+class PromoteMember(PredictedCall, frozen=True):
     """Promote a learner that has caught up."""
 
     pod: str
     id: int
 
+    def predict(self, cluster: SimulatedCluster[Observation]) -> None:
+        """The member votes."""
+        _change_member(cluster, self.id, learner=False)
 
-class RemoveMember(Call, frozen=True):
+
+class RemoveMember(PredictedCall, frozen=True):
     """Remove a member from the cluster."""
 
     destructive: ClassVar[bool] = True
@@ -41,39 +56,60 @@ class RemoveMember(Call, frozen=True):
     down: bool = False
     """The member is replaced without the gate because it is down. Remove it only if it still is."""
 
+    def predict(self, cluster: SimulatedCluster[Observation]) -> None:
+        """The member is no longer listed."""
+        cluster.update(members=tuple(m for m in cluster.observed.members if m.id != self.id))
 
-class MoveLeader(Call, frozen=True):
+
+class MoveLeader(PredictedCall, frozen=True):
     """Transfer leadership, so that no election interrupts clients."""
 
     from_id: int
     to_id: int
     to_pod: str
 
+    def predict(self, cluster: SimulatedCluster[Observation]) -> None:
+        """The other member leads."""
+        cluster.update(members=tuple(replace(m, leader=m.id == self.to_id) for m in cluster.observed.members))
 
-class EnableDowngrade(Call, frozen=True):
+
+class EnableDowngrade(PredictedCall, frozen=True):
     """Lower the cluster version and the storage version to this minor."""
 
     major: int
     minor: int
 
+    def predict(self, cluster: SimulatedCluster[Observation]) -> None:
+        """The cluster version is the target."""
+        target = (self.major, self.minor)
+        cluster.update(protocol=ClusterProtocol(target, target))
 
-class CancelDowngrade(Call, frozen=True):
+
+class CancelDowngrade(PredictedCall, frozen=True):
     """Cancel a downgrade, so that the cluster version returns to the highest minor that all members support."""
 
     major: int
     minor: int
     """The target of the cancelled downgrade."""
 
+    def predict(self, cluster: SimulatedCluster[Observation]) -> None:
+        """There is no target any more."""
+        cluster.update(protocol=replace(cluster.observed.protocol, downgrade_to=None))
 
-class AdvanceRaftLog(Call, frozen=True):
+
+class AdvanceRaftLog(PredictedCall, frozen=True):
     """Advance the Raft log to an index with no-op entries."""
 
     printed_name: ClassVar[str] = "TurnLog"
 
     until: int
 
+    def predict(self, cluster: SimulatedCluster[Observation]) -> None:
+        """Every member has the entries."""
+        cluster.update(members=tuple(replace(m, raft_index=self.until) for m in cluster.observed.members))
 
-class RestartMember(Call, frozen=True):
+
+class RestartMember(PredictedCall, frozen=True):
     """Delete a member's pod, so that it is recreated from the current template."""
 
     destructive: ClassVar[bool] = True
@@ -84,8 +120,12 @@ class RestartMember(Call, frozen=True):
     down: bool = False
     """The member is restarted without the gate because it is down. Restart it only if it still is."""
 
+    def predict(self, cluster: SimulatedCluster[Observation]) -> None:
+        """The pod restarts."""
+        cluster.restart_pod(self.pod)
 
-class SetSecretOwner(Call, frozen=True):
+
+class SetSecretOwner(InertCall, frozen=True):
     """Add or remove the resource as the owner of a Secret."""
 
     secret: str
@@ -93,13 +133,13 @@ class SetSecretOwner(Call, frozen=True):
     owned: bool
 
 
-class RenewCertificates(Call, frozen=True):
+class RenewCertificates(InertCall, frozen=True):
     """Ask cert-manager to issue these Certificates again."""
 
     names: tuple[str, ...]
 
 
-class SetServing(Call, frozen=True):
+class SetServing(InertCall, frozen=True):
     """Set the label by which the client Service tells voters from learners."""
 
     pod: str
@@ -107,7 +147,7 @@ class SetServing(Call, frozen=True):
     serving: bool
 
 
-class MaintenanceCall(Call, frozen=True):
+class MaintenanceCall(InertCall, frozen=True):
     """Base class of the remediation and maintenance calls."""
 
 
@@ -159,7 +199,7 @@ class DisarmAlarm(MaintenanceCall, frozen=True):
     alarm: Alarm
 
 
-class RestoreCall(Call, frozen=True):
+class RestoreCall(InertCall, frozen=True):
     """Base class of the live checks that precede the steps of a restore or rebuild."""
 
 
@@ -196,7 +236,7 @@ class ConfirmVolume(RestoreCall, frozen=True):
     uid: str
 
 
-class AuthCall(Call, frozen=True):
+class AuthCall(PredictedCall, frozen=True):
     """Base class of the calls that manage users and roles."""
 
 
@@ -207,6 +247,11 @@ class CreateRootPassword(AuthCall, frozen=True):
 
     secret: str
 
+    def predict(self, cluster: SimulatedCluster[Observation]) -> None:
+        """No password is missing."""
+        cluster.note_step()
+        cluster.update(auth=replace(cluster.observed.auth, missing=()))
+
 
 class ChangeAuth(AuthCall, frozen=True):
     """Bring users and roles to the desired state. The changes are recomputed immediately before they are applied."""
@@ -215,6 +260,15 @@ class ChangeAuth(AuthCall, frozen=True):
     """Descriptions of the changes at planning time."""
     revokes_reading: bool = False
     """True if the members with open watches are expected to restart afterwards."""
+
+    def predict(self, cluster: SimulatedCluster[Observation]) -> None:
+        """Nothing is left to compare. After a revocation, the members with open watches have to restart."""
+        if self.differences:
+            cluster.note_step()
+        cluster.update(auth=replace(cluster.observed.auth, live=None))
+        if self.revokes_reading:
+            watched = [pod.uid for pod in cluster.observed.pods if pod.has_watches]
+            cluster.observed = with_watch_restarts(cluster.observed, watched)
 
 
 class AuthChange(Struct, frozen=True, tag=True):
@@ -287,7 +341,7 @@ class DisableAuth(AuthChange, frozen=True, tag="Disable"):
     """Disable authentication."""
 
 
-class TlsSwitchCall(Call, frozen=True):
+class TlsSwitchCall(PredictedCall, frozen=True):
     """Base class of the calls that turn TLS on for a running cluster."""
 
 
@@ -298,9 +352,21 @@ class UpdatePeerUrls(TlsSwitchCall, frozen=True):
     id: int
     urls: tuple[str, ...]
 
+    def predict(self, cluster: SimulatedCluster[Observation]) -> None:
+        """The member has these URLs."""
+        _change_member(cluster, self.id, url=self.urls[0], other_urls=self.urls[1:])
+
 
 class RecordPeerTls(TlsSwitchCall, frozen=True):
     """Annotate a PVC to say that its member uses peer TLS."""
 
     claim: str
     uid: str
+
+    def predict(self, cluster: SimulatedCluster[Observation]) -> None:
+        """The PVC has the annotation."""
+        cluster.change_pvc(self.claim, peers_by_tls=True)
+
+
+def _change_member(cluster: SimulatedCluster[Observation], id_: int, **fields: object) -> None:
+    cluster.update(members=tuple(replace(m, **fields) if m.id == id_ else m for m in cluster.observed.members))

@@ -10,7 +10,6 @@ from msgspec.structs import replace
 
 from common.cli.features.forecast import Edit
 from common.cli.preview.retention import retention_losses
-from common.control.objects.storage import AnnotateClaim, GrowClaim
 from common.control.spec import accepted_spec
 from common.control.verdict import HIBERNATION_REFUSED, MAINTENANCE_PENDING
 from common.engine.forecast.result import Forecast
@@ -63,39 +62,12 @@ from prom_operator.config.errors import ResourceRef
 from prom_operator.config.references import Reference
 from prom_operator.controllers.prometheus.observation import Observation
 from prom_operator.controllers.prometheus.rules.initial_restore import data_origin
-from prom_operator.controllers.restore.observation import CreateClaim
-from prom_operator.controllers.snapshot.observation import DiscardJob
 from prom_operator.operator import operator as new_operator
 from prom_operator.server.names import RULER, SERVER
-from prom_operator.server.observation import calls
 from prom_operator.server.observation.workload import ServerSpec, Workload
 from prom_operator.server.observe.references import ReferenceCache, ReferencedData
 from prom_operator.server.rules.admission import CONFIGURATION_WAITS
 from prom_operator.server.rules.windows import RestartingEdit, restarting_edit
-
-KnownCall = (
-    calls.ReadReferences
-    | calls.CreateConfiguration
-    | calls.WriteBindingStatus
-    | calls.RefreshPods
-    | calls.PatchAdoptedStatefulSet
-    | calls.RetainShard
-    | calls.RemoveForeignKeys
-    | calls.RemoveFinalizer
-    | calls.ConfirmClaims
-    | calls.PauseRollout
-    | calls.ResumeRollout
-    | calls.CreateRestore
-    | calls.ScaleShard
-    | calls.MoveCall
-    | CreateClaim
-    | GrowClaim
-    | calls.ConfirmReplicas
-    | AnnotateClaim
-    | DiscardJob
-    | calls.SetOnDeleteStrategy
-)
-"""The effects of these follow from the desired objects and the observation."""
 
 
 async def prepare(world: World, keys: Iterable[Key]) -> Operator:

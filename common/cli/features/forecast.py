@@ -3,7 +3,7 @@
 A Plan has only the next step, so each application's `cli.forecast` module predicts the rest:
 `async def forecast(edit: Edit) -> Forecast`. It is called for each new, changed or affected resource of any kind that
 the operator reconciles and accepts, except for a snapshot or restore that has already run.
-The module's `KnownCall` is the union of the calls whose effects it predicts. Any other call is reported as unknown.
+A call that is not a PredictedCall is reported as unknown.
 
 An application whose upgrades cannot be undone has `def is_irreversible(live, edited) -> bool`, of two clusters.
 

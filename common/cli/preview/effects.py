@@ -30,6 +30,7 @@ from common.control.errors.remedies import describe_invalid_object
 from common.control.key import Key
 from common.control.operator import Operator, World
 from common.control.plan import Apply, Call, Delete, Plan, Reason, Refused, SpecFinding, Step
+from common.control.prediction import PredictedCall
 from common.control.reconcile.bookkeeping import dry_run_stateful_sets
 from common.control.reconcile.planner import compute_plan
 from common.control.reporting import one_shot
@@ -89,21 +90,26 @@ async def _predict(application: Application, edit: Edit, client: Client | None) 
     if resource.kind.family == REHEARSAL:
         return Forecast(messages=tuple(rehearsal_notes(resource, plan)))
     messages = () if client is None else await _validate_objects(client, plan, edit, resource)
-    module = application.feature("forecast")
     edit = dataclasses.replace(edit, plan=plan)
-    forecast = await _across_windows(module.forecast, edit)
+    forecast = await _across_windows(application.feature("forecast").forecast, edit)
     if client is not None:
         forecast = await with_pod_admission(forecast, edit, resource, client)
     # That condition is about the template before the edit. The forecast has the verdict on the next one.
     plan = replace(plan, conditions=tuple(one for one in plan.conditions if one.type != verdict.RESIZED_IN_PLACE))
-    calls = (s for s in plan.steps if isinstance(s.action, Call) and not isinstance(s.action, module.KnownCall))
     return replace(
         forecast,
         messages=(*forecast.messages, *protection, *messages, *suggest_rehearsal(application, edit, resource)),
-        unknown=tuple(dict.fromkeys((*forecast.unknown, *map(unknown_effect, calls)))),
+        unknown=tuple(dict.fromkeys((*forecast.unknown, *_unknown_calls(application, plan)))),
         findings=(*await all_findings(resource, plan, edit.after), *forecast.findings, *revocations(application, edit)),
         waits=tuple(status for status in plan.operations if status.waits_for and status.waits_for not in STATES),
     )
+
+
+def _unknown_calls(application: Application, plan: Plan) -> Iterator[str]:
+    """A registered application declares the effects of its rules, not those of its calls."""
+    for step in plan.steps if application.registered is None else ():
+        if isinstance(step.action, Call) and not isinstance(step.action, PredictedCall):
+            yield unknown_effect(step)
 
 
 async def _across_windows(forecast: Callable[[Edit], Awaitable[Forecast]], edit: Edit) -> Forecast:

@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from common.cli.features.forecast import Edit
 from common.cli.features.resizes import predict_resizes
 from common.control.spec import accepted_spec
+from common.engine.forecast.templates import Template
 from common.operations.resize.observation import Resizes
 from common.replicated import objects
 from common.replicated.application import ReplicatedApplication
@@ -17,17 +18,24 @@ from common.replicated.observe import used_memory
 from common.replicated.resize import resize_application
 
 
-async def with_predicted_resizes(
-    app: ReplicatedApplication, edit: Edit, observed: ClusterObservation
-) -> ClusterObservation:
-    """Return the cluster as the operator observes it once the StatefulSet has the edited template."""
+def accepted_template(app: ReplicatedApplication, edit: Edit, observed: ClusterObservation) -> Template | None:
+    """Build the pod template of the spec in effect before the edit, if the cluster runs."""
     live = edit.before.resource(edit.key)
     accepted = live and (accepted_spec.fallback(live) or live)
+    if accepted is None or accepted.spec is None or observed.workload is None or observed.spec.paused:
+        return None
+    template: Template = objects.stateful_set(app, replace(observed, resource=accepted), 0)["spec"]["template"]
+    return template
+
+
+async def with_predicted_resizes(
+    app: ReplicatedApplication, edit: Edit, observed: ClusterObservation, before: Template | None
+) -> ClusterObservation:
+    """Return the cluster as the operator observes it once the StatefulSet has the edited template."""
     workload = observed.workload
     unresized = replace(observed, _resizes=Resizes())
-    if accepted is None or accepted.spec is None or workload is None or observed.spec.paused:
+    if before is None or workload is None:
         return unresized
-    before = objects.stateful_set(app, replace(observed, resource=accepted), 0)["spec"]["template"]
     after = objects.stateful_set(app, observed, 0)["spec"]["template"]
     deployed = workload.metadata.annotations.get(objects.DIGEST)
     digest = after["metadata"]["annotations"][objects.DIGEST]

@@ -8,14 +8,15 @@ from __future__ import annotations
 from abc import abstractmethod
 from collections.abc import Mapping
 
-from common.control.plan import Call, Delete, Manifest
+from common.control.plan import Delete, Manifest
+from common.control.prediction import InertCall, PredictedCall, SimulatedCluster
 from common.kube.json_types import JsonDict
 from common.kube.quantity import to_bytes
 from common.kube.resource import STATEFUL_SET
 from common.workload.pvc import ObservedPVC
 
 
-class ChangeClaim(Call, frozen=True):
+class ChangeClaim(PredictedCall, frozen=True):
     """Change the spec of a PVC in place."""
 
     claim: str
@@ -43,8 +44,12 @@ class GrowClaim(ChangeClaim, frozen=True):
         """A larger request counts too. The patch would lower one that is pending."""
         return pvc.requested >= to_bytes(self.size)
 
+    def predict(self, cluster: SimulatedCluster) -> None:
+        """The PVC expands."""
+        cluster.expand_pvc(self.claim, self.size)
 
-class AnnotateClaim(Call, frozen=True):
+
+class AnnotateClaim(InertCall, frozen=True):
     """Record on a PVC which data it holds."""
 
     claim: str

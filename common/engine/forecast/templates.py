@@ -2,12 +2,39 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
+
+from msgspec import Struct
 
 from common.kube.compare import covers
 from common.kube.json_types import JsonMapping
 
 Template = JsonMapping
+
+
+class Templates(Struct, frozen=True, kw_only=True):
+    """The pod templates of a cluster before an edit."""
+
+    desired: Mapping[str, Template] = {}
+    """By workload, as this process builds them from the spec in effect."""
+    live: Mapping[str, Template] = {}
+    """By workload, as the API server stores them."""
+    earlier: Mapping[str, Template] = {}
+    """By outdated pod, the stored template that it was created from."""
+    resized: Mapping[str, Template] = {}
+    """By pod, the edited template that it gets without a restart."""
+
+    def is_unchanged(self, workload: str, template: Template) -> bool:
+        """Whether applying the template leaves the revision of a workload as it is."""
+        if workload in self.desired:
+            return is_equivalent(self.desired[workload], template)
+        return workload not in self.live or covers(self.live[workload], template)
+
+    def is_reverted_to(self, pod: str, workload: str, template: Template) -> bool:
+        """Whether a changed template is the one that an outdated pod already has."""
+        if pod not in self.earlier or workload not in self.desired or self.is_unchanged(workload, template):
+            return False
+        return is_stored_as(template, self.earlier[pod], example=(self.desired[workload], self.live[workload]))
 
 
 def is_equivalent(one: object, other: object) -> bool:

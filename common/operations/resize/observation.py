@@ -7,7 +7,8 @@ from functools import cached_property
 
 from msgspec import Struct, field
 
-from common.control.plan import Call, Reason
+from common.control.plan import Reason
+from common.control.prediction import InertCall
 from common.keys import core_keys
 from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import Object, ObjectMeta
@@ -107,7 +108,7 @@ class Candidate(Struct, frozen=True, kw_only=True, dict=True):
         return [one for one in limits if not 0 < sizes.amount(present, one) <= sizes.amount(self.changes, one)]
 
 
-class ResizeCall(Call, frozen=True):
+class ResizeCall(InertCall, frozen=True):
     """A write to a pod, unless it has changed since it was observed."""
 
     pod: str

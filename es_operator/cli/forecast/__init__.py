@@ -10,15 +10,14 @@ from msgspec.structs import replace
 from common.cli.features.forecast import Edit
 from common.cli.preview.retention import retention_losses
 from common.engine.forecast.result import Forecast, Restart
-from common.sdk import CustomResource, Reason, Refused, Window
+from common.sdk import CustomResource, Reason, Window
 from common.snapshot.recovery.search import OPTIONAL_RESTORE_NOTE, BackupSearch
 from common.workload.copies import is_copy
 from es_operator.api import v1_config, v1_restore, v1_user
 from es_operator.api.versions import parse_version
-from es_operator.cli.forecast.calls import KnownCall as KnownCall
 from es_operator.cli.forecast.config import predict_config
-from es_operator.cli.forecast.resizes import project
 from es_operator.cli.forecast.restore import closed_indices, predict_restore
+from es_operator.cli.forecast.simulation import predict_reconciles
 from es_operator.cli.forecast.start import Start, observe_edit
 from es_operator.cli.forecast.takeover import commit_messages, predict_takeover, with_stop
 from es_operator.cli.forecast.templates import changed_access, desired_templates
@@ -91,9 +90,9 @@ def predict(start: Start) -> Forecast:
         effects = predict(replace(start, observed=empty))
         return replace(effects, messages=(*effects.messages, OPTIONAL_RESTORE_NOTE))
     try:
-        effects = project(replace(start, observed=replace(observed, hub=replace(observed.hub, paused=False))))
-    except Refused as refused:
-        effects = Forecast(blocked=refused.reason)
+        effects = predict_reconciles(
+            replace(start, observed=replace(observed, hub=replace(observed.hub, paused=False)))
+        )
     except msgspec.ValidationError as error:
         effects = Forecast(blocked=Reason("InvalidSpec", f"A podTemplate is not valid: {error}. Correct it."))
     expired = retention_losses(observed.resource.kind, observed.key.name, start.schedules, observed.hub.snapshots)

@@ -13,7 +13,7 @@ from msgspec.structs import replace
 from common.cli.features.forecast import Edit
 from common.cli.features.resizes import predict_resizes
 from common.control.spec import accepted_spec
-from common.engine.forecast.templates import Template
+from common.engine.forecast.templates import Template, Templates
 from common.features.volumes.moves import planned_moves
 from common.kube.resource import DEPLOYMENT
 from common.kube.revisions import read_revisions
@@ -22,8 +22,8 @@ from common.sdk import PVC, STATEFUL_SET, CustomResource, Refused, World, format
 from es_operator.act.keystore import stored_entries
 from es_operator.act.keystore_file import SEED_ENTRY
 from es_operator.api.snapshots import IndexSchedule
-from es_operator.cli.forecast.model import EDITED, empty_disks, joined_node
-from es_operator.cli.forecast.templates import Templates, desired_templates
+from es_operator.cli.forecast.model import empty_disks, joined_node
+from es_operator.cli.forecast.templates import desired_templates
 from es_operator.objects.keystore import secure_settings_entries
 from es_operator.objects.repository_needs import s3_destinations
 from es_operator.observation.cluster import Observation
@@ -42,6 +42,9 @@ from es_operator.rules.keystore import s3_plugin_is_bundled
 from es_operator.rules.move_progress import is_stable
 from es_operator.rules.resize import RESIZE
 from es_operator.rules.validation import validate
+
+EDITED = "edited"
+"""Stands in for a revision or digest that differs from the current one."""
 
 
 class Start(Struct, frozen=True, kw_only=True):
@@ -72,12 +75,13 @@ async def observe_edit(edit: Edit) -> Start:
     reported = _reported_state(before or observed, resource) if live.cluster is None else None
     workloads = (*world.owned(key, STATEFUL_SET), *world.owned(key, DEPLOYMENT))
     desired = {} if before is None else desired_templates(before)
+    revisions = await read_revisions(world.lookup, key.namespace, (pod.revision for pod in observed.stale_pods))
     return Start(
         observed=observed if reported is None else replace(observed, cluster=reported, rejected=False),
         templates=Templates(
             desired=desired,
             live={found.metadata.name: msgspec.json.decode(found.spec)["template"] for found in workloads},
-            revisions=await read_revisions(world.lookup, key.namespace, (pod.revision for pod in observed.stale_pods)),
+            earlier={pod.name: revisions[pod.revision] for pod in observed.stale_pods if pod.revision in revisions},
         ),
         schedules=() if before is None else tuple(before.hub.snapshots),
         pvc_owners={

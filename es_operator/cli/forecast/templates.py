@@ -1,14 +1,11 @@
-"""Decides whether an edit changes a pod template, and what that means for the pods. Pure."""
+"""The pod templates of a cluster, and what a change of one means for the data. Pure."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 
-from msgspec import Struct
-
-from common.engine.forecast.templates import Template, is_equivalent, is_stored_as
+from common.engine.forecast.templates import Template
 from common.keys import es_keys
-from common.kube.compare import covers
 from common.sdk import JsonMapping
 from common.workload.pod_template import as_mapping, as_mappings, find_container
 from es_operator.objects.companions import companion_objects
@@ -21,39 +18,12 @@ from es_operator.observation.upgrade import Release
 from es_operator.observe.workloads import CONFIG_ANNOTATION
 from es_operator.rules.upgrade import desired_image
 
-_ANNOTATIONS = {
+POD_ANNOTATIONS = {
     CONFIG_ANNOTATION: "settings",
     es_keys.SECURE_SETTINGS: "secure settings",
     ACCESS_ANNOTATION: "snapshot access",
     es_keys.CERTIFICATES: "certificates",
 }
-_CONTAINER_FIELDS = {"image": "image", "resources": "resources", "env": "environment"}
-
-
-class Templates(Struct, frozen=True, kw_only=True):
-    """The pod templates of a cluster before an edit."""
-
-    desired: Mapping[str, Template] = {}
-    """By workload, as this process builds them from the spec in effect."""
-    live: Mapping[str, Template] = {}
-    """By workload, as the API server stores them."""
-    revisions: Mapping[str, Template] = {}
-    """By revision, the stored templates of outdated pods."""
-
-    def is_unchanged(self, workload: str, template: Template) -> bool:
-        """Whether applying the template leaves an existing workload's revision as it is."""
-        if workload not in self.desired:
-            return covers(self.live[workload], template)
-        return is_equivalent(self.desired[workload], template)
-
-    def revision_of(self, workload: str, template: Template) -> str | None:
-        """Return the older revision that a template reverts to, if any."""
-        if workload not in self.desired:
-            return None
-        example = (self.desired[workload], self.live[workload])
-        return next(
-            (name for name, old in self.revisions.items() if is_stored_as(template, old, example=example)), None
-        )
 
 
 def desired_templates(observed: Observation) -> dict[str, Template]:
@@ -80,26 +50,13 @@ def _annotations(template: Template) -> Mapping[str, object]:
     return as_mapping(as_mapping(template.get("metadata")).get("annotations"))
 
 
-def describe_change(old: Template, new: Template) -> str:
-    """Say in a few words what differs between two templates."""
-    annotations = [_annotations(old), _annotations(new)]
-    containers = [find_container(t, CONTAINER) or find_container(t, "kibana") for t in (old, new)]
-    changed = [
-        word
-        for (one, other), words in ((annotations, _ANNOTATIONS), (containers, _CONTAINER_FIELDS))
-        for name, word in words.items()
-        if not is_equivalent({name: one.get(name)}, {name: other.get(name)})
-    ]
-    return f"changed {', '.join(changed) or 'pod template'}"
-
-
 def data_loss_cause(old: Template, new: Template, layout: Layout) -> str:
     """Say why a node does not find its data after a restart, which only a podTemplate can cause; empty if it does."""
     before = _data_volume(old, layout)
     after = _data_volume(new, layout)
     if "emptyDir" in before or "ephemeral" in before:
-        return f"its data is in the volume {before['name']}, which is deleted with the pod"
-    return "" if before["name"] == after["name"] else f"it restarts on the volume {after['name']}, without its data"
+        return f"Its data is in the volume {before['name']}, which is deleted with the pod"
+    return "" if before["name"] == after["name"] else f"It restarts on the volume {after['name']}, without its data"
 
 
 def _data_volume(template: Template, layout: Layout) -> JsonMapping:

@@ -6,7 +6,8 @@ from collections.abc import Mapping
 
 from msgspec import Struct
 
-from common.sdk import Call, Destination, Gate, Manifest, ObjectMeta, ObservedJob
+from common.control.prediction import InertCall
+from common.sdk import Destination, Gate, Manifest, ObjectMeta, ObservedJob
 from common.snapshot.one_time.restore import NewCopy
 from common.snapshot.schedules.observation import OnDemandObservation
 from prom_operator.api.v1 import PrometheusSpec
@@ -62,7 +63,7 @@ class RestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
     """The operations of the target, which include other restores to its name."""
 
 
-class CreateClaim(Call, frozen=True):
+class CreateClaim(InertCall, frozen=True):
     """Create a PVC unless it exists. The Job checks that the volume is empty."""
 
     claim: Manifest

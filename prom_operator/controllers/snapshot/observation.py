@@ -6,9 +6,10 @@ from collections.abc import Mapping
 
 from msgspec import Struct
 
+from common.control.prediction import InertCall
 from common.features.volumes.recovery import grown_volume_bytes
 from common.keys import label_keys
-from common.sdk import Call, Gate, JsonMapping, ObjectMeta, ObservedRun, ObservedSnapshots, Operation, OperationType
+from common.sdk import Gate, JsonMapping, ObjectMeta, ObservedRun, ObservedSnapshots, Operation, OperationType
 from common.snapshot.lineage.model import Ancestry
 from common.snapshot.schedules.observation import ObservedDrills, OnDemandObservation
 from prom_operator.api.v1 import PrometheusSpec
@@ -111,7 +112,7 @@ class SnapshotObservation(OnDemandObservation, frozen=True, kw_only=True):
         return self.gate.find(OperationType.HIBERNATE) is not None
 
 
-class DiscardJob(Call, frozen=True):
+class DiscardJob(InertCall, frozen=True):
     """Delete a snapshot Job that has nothing to report, or whose replica is down or gone."""
 
     name: str

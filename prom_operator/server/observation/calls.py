@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import ClassVar, NamedTuple
 
-from common.sdk import Call, Manifest
+from common.control.prediction import InertCall, PredictedCall, SimulatedCluster
+from common.sdk import Manifest
 from common.workload.volume_refresh import VolumeRefresh
 from prom_operator.config.errors import ResourceRef
 from prom_operator.config.references import Reference
@@ -13,19 +14,26 @@ from prom_operator.server.observation.bindings import BindingState
 from prom_operator.server.observation.writes import MetricsEndpoint, PodWrites
 
 
-class ReadReferences(Call, frozen=True):
+class DerivedCall(PredictedCall, frozen=True):
+    """A step of a rollout, a volume move or the end of a shard, whose effects follow from the desired objects."""
+
+    def predict(self, cluster: SimulatedCluster) -> None:
+        """Change nothing, because `triad plan` compares those objects and does not simulate the pods."""
+
+
+class ReadReferences(InertCall, frozen=True):
     """Read referenced keys of Secrets and ConfigMaps. The call contains only names, never values."""
 
     references: tuple[Reference, ...]
 
 
-class CreateConfiguration(Call, frozen=True):
+class CreateConfiguration(InertCall, frozen=True):
     """Create an empty Secret for a user-managed configuration, unless it exists."""
 
     secret: Manifest
 
 
-class WriteBindingStatus(Call, frozen=True):
+class WriteBindingStatus(InertCall, frozen=True):
     """Write to the status of monitors and rules whether they are skipped, and why."""
 
     printed_name: ClassVar[str] = "TellVerdicts"
@@ -34,7 +42,7 @@ class WriteBindingStatus(Call, frozen=True):
     """The new state of each binding; None removes it."""
 
 
-class RefreshPods(Call, frozen=True):
+class RefreshPods(InertCall, frozen=True):
     """Annotate pods so that their kubelets refresh the mounted files immediately."""
 
     pods: tuple[tuple[str, str], ...]
@@ -43,7 +51,7 @@ class RefreshPods(Call, frozen=True):
     """The new value of the annotation."""
 
 
-class PatchAdoptedStatefulSet(Call, frozen=True):
+class PatchAdoptedStatefulSet(DerivedCall, frozen=True):
     """Annotate an adopted StatefulSet, and optionally scale it, without changing its pod template."""
 
     printed_name: ClassVar[str] = "KeepPods"
@@ -57,7 +65,7 @@ class PatchAdoptedStatefulSet(Call, frozen=True):
     """None keeps the current number."""
 
 
-class RetainShard(Call, frozen=True):
+class RetainShard(DerivedCall, frozen=True):
     """Record on the StatefulSet of a surplus shard since when it has been retained."""
 
     stateful_set: str
@@ -65,7 +73,7 @@ class RetainShard(Call, frozen=True):
     note: str
 
 
-class ScaleShard(Call, frozen=True):
+class ScaleShard(DerivedCall, frozen=True):
     """Stop or start a StatefulSet that the operator does not apply. Its PVCs are kept."""
 
     destructive: ClassVar[bool] = True
@@ -77,7 +85,7 @@ class ScaleShard(Call, frozen=True):
     """The number to record for the end of the hibernation; None removes the record."""
 
 
-class RemoveForeignKeys(Call, frozen=True):
+class RemoveForeignKeys(InertCall, frozen=True):
     """Remove keys that another operator wrote to a ConfigMap or Secret. Server-side apply would keep them."""
 
     printed_name: ClassVar[str] = "DropKeys"
@@ -88,13 +96,13 @@ class RemoveForeignKeys(Call, frozen=True):
     keys: tuple[str, ...]
 
 
-class RemoveFinalizer(Call, frozen=True):
+class RemoveFinalizer(InertCall, frozen=True):
     """Remove another operator's finalizer from the resource, if it is set."""
 
     finalizer: str
 
 
-class ConfirmClaims(Call, frozen=True):
+class ConfirmClaims(InertCall, frozen=True):
     """Read PVCs from the API server, and stop the plan if one of them is being deleted.
 
     The executor's own check misses a PVC that a user created without our labels, because no cache has it.
@@ -116,7 +124,7 @@ def known_failures(writes: Iterable[PodWrites]) -> tuple[KnownFailures, ...]:
     return tuple(KnownFailures(w.pod, w.endpoint, w.failures) for w in writes if w.endpoint and not w.problem)
 
 
-class ConfirmReplicas(Call, frozen=True):
+class ConfirmReplicas(InertCall, frozen=True):
     """Ask the pods, and stop the plan if more of their writes have failed, or if one is down."""
 
     writes: tuple[KnownFailures, ...]
@@ -126,7 +134,7 @@ class ConfirmReplicas(Call, frozen=True):
     """The ready pods of one shard, of which none may be silent while another responds."""
 
 
-class PauseRollout(Call, frozen=True):
+class PauseRollout(DerivedCall, frozen=True):
     """Raise the partition of a StatefulSet so that its controller replaces no pod."""
 
     stateful_set: str
@@ -137,7 +145,7 @@ class PauseRollout(Call, frozen=True):
     """The partition to restore later; it is stored in an annotation."""
 
 
-class SetOnDeleteStrategy(Call, frozen=True):
+class SetOnDeleteStrategy(DerivedCall, frozen=True):
     """Give a StatefulSet the strategy OnDelete. An apply would keep a partition, which that strategy does not allow."""
 
     printed_name: ClassVar[str] = "HoldRollout"
@@ -146,7 +154,7 @@ class SetOnDeleteStrategy(Call, frozen=True):
     uid: str
 
 
-class ResumeRollout(Call, frozen=True):
+class ResumeRollout(DerivedCall, frozen=True):
     """Set the partition of a StatefulSet so that its rollout continues. This undoes PauseRollout."""
 
     destructive: ClassVar[bool] = True
@@ -158,20 +166,20 @@ class ResumeRollout(Call, frozen=True):
     """None if the update strategy no longer has a partition."""
 
 
-class CreateRestore(Call, frozen=True):
+class CreateRestore(InertCall, frozen=True):
     """Create the PrometheusRestore that fills the volumes of a new Prometheus, unless it exists."""
 
     manifest: str
     """Encoded as JSON."""
 
 
-class CreateMoveClaim(Call, frozen=True):
+class CreateMoveClaim(DerivedCall, frozen=True):
     """Create the staging PVC or the new PVC of a volume move."""
 
     claim: Manifest
 
 
-class RecordMove(Call, frozen=True):
+class RecordMove(DerivedCall, frozen=True):
     """Record the next phase of a move on its staging PVC."""
 
     destructive: ClassVar[bool] = True
@@ -181,7 +189,7 @@ class RecordMove(Call, frozen=True):
     record: str
 
 
-class ConfirmClaim(Call, frozen=True):
+class ConfirmClaim(InertCall, frozen=True):
     """Read a PVC from the API server, and stop the plan unless it is intact."""
 
     claim: str
@@ -190,7 +198,7 @@ class ConfirmClaim(Call, frozen=True):
     """For a staging PVC, the record that it must have."""
 
 
-class ConfirmUnused(Call, frozen=True):
+class ConfirmUnused(InertCall, frozen=True):
     """List the pods from the API server, and stop the plan if one uses a PVC."""
 
     claim: str
@@ -199,7 +207,7 @@ class ConfirmUnused(Call, frozen=True):
     """A StatefulSet that must not exist either."""
 
 
-class ReleaseClaim(Call, frozen=True):
+class ReleaseClaim(InertCall, frozen=True):
     """Delete the finished pods of the operator's Jobs that keep a PVC from being deleted."""
 
     claim: str

@@ -59,4 +59,4 @@ def test_predictions_come_true(triad, cluster, kubectl, namespace):
 
     rotated = KEYS | {"stringData": {**secret["stringData"], "s3.client.other.secret_key": "c"}}
     affected = triad.json("plan", "-f", "-", stdin=yaml.safe_dump(rotated))["resources"][-1]
-    assert [restart["why"] for restart in affected["restarts"]] == ["changed secure settings"]
+    assert ["secure settings" in restart["why"] for restart in affected["restarts"]] == [True]

@@ -20,7 +20,8 @@ states of listed snapshots: [Archived, Complete, Corrupt, Partial]
 answers of the lineage: [StartEmpty, Restore, Follow, Wait, Owner, Recreated, Returned, Successor]
 states of a restored Prometheus PVC: [Abandoned, Unfinished]
 fields of storage responses: [ETag, EnumerationResults, ListBucketResult, Name, NextMarker, Parts, UploadId, Uploads]
-internal marks of a plan: [Deferred]
+internal marks of a plan: [Deferred, Call]
+changes of etcd's users and roles: [Allow, Enable, Forbid, GiveRole, TakeRole]
 results of a verification: [Skipped]
 Azure: [KeyVault]
 stages of an etcd import and TLS switch: [
@@ -34,7 +35,7 @@ cert-manager: [Issuer, CAChanged]
 schemas and HTTP: [Items, Length, Maximum, Minimum, Properties, ClusterDomain, DNSTimeoutInSecond, Accept, Bearer, OAuth]
 etcd: [
   Authenticate, AuthDisable, AuthEnable, AuthStatus, Disable, RoleAdd, RoleDelete, RoleGet, RoleGrantPermission, RoleList,
-  RoleRevokePermission, UserAdd, UserChangePassword, UserDelete, UserGet, UserGrantRole, UserList, UserRevokeRole,
+  RoleRevokePermission, UserAdd, UserChangePassword, UserDelete, UserGet, UserGrantRole, UserList, UserRevokeRole, To,
 ]
 Elasticsearch: [
   Elasticsearch, OpenSearch, Bitnami, Elastic, ConnectException, ExpiredToken, InvalidAccessKeyId, NoSuchBucket, SignatureDoesNotMatch,

@@ -15,7 +15,7 @@ from es_operator.analyze import analyze
 from es_operator.api import enterprises_v1, v1
 from es_operator.api.v1 import ElasticsearchClusterSpec
 from es_operator.api.versions import parse_version
-from es_operator.cli.forecast.model import with_annotations
+from es_operator.cli.forecast import model
 from es_operator.objects.names import layout_of
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState, Health, Node, ShardCopy
@@ -177,3 +177,9 @@ def waits_for(observed: Observation) -> str:
 
 
 __all__ = ["ClusterState", "Environment"]
+
+
+def with_annotations(observed, changes):
+    """Record annotations on the resource. None removes one."""
+    merged = {**observed.meta.annotations, **changes}
+    return model.with_annotations(observed, {name: text for name, text in merged.items() if text is not None})

@@ -143,7 +143,7 @@ async def test_secure_settings_restart_nodes_only_if_their_values_change():
 
     for value, restarts in (("b25l", 2), ("b25l", 0), ("dHdv", 2)):
         predicted = await carried_out(world, lambda value=value: store(value))
-        assert [restart.why for restart in predicted.restarts] == ["changed secure settings"] * restarts
+        assert ["secure settings" in restart.why for restart in predicted.restarts] == [True] * restarts
 
 
 @pytest.mark.parametrize("access", ["view", "no-port-forward"])

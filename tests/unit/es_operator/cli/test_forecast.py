@@ -3,10 +3,11 @@
 import pytest
 from msgspec.structs import replace
 
+from common.engine.forecast.templates import Templates
 from es_operator.cli.forecast import predict
 from es_operator.cli.forecast.model import joined_node
 from es_operator.cli.forecast.start import Start
-from es_operator.cli.forecast.templates import Templates, desired_templates
+from es_operator.cli.forecast.templates import desired_templates
 from es_operator.observation.environment import AuxiliaryObject
 from es_operator.observation.upgrade import UpgradeObservation
 from es_operator.observation.workloads import Pvc
@@ -134,7 +135,7 @@ def test_retained_pvc_still_goes_with_a_stateful_set_that_owns_it(owners, delete
     before = replace(before, workloads=tuple(replace(w, volumes_go=False) for w in before.workloads))
     predicted = after(before, SPEC, pvc_owners={"data-c-es-old-0": owners})
     assert [loss.name for loss in predicted.data_loss] == deleted
-    assert noted(predicted, "retained: data-c-es-old-0") == (not deleted)
+    assert noted(predicted, "kept: data-c-es-old-0") == (not deleted)
 
 
 @pytest.mark.parametrize(("holders", "replicated"), [(["c-es-d-0"], False), (["c-es-d-0", "c-es-d-1"], True)])
@@ -151,7 +152,7 @@ def test_restart_loses_data_in_an_empty_dir(holders, replicated):
 def test_other_edits_roll_out_together_with_an_upgrade_that_waits_for_its_snapshot():
     spec = spec_of(MASTER, DATA, version="8.18.8", snapshots=[SCHEDULE])
     predicted = after(cluster(spec), spec | SETTING | {"version": "8.19.5"})
-    assert [r.why for r in predicted.restarts] == ["upgrade from 8.18.8 to 8.19.5"] * 3
+    assert [r.why for r in predicted.restarts] == ["The version changes from 8.18.8 to 8.19.5"] * 3
     assert predicted.blocked is None
 
 

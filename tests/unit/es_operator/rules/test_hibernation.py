@@ -13,7 +13,6 @@ from common.kube.objects import HIBERNATED_REPLICAS, ObjectMeta, StatefulSet
 from common.kube.resource import STATEFUL_SET
 from es_operator.analyze import analyze
 from es_operator.api.versions import Version
-from es_operator.cli.forecast.model import with_annotations
 from es_operator.observation.calls import ConfirmStop, EnableAllocation, Flush
 from es_operator.observation.workloads import Pvc
 from es_operator.rules.hibernation import stays_stopped
@@ -26,6 +25,7 @@ from tests.support.es.observations import (
     replaced,
     running,
     spec_of,
+    with_annotations,
     with_cluster,
 )
 from tests.support.es.security import DAY, stage

@@ -7,7 +7,6 @@ from msgspec.structs import replace
 from common.control.plan import Delete
 from common.workload.volume_spec import VolumeSpec
 from es_operator.analyze import analyze
-from es_operator.cli.forecast.model import with_annotations
 from es_operator.observation import calls
 from es_operator.observation.elasticsearch import Node, VotingConfiguration
 from es_operator.observation.settings import Watermark
@@ -30,6 +29,7 @@ from tests.support.es.observations import (
     running,
     spec_of,
     waits_for,
+    with_annotations,
     with_cluster,
 )
 

@@ -6,10 +6,13 @@ import msgspec
 
 from common.control.objects.storage import GrowClaim
 from common.control.plan import Apply
+from common.engine.forecast.templates import Templates
 from common.features.volumes.observation import StorageClasses
 from common.kube.objects import ObjectMeta, RawObject
 from es_operator.analyze import analyze
-from es_operator.cli.forecast.model import without_volume
+from es_operator.cli.forecast.simulation import SimulatedElasticsearch
+from es_operator.cli.forecast.start import Start
+from es_operator.observation.calls import ReplaceVolume
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import FullDisks
 from es_operator.observation.environment import Environment
@@ -117,5 +120,6 @@ def test_move_to_smaller_volumes_forgets_the_sizes():
     moving = recorded(after(grown((30, 30), (10, 10)), edited))
     assert moving.record.grown_volumes == {"c-es-all-0": 30 * GI}
     assert after(moving, moving).record.grown_volumes == {}
-    forecast = without_volume(moving, "data-c-es-all-0", "c-es-all-0")
-    assert forecast.record.grown_volumes == {}
+    forecast = SimulatedElasticsearch(Start(observed=moving, templates=Templates()))
+    ReplaceVolume("data-c-es-all-0", "claim-0", "c-es-all-0").predict(forecast)
+    assert forecast.observed.record.grown_volumes == {}

@@ -136,7 +136,7 @@ async def test_status_names_the_leader():
 async def test_legacy_status_gives_no_order(kind):
     predicted = await (await Cluster(kind=kind).start()).edit(pod={"labels": {"a": "b"}})
     assert sorted(waves(predicted)) == [(pod, 1) for pod in PODS]
-    assert {restart.why for restart in predicted.restarts} == {"The pod template changes"}
+    assert {restart.why for restart in predicted.restarts} == {"The pod template changes (labels)"}
 
 
 @pytest.mark.parametrize("status", [{}, {"members": "many", "conditions": [{"type": 1}]}])

@@ -35,9 +35,9 @@ def test_scaling_names_the_pods_and_the_deleted_pvcs():
     assert forecast(size=1).blocked.code == "LeaderMustChange"
 
 
-def test_a_move_stops_at_the_leader():
+def test_a_move_is_blocked_at_the_leader_which_moves_last():
     moving = forecast(storage=Storage(storage_class_name="fast"))
-    assert (waves(moving), moving.blocked.code) == ([("db-2", 1), ("db-0", 2)], "LeaderMustChange")
+    assert (waves(moving), moving.blocked.code) == ([("db-2", 1), ("db-0", 2), ("db-1", 3)], "LeaderMustChange")
 
 
 def test_the_effects_of_an_undeclared_rule_are_unknown():
@@ -79,3 +79,34 @@ def test_a_ca_rotation_restarts_each_member_three_times():
     metadata = structs.replace(observed.resource.metadata, annotations={ROTATE_CA: "1"})
     rotating = structs.replace(observed, resource=structs.replace(observed.resource, metadata=metadata))
     assert [pod for pod, _ in waves(predict(CACHE, rotating))] == ["db-1", "db-0"] * 3
+
+
+def test_hibernation_removes_the_pods_and_is_not_blocked():
+    stopping = forecast(hibernated=True)
+    assert (stopping.removed, stopping.blocked, stopping.data_loss) == (("db-2", "db-1", "db-0"), None, ())
+
+
+def test_hibernation_that_waits_for_a_deleted_pvc_lists_the_pods_that_it_stops_later():
+    observed = observe_example(CACHE, ClusterSpec(version="1", size=2, hibernated=True), [0, 0])
+    first, last = observed.members
+    deleted = structs.replace(last, pvc=structs.replace(last.pvc, terminating=True))
+    stopping = predict(CACHE, structs.replace(observed, members=(first, deleted)))
+    assert (stopping.removed, stopping.blocked is None) == (("db-1", "db-0"), False)
+
+
+def test_a_member_that_cannot_start_blocks_the_removal_that_follows_its_recovery():
+    spec = ClusterSpec(version="1", size=3)
+    observed = observe_example(CACHE, structs.replace(spec, size=2), [0, None, 0], {"LEADER": "db-0"}, spec)
+    members = (structs.replace(m, failure_reason="" if m.ready else "CrashLoopBackOff") for m in observed.members)
+    smaller = predict(CACHE, structs.replace(observed, members=tuple(members)))
+    assert (smaller.removed, "db-1" in smaller.blocked.message) == (("db-2",), True)
+
+
+def test_members_that_the_user_cannot_reach_are_presumed_healthy():
+    observed = observe_example(CACHE, ClusterSpec(version="2", size=2), [0, 0], None, ClusterSpec(version="1", size=2))
+    members = (structs.replace(member, facts=None, problem="was not probed") for member in observed.members)
+    upgrade = predict(CACHE, structs.replace(observed, members=tuple(members)))
+    assert ([restart.why for restart in upgrade.restarts], upgrade.blocked) == (
+        ["The version changes from 1 to 2"] * 2,
+        None,
+    )

@@ -2,10 +2,11 @@
 
 import pytest
 
+from common.engine.forecast.templates import Templates
 from es_operator.cli.forecast import predict
 from es_operator.cli.forecast.start import Start
 from es_operator.cli.forecast.takeover import with_stop
-from es_operator.cli.forecast.templates import Templates, desired_templates
+from es_operator.cli.forecast.templates import desired_templates
 from es_operator.observation.takeover import Source
 from tests.support.es.observations import asks_for, health, node_set, replaced, with_cluster
 from tests.support.es.takeovers import NODES, down, reporting, takeover_spec, taking_over

@@ -8,10 +8,10 @@ import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
+from common.certificates.calls import simulated_ca
 from common.certificates.secret_annotations import ROTATE_CA
 from etcd_operator.api.v1 import EtcdMember
 from etcd_operator.api.versions import parse_version
-from etcd_operator.cli.dry_run.certificates import fresh_ca
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import ClusterProtocol, Member
 from etcd_operator.observation.state import pod_of_url
@@ -112,5 +112,5 @@ def with_presumed_secrets(observed: Observation, annotations_before: Mapping[str
     tls = observed.tls
     if tls.config.target.mode == "Own" and tls.deployed_trust.isdecimal():
         rotation = annotations_before.get(ROTATE_CA, "")
-        tls = replace(tls, authority=fresh_ca(("deployed",), int(tls.trust), observed.now, rotation))
+        tls = replace(tls, authority=simulated_ca(("deployed",), int(tls.trust), observed.now, rotation))
     return replace(observed, tls=tls, missing_secrets=(), auth=replace(observed.auth, missing=()))

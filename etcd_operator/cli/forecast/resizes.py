@@ -1,4 +1,4 @@
-"""A dry run in which the members that can be resized in place already have their new resources."""
+"""A forecast in which the members that can be resized in place already have their new resources."""
 
 from __future__ import annotations
 
@@ -9,27 +9,26 @@ from msgspec.structs import replace
 from common.cli.features.forecast import Edit
 from common.cli.features.resizes import predict_resizes, with_resizes
 from common.engine.forecast.result import Forecast
+from common.engine.forecast.templates import Templates
 from common.operations.resize.observation import Resizes
-from etcd_operator.cli.dry_run.run import dry_run
-from etcd_operator.cli.dry_run.templates import Templates, deployed_template
+from etcd_operator.cli.forecast.simulation import predict
+from etcd_operator.cli.forecast.templates import deployed_template
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.resize import RESIZE
 from etcd_operator.observe.resize import used_memory
 
 
-async def dry_run_with_resizes(edit: Edit, observed: Observation, templates: Templates) -> Forecast:
+async def predict_with_resizes(edit: Edit, observed: Observation, templates: Templates) -> Forecast:
     """Return what the operator does to the cluster if every step succeeds."""
     unfinished = (
         replace(pod, outdated=True) if pod.name in observed.resizes.verdicts else pod for pod in observed.pods
     )
     observed = replace(observed, pods=tuple(unfinished), resizes=Resizes())
     edited = deployed_template(observed)
-    if templates.deployed is None or edited is None:
-        return dry_run(observed, templates)
-    name = edit.key.name
+    if edited is None:
+        return predict(observed, templates)
     memory = partial(used_memory, observed, edit.after)
-    resizes = await predict_resizes(RESIZE, edit, memory, {name: templates.deployed}, {name: edited})
-    pods = (replace(pod, outdated=False) if pod.name in resizes.in_place else pod for pod in observed.pods)
+    resizes = await predict_resizes(RESIZE, edit, memory, templates.desired, {edit.key.name: edited})
     earlier = {pod: template for pod, template in templates.earlier.items() if pod not in resizes.verdicts}
     templates = replace(templates, earlier=earlier, resized=dict.fromkeys(resizes.in_place, edited))
-    return with_resizes(dry_run(replace(observed, pods=tuple(pods)), templates), RESIZE, resizes)
+    return with_resizes(predict(observed, templates), RESIZE, resizes)

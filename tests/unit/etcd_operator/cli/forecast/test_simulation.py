@@ -6,9 +6,10 @@ from msgspec.structs import replace
 from common.certificates.observation import ObservedCA, ObservedCertificate
 from common.certificates.secret_annotations import REMOVE_PREVIOUS_CA, ROTATE_CA
 from common.engine.forecast.result import Forecast
+from common.engine.forecast.templates import Templates
 from common.features.volumes.observation import StorageClasses
-from etcd_operator.cli.dry_run.run import dry_run
-from etcd_operator.cli.dry_run.templates import Templates, deployed_template
+from etcd_operator.cli.forecast.simulation import predict
+from etcd_operator.cli.forecast.templates import deployed_template
 from etcd_operator.objects.tls import desired_certificates
 from etcd_operator.observation.auth import AuthObservation, LiveAuth, ManagedAuth
 from etcd_operator.observation.members import NOSPACE, Alarm
@@ -19,13 +20,17 @@ DEBUG = {"logLevel": "debug"}
 SCHEDULES = [{"name": "daily", "schedule": "@daily", "destination": {"bucket": "backups"}}]
 
 
+def templates_of(observed, **more):
+    return Templates(desired={"db": deployed_template(observed)}, **more)
+
+
 def edited(before, annotations=None, **fields):
     """Forecast an edit of these fields of the spec."""
     changed = spec(**fields)
     renamed = {f.encode_name: f.name for f in msgspec.structs.fields(changed)}
     after = replace(before.spec, **{renamed[name]: getattr(changed, renamed[name]) for name in fields})
     meta = replace(before.meta, annotations=annotations or {})
-    return dry_run(replace(before, spec=after, meta=meta), Templates(deployed_template(before)))
+    return predict(replace(before, spec=after, meta=meta), templates_of(before))
 
 
 def restarts(forecast):
@@ -87,7 +92,7 @@ def test_expansion_recreates_the_stateful_set_without_restarts():
     before = replace(before, stateful_set=replace(before.stateful_set, token="db-uid-of-db"))
     assert edited(before, storage={"size": "16Gi"}) == Forecast(
         messages=(
-            "The PVCs data-db-0, data-db-1, data-db-2 expand to 16Gi, if their StorageClass allows it.",
+            "These PVCs are expanded to 16Gi, if their StorageClass allows it: data-db-0, data-db-1, data-db-2.",
             "Recreating StatefulSet db; its pods keep running.",
         )
     )
@@ -98,13 +103,17 @@ def test_expansion_recreates_the_stateful_set_without_restarts():
 def test_skipped_minor_is_blocked_but_the_rest_of_the_edit_rolls_out():
     forecast = edited(cluster(version="3.5.35", made="3.5.35"), version="3.7.3", etcd=DEBUG)
     assert "3.5.35 -> 3.6.16 -> 3.7.3" in forecast.blocked.message
-    assert {restart.why.split(";")[0] for restart in forecast.restarts} == {"The pod template changes"}
+    assert {restart.why.split(";")[0] for restart in forecast.restarts} == {"The pod template changes (args)"}
 
 
 def test_upgrade_that_waits_for_a_snapshot_also_applies_the_template():
     before = cluster(snapshots=SCHEDULES)
     alone = edited(before, version="3.7.3")
-    assert (restarts(alone), alone.restarts[0].why, alone.blocked) == ("210", "etcd 3.6.16 to 3.7.3", None)
+    assert (restarts(alone), alone.restarts[0].why, alone.blocked) == (
+        "210",
+        "The version changes from 3.6.16 to 3.7.3",
+        None,
+    )
     assert "snapshot" in alone.messages[0]
     assert restarts(edited(before, version="3.7.3", etcd=DEBUG)) == "210"
 
@@ -156,7 +165,7 @@ def test_only_empty_dir_is_never_given_up():
 
 def test_new_certificate_names_restart_nothing():
     forecast = edited(with_own_ca(), tls={"names": ["db.example"]})
-    assert forecast == Forecast(messages=("Reissuing certificates whose names changed; this restarts no member.",))
+    assert forecast == Forecast(messages=("Reissuing certificates whose names changed.",))
 
 
 def test_ca_rotation_restarts_twice_only_if_the_overlap_is_waived():
@@ -186,9 +195,9 @@ def test_revert_restarts_only_the_pod_that_the_rollout_reached():
     good = cluster()
     bad = cluster(down="c", outdated="ab", complaints={"c": "CrashLoopBackOff"}, etcd=DEBUG)
     earlier = dict.fromkeys(("db-0", "db-1"), stored(deployed_template(good)))
-    templates = Templates(deployed_template(bad), stored(deployed_template(bad)), earlier)
-    assert restarts(dry_run(replace(bad, spec=good.spec), templates)) == "2"
-    assert restarts(dry_run(replace(bad, spec=spec(etcd={"logLevel": "warn"})), templates)) == "210"
+    templates = templates_of(bad, live={"db": stored(deployed_template(bad))}, earlier=earlier)
+    assert restarts(predict(replace(bad, spec=good.spec), templates)) == "2"
+    assert restarts(predict(replace(bad, spec=spec(etcd={"logLevel": "warn"})), templates)) == "210"
 
 
 def test_provided_secret_restarts_members_only_for_other_cas():
@@ -199,10 +208,10 @@ def test_provided_secret_restarts_members_only_for_other_cas():
 
     before = with_secret(cluster(tls={"mode": "Secrets", "peerSecret": "peers"}), "old", "first")
     before = replace(before, stateful_set=replace(before.stateful_set, terms=before.tls.config, trust="old"))
-    templates = Templates(deployed_template(before))
-    assert dry_run(with_secret(before, "old", "renewed"), templates) == Forecast()
+    templates = templates_of(before)
+    assert predict(with_secret(before, "old", "renewed"), templates) == Forecast()
     replaced = with_secret(before, "new", "renewed")
-    assert restarts(dry_run(replaced, templates)) == "210"
+    assert restarts(predict(replaced, templates)) == "210"
     assert restarts(edited(replaced)) == "210", "the Secret was applied during a pause"
 
 

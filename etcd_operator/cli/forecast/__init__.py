@@ -12,7 +12,7 @@ from common.cli.preview.retention import newly_expired, retention_losses
 from common.control.spec import accepted_spec
 from common.control.verdict import HIBERNATION_REFUSED
 from common.engine.forecast.result import DataLoss, Forecast, Restart
-from common.engine.forecast.wording import HIBERNATION_NOTE
+from common.engine.forecast.wording import HIBERNATION_NOTE, TEMPLATE_CHANGES
 from common.operations.hibernation import hibernation_blocker
 from common.sdk import POD, CustomResource, Reason, Retention, World
 from common.snapshot.recovery.search import BackupSearch
@@ -21,12 +21,11 @@ from etcd_operator.api import coreos_v1beta2_backup
 from etcd_operator.api.hub import spec_of
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.api.v1_stream import streaming_schedules
-from etcd_operator.cli.dry_run import reported
-from etcd_operator.cli.dry_run.first_data import first_data_messages, forecast_decision
-from etcd_operator.cli.dry_run.known_calls import KnownCall as KnownCall
-from etcd_operator.cli.dry_run.live_import import forecast_import
-from etcd_operator.cli.dry_run.resizes import dry_run_with_resizes
-from etcd_operator.cli.dry_run.templates import read_templates
+from etcd_operator.cli.forecast import reported
+from etcd_operator.cli.forecast.first_data import first_data_messages, forecast_decision
+from etcd_operator.cli.forecast.live_import import forecast_import
+from etcd_operator.cli.forecast.resizes import predict_with_resizes
+from etcd_operator.cli.forecast.templates import read_templates
 from etcd_operator.objects.cluster import ClusterObjects
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import deletion_releases_data, unverified_voters
@@ -104,7 +103,7 @@ async def _effects(edit: Edit, resource: CustomResource, observed: Observation, 
     observed = await with_open_watches(observed, edit.after)
     out_of_reach = reported.is_out_of_reach(observed, report)
     current = reported.with_reported_members(observed, report) if out_of_reach else observed
-    result = await dry_run_with_resizes(
+    result = await predict_with_resizes(
         edit, _without_waits(current), await read_templates(before or observed, edit.before)
     )
     messages = [*_creation_messages(observed), *result.messages]
@@ -117,7 +116,6 @@ async def _effects(edit: Edit, resource: CustomResource, observed: Observation, 
     if accepted is not None and accepted.corrections_deferred and not resource.corrections_deferred:
         messages.append("The edit also applies the corrections to legacy fields that were deferred to avoid a restart.")
     if result.restarts and current.leader is None:
-        result = replace(result, restarts=tuple(_unordered(result.restarts)))
         messages.append(_unknown_order_message(current))
     elif result.restarts and out_of_reach:
         messages.append("The members could not be queried, so their health and the leader are taken from the status.")
@@ -152,7 +150,7 @@ def _hibernation(observed: Observation, blocker: Reason | None, earlier: Forecas
         return replace(earlier, blocked=blocker)
     pods = tuple(sorted({*earlier.added, *(pod.name for pod in observed.pods)}, reverse=True))
     note = (HIBERNATION_NOTE,) if pods or blocker else ()
-    return replace(earlier, removed=pods, messages=(*earlier.messages, *note), blocked=blocker)
+    return replace(earlier, removed=pods, messages=tuple(dict.fromkeys((*earlier.messages, *note))), blocked=blocker)
 
 
 def _standby(observed: Observation, before: Observation | None) -> Forecast:
@@ -167,7 +165,7 @@ def _standby(observed: Observation, before: Observation | None) -> Forecast:
         message = "The pods follow the primary's backup, and serve no clients until spec.standby.promote is set."
         edited = before is None or _pod_template(before) != _pod_template(observed) or ca_operation(observed)
         outdated = (pod.name for pod in observed.pods if pod.name in names and (edited or pod.outdated))
-        changes = replace(changes, restarts=tuple(Restart(pod, "The pod template changes", 1) for pod in outdated))
+        changes = replace(changes, restarts=tuple(Restart(pod, TEMPLATE_CHANGES, 1) for pod in outdated))
         return changes if before is not None and observed.spec == before.spec else replace(changes, messages=(message,))
     waves = ("etcd starts on the standby's copy", "The restore containers are removed, one member at a time")
     return replace(
@@ -277,13 +275,6 @@ def _unknown_order_message(observed: Observation) -> str:
     return "The leader is not known, so neither is the order: members restart one at a time, the leader last."
 
 
-def _unordered(restarts: tuple[Restart, ...]) -> Iterator[Restart]:
-    """Put each rollout into one wave."""
-    for index, restart in enumerate(restarts):
-        earlier = sum(other.pod == restart.pod for other in restarts[:index])
-        yield Restart(restart.pod, restart.why, earlier + 1)
-
-
 def _unknown(observed: Observation, live: CustomResource | None, report: reported.Report) -> Iterator[str]:
     stateful_set = observed.stateful_set
     if stateful_set is None:
@@ -309,7 +300,7 @@ def _unknown(observed: Observation, live: CustomResource | None, report: reporte
 
 
 def _placement_is_known(observed: Observation) -> bool:
-    """Only the most crowded node of a ready cluster is observed, and the dry run moves one of its members."""
+    """Only the most crowded node of a ready cluster is observed, and the forecast moves one of its members."""
     size = observed.spec.size
     if len(observed.voters) != size or not all(pod.ready for pod in observed.pods):
         return False

@@ -10,7 +10,7 @@ from common.kube.quantity import to_bytes
 from common.kube.resource import PERSISTENT_VOLUME, POD, PVC, STORAGE_CLASS
 from common.testing.kubernetes.admission import requested_size
 from common.testing.kubernetes.api import NAMESPACE, PVC_FINALIZER, Api
-from common.testing.kubernetes.documents import at, is_terminating, name_of
+from common.testing.kubernetes.documents import at, is_terminating, merged, name_of
 
 EXPANSION_SECONDS = 10.0
 
@@ -43,6 +43,8 @@ class Volumes:
         """When each expansion ends, by PVC name."""
         self.reserved: dict[str, Volume] = {}
         """The volumes that the next PVC of each name gets instead of an empty one."""
+        self.attributes_classes: set[str] = set()
+        """The names of the VolumeAttributesClasses that exist."""
 
     def of(self, claim: str) -> Volume | None:
         """Return the volume of a PVC, if it is bound."""
@@ -64,6 +66,15 @@ class Volumes:
                 self._bind(pvc)
             elif requested_size(pvc) != pvc["status"]["capacity"]["storage"]:
                 self._expand(pvc)
+            elif pvc["spec"].get("volumeAttributesClassName") != pvc["status"].get("currentVolumeAttributesClassName"):
+                self._modify(pvc)
+
+    def _modify(self, pvc: JsonDict) -> None:
+        target = pvc["spec"].get("volumeAttributesClassName")
+        status: JsonDict = {"currentVolumeAttributesClassName": target, "modifyVolumeStatus": None}
+        if target not in self.attributes_classes:
+            status = {"modifyVolumeStatus": {"status": "Pending", "targetVolumeAttributesClassName": target}}
+        self._api.set_status(PVC, name_of(pvc), merged(pvc["status"], status))
 
     def _users(self, pvc: JsonDict) -> list[JsonDict]:
         return [pod for pod in self._api.all(POD) if name_of(pvc) in claims_of(pod).values()]
@@ -105,7 +116,7 @@ class Volumes:
             del self.expansions[name]
             capacity = {"capacity": {"storage": requested_size(pvc)}}
             self._api.patch(PERSISTENT_VOLUME, pvc["spec"]["volumeName"], {"spec": capacity})
-            self._api.set_status(PVC, name, {"phase": "Bound", **capacity})
+            self._api.set_status(PVC, name, {**pvc["status"], **capacity})
 
     def _release(self, pvc: JsonDict) -> None:
         """Every scheduled pod protects its PVCs, even one that has finished."""

@@ -97,6 +97,10 @@
     RecordRelease: The step that records on a PVC which version uses it.
     AnnotateClaim: The step that records on a PVC where its data came from.
     GrowClaim: The step that expands a PVC.
+    ModifyClaim: The step that sets the VolumeAttributesClass of a PVC.
+    ModifyingVolumes: PVCs are being changed to another VolumeAttributesClass.
+    VolumesNotModified: The VolumeAttributesClass does not exist, or the storage driver rejects it. | Create it, or
+      correct `volumeAttributesClassName`.
     GrowingVolumes: PVCs are being expanded.
     VolumesDoNotGrow: The storage driver reports that an expansion failed. | Check the events of the PVC.
     StorageClassMissing: The StorageClass in the spec does not exist, so no volume is created or moved. | Create it, or

@@ -377,6 +377,7 @@ class PVCSpec(Struct, rename="camel", frozen=True):
     """The spec of a PVC."""
 
     storage_class_name: str | None = None
+    volume_attributes_class_name: str | None = None
     volume_name: str = ""
     resources: Requests = Requests()
     data_source: JsonDict | None = None
@@ -385,12 +386,15 @@ class PVCSpec(Struct, rename="camel", frozen=True):
     """Like `data_source`, but it can refer to any kind."""
 
 
-class PVCStatus(Struct, frozen=True):
+class PVCStatus(Struct, rename="camel", frozen=True):
     """The status of a PVC."""
 
     phase: str = ""
     capacity: dict[str, str] = field(default_factory=dict)
     conditions: tuple[ObjectCondition, ...] = ()
+    current_volume_attributes_class_name: str | None = None
+    modify_volume_status: JsonDict | None = None
+    """How far the change to another VolumeAttributesClass has come."""
 
 
 class PersistentVolumeClaim(Object, kw_only=True):

@@ -35,6 +35,12 @@ class ObservedPVC(Struct, frozen=True, kw_only=True):
     """Its record of a move to a smaller volume, as JSON."""
     provisioned: bool = False
     """Whether a provisioner was asked for its volume, so that its StorageClass is not one of static volumes."""
+    attributes_class: str = ""
+    """The VolumeAttributesClass that it requests."""
+    current_attributes_class: str = ""
+    """The one that its volume has."""
+    modification_status: str = ""
+    """Pending, InProgress or Infeasible while its volume is being changed to the requested one."""
 
     @property
     def expansion_failed(self) -> bool:
@@ -67,6 +73,9 @@ class ObservedPVC(Struct, frozen=True, kw_only=True):
 def observe_pvc(pvc: PersistentVolumeClaim) -> ObservedPVC:
     """Summarize a PVC. Its volumeName stays set even if the volume is lost, so it shows that the PVC was once bound."""
     empty = not (pvc.spec.volume_name or pvc.spec.data_source or pvc.spec.data_source_ref)
+    attributes_class = pvc.spec.volume_attributes_class_name or ""
+    change = pvc.status.modify_volume_status or {}
+    is_requested_change = change.get("targetVolumeAttributesClassName") == attributes_class
     return ObservedPVC(
         name=pvc.metadata.name,
         uid=pvc.metadata.uid,
@@ -80,4 +89,7 @@ def observe_pvc(pvc: PersistentVolumeClaim) -> ObservedPVC:
         conditions=frozenset(c.type for c in pvc.status.conditions if c.status == "True"),
         pending_move=pvc.metadata.annotations.get(core_keys.PENDING_MOVE, ""),
         provisioned=not _PROVISIONER_ANNOTATIONS.isdisjoint(pvc.metadata.annotations),
+        attributes_class=attributes_class,
+        current_attributes_class=pvc.status.current_volume_attributes_class_name or "",
+        modification_status=str(change.get("status", "")) if is_requested_change else "",
     )

@@ -23,6 +23,9 @@ class VolumeSettings(Struct, rename="camel", frozen=True, kw_only=True):
         ObjectName | None,
         doc("StorageClass of the volumes. If unset, the default class. A change moves the data to new volumes."),
     ] = None
+    volume_attributes_class_name: Annotated[
+        ObjectName | None, doc("VolumeAttributesClass of the volumes. A change modifies them in place.")
+    ] = None
 
 
 def new_pvc_spec(settings: VolumeSettings) -> JsonDict:
@@ -30,6 +33,8 @@ def new_pvc_spec(settings: VolumeSettings) -> JsonDict:
     spec: JsonDict = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": settings.size}}}
     if settings.storage_class_name:
         spec["storageClassName"] = settings.storage_class_name
+    if settings.volume_attributes_class_name:
+        spec["volumeAttributesClassName"] = settings.volume_attributes_class_name
     return spec
 
 
@@ -40,12 +45,14 @@ class VolumeSpec(Struct, frozen=True, rename="camel", omit_defaults=True):
     """Empty for the default class."""
     size: int
     """In bytes."""
+    attributes_class: str = ""
 
     @classmethod
     def of(cls, pvc_spec: JsonMapping) -> VolumeSpec:
         """Read the spec of a PVC or of a template. Raises QuantityError."""
         size = ((pvc_spec.get("resources") or {}).get("requests") or {}).get("storage")
-        return cls(pvc_spec.get("storageClassName") or "", to_bytes(size or 0))
+        attributes_class = str(pvc_spec.get("volumeAttributesClassName") or "")
+        return cls(pvc_spec.get("storageClassName") or "", to_bytes(size or 0), attributes_class)
 
     @classmethod
     def if_valid(cls, pvc_spec: JsonMapping) -> VolumeSpec | None:

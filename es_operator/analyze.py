@@ -19,12 +19,10 @@ from es_operator.objects.services import disruption_budgets, services
 from es_operator.objects.storage import storage_classes
 from es_operator.observation.calls import SetSecretOwners
 from es_operator.observation.cluster import Observation
-from es_operator.observation.initial_restore import is_closed
 from es_operator.observation.upgrade import Release
 from es_operator.rules import (
     admission,
     auth,
-    backup,
     bootstrap,
     cluster_settings,
     companions,
@@ -39,7 +37,6 @@ from es_operator.rules import (
     remediation,
     repair,
     report,
-    repositories,
     restore,
     rollout,
     scaling,
@@ -59,6 +56,7 @@ from es_operator.rules.drain import drain
 from es_operator.rules.operations import cluster_gate
 from es_operator.rules.resize import RESIZE
 from es_operator.rules.restrictions import unless_read_only
+from es_operator.rules.schedules import elasticsearch_backups, repository_steps
 from es_operator.rules.takeover_verdict import takeover_stop
 
 INDEPENDENT_RULES = (
@@ -139,7 +137,7 @@ class Elasticsearch(Application):
                 pods=[pod.name for pod in observed.pods],
                 is_complete=not observed.missing and observed.ready == len(observed.pods),
                 imbalance=observed.imbalance,
-                snapshots=observed.snapshots,
+                backups=elasticsearch_backups(observed),
                 resizes=observed.resizes,
                 resize_driver=RESIZE,
             )
@@ -205,9 +203,10 @@ class Elasticsearch(Application):
 
     @override
     def independent_rules(self, state: State) -> Iterator[Plan | None]:
+        observed = self.observed
+        yield Plan(repository_steps(observed))
         if state is State.HIBERNATED:
             return
-        observed = self.observed
         for rule in (*INDEPENDENT_RULES, partial(takeover.commit, release=self._release)):
             if (plan := rule(observed)) is not None:
                 yield unless_read_only(observed, plan)
@@ -215,10 +214,6 @@ class Elasticsearch(Application):
         yield takeover.await_verdict(observed)
         if (blocker := self._release.blocker) is not None:
             yield wait(blocker.code, blocker.message, upgrade.UPGRADE_POLL_SECONDS)
-
-    @override
-    def schedules(self, state: State, gate: Gate) -> Sequence[Step]:
-        return _job_steps(self.observed, gate, self._release)
 
     @override
     def may_resume(self) -> bool:
@@ -257,20 +252,6 @@ class Elasticsearch(Application):
     @cached_property
     def _release(self) -> Release:
         return upgrade.target_release(self.observed)
-
-
-def _job_steps(observed: Observation, gate: Gate, release: Release) -> tuple[Step, ...]:
-    if takeover.jobs_blocker(observed) is not None:
-        return ()
-    if is_closed(observed):
-        return repositories.volume_probe_steps(observed)
-    schedules = backup.snapshot_steps(observed, suspend=gate.suspends_schedules)
-    return (
-        # A snapshot of the empty cluster would be the newest one that the next optional restore finds.
-        *(() if restore.awaits_optional_restore(observed) else schedules),
-        *repositories.volume_probe_steps(observed),
-        *restore.drill_steps(observed, release),
-    )
 
 
 def apply_objects(observed: Observation, release: Release) -> tuple[Step, ...]:

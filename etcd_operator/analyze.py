@@ -25,7 +25,8 @@ from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import CONTAINER_CREATION_TIMEOUT_SECONDS
 from etcd_operator.observation.resize import RESIZE
 from etcd_operator.rules import health, report, validation
-from etcd_operator.rules.backup import snapshots, stream
+from etcd_operator.rules.backup import stream
+from etcd_operator.rules.backup.snapshots import etcd_backups
 from etcd_operator.rules.live_import.checks import validate_import
 from etcd_operator.rules.live_import.stages import plan_import
 from etcd_operator.rules.membership import remediation, scaling, serving
@@ -143,7 +144,7 @@ class Etcd(Application):
                 pods=[pod.name for pod in observed.pods],
                 is_complete=has_all_members and all(pod.ready for pod in observed.pods),
                 imbalance=observed.imbalance,
-                snapshots=observed.snapshots,
+                backups=etcd_backups(observed),
                 resizes=observed.resizes,
                 resize_driver=RESIZE,
             )
@@ -210,20 +211,12 @@ class Etcd(Application):
     def independent_rules(self, state: State) -> Iterator[Plan]:
         observed = self.observed
         calls = tuple(step for step in self._concurrent.steps if isinstance(step.action, Call))
+        yield Plan(_stream_steps(observed, state))
         yield Plan((*tls.publication_steps(observed), *promotion.notification_steps(observed)))
         yield _with_idle_delay(observed, replace(self._concurrent, steps=calls))
         yield Plan(tuple(users.user_certificate_steps(observed)))
         if state is State.RUNNING and self._release.blocked_by is not None:
             yield Plan(reasons=(self._release.blocked_by,))
-
-    @override
-    def schedules(self, state: State, gate: Gate) -> Sequence[Step]:
-        """A streamer stops after the members, so that it stores their last writes."""
-        observed = self.observed
-        streams = tuple(stream.stream_steps(observed))
-        if state is State.HIBERNATED and observed.pods:
-            streams = tuple(step for step in streams if not _applies_deployment(step))
-        return (*snapshots.snapshot_steps(observed, gate), *snapshots.drill_steps(observed, gate), *streams)
 
     @override
     def may_resume(self) -> bool:
@@ -254,7 +247,7 @@ class Etcd(Application):
 
     @override
     def findings(self, outcome: Outcome, health: Plan) -> Iterable[Plan | None]:
-        return report.findings(self.observed, outcome)
+        return report.findings(self.observed, health)
 
     @cached_property
     def _release(self) -> upgrade.TargetRelease:
@@ -269,6 +262,12 @@ class Etcd(Application):
         elif observed.is_standby:
             rules = (secrets.set_secret_owners, volumes.record_growth)
         return combine(*(rule(observed) for rule in rules))
+
+
+def _stream_steps(observed: Observation, state: State) -> tuple[Step, ...]:
+    """A streamer stops after the members, so that it stores their last writes."""
+    awaits_members = state is State.HIBERNATED and bool(observed.pods)
+    return tuple(step for step in stream.stream_steps(observed) if not (awaits_members and _applies_deployment(step)))
 
 
 def _applies_deployment(step: Step) -> bool:

@@ -11,14 +11,14 @@ from msgspec import Struct
 
 from common.control.admission import OperationType
 from common.control.key import Key
-from common.control.plan import Plan, Reason, Refused, Step
+from common.control.plan import Plan, Reason, Refused
 from common.features.volumes.observation import Volumes
 from common.operations.balance import Imbalance
 from common.operations.gate import Gate
 from common.operations.resize.application import ResizeApplication
 from common.operations.resize.observation import Resizes
 from common.operations.settings import Operations
-from common.snapshot.schedules.observation import ObservedSnapshots
+from common.snapshot.backups.driver import Backups
 
 
 class Cluster(Struct, frozen=True, kw_only=True):
@@ -33,7 +33,8 @@ class Cluster(Struct, frozen=True, kw_only=True):
     is_complete: bool = False
     """Whether every desired member has a ready pod."""
     imbalance: Imbalance | None = None
-    snapshots: ObservedSnapshots[Any] = ObservedSnapshots()
+    backups: Backups[Any, Any] | None = None
+    """None if the cluster has no schedules of its own."""
     resizes: Resizes = Resizes()
     resize_driver: ResizeApplication | None = None
     """None if the application does not resize its pods in place."""
@@ -117,10 +118,6 @@ class Application(ABC):
 
     def independent_rules(self, state: State) -> Iterable[Plan | None]:
         """Yield the results of the rules that neither wait for nor delay any other."""
-        return ()
-
-    def schedules(self, state: State, gate: Gate) -> Sequence[Step]:
-        """Return the steps that apply the workloads of backups and drills."""
         return ()
 
     def may_resume(self) -> bool:

@@ -19,7 +19,7 @@ from common.operations.gate import Gate
 from common.operations.hibernation import hibernates
 from common.operations.resize.rules import resize_pods
 from common.operations.window import deferred_work
-from common.snapshot.schedules.pause import resume_schedules
+from common.snapshot.backups.steps import resume_schedules, schedule_steps
 
 _INDEPENDENT_OPERATIONS = (*table.STATES, OperationType.SNAPSHOT, OperationType.CREATE)
 """These need no rule of the cluster."""
@@ -39,7 +39,7 @@ def plan_cluster(app: Application) -> Plan:
 def _halt(app: Application, gate: Gate, rejection: Refused | None = None) -> Outcome:
     """Run no rule. A pause resumes the schedules, because the operation that suspended them now waits for its end."""
     state = State.PAUSED if app.cluster.paused else State.REJECTED
-    resumed = resume_schedules(app.cluster.snapshots, gate, partial(app.schedules, state, gate))
+    resumed = tuple(resume_schedules(app.cluster.backups, gate))
     work = combine(app.safeguards(state), Plan(resumed))
     is_stopped = app.cluster.operations.hibernation.stopped
     return Outcome(state=state, work=work, gate=gate, rejection=rejection, is_stopped=is_stopped)
@@ -98,4 +98,5 @@ def _carry_out(app: Application, state: State, decision: Plan) -> tuple[Plan, Ga
     """Put the steps in order. A failure skips the rest, so those that no member depends on come last."""
     main = combine(app.safeguards(state), app.objects(state, decision), decision)
     gate = app.full_gate(main)
-    return combine(main, Plan(tuple(app.schedules(state, gate))), *app.independent_rules(state)), gate
+    schedules = Plan(schedule_steps(app.cluster.backups, gate))
+    return combine(main, schedules, *app.independent_rules(state)), gate

@@ -14,6 +14,7 @@ from common.operations.hibernation import Hibernation
 from common.operations.report import report_gate
 from common.operations.resize.rules import report_resize
 from common.operations.window import report_window
+from common.snapshot.backups.report import report_backups
 
 PAUSED = Reason("Paused", "spec.paused is set; the operator makes no changes")
 
@@ -25,7 +26,8 @@ def report(app: Application, outcome: Outcome) -> Plan:
     health = app.health(outcome)
     if health is None:
         return outcome.work if rejection is None else _reject_without_status(rejection, outcome.work)
-    findings = app.findings(outcome, health)
+    backups = _backups(app, outcome, rejection)
+    findings = (*app.findings(outcome, combine(health, backups)), backups)  # a rejected search Job blocks no step
     if health.provisional:
         return combine(outcome.work, health, *findings)
     plan = combine(outcome.work, health, *findings, _features(app, outcome))
@@ -43,6 +45,18 @@ def _reject_without_status(rejection: Refused, safeguards: Plan) -> Plan:
     if safeguards == Plan():
         raise rejection
     return combine(refused_plan(rejection.reason, rejection.requeue_after), safeguards)
+
+
+def _backups(app: Application, outcome: Outcome, rejection: Refused | None) -> Plan | None:
+    if (backups := app.cluster.backups) is None:
+        return None
+    return report_backups(
+        backups,
+        outcome.gate,
+        is_stopped=outcome.is_stopped,
+        is_accepted=outcome.is_accepted,
+        rejection=None if rejection is None else rejection.reason,
+    )
 
 
 def _stopped(app: Application, outcome: Outcome, plan: Plan) -> Plan:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from functools import cached_property
+from functools import cached_property, partial
 from typing import Any, override
 
 from msgspec.structs import replace
@@ -35,11 +35,8 @@ from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import ClusterObservation, resizes_of
 from common.replicated.resize import resize_application
 from common.replicated.volume_record import groups, storage_classes
-from common.snapshot.copies.rules import copy_steps, report_copies
-from common.snapshot.schedules import rules as snapshots
-from common.snapshot.workloads.jobs import build_cron_job, cron_job_name
+from common.snapshot.backups.driver import Backups
 from common.workload.names import check_name
-from common.workload.schedule import schedule_error
 
 POLL_SECONDS = 30.0  # no watch reports what the probes find
 _FIRST = (
@@ -71,7 +68,7 @@ class Replicated(Application):
                 paused=observed.spec.paused,
                 operations=observed.operations,
                 pods=[member.name for member in observed.members if member.pod],
-                snapshots=observed.snapshots,
+                backups=None if app.backups is None else _backups(app, observed),
                 resizes=resizes_of(observed),
                 resize_driver=resize_application(app),
             )
@@ -164,10 +161,6 @@ class Replicated(Application):
         yield Plan(certificates.publish_steps(observed, self._extras))
 
     @override
-    def schedules(self, state: State, gate: Gate) -> Sequence[Step]:
-        return _schedule_steps(self.app, self.observed)
-
-    @override
     def volumes(self) -> Volumes:
         return volumes.volumes(self.app, self._unvalidated)
 
@@ -192,12 +185,24 @@ class Replicated(Application):
 
     @override
     def findings(self, outcome: Outcome, health: Plan) -> Iterator[Plan | None]:
-        observed = self._unvalidated
-        yield report_copies(observed.snapshots, idle=outcome.is_stopped)
-        yield certificates.report(observed)
-        yield recovery.report_backup_search(
-            self.app, observed, advances=outcome.is_accepted and creation.is_decided(observed)
-        )
+        yield certificates.report(self._unvalidated)
+
+
+def _backups(app: ReplicatedApplication, observed: ClusterObservation) -> Backups[Any, Any]:
+    return Backups(
+        key=observed.key,
+        now=observed.now,
+        schedules=observed.spec.snapshots,
+        snapshots=observed.snapshots,
+        name_prefix=observed.key.name,
+        snapshot_job=lambda schedule: objects.snapshot_job(app, observed, schedule.destination, schedule),
+        is_interrupted=operations.is_interrupted(observed) or origin.lacks_snapshot_source(observed),
+        describe=lambda taken: f"{taken.size} bytes",
+        has_typed_status=True,
+        application=recovery.search_application(app),
+        origin=lambda: recovery.data_origin(observed) if creation.is_decided(observed) else "undecided",
+        search=partial(recovery.current_search, observed),
+    )
 
 
 def _remediation(plan: Plan) -> Plan:
@@ -225,17 +230,3 @@ def is_passive(plan: Plan) -> bool:
     """Whether the plan of an application's rule only applies objects or reports, and so postpones no other rule."""
     only_applies = all(isinstance(step.action, Apply) for step in plan.steps)
     return only_applies and not plan.reasons and bool(plan.steps or plan.conditions or plan.events)
-
-
-def _schedule_steps(app: ReplicatedApplication, observed: ClusterObservation) -> tuple[Step, ...]:
-    schedules = {cron_job_name(observed.key.name, schedule.name): schedule for schedule in observed.spec.snapshots}
-    jobs = {name: objects.snapshot_job(app, observed, s.destination, s) for name, s in schedules.items()}
-    lacks_source = operations.is_interrupted(observed) or origin.lacks_snapshot_source(observed)
-    suspend = observed.gate.suspends_schedules or lacks_source
-    cron_jobs = (
-        build_cron_job(name, jobs[name], s.schedule, suspend=s.suspend or suspend, time_zone=s.time_zone)
-        for name, s in schedules.items()
-        if not schedule_error(s.schedule, s.time_zone)
-    )
-    obsolete = snapshots.delete_obsolete_cron_jobs(observed.snapshots, observed.key.namespace, set(schedules))
-    return (*apply_all(cron_jobs, "Scheduling snapshots"), *copy_steps(observed.snapshots, suspend=suspend), *obsolete)

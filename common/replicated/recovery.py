@@ -16,7 +16,7 @@ from common.replicated.observation import BOOTSTRAP, RESTORED, ClusterObservatio
 from common.snapshot.lineage.model import decode_ancestry, encode_ancestry
 from common.snapshot.one_time.restore import SKIP_INITIAL_RESTORE, skips_initial_restore
 from common.snapshot.recovery import search
-from common.snapshot.recovery.search_rules import await_choice, await_search, report_search
+from common.snapshot.recovery.search_rules import await_choice, await_search
 from common.snapshot.schedules.observation import ObservedJob
 from common.snapshot.workloads.jobs import build_job, job_name
 
@@ -62,7 +62,7 @@ def _has_failed(job: ObservedJob[JobResult] | None) -> bool:
 def _start(app: ReplicatedApplication, observed: ClusterObservation) -> Plan | None:
     source = observed.spec.restore_from
     if source is None:
-        return await_choice(backup_search(observed), _application(app)) if may_not_start_empty(observed) else None
+        return await_choice(backup_search(observed), search_application(app)) if may_not_start_empty(observed) else None
     if source.optional and backup_search(observed).found_nothing:
         return None
     options = _growth_options(observed)
@@ -166,19 +166,13 @@ def cleanup_steps(observed: ClusterObservation) -> tuple[Step, ...]:
     return (Step(_delete_job(observed, job.name, observed.restore_uid), "The restore has ended", quiet=True),)
 
 
-def report_backup_search(app: ReplicatedApplication, observed: ClusterObservation, *, advances: bool) -> Plan | None:
-    """Return the search for earlier backups. It `advances` once the cluster has decided whether it has data."""
-    if app.backups is None:
-        return None
-    start = _start_of(observed) if advances else "undecided"
-    return report_search(_search(observed, start), _application(app), start)
-
-
-def _application(app: ReplicatedApplication) -> search.Application:
+def search_application(app: ReplicatedApplication) -> search.Application:
+    """Return what the search for earlier backups needs to know about the application."""
     return search.Application(package=app.package, reference=app.name, restores_in_place=False)
 
 
-def _start_of(observed: ClusterObservation) -> search.Origin:
+def data_origin(observed: ClusterObservation) -> search.Origin:
+    """Return where the data comes from, once the state says how the cluster starts."""
     if RESTORED in observed.state:
         return "data"
     if not observed.state[BOOTSTRAP] or observed.workload is not None:
@@ -190,7 +184,7 @@ def _start_of(observed: ClusterObservation) -> search.Origin:
     return "undecided" if _has_failed(observed.restore) or backup_search(observed).found_nothing else "optional"
 
 
-def _search(observed: ClusterObservation, start: search.Origin) -> search.BackupSearch:
+def current_search(observed: ClusterObservation, start: search.Origin) -> search.BackupSearch:
     """Return the search with what the state knows better than the age of the objects."""
     found = backup_search(observed)
     reported = found.reported

@@ -27,8 +27,6 @@ from common.replicated.api import ClusterStatus
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import ClusterObservation
 from common.snapshot.copies.rules import copy_statuses
-from common.snapshot.schedules import rules as snapshots
-from common.snapshot.schedules.schedule_metrics import schedule_metrics
 
 _NOT_EDITS = (OperationType.SNAPSHOT, OperationType.MAINTENANCE, OperationType.HIBERNATE, OperationType.CA_ROTATION)
 """The members match the spec while these are requested, or another condition says that they do not."""
@@ -69,7 +67,7 @@ def _available(app: ReplicatedApplication, observed: ClusterObservation, unhealt
 
 
 def health(app: ReplicatedApplication, observed: ClusterObservation, outcome: Outcome) -> Plan[ClusterStatus]:
-    """Report the members and the backups."""
+    """Report the members."""
     reasons = outcome.work.reasons
     unhealthy = "; ".join(f"{member.name} {member.problem}" for member in observed.members if member.problem)
     progress = Condition("Progressing", "False", "Settled")
@@ -82,18 +80,12 @@ def health(app: ReplicatedApplication, observed: ClusterObservation, outcome: Ou
             "Degraded", "True" if unhealthy else "False", "MembersUnhealthy" if unhealthy else "Healthy", unhealthy
         ),
         progress,
-        snapshots.snapshot_condition(observed.snapshots, observed.spec.snapshots, observed.now),
         terminating_pvcs_condition(member.pvc.name for member in at_risk if member.pvc),
         moves.unmoved_condition(observed),
     )
     return Plan(
         conditions=tuple(filter(None, conditions)),
         status=_status(app, observed, is_valid=outcome.rejection is None),
-        events=snapshots.snapshot_events(observed.snapshots, lambda taken: f"{taken.size} bytes"),
-        metrics={
-            **snapshots.snapshot_metrics(observed.snapshots),
-            **schedule_metrics(observed.snapshots, observed.spec.snapshots, observed.now),
-        },
     )
 
 

@@ -1,4 +1,4 @@
-"""Builds the Jobs and CronJobs that take snapshots, and names their repositories."""
+"""Builds the Jobs that take snapshots, and names their repositories."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from common.snapshot.workloads.arguments import (
     without_empty,
 )
 from common.snapshot.workloads.job_pods import Manifest, inherited_patch, with_container_user
-from common.snapshot.workloads.jobs import JobTemplate, SecretMount, build_cron_job, build_job, cron_job_name, job_name
+from common.snapshot.workloads.jobs import JobTemplate, SecretMount, build_job, cron_job_name, job_name
 from common.workload import names
 from common.workload.assigned_uids import without_fixed_ids
 from common.workload.manifests import owner_reference
@@ -123,11 +123,9 @@ def snapshot_task(target: JobTarget, job_spec: SnapshotJobSpec) -> JobTemplate:
     return job_template(target, "snapshot", options, labels, destination)
 
 
-def snapshot_cron_job(observed: Observation, schedule: IndexSchedule, client: str) -> Manifest:
-    """Build the CronJob of a snapshot schedule."""
-    desired = snapshot_task(job_target(observed), _scheduled_job_spec(observed, schedule, client))
-    name = snapshot_cron_job_name(observed.key, schedule.name)
-    return build_cron_job(name, desired, schedule.schedule, suspend=schedule.suspend, time_zone=schedule.time_zone)
+def scheduled_task(observed: Observation, schedule: IndexSchedule, client: str) -> JobTemplate:
+    """Return the Job of a snapshot schedule."""
+    return snapshot_task(job_target(observed), _scheduled_job_spec(observed, schedule, client))
 
 
 def snapshot_cron_job_name(key: Key, schedule: str) -> str:

@@ -1,8 +1,6 @@
-"""Restores a new cluster from spec.restoreFrom, and schedules restore drills."""
+"""Restores a new cluster from spec.restoreFrom."""
 
 from __future__ import annotations
-
-from collections.abc import Iterator
 
 import msgspec
 from msgspec.structs import replace
@@ -12,21 +10,15 @@ from common.snapshot.lineage.model import encode_ancestry
 from common.snapshot.one_time.restore import initial_restore_manifest, initial_restore_name, without_nulls
 from common.snapshot.recovery.search import Application, Origin
 from common.snapshot.recovery.search_rules import await_choice, await_search
-from common.snapshot.schedules.rules import delete_obsolete_drills, schedules_with_drills
 from common.snapshot.workloads.arguments import default_destination, without_empty
 from common.workload.manifests import to_unstructured
 from es_operator.api.snapshots import ALL_FEATURE_STATES, NO_FEATURE_STATES, RestoreFrom
 from es_operator.api.v1_restore import KIND
 from es_operator.api.versions import parse_version
-from es_operator.objects.backup import cron_job_prefix
-from es_operator.objects.drill_isolation import isolated_drill
-from es_operator.objects.restore import drill_cron_job
 from es_operator.observation.calls import CreateRestore
 from es_operator.observation.cluster import Observation
 from es_operator.observation.initial_restore import exists, initial_restore, is_closed, origin_is_unspecified
 from es_operator.observation.recovery_sources import SOURCES_ANNOTATION, RecordedSource, RecoverySources, destination_id
-from es_operator.observation.upgrade import Release
-from es_operator.rules.backup import usable_schedules
 from es_operator.rules.initial_restore import needs_another_attempt
 from es_operator.rules.repositories import unsupported_destination
 
@@ -158,15 +150,3 @@ def _resolve_source(observed: Observation, requested: RestoreFrom) -> RestoreFro
             field="spec.restoreFrom.destination",
         )
     return replace(requested, destination=destination, before=before)
-
-
-def drill_steps(observed: Observation, release: Release) -> Iterator[Step]:
-    """Apply a drill CronJob for each usable schedule that requests one, and delete the other drill CronJobs."""
-    key = observed.key
-    schedules = observed.hub.snapshots
-    for schedule, client in usable_schedules(observed):
-        if schedule in schedules_with_drills(schedules):
-            awaits_first_snapshot = not (schedule.suspend or observed.snapshots.catalogue)
-            manifest = drill_cron_job(observed, schedule, client, release, suspend=awaits_first_snapshot)
-            yield isolated_drill(observed, schedule, release, manifest)
-    yield from delete_obsolete_drills(observed.drills, key.namespace, cron_job_prefix(key), schedules)

@@ -9,22 +9,12 @@ from common.control.objects.closed_service import SERVICE_CLOSED, closed_conditi
 from common.control.objects.pvc_protection import terminating_pvcs_condition
 from common.features.volumes.rules import PROGRESS_REASONS as VOLUME_PROGRESS
 from common.sdk import Call, Condition, Plan, Reason, format_names, timestamp, wait
-from common.snapshot.schedules.rules import (
-    drill_condition,
-    drill_status,
-    snapshot_condition,
-    snapshot_events,
-    snapshot_metrics,
-    snapshot_status,
-)
-from common.snapshot.schedules.schedule_metrics import drill_metrics, schedule_metrics
 from es_operator.api import enterprises_v1
 from es_operator.observation.cluster import Observation
 from es_operator.observation.initial_restore import is_closed
 from es_operator.observation.settings import ALLOCATION_SETTING
 from es_operator.observation.workloads import Pod
 from es_operator.rules import remediation
-from es_operator.rules.backup import describe_snapshot, schedules_condition
 from es_operator.rules.companions import companion_conditions, kibana_status
 from es_operator.rules.conditions import advisory_conditions
 from es_operator.rules.disks import flood_stage, volume_full
@@ -90,7 +80,6 @@ def cluster_status(observed: Observation, plan: Plan) -> dict[str, object]:
         **_common_status(observed),
         **_node_set_status(observed, {group.name: group.count for group in observed.layout.groups}),
         "pendingNodes": pending_nodes(observed, plan)[:MAX_PENDING_NODES],
-        **drill_status(observed.drills),
         **kibana_status(observed),
         **initial_restore_status(observed),
     }
@@ -108,40 +97,14 @@ def health_despite_rejection(observed: Observation, reason: Reason) -> Plan | No
     if observed.resource == enterprises_v1.KIND.resource:
         status |= {"state": "Refused", "message": reason.message}
     else:
-        status |= {"phase": "Refused", **_node_set_status(observed, sizes), **drill_status(observed.drills)}
+        status |= {"phase": "Refused", **_node_set_status(observed, sizes)}
     conditions = (
         _available(observed),
         Condition("Progressing", "False", reason.code, reason.message),
         _degraded(observed, Plan()),
         _at_risk(observed) or Condition("AtRisk", "False", "NoPVCTerminating"),
-        _unmanaged_schedules(observed, reason),
-        drill_condition(observed.drills, observed.hub.snapshots),
     )
-    return Plan(
-        status=status,
-        conditions=tuple(filter(None, conditions)),
-        events=snapshot_events(observed.snapshots, describe_snapshot),
-        metrics=backup_metrics(observed),
-        refused=True,
-    )
-
-
-def backup_metrics(observed: Observation) -> dict[str, float]:
-    """Return the gauges of the snapshots and the drills."""
-    return {
-        **snapshot_metrics(observed.snapshots),
-        **schedule_metrics(observed.snapshots, observed.hub.snapshots, observed.now),
-        **drill_metrics(observed.drills.cron_jobs, observed.hub.snapshots),
-    }
-
-
-def _unmanaged_schedules(observed: Observation, refusal: Reason) -> Condition | None:
-    """Report failures, but no success: a CronJob that was suspended for an operation stays so."""
-    found = snapshot_condition(observed.snapshots, observed.hub.snapshots, observed.now)
-    if found is None or found.status != "True":
-        return found
-    message = f"{found.message}. No CronJob is updated or resumed until the spec is accepted"
-    return Condition(found.type, "Unknown", refusal.code, message)
+    return Plan(status=status, conditions=conditions, refused=True)
 
 
 def _node_set_status(observed: Observation, sizes: dict[str, int]) -> dict[str, object]:
@@ -184,10 +147,9 @@ def cluster_conditions(observed: Observation, plan: Plan) -> Iterator[Condition]
     yield _progressing(observed, plan)
     yield _degraded(observed, plan)
     paused = _paused(observed) if observed.hub.paused else None
-    yield from filter(None, (_at_risk(observed), paused, skipped_rules_condition(observed)))
-    schedules = schedules_condition(observed)
-    drill = drill_condition(observed.drills, observed.hub.snapshots)
-    yield from filter(None, (schedules, drill, takeover_condition(observed)))
+    yield from filter(
+        None, (_at_risk(observed), paused, skipped_rules_condition(observed), takeover_condition(observed))
+    )
     if not observed.operations.hibernation.stopped:
         yield from companion_conditions(observed)
     yield from advisory_conditions(observed)
@@ -284,7 +246,6 @@ def _common_status(observed: Observation) -> dict[str, object]:
         **({"clusterUUID": observed.cluster_uuid} if observed.cluster_uuid else {}),
         **({"newestVersion": str(newest)} if newest else {}),
         **({"certificatesExpire": timestamp(observed.tls.expires)} if observed.tls.expires else {}),
-        **snapshot_status(observed.snapshots),
     }
 
 

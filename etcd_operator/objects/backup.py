@@ -1,4 +1,4 @@
-"""Builds the Jobs and CronJobs that take snapshots."""
+"""Builds the Jobs that take snapshots."""
 
 from __future__ import annotations
 
@@ -25,9 +25,7 @@ from common.snapshot.workloads.jobs import (
     SECRETS_DIRECTORY,
     JobTemplate,
     SecretMount,
-    build_cron_job,
     build_job,
-    cron_job_name,
 )
 from common.workload import names
 from etcd_operator.api import coreos_v1beta1
@@ -146,17 +144,9 @@ def snapshot_job(observed: Observation, name: str, destination: Destination | No
     return build_job(name, snapshot_task(observed_source(observed), snapshot_options(observed.key, place)))
 
 
-def snapshot_cron_job(observed: Observation, schedule: EtcdSchedule) -> Manifest:
-    """Return the CronJob for a schedule."""
-    options = snapshot_options(observed.key, schedule.destination, schedule)
-    name = cron_job_name(observed.key.name, schedule.name)
-    return build_cron_job(
-        name,
-        snapshot_task(observed_source(observed), options),
-        schedule.schedule,
-        suspend=schedule.suspend,
-        time_zone=schedule.time_zone,
-    )
+def scheduled_task(observed: Observation, schedule: EtcdSchedule) -> JobTemplate:
+    """Return the Job of a schedule."""
+    return snapshot_task(observed_source(observed), snapshot_options(observed.key, schedule.destination, schedule))
 
 
 def snapshot_options(

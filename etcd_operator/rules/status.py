@@ -11,7 +11,6 @@ from common.features.volumes.rules import BLOCKED_REASONS as VOLUMES_BLOCKED
 from common.operations.resize.decision import BLOCKED_REASONS as RESIZE_BLOCKED
 from common.sdk import Condition, Plan, SpecFinding, timestamp
 from common.snapshot.recovery.search import BACKUPS_EXIST, DIVERGED, PROMOTED, SEARCH_FAILED
-from common.snapshot.schedules.rules import drill_condition, drill_status, snapshot_status
 from etcd_operator.api import coreos_v1beta1
 from etcd_operator.api.images import schema_1_warning
 from etcd_operator.api.ports import CLIENT_PORT
@@ -81,15 +80,13 @@ _BLOCKED_REASONS = frozenset(
 _NOT_PROGRESSING_REASONS = frozenset({"MembersDown", "ImportAborted", *_BLOCKED_REASONS, *_FAILED_REASONS})
 
 
-def build_conditions(observed: Observation, plan: Plan, schedules: Condition | None) -> tuple[Condition, ...]:
+def build_conditions(observed: Observation, plan: Plan) -> tuple[Condition, ...]:
     """Return Available, Progressing and Degraded, and any optional conditions that apply."""
-    drills = drill_condition(observed.restores.drills, observed.spec.snapshots)
-    optional = tuple(c for c in (schedules, drills, source_condition(observed)) if c is not None)
     return (
         _available(observed, plan),
         _progressing(plan),
         _degraded(observed, plan),
-        *optional,
+        *filter(None, [source_condition(observed)]),
         *_warnings(observed, plan),
     )
 
@@ -303,9 +300,7 @@ def build_status(observed: Observation, plan: Plan) -> dict[str, object]:
         "clusterVersion": "" if observed.protocol.line is None else "{}.{}".format(*observed.protocol.line),
         **recovery_status(observed.recovery_state),
         **import_status(observed, plan),
-        **drill_status(observed.restores.drills),
         "clusterId": f"{observed.cluster_id:x}" if observed.cluster_id else "",
-        **snapshot_status(observed.snapshots),
         "certificatesExpire": timestamp(observed.tls.expires) if observed.tls.expires else "",
         "serviceName": f"{observed.key.name}-client",
         "clientPort": CLIENT_PORT,

@@ -20,6 +20,7 @@ from common.snapshot.schedules.drill_failures import drill_failure, is_retrying
 from common.snapshot.schedules.missed_runs import missed_runs_finding, with_stranded_pod
 from common.snapshot.schedules.observation import (
     SNAPSHOTS_CONDITION,
+    ObservedCronJob,
     ObservedDrills,
     ObservedRun,
     ObservedSnapshots,
@@ -27,10 +28,10 @@ from common.snapshot.schedules.observation import (
 )
 from common.snapshot.schedules.risks import destination_risks, expiry_risks, with_risks
 from common.snapshot.secret_keys import KEYS_PROBLEMS, encryption_keys_problem
-from common.snapshot.workloads.jobs import drill_name
 from common.workload.schedule import is_never_due, schedule_error, time_zone_error
 
 INVALID_SCHEDULE = "InvalidSchedule"
+SCHEDULE_SUSPENDED = "ScheduleSuspended"
 STUCK_SECONDS = 120.0
 """How long a pod may fail to start before that is reported."""
 
@@ -40,10 +41,12 @@ def delete_obsolete_cron_jobs[T: SnapshotEntry](
 ) -> tuple[Step, ...]:
     """Delete the CronJobs that are not in `kept`. It includes invalid schedules, whose CronJobs keep running."""
     obsolete = [c for c in snapshots.schedules if c.name not in kept]
-    return tuple(
-        Step(Delete("batch/v1", "CronJob", namespace, c.name, c.uid), f"Schedule {c.schedule} was removed")
-        for c in obsolete
-    )
+    return tuple(delete_cron_job(namespace, c, f"Schedule {c.schedule} was removed") for c in obsolete)
+
+
+def delete_cron_job(namespace: str, cron_job: ObservedCronJob, why: str) -> Step:
+    """Delete this CronJob, and not a replacement of the same name."""
+    return Step(Delete("batch/v1", "CronJob", namespace, cron_job.name, cron_job.uid), why)
 
 
 def snapshot_condition[T: SnapshotEntry](
@@ -157,7 +160,7 @@ def run_finding[T: SnapshotEntry](
         return None
     if any(cron_job.left_suspended for cron_job in snapshots.schedules if cron_job.schedule == schedule.name):
         message = f"Schedule {schedule.name}: its CronJob is suspended, and stays so until you unset spec.paused"
-        return SpecFinding("ScheduleSuspended", message, error=False)
+        return SpecFinding(SCHEDULE_SUSPENDED, message, error=False)
     stuck = next((r for r in snapshots.runs if r.schedule == schedule.name and _is_stuck(r, now)), None)
     if stuck is not None:
         message = f"Schedule {schedule.name}: Job {stuck.name} cannot start: {stuck.complaint}"
@@ -270,18 +273,6 @@ DRILL_CONDITION = "DrillFailed"
 def schedules_with_drills[S: ScheduleWithDrill](schedules: Sequence[S]) -> tuple[S, ...]:
     """Return the schedules that have a valid drill schedule."""
     return tuple(s for s in schedules if s.drill is not None and not schedule_error(s.drill, s.time_zone))
-
-
-def delete_obsolete_drills(
-    drills: ObservedDrills, namespace: str, cluster: str, schedules: Sequence[ScheduleWithDrill]
-) -> tuple[Step, ...]:
-    """Delete the CronJobs of removed drills. A drill with an invalid schedule keeps its CronJob."""
-    kept = {drill_name(cluster, s.name) for s in schedules if s.drill is not None}
-    return tuple(
-        Step(Delete("batch/v1", "CronJob", namespace, c.name, c.uid), "The restore drill was removed")
-        for c in drills.cron_jobs
-        if c.name not in kept
-    )
 
 
 def drill_condition(drills: ObservedDrills, schedules: Sequence[ScheduleWithDrill]) -> Condition | None:

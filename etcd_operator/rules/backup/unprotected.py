@@ -6,6 +6,7 @@ Schedules run while a restore is stuck, and in a full bucket it is, because its 
 from __future__ import annotations
 
 from common.sdk import Retention, SnapshotSchedule, SpecFinding
+from common.snapshot.schedules.rules import SCHEDULE_SUSPENDED
 from common.snapshot.workloads.arguments import key_prefix
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.restore import RestoreRequest
@@ -32,7 +33,7 @@ def suspended_schedules(observed: Observation) -> list[SpecFinding]:
     """Report the schedules that are suspended for this reason, because a restore can wait for a long time."""
     return [
         SpecFinding(
-            "ScheduleSuspended",
+            SCHEDULE_SUSPENDED,
             f"Schedule {schedule.name} is suspended, because {request.asked_by} could not protect its snapshot from "
             "retention. Let that restore finish, or delete it",
             error=False,

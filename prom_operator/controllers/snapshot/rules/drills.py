@@ -6,11 +6,11 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.sdk import Delete, Plan, Step
+from common.sdk import Plan, Step
 from common.snapshot.api import ScheduleWithDrill
 from common.snapshot.schedules.drill_isolation import drill_step
 from common.snapshot.schedules.observation import ObservedDrills
-from common.snapshot.schedules.rules import drill_condition, drill_status
+from common.snapshot.schedules.rules import delete_cron_job, drill_condition, drill_status
 from common.snapshot.schedules.schedule_metrics import drill_metrics
 from common.workload.schedule import schedule_error
 from prom_operator.api.v1_snapshot import shard_name
@@ -32,8 +32,7 @@ def drill_steps(observed: SnapshotObservation) -> Iterator[Step]:
             yield drill_step(manifest, "Applying the restore drill", spec.destination, observed.snapshots.secret_keys)
     for shard, drills in observed.drills.items():
         for cron_job in drills.cron_jobs if shard >= len(drilled) else ():
-            delete = Delete("batch/v1", "CronJob", observed.key.namespace, cron_job.name, cron_job.uid)
-            yield Step(delete, "The restore drill was removed")
+            yield delete_cron_job(observed.key.namespace, cron_job, "The restore drill was removed")
 
 
 def _awaits_first_snapshot(observed: SnapshotObservation, shard: int) -> bool:

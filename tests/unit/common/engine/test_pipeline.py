@@ -15,13 +15,14 @@ from common.operations.hibernation import Hibernation, hibernation_operation
 from common.operations.settings import Operations
 from common.operations.window import Window, defer
 from common.snapshot.schedules.observation import ObservedSnapshots
+from tests.support.declared_backups import CRON_JOB, declared_backups
 
 INVALID = Refused.at("InvalidSpec", "spec.size", "must be at least 1")
 RESTART = Operation(OperationType.RESTART, "a restart of db-0")
 
 
 def work(name, kind="ConfigMap", **fields):
-    spec = {"suspend": False} if kind == "CronJob" else {"replicas": 3}
+    spec = {"replicas": 3}
     return Plan((Step(Apply({"kind": kind, "metadata": {"name": name}, "spec": spec}), name),), **fields)
 
 
@@ -29,6 +30,7 @@ class Database(Application):
     def __init__(self, *, paused=False, invalid=False, pods=("db-0",), results=(), preparation=None, **settings):
         operations = Operations(**settings)
         super().__init__(Cluster(key=Key("Db", "ns", "db"), now=0.0, paused=paused, operations=operations, pods=pods))
+        self.cluster = replace(self.cluster, backups=declared_backups())
         self.invalid = invalid
         self.results = results
         self.preparation = preparation
@@ -60,9 +62,6 @@ class Database(Application):
     def independent_rules(self, state):
         yield work("independent", events=(Event("Normal", "Noticed", ""),), annotations={"record": "1"})
 
-    def schedules(self, state, gate):
-        return work("schedule", "CronJob").steps
-
     def volumes(self):
         return Volumes(groups=())
 
@@ -89,7 +88,7 @@ def reasons(plan):
 
 def test_the_first_rule_acts_between_the_objects_and_the_schedules():
     plan = plan_cluster(Database(results=[None, work("first"), work("second")]))
-    assert list(applied(plan)) == ["members", "first", "schedule", "independent"]
+    assert list(applied(plan)) == ["members", "first", CRON_JOB, "independent"]
 
 
 def test_what_any_rule_reports_reaches_the_status():
@@ -114,22 +113,28 @@ def test_nothing_else_runs_during_a_preparation():
 def test_a_paused_cluster_is_neither_changed_nor_rejected(invalid):
     plan = plan_cluster(Database(paused=True, invalid=invalid, results=[work("rule")]))
     assert (plan.steps, plan.rejects_spec) == ((), False)
-    assert reasons(plan) == {"Available": "Serving", "Progressing": "Paused"}
+    assert reasons(plan) == {"Available": "Serving", "Progressing": "Paused", "SnapshotsSucceed": "NoneYet"}
 
 
 @pytest.mark.parametrize("invalid", [False, True])
 def test_a_pause_does_not_stop_the_backups(invalid):
     """An accepted spec can fail a check later, as when one of its Secrets is deleted."""
     database = Database(paused=True, invalid=invalid)
-    database.cluster = replace(database.cluster, snapshots=ObservedSnapshots(resumable=frozenset({"schedule"})))
-    assert list(applied(plan_cluster(database))) == ["schedule"]
+    backups = declared_backups(snapshots=ObservedSnapshots(resumable=frozenset({CRON_JOB})))
+    database.cluster = replace(database.cluster, backups=backups)
+    assert list(applied(plan_cluster(database))) == [CRON_JOB]
 
 
 @pytest.mark.parametrize("database", [Database(invalid=True), Database(results=[INVALID])], ids=["check", "rule"])
 def test_a_rejected_cluster_keeps_its_safeguards_and_its_health(database):
     plan = plan_cluster(database)
     assert list(applied(plan)) == ["renewal"]
-    assert reasons(plan) == {"Available": "Serving", "Progressing": "InvalidSpec", "Accepted": "InvalidSpec"}
+    assert reasons(plan) == {
+        "Available": "Serving",
+        "Progressing": "InvalidSpec",
+        "Accepted": "InvalidSpec",
+        "SnapshotsSucceed": "NoneYet",
+    }
     assert plan.operations[0].message == "A restart of db-0 waits for a valid spec"
 
 
@@ -141,7 +146,7 @@ def test_a_new_cluster_with_an_invalid_spec_is_refused():
 def test_no_rule_runs_while_the_pods_stop():
     plan = plan_cluster(Database(hibernation=Hibernation(requested=True), results=[work("rule")]))
     specs = applied(plan)
-    assert (specs["members"]["replicas"], specs["schedule"]["suspend"], "rule" in specs) == (0, True, False)
+    assert (specs["members"]["replicas"], specs[CRON_JOB]["suspend"], "rule" in specs) == (0, True, False)
     assert reasons(plan)["Hibernated"] == "Hibernating"
 
 

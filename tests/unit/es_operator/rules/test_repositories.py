@@ -6,11 +6,11 @@ import pytest
 
 from common.snapshot.transfer.storage import BucketConfig
 from es_operator.act.repository_keys import client_settings
+from es_operator.analyze import analyze
 from es_operator.jobs.repository import repository_settings
 from es_operator.objects.settings import node_settings
 from es_operator.observation.repositories import RepositoryObservation, parse_key_source
 from es_operator.observation.state import KeyOrigin, KeystoreState
-from es_operator.rules.backup import schedules_condition
 from es_operator.rules.keystore import keystore_step
 from es_operator.rules.repositories import volume_probe_steps
 from tests.support.es.observations import new, replaced, running, spec_of, with_cluster
@@ -21,6 +21,10 @@ VOLUME = {"bucket": None, "volume": {"claimName": "backups"}}
 AZURE = {"bucket": None, "azure": {"account": "acme", "container": "backups"}}
 KEYED = AZURE | {"secretName": "keys"}
 SOURCE = "azure/acme/keys"
+
+
+def schedules_condition(observed):
+    return next(condition for condition in analyze(observed).conditions if condition.type == "SnapshotsSucceed")
 
 
 def claims(observed):

@@ -8,10 +8,10 @@ import pytest
 from msgspec.structs import replace
 
 from common.control.plan import Apply
-from common.snapshot.workloads.jobs import MAX_CRON_JOB_NAME_LENGTH, stream_name
+from common.snapshot.workloads.jobs import MAX_CRON_JOB_NAME_LENGTH, build_job_pod, stream_name
 from common.workload.assigned_uids import without_fixed_ids
 from etcd_operator.analyze import analyze
-from etcd_operator.objects.backup import snapshot_cron_job
+from etcd_operator.objects.backup import scheduled_task
 from etcd_operator.objects.stream import NODE_FAILURE_SECONDS, stream_deployment
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.stream_memory import MEMORY_LIMIT_VARIABLE, max_message_bytes
@@ -39,7 +39,7 @@ def test_the_pod_has_the_access_and_placement_of_a_snapshot_job():
         podTemplate=without_fixed_ids(members),
         jobs={"podTemplate": {"spec": {"containers": [proxy]}}},
     )
-    job = snapshot_cron_job(observed, observed.spec.snapshots[0])["spec"]["jobTemplate"]["spec"]["template"]["spec"]
+    job = build_job_pod(scheduled_task(observed, observed.spec.snapshots[0]))["spec"]
     spec = pod(observed)["spec"]
     assert {field for field in job if job[field] != spec[field]} == {"restartPolicy", "containers"}
     assert (spec["nodeSelector"], spec["serviceAccountName"]) == ({"pool": "db"}, "b")

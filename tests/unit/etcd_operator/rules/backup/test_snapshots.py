@@ -25,7 +25,7 @@ from etcd_operator.api.v1 import SnapshotTaken
 from etcd_operator.objects.backup import snapshot_job
 from etcd_operator.observation.backup import BackupObservation, ObservedSnapshotJob
 from etcd_operator.observation.cluster import Observation
-from etcd_operator.rules.backup.snapshots import describe_snapshot
+from etcd_operator.rules.backup.snapshots import etcd_backups
 from tests.support.etcd.observations import cluster
 
 NOON = "2026-11-25T12:00:00Z"
@@ -65,7 +65,7 @@ def snapshot_condition(world: Observation) -> Condition | None:
 
 
 def events_of(world: Observation) -> tuple[Event, ...]:
-    return rules.snapshot_events(world.snapshots, describe_snapshot)
+    return rules.snapshot_events(world.snapshots, etcd_backups(world).describe)
 
 
 def cron_jobs(world: Observation) -> dict[str, Any]:

@@ -1,0 +1,28 @@
+"""The backups of an application that has one schedule."""
+
+from common.control.key import Key
+from common.snapshot.api import Destination, ScheduleWithDrill
+from common.snapshot.backups.driver import Backups
+from common.snapshot.recovery.search import Application, BackupSearch
+from common.snapshot.schedules.observation import ObservedSnapshots
+from common.snapshot.workloads.jobs import JobTemplate
+
+HOURLY = ScheduleWithDrill(name="hourly", schedule="@hourly", destination=Destination(bucket="backups"))
+CRON_JOB = "db-snapshot-hourly"
+JOB = JobTemplate(program="snapshot", namespace="ns", labels={}, owner={}, image="triad", arguments=["db"], longest=60)
+
+
+def declared_backups(**changes):
+    fields = {
+        "key": Key("Db", "ns", "db"),
+        "now": 0.0,
+        "schedules": [HOURLY],
+        "snapshots": ObservedSnapshots(),
+        "name_prefix": "db",
+        "snapshot_job": lambda schedule: JOB,
+        "describe": lambda taken: taken.key,
+        "application": Application(package="db", reference="db"),
+        "origin": lambda: "empty",
+        "search": lambda origin: BackupSearch(),
+    }
+    return Backups(**fields | changes)

@@ -75,6 +75,17 @@ class Isolation:
         if message not in self.unchecked:
             self.unchecked.append(message)
 
+    def shared_fields(self, spec: JsonDict) -> None:
+        """Isolate the fields that the specs of several applications share, in place."""
+        self.drop(spec, ("paused", "hibernated", "maintenanceWindows"), "the edit is applied at once")
+        for name in ("rehearsal", "rebalancing"):
+            spec.pop(name, None)
+        spec["jobs"] = self.jobs(spec.get("jobs"))
+        if "service" in spec:
+            spec["service"] = self.service(spec["service"])
+        if "commonMetadata" in spec:
+            spec["commonMetadata"] = self.metadata(spec["commonMetadata"], "spec.commonMetadata")
+
     def size(self, requested: int, path: str) -> int:
         """Return the copy's number of members."""
         if self.members is None or requested <= self.members:

@@ -46,17 +46,11 @@ def isolate(
     """Return the copy of a spec. Raises Refused."""
     own = _take_own_fields(app, rehearsals, spec, isolation)
     isolation.drop(spec, ["snapshots"], "the copy takes no snapshots")
-    for name in ("maintenanceWindows", "hibernated", "paused", "rehearsal"):
-        spec.pop(name, None)
     spec["snapshots"] = []  # the application's default may have a schedule
     spec["size"] = isolation.size(spec["size"], "spec.size")
     spec["restoreFrom"] = without_nulls(to_unstructured(source))
     spec["podTemplate"] = isolation.pod_template(spec.get("podTemplate"), "spec.podTemplate", [app.name])
-    spec["jobs"] = isolation.jobs(spec.get("jobs"))
-    if "service" in spec:
-        spec["service"] = isolation.service(spec["service"])
-    if "commonMetadata" in spec:
-        spec["commonMetadata"] = isolation.metadata(spec["commonMetadata"], "spec.commonMetadata")
+    isolation.shared_fields(spec)
     spec |= own
     if app.objects is not None or app.rules:
         kinds = " or ".join(rehearsals.object_kinds)

@@ -42,13 +42,7 @@ def isolate(spec: JsonDict, source: CopySource, isolation: Isolation) -> CopySpe
     _isolate_members(spec, isolation)
     _isolate_tls(spec["tls"], source, isolation)
     _isolate_auth(spec, isolation, logs_in=source.logs_in or requests_password_login(requested))
-    isolation.drop(spec, ("paused", "hibernated", "maintenanceWindows"), "the edit is applied at once")
-    for name in ("rehearsal", "rebalancing"):
-        spec.pop(name, None)
-    spec["jobs"] = isolation.jobs(spec["jobs"])
-    spec["service"] = isolation.service(spec["service"])
-    if "commonMetadata" in spec:
-        spec["commonMetadata"] = isolation.metadata(spec["commonMetadata"], "spec.commonMetadata")
+    isolation.shared_fields(spec)
     key = Key(v1.KIND.key, isolation.original.metadata.namespace, isolation.copy_name)
     return CopySpec(spec=spec, pod_labels=(object_labels(key),))
 

@@ -25,21 +25,18 @@ _OMITTED_STATE = {
     "elasticsearch": "ILM and SLM policies, watches, running transforms, ML and replication jobs, or paid license",
     "opensearch": "ISM and SM policies, monitors, users from the API, or indices with a leading dot except .kibana*",
 }
-_IRRELEVANT_FIELDS = ("paused", "hibernated", "maintenanceWindows", "rebalancing", "rehearsal", "takeover")
 
 
 def isolate(spec: JsonDict, original: Original, isolation: Isolation) -> CopySpec:
     """Return the copy for the current or the edited spec."""
-    for name in (*_IRRELEVANT_FIELDS, "clusterName"):
+    for name in ("takeover", "clusterName"):
         spec.pop(name, None)
     isolation.drop(spec, ["snapshots"], "taking snapshots is not checked")
     isolation.drop(spec, ["kibana", "exporter"], "it is not checked against the cluster")
     isolation.drop(spec, ["extraServices"], "access through those Services is not checked")
     spec["restoreFrom"] = _restore_from(original, isolation)
     spec["podDisruptionBudget"] = {"enabled": False}  # a copy must not hold up the drain of a Kubernetes node
-    spec["commonMetadata"] = isolation.metadata(spec.get("commonMetadata"), "spec.commonMetadata")
-    spec["service"] = isolation.service(spec["service"])
-    spec["jobs"] = isolation.jobs(spec["jobs"])
+    isolation.shared_fields(spec)
     spec["config"] = isolate_config(spec["config"], "spec.config", isolation, reduced=is_reduced(isolation))
     spec["nodeSets"] = fitting_node_sets(spec["nodeSets"], original, isolation)
     for node_set in spec["nodeSets"]:

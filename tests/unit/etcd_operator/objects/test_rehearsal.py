@@ -19,7 +19,7 @@ RESTORE = v1.InitialRestore(destination=Destination(bucket="backups", prefix="de
 PASSWORD = {"rootPasswordSecret": {"name": "original", "key": "password"}}
 KEPT = {
     v1.EtcdClusterSpec: "version repository image resources clusterDomain",
-    v1.Storage: "size storageClassName ephemeral maxSize",
+    v1.Storage: "size storageClassName volumeAttributesClassName ephemeral maxSize",
     TLS: "validity names",
     Auth: "enabled users roles",
 }

@@ -28,7 +28,10 @@ FIELDS = {
         "kept": "zonePlacement nodeAttributes heap javaOptions resources",
         "isolated": "name count roles zones config storage podTemplate statefulSet",
     },
-    v1.Storage: {"kept": "storageClassName", "isolated": "size maxSize whenScaledDown whenDeleted"},
+    v1.Storage: {
+        "kept": "storageClassName volumeAttributesClassName",
+        "isolated": "size maxSize whenScaledDown whenDeleted",
+    },
     takeover.StatefulSetOptions: {"kept": "claimName ephemeral", "dropped": "name serviceName"},
     security.TLS: {
         "kept": "validity names",

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from common.features.volumes.moves import needs_new_volumes, planned_move
+from common.keys import core_keys
 from common.workload.move_record import Move
 from common.workload.volume_spec import VolumeSpec
 from etcd_operator.observation.cluster import Observation
@@ -11,16 +12,15 @@ from etcd_operator.observation.members import ObservedPvc
 
 
 def desired_move(observed: Observation) -> Move | None:
-    """Return the move that this reconcile records."""
-    return planned_move(member_group(observed))
+    """Return the move that this reconcile records. Many rules ask, so the usual case does not build the group."""
+    is_recorded = core_keys.VOLUME_MOVES in observed.meta.annotations or any(c.pending_move for c in observed.claims)
+    return planned_move(member_group(observed)) if is_recorded or observed.storage_before_edit else None
 
 
 def active_move(observed: Observation) -> Move | None:
     """Return the move that may be carried out, which requires the resource to have its record."""
-    group = member_group(observed)
-    move = planned_move(group)
-    recorded = group.recorded_move
-    if move is None or recorded is None:
+    move = desired_move(observed)
+    if move is None or (recorded := member_group(observed).recorded_move) is None:
         return None
     return move if move.target == recorded.target and set(move.pvcs) <= set(recorded.pvcs) else None
 

@@ -17,6 +17,7 @@ from msgspec.structs import replace
 from common.control.combine import combine
 from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
 from common.control.plan import remediation_steps
+from common.features.volumes.rules import update_pvcs
 from common.sdk import Apply, Delete, Plan, Step, apply_all, proceed, wait
 from etcd_operator.api.v1_import import ImportFrom
 from etcd_operator.api.versions import parse_version
@@ -67,9 +68,9 @@ def plan_import(observed: Observation) -> Plan:
     if state.stage == "Aborting" and observed.has_quorum and not observed.own_members and not observed.replicas:
         return _clean_up(observed)
     outcome = _next_step(observed, state)
-    expansion = None if state.stage == "Aborting" else volumes.update_volumes(observed)
+    expansion = Plan() if state.stage == "Aborting" else update_pvcs(volumes.volumes(observed))
     # A rejected StatefulSet must not keep a member from leaving.
-    steps = (*_apply_steps(observed), *remediation_steps(outcome), *(expansion.steps if expansion else ()))
+    steps = (*_apply_steps(observed), *remediation_steps(outcome), *expansion.steps)
     return replace(outcome, steps=steps)
 
 

@@ -9,7 +9,7 @@ from common.sdk import Operation, Reason
 from etcd_operator.objects import quota
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.groups import member_group, template_volume
-from etcd_operator.observation.volume_move import active_move
+from etcd_operator.observation.volume_move import active_move, desired_move
 from etcd_operator.rules.state.gate import admits
 from etcd_operator.rules.state.member_changes import (
     move_operation,
@@ -19,15 +19,14 @@ from etcd_operator.rules.state.member_changes import (
 
 def warn_move_blocked(observed: Observation) -> Reason | None:
     """Report a missing StorageClass, or new volumes that are smaller than the old ones and than the database needs."""
-    group = member_group(observed)
-    remaining = remaining_pvcs(observed)
-    if group.volume is None or not remaining:
+    move = desired_move(observed)
+    if move is None or not (remaining := remaining_pvcs(observed)):
         return None
     needed = 0
-    if any(pvc.least > group.volume.size for pvc in remaining):
+    if any(pvc.least > move.target.size for pvc in remaining):
         database = max((member.db_size for member in observed.members), default=0)
         needed = quota.volume_for_database(int(database / quota.MAX_QUOTA_USE))
-    return move_problem(group, observed.storage_classes, needed)
+    return move_problem(member_group(observed), observed.storage_classes, needed)
 
 
 def may_replace_volumes(observed: Observation) -> bool:

@@ -6,7 +6,6 @@ from msgspec.structs import replace
 
 from common.features.volumes import expansion
 from common.features.volumes.observation import Usage, Volumes
-from common.features.volumes.rules import update_pvcs
 from common.sdk import Plan, Reason
 from etcd_operator.objects import quota
 from etcd_operator.objects.volume_size import GROWTH_THRESHOLD
@@ -56,11 +55,6 @@ def _is_full(observed: Observation, pvc: ObservedPvc) -> bool:
     last = observed.maintenance_state.expanded.get(pvc.pod)
     just_grown = last is not None and last.size < pvc.capacity and observed.now - last.time < RESTART_TIMEOUT_SECONDS
     return pod is not None and pod.volume_is_full and not just_grown
-
-
-def update_volumes(observed: Observation) -> Plan | None:
-    """Change the PVCs in place. This needs no quorum, which full volumes may have taken."""
-    return update_pvcs(volumes(observed))
 
 
 def warn_expansion_unsupported(observed: Observation) -> Reason | None:

@@ -35,17 +35,19 @@ def groups(observed: Workload) -> Sequence[Group]:
         accepted = desired
     recorded = recorded_moves(observed.meta.annotations)
     digest = json_digest(desired)
+    volume = VolumeSpec.if_valid(desired["spec"])
+    previous = VolumeSpec.if_valid(accepted["spec"])
     return [
         Group(
             name=name,
             count=observed.spec.replicas,
             members=own,
-            volume=VolumeSpec.if_valid(desired["spec"]),
+            volume=volume,
             max_size=observed.operations.max_size,
             fields=_FIELDS,
             template=_deployed_volume(observed, name, digest, accepted),
             movable=True,
-            previous=VolumeSpec.if_valid(accepted["spec"]),
+            previous=previous,
             recorded_move=recorded.get(name),
             edited=accepted != desired,
         )

@@ -52,12 +52,13 @@ def _why_unmeasured(observed: Workload) -> str:
 def _usage(observed: Workload) -> dict[str, Usage]:
     """A move is the remedy for a full volume too. Expanding that one first would keep the edit from being reverted."""
     full = {observed.pvc_name(pod) for pod in (*observed.pods_needing_room, *observed.out_of_space)}
+    replaced = replaced_pvcs(observed) if full else ()
     measured = _used_bytes(observed) if observed.key.kind in BY_KIND else {}
     return {
         pvc.name: Usage(
             used=measured.get(pvc.name) or None,
             nearly_full=measured.get(pvc.name, 0) > pvc.capacity * NEARLY_FULL,
-            full=pvc.name in full and pvc.uid not in replaced_pvcs(observed),
+            full=pvc.name in full and pvc.uid not in replaced,
         )
         for pvc in observed.claims
     }

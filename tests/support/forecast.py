@@ -61,12 +61,6 @@ class Toy(Simulation):
         pvcs = tuple(pvc.observed for pvc in self.kubernetes.pvcs.values())
         self.update(pods=tuple(self.kubernetes.pods.values()), pvcs=pvcs)
 
-    def report_restart(self, pod):
-        self.effects.restart(pod, self.restart_cause(pod))
-
-    def obstacle(self, plan):
-        return next(iter(plan.reasons), None)
-
     def recover(self):
         self.update(down=False)
 

@@ -139,7 +139,7 @@ class SimulatedReplicas(Simulation[ClusterObservation, ObservedPVC]):
         gate = derive_gate(self.app, self.observed)
         waiting = (one for one in gate.operations if one.obstacle and gate.blocker(one) is None)
         waits = (Reason(OPERATION_WAITS, waiting_message(one, one.obstacle)) for one in waiting)
-        return next(iter(plan.reasons), None) or hibernation_blocker(gate) or next(waits, None)
+        return super().obstacle(plan) or hibernation_blocker(gate) or next(waits, None)
 
     @override
     def recover(self) -> None:

@@ -47,8 +47,10 @@ def _reconcile_until_idle(cluster: Simulation[Any, Any]) -> Reason | None:
         cluster.settle(before)
         if cluster.observed != before:
             continue
+        if plan.refused:
+            return plan.reasons[0]
         if not cluster.end_wait():
-            return plan.reasons[0] if plan.refused else cluster.obstacle(plan)
+            return cluster.obstacle(plan)
         cluster.settle(before)
     cluster.effects.unknown.append(wording.UNPREDICTABLE)
     return None

@@ -37,16 +37,17 @@ class Simulation[ObservationT: Struct, PvcT: ObservedPVC](ABC):
     def observe(self) -> None:
         """Copy `annotations` and the objects of `kubernetes` into `observed`."""
 
-    @abstractmethod
+    # What an application adds, where it knows more.
+
     def report_restart(self, pod: str) -> None:
         """Record in `effects` that a pod is about to restart, and what that means for availability and data."""
+        self.effects.restart(pod, self.restart_cause(pod))
 
-    @abstractmethod
     def obstacle(self, plan: Plan) -> Reason | None:
         """Return what keeps the operator from going on, given a plan that changes nothing."""
+        return next(iter(plan.reasons), None)
 
-    @abstractmethod
-    def recover(self) -> None:
+    def recover(self) -> None:  # noqa: B027 - optional
         """Bring back whatever is down, as the kubelet or the user eventually does."""
 
     def react(self, before: ObservationT) -> None:  # noqa: B027 - optional

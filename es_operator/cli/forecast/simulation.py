@@ -172,7 +172,7 @@ class SimulatedElasticsearch(Simulation[Observation, Pvc]):
     @override
     def obstacle(self, plan: Plan) -> Reason | None:
         if self.is_unfinished():
-            return next(iter(plan.reasons), None)
+            return super().obstacle(plan)
         observed = self.observed
         keeps_running = hibernation_blocker(hibernation_gate(observed))
         return keeps_running or target_release(observed).blocker or next(move_problems(observed), None)

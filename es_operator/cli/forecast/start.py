@@ -97,7 +97,7 @@ async def observe_edit(edit: Edit) -> Start:
 async def _resizes(edit: Edit, observed: Observation, before: Mapping[str, Template]) -> Resizes:
     try:
         validate(observed)
-    except Refused:  # of a paused cluster; the projection reports it
+    except Refused:  # of a paused cluster; the simulation reports it
         return Resizes()
     memory = partial(used_memory, observed, edit.after)
     return await predict_resizes(RESIZE, edit, memory, before, desired_templates(observed))

@@ -223,3 +223,19 @@ def test_new_cluster_starts_on_retained_pvcs(version, blocked):
 def test_large_cluster():
     spec = spec_of(MASTER, DATA | {"count": 200})
     assert len(after(cluster(spec), spec | SETTING).restarts) == 201
+
+
+@pytest.mark.parametrize(
+    "edit",
+    [
+        {"version": "latest"},
+        {"nodeSets": [DATA]},
+        {"nodeSets": [MASTER, DATA | {"storage": {"size": "0"}}]},
+        {"nodeSets": [MASTER, DATA, DATA]},
+    ],
+    ids=["version", "no master", "size", "duplicate"],
+)
+def test_invalid_edit_of_a_paused_cluster_is_reported_for_the_resume(edit):
+    predicted = after(cluster(), SPEC | edit | {"paused": True})
+    assert (predicted.blocked.code, predicted.restarts) == ("SpecPaused", ())
+    assert noted(predicted, "After it is resumed: ")

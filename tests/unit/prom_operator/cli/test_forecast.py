@@ -3,13 +3,16 @@
 import asyncio
 
 import pytest
+from msgspec.structs import replace
 
 from common.cli.features.forecast import Edit
 from common.control.key import Key
 from common.control.plan import Refused
+from common.features.volumes.observation import StorageClasses
 from common.kube.resource import NAMESPACE as NAMESPACES
 from prom_operator.api import v1_snapshot
 from prom_operator.cli.forecast import forecast
+from prom_operator.cli.forecast.pvcs import predict_pvcs
 from prom_operator.server.names import TEMPLATE_ANNOTATION
 from tests.support.prom.deployed import CLOSED, NO_BUDGET, SPECS, Deployed
 from tests.support.prom.handover import AdoptedCluster
@@ -92,6 +95,24 @@ def test_a_smaller_size_moves_one_replica_at_a_time():
     assert waves(result) == [(1, "1"), (2, "0")]
     assert losses(result)[:2] == [("PersistentVolumeClaim", f"prometheus-x-db-prometheus-x-{n}", True) for n in (1, 0)]
     assert [loss.why for loss in result.data_loss[2:]] == ["The retention shrinks: samples beyond 409MB are deleted"]
+
+
+def test_a_larger_size_expands_the_pvcs_without_a_restart():
+    result = predict({"storage": claim("2Gi")}, prepare=Deployed.accept, retentionSize="100MB")
+    pvcs = "prometheus-x-db-prometheus-x-0, prometheus-x-db-prometheus-x-1"
+    assert f"These PVCs are expanded to 2Gi, if their StorageClass allows it: {pvcs}." in result.messages
+    assert (result.restarts, result.blocked, result.unknown) == ((), None, ())
+
+
+def test_a_storage_class_without_expansion_blocks_a_larger_size():
+    deployed = Deployed()
+    deployed.edit(storage=claim("2Gi"))
+    observed = asyncio.run(
+        deployed.operator.observe(deployed.key, deployed.world.resource(deployed.key), deployed.world)
+    )
+    fixed = StorageClasses(fixed=frozenset(pvc.storage_class for pvc in observed.claims))
+    result = predict_pvcs(replace(observed, storage_classes=fixed))
+    assert (result.blocked.code, result.messages) == ("VolumesCannotGrow", ())
 
 
 def test_configuration_is_reloaded():
@@ -187,7 +208,7 @@ def test_new_volume_name_restarts_the_lowest_ordinal_first():
 def test_immutable_field_recreates_the_stateful_set_without_a_restart():
     result = predict({"podManagementPolicy": "OrderedReady"})
     assert not result.restarts
-    assert "recreated to change podManagementPolicy" in result.messages[0]
+    assert result.messages == ("Recreating StatefulSet prometheus-x; its pods keep running.",)
 
 
 def test_restart_loses_an_empty_dir():

@@ -9,10 +9,9 @@ from msgspec.structs import replace
 
 from common.cli.units import size
 from common.engine.forecast.result import DataLoss
-from common.features.volumes.expansion import unsupported_expansion
 from common.sdk import Apply, Delete, JsonMapping
 from prom_operator.api.thanos_ruler import ThanosRulerSpec
-from prom_operator.cli.forecast_desired import Desired
+from prom_operator.cli.forecast.desired import Desired
 from prom_operator.config.prometheus.retention import BINARY_DEFAULT_RETENTION, DEFAULT_RETENTION
 from prom_operator.config.syntax import duration_ms, size_bytes
 from prom_operator.controllers.prometheus.observation import Observation
@@ -21,7 +20,7 @@ from prom_operator.server.observation.workload import Workload, requested_bytes
 from prom_operator.server.rules.budgets import reconcile_budgets
 from prom_operator.server.rules.reports import listed
 from prom_operator.server.rules.storage import replaced_pvcs
-from prom_operator.server.rules.volumes import NEARLY_FULL, volumes
+from prom_operator.server.rules.volumes import NEARLY_FULL
 
 
 def configuration_messages(before: Desired | None, after: Desired, *, restarts: bool) -> Iterator[str]:
@@ -41,8 +40,8 @@ def configuration_messages(before: Desired | None, after: Desired, *, restarts: 
         yield "Targets move between shards; their earlier samples do not."
 
 
-def storage_messages(before: Desired | None, after: Desired) -> Iterator[str]:
-    """Yield what happens to the PVCs that stay."""
+def storage_messages(before: Desired | None, after: Desired, *, pvcs_change: bool) -> Iterator[str]:
+    """Yield which PVCs do not follow the spec. `pvcs_change` is whether the existing ones are changed in place."""
     observed = after.observed
     template = after.observed.pvc_template
     name = None if template is None else template["metadata"]["name"]
@@ -50,17 +49,8 @@ def storage_messages(before: Desired | None, after: Desired) -> Iterator[str]:
         {claim["metadata"]["name"] for shard in observed.shards for claim in shard.claim_templates} - {name}
     ):
         yield f"The pods start with empty volumes. The PVCs {old}-* are kept, but no longer used."
-    if template is None or before is None or before.observed.pvc_template in (None, template):
-        return
-    requested = requested_bytes(template) or 0
-    replaced = replaced_pvcs(observed)
-    if small := [pvc.name for pvc in observed.claims if pvc.may_grow(requested) and pvc.uid not in replaced]:
-        if (unsupported := unsupported_expansion(volumes(observed))) is not None:
-            yield unsupported.message
-        else:
-            condition = "" if observed.storage_classes.expandable else ", if their StorageClass allows it"
-            yield f"These PVCs are expanded to {size(requested)} while the pods run{condition}: {', '.join(small)}."
-    elif observed.claims and not replaced:
+    is_edited = template is not None and before is not None and before.observed.pvc_template not in (None, template)
+    if is_edited and observed.claims and not pvcs_change and not replaced_pvcs(observed):
         yield "Only new PVCs follow the changed volumeClaimTemplate."
 
 

@@ -1,4 +1,8 @@
-"""Predicts what an edit does to a Prometheus, PrometheusAgent, Alertmanager or ThanosRuler, for `triad plan`."""
+"""Predicts what an edit does to a Prometheus, PrometheusAgent, Alertmanager or ThanosRuler, for `triad plan`.
+
+Only the rule for PVCs runs against a simulation. The others compare digests that depend on the operator's settings,
+and leave the restarts to the StatefulSet controller, so their effects are derived from the objects of the two specs.
+"""
 
 from __future__ import annotations
 
@@ -34,14 +38,14 @@ from common.sdk import (
 )
 from common.snapshot.recovery.search import OPTIONAL_RESTORE_NOTE
 from prom_operator.api import v1_snapshot
-from prom_operator.cli.forecast_desired import (
+from prom_operator.cli.forecast.desired import (
     BUILDERS,
     Desired,
     build_desired,
     with_final_size_limit,
     without_pending_templates,
 )
-from prom_operator.cli.forecast_messages import (
+from prom_operator.cli.forecast.messages import (
     budget_messages,
     configuration_messages,
     defaults_messages,
@@ -49,7 +53,7 @@ from prom_operator.cli.forecast_messages import (
     shortened_retention,
     storage_messages,
 )
-from prom_operator.cli.forecast_pods import (
+from prom_operator.cli.forecast.pods import (
     Running,
     predict_hibernation,
     predict_pods,
@@ -57,6 +61,7 @@ from prom_operator.cli.forecast_pods import (
     with_rebalancing_restart,
     with_restarts_of_added_pods,
 )
+from prom_operator.cli.forecast.pvcs import predict_pvcs
 from prom_operator.cli.unselected import check_unselected as check_unselected
 from prom_operator.config.errors import ResourceRef
 from prom_operator.config.references import Reference
@@ -131,7 +136,8 @@ async def forecast(edit: Edit) -> Forecast:
     outside_window = await _edit_outside_window(edit, resource)
     if any(found is not None and found.blocker is not None for found in (restarting, outside_window)):
         result = with_restarts_of_added_pods(result)
-    messages = [*result.messages, *storage_messages(before, after)]
+    pvcs = predict_pvcs(observed)
+    messages = [*result.messages, *pvcs.messages, *storage_messages(before, after, pvcs_change=pvcs != Forecast())]
     losses = list(result.data_loss)
     messages += configuration_messages(before, after, restarts=bool(result.restarts))
     messages += defaults_messages(before, after)
@@ -146,7 +152,8 @@ async def forecast(edit: Edit) -> Forecast:
         result,
         data_loss=tuple(losses),
         messages=tuple(messages),
-        unknown=tuple(_unknown(edit, before, after)) if running.pods or running.pvcs else (),
+        blocked=result.blocked or pvcs.blocked,
+        unknown=(*pvcs.unknown, *(_unknown(edit, before, after) if running.pods or running.pvcs else ())),
         # The plan lacks these while an adoption or a recreation comes first.
         findings=(*after.findings, *(item.finding for item in after.skipped)),
         selected=frozenset((*_selected(after), *(item.ref for item in after.skipped))),

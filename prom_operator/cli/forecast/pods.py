@@ -13,14 +13,14 @@ import msgspec
 from msgspec.structs import replace
 
 from common.cli.units import duration
+from common.engine.forecast import wording
 from common.engine.forecast.result import DataLoss, Forecast, Restart
-from common.engine.forecast.wording import HIBERNATION_NOTE
 from common.features.volumes.moves import planned_moves
 from common.operations.gate import CLOSED_WINDOW
 from common.operations.report import OPERATION_WAITS
-from common.sdk import POD, PVC, JsonDict, JsonMapping, Manifest, PersistentVolumeClaim, Pod, Reason, StatefulSet
+from common.sdk import POD, PVC, JsonDict, Manifest, PersistentVolumeClaim, Pod, Reason, StatefulSet
 from common.workload.pod_template import as_mapping
-from prom_operator.cli.forecast_desired import Desired, keeps_adopted_pods
+from prom_operator.cli.forecast.desired import Desired, keeps_adopted_pods
 from prom_operator.server import names
 from prom_operator.server.objects.moves import MAX_SHARE
 from prom_operator.server.observation.groups import groups
@@ -99,7 +99,9 @@ def predict_hibernation(running: Running, after: Desired) -> Forecast:
         if shard.name not in after.stateful_sets and not after.observed.retains_shards:
             prediction.retire(shard)
     pods = tuple(pod.metadata.name for pod in running.pods)
-    return Forecast(removed=pods, data_loss=tuple(prediction.losses), messages=(HIBERNATION_NOTE, *prediction.messages))
+    return Forecast(
+        removed=pods, data_loss=tuple(prediction.losses), messages=(wording.HIBERNATION_NOTE, *prediction.messages)
+    )
 
 
 def with_moves(forecast: Forecast, observed: Workload) -> Forecast:
@@ -113,7 +115,7 @@ def with_moves(forecast: Forecast, observed: Workload) -> Forecast:
     if not moved:
         return forecast
     first = max((restart.wave for restart in forecast.restarts), default=0) + 1
-    restarts = (Restart(pod, "It stops while its volume is copied", first + n) for n, pod in enumerate(moved))
+    restarts = (Restart(pod, wording.NEW_VOLUME, first + n) for n, pod in enumerate(moved))
     losses = (DataLoss(PVC.kind, observed.pvc_name(pod), "Replaced after its copy is verified", True) for pod in moved)
     message = f"A replica is moved only if a Job finds that its data takes at most {MAX_SHARE:.0%} of the new volume."
     return replace(
@@ -141,7 +143,7 @@ def with_rebalancing_restart(forecast: Forecast, observed: Workload) -> Forecast
     if request.pod in (*forecast.removed, *(restart.pod for restart in forecast.restarts)):
         return forecast
     wave = max((restart.wave for restart in forecast.restarts), default=0) + 1
-    restart = Restart(request.pod, f"It is moved off node {request.imbalance.node}", wave)
+    restart = Restart(request.pod, wording.leaves_node(request.imbalance.node), wave)
     return replace(forecast, restarts=(*forecast.restarts, restart))
 
 
@@ -166,17 +168,15 @@ class _Prediction:
         new_volume = immutable is not None and not has_desired_volume(observed, shard)
         if new_volume:
             waves = [[pod] for pod in reversed(kept.values())]
-            why = "The pod needs a new volume"
+            why = wording.NEW_VOLUME
             self._wait(f"The rollout of {shard.name}", lost_node_obstacle(shard))
         else:
             waves = self._rolling_update(shard, desired, kept, changed=bool(why))
             if immutable:
-                self.messages.append(
-                    f"StatefulSet {shard.name} is recreated to change {immutable}, and adopts its pods."
-                )
+                self.messages.append(wording.stateful_set_is_recreated(shard.name))
         for together in waves:
             wave = self.restarts[-1].wave + 1 if self.restarts else 1
-            self.restarts += (Restart(pod.metadata.name, why or "The rollout continues", wave) for pod in together)
+            self.restarts += (Restart(pod.metadata.name, why or wording.ROLLOUT_CONTINUES, wave) for pod in together)
         surplus = [pod for ordinal, pod in pods.items() if ordinal not in kept]
         self.removed += (pod.metadata.name for pod in surplus)
         if surplus:
@@ -230,10 +230,9 @@ class _Prediction:
         ):
             return ""
         if previous is None:
-            return "The pod template differs from the running one"
-        changed = list(dict.fromkeys(_changed_parts(previous["spec"]["template"], desired["spec"]["template"])))
-        why = f"The pod template changes ({', '.join(changed)})"
-        if changed == ["resources"]:
+            return wording.TEMPLATE_CHANGES
+        why = wording.template_changes(previous["spec"]["template"], desired["spec"]["template"])
+        if why == f"{wording.TEMPLATE_CHANGES} (resources)":
             return f"{why}; {self.after.observed.names.resource.kind} pods are not resized in place"
         return why
 
@@ -303,22 +302,4 @@ class _Prediction:
             why = f"Deleted{when}, because persistentVolumeClaimRetentionPolicy.{policy} is Delete"
             self.losses += (DataLoss(PVC.kind, name, why, replicated) for name in pvcs)
         elif pvcs:
-            self.messages.append(f"These PVCs are kept: {', '.join(pvcs)}.")
-
-
-def _changed_parts(before: Manifest, after: Manifest) -> Iterator[str]:
-    """Yield the fields of the pod and of its containers that differ."""
-    yield from _changed_keys(before["metadata"], after["metadata"])
-    for name in _changed_keys(before["spec"], after["spec"]):
-        if name not in ("containers", "initContainers"):
-            yield name
-            continue
-        old, new = ({c.get("name"): c for c in pod["spec"].get(name, ())} for pod in (before, after))
-        if list(old) != list(new):
-            yield name
-        for container in (container for container in new if container in old):
-            yield from _changed_keys(old[container], new[container])
-
-
-def _changed_keys(before: JsonMapping, after: JsonMapping) -> list[str]:
-    return [name for name in {**before, **after} if before.get(name) != after.get(name)]
+            self.messages.append(wording.pvcs_are_kept(pvcs))

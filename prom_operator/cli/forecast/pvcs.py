@@ -1,0 +1,43 @@
+"""Predicts the changes to PVCs that stop no pod, by running the rule of the volumes feature. Pure."""
+
+from __future__ import annotations
+
+from typing import override
+
+from common.engine.forecast.effects import Effects
+from common.engine.forecast.kubernetes import Kubernetes
+from common.engine.forecast.loop import simulate
+from common.engine.forecast.objects import SimulatedPvc
+from common.engine.forecast.result import Forecast
+from common.engine.forecast.simulation import Simulation
+from common.engine.forecast.templates import Templates
+from common.features.volumes.rules import update_pvcs
+from common.sdk import ObservedPVC, Plan
+from prom_operator.server.observation.workload import Workload
+from prom_operator.server.rules.volumes import volumes
+
+
+def predict_pvcs(observed: Workload) -> Forecast:
+    """Return the messages about the PVCs, and why they cannot follow the spec."""
+    if observed.hibernates:
+        return Forecast()
+    kubernetes = Kubernetes[ObservedPVC](
+        stateful_sets=(),
+        pods=(),
+        pvcs=(SimulatedPvc(pvc, pod="") for pvc in observed.claims),
+        templates=Templates(),
+        effects=Effects(expandable=bool(observed.storage_classes.expandable)),
+        new_pvc=lambda pvc, _: pvc,
+    )
+    blocked = simulate(_SimulatedPvcs(observed, kubernetes, observed.meta.annotations))
+    return kubernetes.effects.forecast(blocked)
+
+
+class _SimulatedPvcs(Simulation[Workload, ObservedPVC]):
+    @override
+    def analyze(self) -> Plan:
+        return update_pvcs(volumes(self.observed))
+
+    @override
+    def observe(self) -> None:
+        self.update(claims=tuple(pvc.observed for pvc in self.kubernetes.pvcs.values()))

@@ -37,7 +37,6 @@ from common.control.reporting import one_shot
 from common.control.spec import accepted_spec
 from common.engine.forecast.result import Forecast
 from common.engine.forecast.wording import unknown_effect
-from common.features.volumes.attributes import ModifyClaim
 from common.kube.client import Client
 from common.kube.errors import Conflict, Forbidden, Invalid, NotFound
 from common.kube.resource import CRON_JOB, DEPLOYMENT, SERVICE, STATEFUL_SET, STORAGE_CLASS
@@ -91,7 +90,6 @@ async def _predict(application: Application, edit: Edit, client: Client | None) 
     if resource.kind.family == REHEARSAL:
         return Forecast(messages=tuple(rehearsal_notes(resource, plan)))
     messages = () if client is None else await _validate_objects(client, plan, edit, resource)
-    messages = (*messages, *(f"{step.why}." for step in plan.steps if isinstance(step.action, ModifyClaim)))
     edit = dataclasses.replace(edit, plan=plan)
     forecast = await _across_windows(application.feature("forecast").forecast, edit)
     if client is not None:

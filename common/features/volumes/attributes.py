@@ -39,6 +39,7 @@ class ModifyClaim(ChangeClaim, frozen=True):
         """The storage driver applies the class."""
         name = self.attributes_class
         cluster.change_pvc(self.claim, attributes_class=name, current_attributes_class=name)
+        cluster.note(f"The VolumeAttributesClass of the existing PVCs changes to {name}, one at a time.")
 
 
 def modify(volumes: Volumes) -> Plan | None:

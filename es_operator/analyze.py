@@ -8,6 +8,7 @@ from typing import override
 
 from msgspec.structs import replace
 
+from common.certificates.lifecycle import Certificates
 from common.control.combine import combine
 from common.control.plan import in_lane, remediation_steps
 from common.engine.application import Application, Cluster, Outcome, State
@@ -216,6 +217,10 @@ class Elasticsearch(Application):
             yield wait(blocker.code, blocker.message, upgrade.UPGRADE_POLL_SECONDS)
 
     @override
+    def certificates(self, state: State) -> Certificates | None:
+        return tls.certificates(self.observed) if self.observed.tls.leaves else None
+
+    @override
     def may_resume(self) -> bool:
         return not hibernation.stays_stopped(self.observed)
 
@@ -274,7 +279,6 @@ def apply_objects(observed: Observation, release: Release) -> tuple[Step, ...]:
         *companions.key_steps(observed),
         *delete_unused_objects(observed),
         *_secret_owner_steps(observed),
-        *tls.publication_steps(observed),
     )
 
 

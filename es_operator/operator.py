@@ -2,30 +2,24 @@
 
 from __future__ import annotations
 
-from common.control.key import owner_key
-from common.control.objects.budgets import with_budget_watch
 from common.control.operator import owned_state
+from common.engine.operator import with_shared_features
 from common.kube import informer
 from common.kube import resource as kinds
-from common.kube.objects import CronJob, Deployment
-from common.rehearsal.upgrade.hold import with_upgrade_hold
+from common.kube.objects import Deployment
 from common.sdk import (
-    Job,
     Object,
     Operator,
-    PersistentVolumeClaim,
-    Pod,
     RawObject,
     Reconciler,
     Reconcilers,
-    StatefulSet,
     Watch,
     watch_owned,
 )
-from common.workload.names import MANAGED_BY
 from es_operator.act import config as config_act
 from es_operator.act.cluster import act
 from es_operator.act.shutdown import enable_allocation_on_shutdown
+from es_operator.act.tls import CERTIFICATES
 from es_operator.analyze import analyze
 from es_operator.api import v1_config, v1_restore, v1_snapshot
 from es_operator.api.upgrade_policy import UPGRADE_POLICY
@@ -35,14 +29,11 @@ from es_operator.objects.names import OPERATOR as NAME
 from es_operator.observation.environment import CSI_DRIVER, StorageClass
 from es_operator.observe import config as config_observe
 from es_operator.observe.cache import CLUSTER_KINDS
-from es_operator.observe.cluster import check_resources, observe
-from es_operator.observe.renewals import renewals
+from es_operator.observe.cluster import observe, used_memory
 from es_operator.observe.retention import retained
 from es_operator.rules import config as config_rules
+from es_operator.rules.resize import RESIZE
 from es_operator.watches import affected_keys
-
-MANAGED_SELECTOR = f"{MANAGED_BY}={NAME}"
-
 
 ROLES = Reconcilers(
     Reconciler(CLUSTER_KINDS, observe, analyze, act),
@@ -57,19 +48,11 @@ _DECLARED = Operator(
     name=NAME,
     kinds=ROLES.kinds,
     watches=(
-        watch_owned(NAME, kinds.POD, Pod),
-        watch_owned(NAME, kinds.STATEFUL_SET, StatefulSet),
         watch_owned(NAME, kinds.DEPLOYMENT, Deployment),
-        watch_owned(NAME, kinds.SERVICE, RawObject),
-        watch_owned(NAME, kinds.CONFIG_MAP, RawObject),
         watch_owned(NAME, kinds.NETWORK_POLICY, RawObject),
-        watch_owned(NAME, kinds.PVC, PersistentVolumeClaim),
-        watch_owned(NAME, kinds.JOB, Job),
-        watch_owned(NAME, kinds.CRON_JOB, CronJob),
         Watch(kinds.STORAGE_CLASS, StorageClass, fallback=informer.fallback_unknown),
         Watch(CSI_DRIVER, Object, only_metadata=True, fallback=informer.fallback_unknown),
         Watch(kinds.NODE, Object, only_metadata=True, fallback=informer.fallback_unknown),
-        informer.identities(kinds.SECRET, own=NAME, key_of=owner_key),
     ),
     observe=ROLES.observe,
     analyze=ROLES.analyze,
@@ -79,7 +62,7 @@ _DECLARED = Operator(
     on_shutdown=enable_allocation_on_shutdown,
     retained=retained,
     blocker=cached_blocker,
-    check_edit=check_resources,
-    renewals=renewals,
 )
-OPERATOR = with_upgrade_hold(with_budget_watch(_DECLARED), UPGRADE_POLICY)
+OPERATOR = with_shared_features(
+    _DECLARED, certificates=CERTIFICATES, resize=RESIZE, used_memory=used_memory, upgrades=UPGRADE_POLICY
+)

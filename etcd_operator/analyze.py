@@ -9,6 +9,7 @@ from typing import override
 
 from msgspec.structs import replace
 
+from common.certificates.lifecycle import Certificates
 from common.control.combine import combine
 from common.control.objects.closed_service import ServiceState
 from common.control.plan import in_lane, remediation_steps
@@ -212,11 +213,15 @@ class Etcd(Application):
         observed = self.observed
         calls = tuple(step for step in self._concurrent.steps if isinstance(step.action, Call))
         yield Plan(_stream_steps(observed, state))
-        yield Plan((*tls.publication_steps(observed), *promotion.notification_steps(observed)))
+        yield Plan(tuple(promotion.notification_steps(observed)))
         yield _with_idle_delay(observed, replace(self._concurrent, steps=calls))
         yield Plan(tuple(users.user_certificate_steps(observed)))
         if state is State.RUNNING and self._release.blocked_by is not None:
             yield Plan(reasons=(self._release.blocked_by,))
+
+    @override
+    def certificates(self, state: State) -> Certificates | None:
+        return tls.certificates(self.observed) if self.observed.tls.leaves else None
 
     @override
     def may_resume(self) -> bool:

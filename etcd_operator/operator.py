@@ -5,31 +5,24 @@ from __future__ import annotations
 from functools import partial
 from typing import Any
 
-from common.control.key import owner_key
 from common.control.metrics import CLUSTER_METRICS
-from common.control.objects.budgets import with_budget_watch
+from common.engine.operator import with_shared_features
 from common.kube import informer
 from common.kube import resource as kinds
-from common.kube.objects import CronJob, Deployment
+from common.kube.objects import Deployment
 from common.rehearsal.reconciler import rehearsal_reconciler
-from common.rehearsal.upgrade.hold import with_upgrade_hold
 from common.sdk import (
     CustomResource,
-    Job,
     Object,
     Operator,
-    PersistentVolumeClaim,
-    Pod,
-    RawObject,
     Reconciler,
     Reconcilers,
-    StatefulSet,
     Watch,
     watch_owned,
 )
 from common.users.reconciler import user_reconciler
-from common.workload.names import MANAGED_BY
 from etcd_operator.act.cluster import act
+from etcd_operator.act.tls import CERTIFICATES
 from etcd_operator.analyze import analyze
 from etcd_operator.api import (
     coreos_v1beta1,
@@ -45,9 +38,10 @@ from etcd_operator.controllers import restore as restores
 from etcd_operator.controllers.rehearsal import REHEARSAL_APPLICATION
 from etcd_operator.controllers.user import USER_APPLICATION
 from etcd_operator.objects.names import OPERATOR as NAME
-from etcd_operator.observe.cluster import observe, renewals
+from etcd_operator.observation.resize import RESIZE
+from etcd_operator.observe.cluster import observe
 from etcd_operator.observe.gate import blocker
-from etcd_operator.observe.resize import check_resources
+from etcd_operator.observe.resize import used_memory
 from etcd_operator.observe.resources import CLUSTER_KINDS, stateful_objects
 from etcd_operator.observe.retention import retained
 from etcd_operator.rules.standby.status import STANDBY_METRIC_HELP
@@ -56,7 +50,6 @@ from etcd_operator.watches import affected
 
 CLUSTER_METRICS.add_gauges(SPACE_METRIC_HELP | STANDBY_METRIC_HELP)
 
-MANAGED_SELECTOR = f"{MANAGED_BY}={NAME}"
 _OPTIONAL_KINDS = (kinds.POD_MONITOR, kinds.CERTIFICATE)
 _STATUS_CONVERTERS = {
     coreos_v1beta1.KIND.key: coreos_v1beta1.shape_status,
@@ -85,15 +78,7 @@ _DECLARED = Operator(
     name=NAME,
     kinds=ROLES.kinds,
     watches=(
-        watch_owned(NAME, kinds.STATEFUL_SET, StatefulSet),
-        watch_owned(NAME, kinds.POD, Pod),
-        watch_owned(NAME, kinds.PVC, PersistentVolumeClaim),
-        watch_owned(NAME, kinds.CONFIG_MAP, RawObject),
-        watch_owned(NAME, kinds.SERVICE, RawObject),
-        watch_owned(NAME, kinds.JOB, Job),
-        watch_owned(NAME, kinds.CRON_JOB, CronJob),
-        Watch(kinds.DEPLOYMENT, Deployment, MANAGED_SELECTOR, owner_key),
-        informer.identities(kinds.SECRET, own=NAME, key_of=owner_key),
+        watch_owned(NAME, kinds.DEPLOYMENT, Deployment),
         Watch(kinds.CRD, Object, only_metadata=True, fallback=partial(informer.fallback_crds, _OPTIONAL_KINDS)),
     ),
     observe=ROLES.observe,
@@ -104,7 +89,7 @@ _DECLARED = Operator(
     state=stateful_objects,
     retained=retained,
     blocker=blocker,
-    check_edit=check_resources,
-    renewals=renewals,
 )
-OPERATOR = with_upgrade_hold(with_budget_watch(_DECLARED), UPGRADE_POLICY)
+OPERATOR = with_shared_features(
+    _DECLARED, certificates=CERTIFICATES, resize=RESIZE, used_memory=used_memory, upgrades=UPGRADE_POLICY
+)

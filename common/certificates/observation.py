@@ -121,6 +121,13 @@ class ObservedCertificates(Struct, frozen=True, kw_only=True):
         return ((c.not_before, c.not_after) for c in certificates if c is not None and c.not_after)
 
 
+class ManagedCertificates(ObservedCertificates, frozen=True, kw_only=True):
+    """The certificates in the Secrets that the operator writes."""
+
+    taken: tuple[str, ...] = ()
+    """Secrets that have a name the operator needs but belong to something else."""
+
+
 class RotationContext(Struct, frozen=True, kw_only=True):
     """The cluster state that certificate rules depend on."""
 

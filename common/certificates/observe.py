@@ -4,10 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from msgspec import Struct, field
-
 from common.certificates import secret_annotations
-from common.certificates.observation import ObservedCA, ObservedCertificate
+from common.certificates.observation import ManagedCertificates, ObservedCertificate
 from common.certificates.parse import bundle_digest, check_key_pair, parse_certificate
 from common.certificates.secret_keys import SecretKeys
 from common.certificates.spec import DesiredCertificates
@@ -16,15 +14,6 @@ from common.control.operator import World
 from common.kube.objects import Secret
 from common.kube.resource import SECRET
 from common.resources.kind import CustomResource
-
-
-class ManagedCertificates(Struct, frozen=True, kw_only=True):
-    """The existing CA and certificates that the operator manages."""
-
-    authority: ObservedCA | None = None
-    leaves: Mapping[str, ObservedCertificate] = field(default_factory=dict)
-    taken: tuple[str, ...] = ()
-    """Names of required Secrets that exist but do not belong to this cluster."""
 
 
 def observe_managed(

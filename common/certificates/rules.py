@@ -15,7 +15,6 @@ from common.certificates.calls import (
     CompleteRotation,
     CreateCa,
     IssueCertificates,
-    PublishCaBundle,
     RemovePreviousCas,
     RotateCa,
     ScheduleOverlap,
@@ -25,9 +24,6 @@ from common.certificates.observation import ObservedCA, ObservedCertificate, Obs
 from common.certificates.spec import DesiredCertificates, renewal_time
 from common.control.plan import Step
 
-RENEWAL_CHECK_SECONDS = 3600.0
-"""Requeue interval that lets an otherwise idle cluster renew its certificates."""
-CA_OVERLAP_SECONDS = overlap.CA_OVERLAP_SECONDS
 FIRST_TRUST_REVISION = "1"
 _MISSING = "Issuing missing certificates"
 
@@ -46,7 +42,7 @@ def certificate_steps(
         why = "Replacing the expired CA. Clients must load the new ca.crt"
         return (Step(RotateCa(desired.authority, ca.key_id, request), why),)
     leaf_steps = _leaf_steps(desired, observed, ca, context)
-    if not context.defers_restarts and (change := _ca_change(desired, observed, context)):
+    if not context.defers_restarts and (change := ca_change(desired, observed, context)):
         return (change, *leaf_steps)
     if observed.rotating and _pods_have_followed(desired, observed, ca, context):
         return (*leaf_steps, Step(CompleteRotation(desired.authority, ca.key_id), "Every pod trusts the new CA"))
@@ -65,20 +61,6 @@ def renewal_steps(desired: DesiredCertificates, observed: ObservedCertificates, 
     }
     context = RotationContext(now=now, all_trust=False, at_rest=False)
     return _leaf_steps(replace(desired, secrets=due), observed, ca, context)
-
-
-def publication_steps(call: PublishCaBundle, observed: ObservedCertificates) -> tuple[Step, ...]:
-    """Return the step that updates the published CA bundle, if it is outdated."""
-    step = Step(call, f"Publishing the CA in ConfigMap {call.config_map}", quiet=True)
-    return (step,) if observed.unpublished else ()
-
-
-def deferred_ca_change(desired: DesiredCertificates, observed: ObservedCertificates, context: RotationContext) -> str:
-    """Return the part of a CA rotation that is due and waits for the maintenance window, or an empty string."""
-    change = _ca_change(desired, observed, context) if context.defers_restarts else None
-    if change is None:
-        return ""
-    return "removing the previous CA" if isinstance(change.action, RemovePreviousCas) else "rotating the CA"
 
 
 def may_remove_previous_ca(
@@ -125,7 +107,7 @@ def _creation_steps(
     return (create, _certify(desired, observed, missing, "")) if missing else (create,)
 
 
-def _ca_change(desired: DesiredCertificates, observed: ObservedCertificates, context: RotationContext) -> Step | None:
+def ca_change(desired: DesiredCertificates, observed: ObservedCertificates, context: RotationContext) -> Step | None:
     """Return the step that changes the trusted CAs."""
     ca = observed.authority
     if ca is None:

@@ -15,6 +15,7 @@ from common.control.spec import accepted_spec, legacy
 from common.control.spec.retained import Retained
 from common.control.spec.spec_hold import SpecHold
 from common.kube.client import Client
+from common.kube.errors import Conflict
 from common.kube.informer import Watch
 from common.kube.json_types import JsonDict
 from common.kube.lookup import Lookup
@@ -365,6 +366,14 @@ class Reconcilers:
     async def act(self, call: Call, key: Key, world: World, client: Client) -> None:
         """Execute a call with the reconciler of the key's kind."""
         await self._by_kind[key.kind].act(call, key, world, client)
+
+
+def require_resource(key: Key, world: World) -> CustomResource:
+    """Return the resource that a call was planned for. Raises Conflict if it was deleted or has become invalid."""
+    resource = world.resource(key)
+    if resource is None or resource.problem is not None:
+        raise Conflict(409, "Gone", f"{key} was deleted or has become invalid")
+    return resource
 
 
 def resource_keys(world: World, kinds: Iterable[Kind]) -> Iterator[Key]:

@@ -9,6 +9,7 @@ from typing import Any, ClassVar
 
 from msgspec import Struct
 
+from common.certificates.lifecycle import Certificates
 from common.control.admission import OperationType
 from common.control.key import Key
 from common.control.plan import Plan, Reason, Refused
@@ -120,6 +121,10 @@ class Application(ABC):
         """Yield the results of the rules that neither wait for nor delay any other."""
         return ()
 
+    def certificates(self, state: State) -> Certificates | None:
+        """Return the certificates to publish and to report, if there are any. The spec may not be valid."""
+        return None
+
     def may_resume(self) -> bool:
         """Whether stopped members may start. They may need new certificates first."""
         return True
@@ -148,5 +153,5 @@ class Application(ABC):
         return ()
 
     def findings(self, outcome: Outcome, health: Plan[Any]) -> Iterable[Plan | None]:
-        """Yield what the application's other subjects report, such as the expiry of certificates."""
+        """Yield what the application's other subjects report, such as problems with its users."""
         return ()

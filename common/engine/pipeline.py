@@ -7,6 +7,7 @@ from functools import partial
 
 from msgspec.structs import replace
 
+from common.certificates import lifecycle
 from common.control.admission import Exemption, Operation, OperationType
 from common.control.combine import combine
 from common.control.plan import Plan, Refused
@@ -96,7 +97,9 @@ def _first_plan(results: Iterable[Plan | None]) -> tuple[Plan, tuple[str, ...]]:
 
 def _carry_out(app: Application, state: State, decision: Plan) -> tuple[Plan, Gate]:
     """Put the steps in order. A failure skips the rest, so those that no member depends on come last."""
-    main = combine(app.safeguards(state), app.objects(state, decision), decision)
+    certificates = app.certificates(state)
+    publication = None if certificates is None else lifecycle.publish(certificates)
+    main = combine(app.safeguards(state), app.objects(state, decision), publication, decision)
     gate = app.full_gate(main)
     schedules = Plan(schedule_steps(app.cluster.backups, gate))
     return combine(main, schedules, *app.independent_rules(state)), gate

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
+from common.certificates import lifecycle
 from common.control.combine import combine
 from common.control.plan import Condition, Plan, Reason, Refused, refused_plan, with_rejection
 from common.engine.application import Application, Outcome, State
@@ -27,7 +28,8 @@ def report(app: Application, outcome: Outcome) -> Plan:
     if health is None:
         return outcome.work if rejection is None else _reject_without_status(rejection, outcome.work)
     backups = _backups(app, outcome, rejection)
-    findings = (*app.findings(outcome, combine(health, backups)), backups)  # a rejected search Job blocks no step
+    own = app.findings(outcome, combine(health, backups))
+    findings = (_certificates(app, outcome), *own, backups)  # a rejected search Job blocks no step
     if health.provisional:
         return combine(outcome.work, health, *findings)
     plan = combine(outcome.work, health, *findings, _features(app, outcome))
@@ -45,6 +47,11 @@ def _reject_without_status(rejection: Refused, safeguards: Plan) -> Plan:
     if safeguards == Plan():
         raise rejection
     return combine(refused_plan(rejection.reason, rejection.requeue_after), safeguards)
+
+
+def _certificates(app: Application, outcome: Outcome) -> Plan | None:
+    certificates = app.certificates(outcome.state)
+    return None if certificates is None else lifecycle.report(certificates)
 
 
 def _backups(app: Application, outcome: Outcome, rejection: Refused | None) -> Plan | None:

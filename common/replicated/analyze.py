@@ -8,6 +8,7 @@ from typing import Any, override
 
 from msgspec.structs import replace
 
+from common.certificates.lifecycle import Certificates
 from common.control.combine import combine
 from common.control.outcome import REQUEUE_WAIT_SECONDS
 from common.control.plan import Apply, Manifest, Plan, Reason, Refused, Step, apply_all, remediation_steps
@@ -15,6 +16,7 @@ from common.engine.application import Application, Cluster, Outcome, State
 from common.engine.pipeline import plan_cluster
 from common.features.volumes.moves import refuse_missing_class
 from common.features.volumes.observation import Volumes
+from common.kube.resource import CONFIG_MAP
 from common.operations.gate import Gate
 from common.replicated import (
     certificates,
@@ -95,6 +97,8 @@ class Replicated(Application):
 
     @override
     def safeguards(self, state: State) -> Plan | None:
+        if state is State.REJECTED:
+            return certificates.renew_despite_invalid_spec(self._unvalidated)
         return Plan(requeue_after=POLL_SECONDS) if state in (State.PAUSED, State.RUNNING) else None
 
     @override
@@ -158,7 +162,15 @@ class Replicated(Application):
         yield Plan(_cleanup_steps(app, observed, self._extras) + recovery.cleanup_steps(observed))
         if state is State.RUNNING:
             yield Plan(tuple(Step(call, objects.APPLYING, quiet=True) for call in origin.missing_marks(app, observed)))
-        yield Plan(certificates.publish_steps(observed, self._extras))
+
+    @override
+    def certificates(self, state: State) -> Certificates:
+        declared = certificates.without_members(self._unvalidated)
+        if state not in (State.RUNNING, State.HIBERNATED):
+            return declared
+        call = certificates.publication(self.cluster.key)
+        own_names = {extra["metadata"]["name"] for extra in self._extras if extra["kind"] == CONFIG_MAP.kind}
+        return declared if call.config_map in own_names else replace(declared, publication=call)
 
     @override
     def volumes(self) -> Volumes:
@@ -182,10 +194,6 @@ class Replicated(Application):
     def missing_pvcs(self) -> Sequence[str]:
         lost = (m for m in self._unvalidated.members if m.losing_volume or not (m.pvc or m.has_unmanaged_pvc))
         return [f"data-{member.name}" for member in lost]
-
-    @override
-    def findings(self, outcome: Outcome, health: Plan) -> Iterator[Plan | None]:
-        yield certificates.report(self._unvalidated)
 
 
 def _backups(app: ReplicatedApplication, observed: ClusterObservation) -> Backups[Any, Any]:

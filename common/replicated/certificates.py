@@ -1,70 +1,65 @@
-"""Renews the certificates of a replicated cluster, and rotates its CA. Pure."""
+"""Declares the certificates of a replicated cluster. Pure."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-
 from msgspec.structs import replace
 
+from common.certificates import lifecycle, rules
 from common.certificates.calls import PublishCaBundle
+from common.certificates.lifecycle import Certificates
 from common.certificates.observation import RotationContext
-from common.certificates.report import report_certificates
-from common.certificates.rules import certificate_steps, deferred_ca_change, publication_steps
 from common.certificates.spec import bundle_config_map_name
-from common.control.admission import Exemption, Operation, OperationType
+from common.control.admission import Operation
 from common.control.key import Key
-from common.control.plan import Manifest, Plan, Step
-from common.kube.resource import CONFIG_MAP
+from common.control.plan import Plan, Step
 from common.replicated import objects, rollout
 from common.replicated.application import ReplicatedApplication
-from common.replicated.observation import CORE, ClusterObservation, core_operation
+from common.replicated.observation import CORE, ClusterObservation
 
 
-def _context(app: ReplicatedApplication, observed: ClusterObservation) -> RotationContext:
+def without_members(observed: ClusterObservation) -> Certificates:
+    """Return the certificates as far as a spec that is not valid shows them. That allows no change of the CA."""
+    annotations = observed.resource.metadata.annotations
+    return Certificates(
+        desired=objects.desired_certificates(observed.key),
+        observed=observed.certificates,
+        context=RotationContext(now=observed.now, annotations=annotations, all_trust=False, at_rest=False),
+        publication=None,
+        restarts_pods=not observed.operations.hibernation.stopped,
+        window=observed.operations.window,
+    )
+
+
+def with_members(app: ReplicatedApplication, observed: ClusterObservation) -> Certificates:
+    """Return the certificates, and whether the members have followed the CA."""
+    certificates = without_members(observed)
     ca = observed.certificates.authority
     pods = [member.pod for member in observed.members if member.pod is not None]
     trusts = ca is not None and all(pod.annotations.get(objects.TRUST) == str(ca.trust) for pod in pods)
     at_rest = not pods or not (observed.blocker or rollout.outdated_members(app, observed))
-    annotations = observed.resource.metadata.annotations
-    return RotationContext(now=observed.now, annotations=annotations, all_trust=trusts and at_rest, at_rest=at_rest)
+    return replace(certificates, context=replace(certificates.context, all_trust=trusts and at_rest, at_rest=at_rest))
 
 
 def operation(app: ReplicatedApplication, observed: ClusterObservation) -> Operation | None:
     """Return the change of the CA that is due. The restarts that follow it are a rollout."""
-    context = replace(_context(app, observed), at_rest=True, defers_restarts=True)
-    change = deferred_ca_change(objects.desired_certificates(observed.key), observed.certificates, context)
-    if not change:
-        return None
-    exemptions = rollout.certificate_exemptions(observed, observed.certificates.expires)
-    if observed.operations.hibernation.stopped:
-        exemptions = (Exemption.NO_RESTART,)
-    obstacle = "" if _context(app, observed).at_rest else "all members to be healthy and up to date"
-    return Operation(OperationType.CA_ROTATION, change, obstacle=obstacle, exemptions=exemptions, identity=CORE)
+    change = lifecycle.due_change(with_members(app, observed))
+    return change and replace(change, identity=CORE)
 
 
 def steps(app: ReplicatedApplication, observed: ClusterObservation) -> tuple[Step, ...]:
     """Return the steps for the CA and the certificates."""
-    change = core_operation(observed, OperationType.CA_ROTATION)
-    context = replace(_context(app, observed), defers_restarts=change is not None and not observed.gate.admits(change))
-    return certificate_steps(objects.desired_certificates(observed.key), observed.certificates, context)
+    certificates = with_members(app, observed)
+    return lifecycle.steps(certificates, lambda change: observed.gate.admits(replace(change, identity=CORE)))
 
 
-def report(observed: ClusterObservation) -> Plan:
-    """Report when the certificates expire, and by when clients must have loaded a new CA."""
-    desired = objects.desired_certificates(observed.key)
-    annotations = observed.resource.metadata.annotations
-    return report_certificates(desired, observed.certificates, annotations, observed.now)
+def renew_despite_invalid_spec(observed: ClusterObservation) -> Plan | None:
+    """Renew the certificates, which depend on no field of the spec."""
+    certificates = without_members(observed)
+    due = rules.renewal_steps(certificates.desired, certificates.observed, observed.now)
+    return Plan(due) if due else None
 
 
 def publication(key: Key) -> PublishCaBundle:
     """Return the call that publishes the cluster's CAs."""
     desired = objects.desired_certificates(key)
     return PublishCaBundle(bundle_config_map_name(desired.authority), desired.secrets["admin"])
-
-
-def publish_steps(observed: ClusterObservation, extras: Sequence[Manifest]) -> tuple[Step, ...]:
-    """Return the step that publishes the CAs, unless the application has its own ConfigMap of that name."""
-    call = publication(observed.key)
-    if any(extra["kind"] == CONFIG_MAP.kind and extra["metadata"]["name"] == call.config_map for extra in extras):
-        return ()
-    return publication_steps(call, observed.certificates)

@@ -12,14 +12,13 @@ from tempfile import TemporaryDirectory
 
 from msgspec.structs import replace
 
-from common.certificates.observation import ObservedCertificates
 from common.certificates.observe import observe_managed
 from common.certificates.publication import is_unpublished
 from common.certificates.secret_keys import STANDARD_KEYS
 from common.control.key import Key
 from common.control.objects.closed_service import service_state
 from common.control.operator import World
-from common.control.plan import Plan, Refused
+from common.control.plan import Refused
 from common.features.volumes.observe import observe_classes
 from common.kube.errors import Forbidden
 from common.kube.objects import Object, PersistentVolumeClaim, Pod, StatefulSet
@@ -27,7 +26,6 @@ from common.kube.ownership import may_delete
 from common.kube.resource import CONFIG_MAP, POD, PVC, SERVICE, STATEFUL_SET
 from common.limits.errors import ResponseTooLarge
 from common.operations.observe import observe_operations
-from common.operations.resize.edits import refuse_unusable_resources
 from common.operations.resize.observe import Workloads, observe_resizes
 from common.replicated import extra_objects, objects, volume_record
 from common.replicated.api import MAX_SIZE, ClusterSpec, SnapshotInfo
@@ -105,7 +103,7 @@ def observe_objects(
         state_version="" if state is None else state.metadata.resource_version,
         workload=workload,
         _client_service=service_state(world.store(SERVICE).get(key.namespace, key.name)),
-        certificates=ObservedCertificates(authority=managed.authority, leaves=managed.leaves),
+        certificates=managed,
         operations=observe_operations(resource, filter(None, [live]), world),
         snapshots=snapshots.observe_snapshot_jobs(key, resource, world, secrets, snapshot_format(app)),
         restore=next((snapshots.observe_job(job, pods, JobResult) for job, pods in restores), None),
@@ -190,14 +188,7 @@ def _workloads(key: Key, world: World) -> Workloads:
     return Workloads(stateful_sets, pods, current)
 
 
-async def check_resources(app: ReplicatedApplication, observed: ClusterObservation, plan: Plan, world: World) -> None:
-    """Raise Refused if the pods could not run with the resources of an edit."""
-    await refuse_unusable_resources(
-        resize_application(app), observed.key, plan, world, partial(used_memory, app, observed)
-    )
-
-
-async def used_memory(app: ReplicatedApplication, observed: ClusterObservation, name: str) -> int:
+async def used_memory(app: ReplicatedApplication, observed: ClusterObservation, world: World, name: str) -> int:
     """Return the bytes that a member's probe has reported; 0 if it has not."""
     facts = observed.member(name).facts
     return 0 if facts is None or app.used_memory is None else app.used_memory(facts)

@@ -7,52 +7,46 @@ from collections.abc import Iterable, Mapping
 from functools import partial
 from typing import NoReturn
 
-from common.certificates.calls import PublishCaBundle, TlsCall
-from common.certificates.issuer import Issuer
-from common.certificates.publication import publish
-from common.certificates.renewal import due_renewals
+from common.certificates.act import CertificateDriver, CertificateSecrets
+from common.certificates.lifecycle import Certificates
 from common.control.admission import Admission, Operation
 from common.control.commands import cli
-from common.control.key import Key, owner_key
-from common.control.objects.budgets import with_budget_watch
-from common.control.operator import Operator, Reconciler, Reconcilers, World, owned_state, watch_owned
-from common.control.plan import Call, Step, Tolerated
+from common.control.key import Key
+from common.control.operator import Operator, Reconciler, Reconcilers, World, owned_state, require_resource, watch_owned
+from common.control.plan import Call, Tolerated
 from common.control.spec.retained import WHEN_DELETED, WHEN_SCALED, Retained
+from common.engine.operator import OWNED_VIEWS, with_shared_features
 from common.kube import resource as kinds
 from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict
-from common.kube.informer import identities
 from common.kube.json_types import JsonDict
-from common.kube.objects import CronJob, Job, Object, PersistentVolumeClaim, Pod, RawObject, StatefulSet
+from common.kube.objects import Object
 from common.kube.unstructured import Unstructured
-from common.operations.resize.act import act_on_resize
-from common.operations.resize.observation import ResizeCall
 from common.rehearsal.reconciler import rehearsal_reconciler
-from common.rehearsal.upgrade.hold import with_upgrade_hold
 from common.rehearsal.upgrade.policy import STANDARD_IMMEDIATE_FIELDS, UpgradePolicy
 from common.replicated import extra_objects, objects, origin, runs
 from common.replicated.analyze import analyze
 from common.replicated.api import ClusterSpec
 from common.replicated.application import ClusterContext, ReplicatedApplication
+from common.replicated.certificates import with_members
 from common.replicated.observation import AdoptState, RecordState
-from common.replicated.observe import MAX_MEMBERS, check_resources, connections, error_text, observe, observe_objects
+from common.replicated.observe import (
+    MAX_MEMBERS,
+    connections,
+    error_text,
+    observe,
+    observe_objects,
+    used_memory,
+)
 from common.replicated.operations import cached_blocker
 from common.replicated.rehearsal import rehearsal_application
+from common.replicated.resize import resize_application
 from common.resources.kind import CustomResource
 from common.snapshot.one_time.act import create_restored_cluster
 from common.snapshot.one_time.restore import CreateCluster
 from common.snapshot.schedules.limits import schedule_limits
 from common.snapshot.schedules.observation import ON_DEMAND_LABEL
 from common.workload.rehearsal_copy import is_rehearsal_copy
-
-_VIEWS: Mapping[kinds.Resource, type[Object]] = {
-    kinds.STATEFUL_SET: StatefulSet,
-    kinds.POD: Pod,
-    kinds.PVC: PersistentVolumeClaim,
-    kinds.JOB: Job,
-    kinds.CRON_JOB: CronJob,
-    **dict.fromkeys((kinds.CONFIG_MAP, kinds.SERVICE), RawObject),
-}
 
 
 class CallError(Exception):
@@ -79,9 +73,9 @@ def build_operator[AppSpecT: ClusterSpec, FactsT](application: ReplicatedApplica
         return [Key(snapshot.key, m.namespace, m.labels[ON_DEMAND_LABEL]) for m in metas if ON_DEMAND_LABEL in m.labels]
 
     each = Reconcilers(*reconcilers)
-    views: dict[kinds.Resource, type[Object]] = {**dict.fromkeys(extra_objects.kinds(app), Unstructured), **_VIEWS}
-    owned = (watch_owned(name, resource, view) for resource, view in views.items())
-    watches = (*owned, identities(kinds.SECRET, own=name, key_of=owner_key))
+    watches = tuple(
+        watch_owned(name, kind, Unstructured) for kind in extra_objects.kinds(app) if kind not in OWNED_VIEWS
+    )
     state = owned_state(kinds.PVC, kinds.CONFIG_MAP, kinds.SECRET)
     declared: Operator = Operator(
         name,
@@ -94,10 +88,14 @@ def build_operator[AppSpecT: ClusterSpec, FactsT](application: ReplicatedApplica
         state=state,
         retained=_retained,
         blocker=partial(_blocker, app),
-        check_edit=partial(check_resources, app),
-        renewals=partial(_renewals, app),
     )
-    return with_upgrade_hold(with_budget_watch(declared), _upgrade_policy(app))
+    return with_shared_features(
+        declared,
+        certificates=CertificateDriver(secrets=partial(_secrets, app), observe=partial(_observe_certificates, app)),
+        resize=resize_application(app),
+        used_memory=partial(used_memory, app),
+        upgrades=_upgrade_policy(app),
+    )
 
 
 def _upgrade_policy(app: ReplicatedApplication) -> UpgradePolicy:
@@ -109,20 +107,20 @@ def _upgrade_policy(app: ReplicatedApplication) -> UpgradePolicy:
     )
 
 
-def _resource(key: Key, world: World) -> CustomResource:
-    resource = world.resource(key)
-    if resource is None or resource.problem is not None:
-        raise Conflict(409, "Gone", f"{key} was deleted or has become invalid")
-    return resource
-
-
 def _blocker(app: ReplicatedApplication, admission: Admission, world: World) -> Operation | None:
     key = admission.cluster
-    return cached_blocker(observe_objects(app, key, _resource(key, world), world), admission.operation)
+    return cached_blocker(observe_objects(app, key, require_resource(key, world), world), admission.operation)
 
 
-def _renewals(app: ReplicatedApplication, key: Key, resource: CustomResource, world: World) -> tuple[Step, ...]:
-    return due_renewals(key, resource, objects.desired_certificates(key), objects.labels(app, key), world)
+def _secrets(app: ReplicatedApplication, key: Key, resource: CustomResource, world: World) -> CertificateSecrets:
+    desired = objects.desired_certificates(key)
+    return CertificateSecrets(desired=desired, labels=objects.labels(app, key), build=partial(_secret, app, resource))
+
+
+async def _observe_certificates(
+    app: ReplicatedApplication, key: Key, resource: CustomResource, world: World, client: Client
+) -> Certificates:
+    return with_members(app, await observe(app, key, resource, world))
 
 
 def _retained(key: Key, resource: CustomResource, world: World) -> Retained:
@@ -148,15 +146,6 @@ async def _act(app: ReplicatedApplication, call: Call, key: Key, world: World, c
                 annotations[origin.DATA_ID] = call.resource_uid
             metadata = {"resourceVersion": call.resource_version, "annotations": annotations, "ownerReferences": None}
             await _patch_state({"metadata": metadata, "data": dict.fromkeys(call.obsolete_keys)}, key, world, client)
-        case TlsCall():
-            resource = _resource(key, world)
-            desired = objects.desired_certificates(key)
-            build = partial(_secret, app, resource)
-            await Issuer(app.operator_name, key, resource, desired, build, world, client).do(call)
-        case PublishCaBundle():
-            await publish(call, app.operator_name, _resource(key, world), objects.labels(app, key), world, client)
-        case ResizeCall():
-            await act_on_resize(call, key.namespace, world, client)
         case CreateCluster():
             await create_restored_cluster(call, app.kind.resource, client)
         case _:
@@ -181,7 +170,7 @@ async def _call_application(app: ReplicatedApplication, call: Call, key: Key, wo
     """The core reports no text of a built-in error, which could quote a Secret. Here the Secrets are known."""
     if app.act is None:
         raise CallError(f"A rule returned the call {type(call).__name__}, but the application has no act")
-    async with connections(app, key, _resource(key, world).spec, world) as reachable:
+    async with connections(app, key, require_resource(key, world).spec, world) as reachable:
         try:
             await app.act(call, reachable)
         except ApiError, Tolerated:

@@ -8,9 +8,9 @@ from functools import partial
 
 from common.certificates.secret_keys import certificate_volume
 from common.control.admission import Admission, Operation
-from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Reason
+from common.control.reconcile.bookkeeping import resource_key
 from common.kube.json_types import JsonDict, JsonMapping
 from common.rehearsal.application import RehearsalApplication
 from common.rehearsal.values import CheckAccess, Comparison, RestoredBackup
@@ -50,21 +50,17 @@ def rehearsal_application(
     )
 
 
-def _key(cluster: CustomResource) -> Key:
-    return Key(cluster.kind.key, cluster.metadata.namespace, cluster.metadata.name)
-
-
 def _version(app: ReplicatedApplication, spec: JsonMapping) -> str:
     image = find_container(spec.get("podTemplate") or {}, app.name).get("image")
     return image_tag(str(image or "")) or str(spec.get("version", ""))
 
 
 async def _source(app: ReplicatedApplication, original: CustomResource, world: World) -> RestoreSource | Reason:
-    return rehearsal_spec.newest_snapshot(app, observe_objects(app, _key(original), original, world))
+    return rehearsal_spec.newest_snapshot(app, observe_objects(app, resource_key(original), original, world))
 
 
 def _restored(app: ReplicatedApplication, copy: CustomResource, world: World) -> RestoredBackup | Reason | None:
-    observed = observe_objects(app, _key(copy), copy, world)
+    observed = observe_objects(app, resource_key(copy), copy, world)
     if RESTORED in observed.state:
         restored = origin.recorded(observed)
         return RestoredBackup(observed.state[RESTORED], "" if restored is None else restored.snapshot.time)
@@ -82,7 +78,7 @@ async def _fingerprint(
         return {}
     found = {}
     try:
-        async with connections(app, _key(copy), copy.spec, world) as members:
+        async with connections(app, resource_key(copy), copy.spec, world) as members:
             for name, member in sorted(members.items()):
                 try:
                     text = await asyncio.wait_for(rehearsals.fingerprint(member), FINGERPRINT_TIMEOUT_SECONDS)
@@ -113,7 +109,7 @@ def _compare(app: ReplicatedApplication, before: JsonMapping, after: JsonMapping
 
 
 def _check_access(app: ReplicatedApplication, copy: CustomResource, world: World) -> CheckAccess:
-    key = _key(copy)
+    key = resource_key(copy)
     variables = {"TRIAD_HOST": objects.service_host(key), "TRIAD_PORT": str(app.port)}
     volumes = [certificate_volume("tls", objects.desired_certificates(key).secrets["admin"])]
     mounts = [{"name": "tls", "mountPath": TLS_DIRECTORY, "readOnly": True}]

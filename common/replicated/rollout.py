@@ -81,7 +81,7 @@ def operation(app: ReplicatedApplication, observed: ClusterObservation, others: 
         OperationType.UPGRADE if is_upgrade else OperationType.RESTART,
         f"{description} for the upgrade to {version}" if is_upgrade else description,
         started=(bool(down) or len(versions) > 1) and not yields and not observed.operations.hibernation.stopped,
-        exemptions=certificate_exemptions(observed, expires),
+        exemptions=_certificate_exemptions(observed, expires),
         identity=CORE,
     )
     return with_resize_obstacle(rollout, resizes_of(observed))
@@ -92,7 +92,7 @@ def expiry_exemptions(observed: ClusterObservation, expires: float) -> tuple[Exe
     return () if observed.operations.window.defers(expires) else (Exemption.CERTIFICATE_EXPIRES,)
 
 
-def certificate_exemptions(observed: ClusterObservation, expires: float) -> tuple[Exemption, ...]:
+def _certificate_exemptions(observed: ClusterObservation, expires: float) -> tuple[Exemption, ...]:
     """Return why the members' certificates cannot wait for the next window."""
     exemptions = expiry_exemptions(observed, expires)
     return (*exemptions, Exemption.CA_REVOKED) if _trusts_revoked_ca(observed) else exemptions

@@ -6,12 +6,10 @@ import asyncio
 import json
 from contextlib import suppress
 
-from common.certificates.calls import PublishCaBundle, RemovePreviousCas, TlsCall
 from common.control.objects.storage import orphan_stateful_set
+from common.control.operator import require_resource
 from common.control.reconcile.executor import execute_delete
 from common.kube.client import annotate_pod
-from common.operations.resize.act import act_on_resize
-from common.operations.resize.observation import ResizeCall
 from common.sdk import STATEFUL_SET, Call, Conflict, CustomResource, Key, StatefulSet, World
 from common.sdk import Client as Kubernetes
 from es_operator.act.auth import FileRealmWriter, load_users, set_secret_owners
@@ -19,7 +17,7 @@ from es_operator.act.eck_records import delete_eck_records
 from es_operator.act.helm_release import act_on_release
 from es_operator.act.keystore import write_keystore, write_legacy_s3_secret
 from es_operator.act.node_shutdown import delete_own_record, register_shutdown
-from es_operator.act.preconditions import node_versions, ready_addresses, refresh_cache, require_resource
+from es_operator.act.preconditions import node_versions, ready_addresses, refresh_cache
 from es_operator.act.rollout import (
     confirm_stop,
     replace_broken_pod,
@@ -30,7 +28,7 @@ from es_operator.act.rollout import (
 from es_operator.act.scaling import abandon_initial_masters, reset_retention_policy, scale_down
 from es_operator.act.storage import delete_drained_pvc, mark_drained, write_cluster_record, write_initial_restore
 from es_operator.act.takeover import adopt_client_objects, adopt_nodes, confirm_takeover, release_claims
-from es_operator.act.tls import certificate_issuer, copy_certificate, publish_ca, publish_certificate, renew_certificate
+from es_operator.act.tls import copy_certificate, publish_certificate, renew_certificate
 from es_operator.act.users import invalidate_credentials, record_loaded_revocations
 from es_operator.act.volume_move import drop_surplus_copies, replace_volume
 from es_operator.api.v1_restore import KIND as RESTORE
@@ -51,8 +49,7 @@ from es_operator.observation.takeover import (
 from es_operator.observation.tls import HTTP, PublishCertificate
 from es_operator.observation.users import InvalidateCredentials, RecordLoadedRevocations
 from es_operator.observe.cache import node_pods
-from es_operator.observe.cluster import current_credentials, observe, observe_security
-from es_operator.rules.tls import can_remove_previous_ca
+from es_operator.observe.cluster import current_credentials, observe_security
 
 
 async def act(call: Call, key: Key, world: World, kubernetes: Kubernetes) -> None:
@@ -94,8 +91,6 @@ async def _delegate(call: Call, key: Key, world: World, kubernetes: Kubernetes) 
         await confirm_takeover(kubernetes, key, world)
     elif isinstance(call, AdoptClientObjects):
         await adopt_client_objects(kubernetes, key, world, call)
-    elif isinstance(call, ResizeCall):
-        await act_on_resize(call, key.namespace, world, kubernetes)
     elif isinstance(call, HelmCall):
         await act_on_release(kubernetes, key, world, call)
     elif isinstance(call, calls.RecordInitialRestore):
@@ -181,13 +176,7 @@ async def _maintain_indices(client: Client, call: Call) -> None:
 
 
 SecurityCall = (
-    TlsCall
-    | PublishCaBundle
-    | PublishCertificate
-    | calls.CopyCertificate
-    | calls.WriteUsers
-    | calls.RefreshPods
-    | calls.CreateKibanaKeys
+    PublishCertificate | calls.CopyCertificate | calls.WriteUsers | calls.RefreshPods | calls.CreateKibanaKeys
 )
 
 
@@ -209,11 +198,5 @@ async def _act_on_security(
             await FileRealmWriter(key, resource, observed.layout, world, kubernetes).write(call)
         case calls.CreateKibanaKeys(secret=name):
             await FileRealmWriter(key, resource, observed.layout, world, kubernetes).create_kibana_keys(name)
-        case PublishCaBundle():
-            await publish_ca(call, observed, resource, world, kubernetes)
         case PublishCertificate():
             await publish_certificate(call, observed, world, kubernetes)
-        case TlsCall():
-            if isinstance(call, RemovePreviousCas) and not can_remove_previous_ca(await observe(key, resource, world)):
-                raise Conflict(409, "Changed", "The previous CA is still in use")
-            await certificate_issuer(observed, resource, world, kubernetes).do(call)

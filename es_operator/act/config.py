@@ -5,10 +5,11 @@ from __future__ import annotations
 import msgspec
 from msgspec.structs import replace
 
+from common.control.operator import require_resource
 from common.resources.decode import decode
 from common.sdk import Call, Key, World
 from common.sdk import Client as Kubernetes
-from es_operator.act.preconditions import PreconditionFailed, require_resource
+from es_operator.act.preconditions import PreconditionFailed
 from es_operator.client.config import ConfigClient
 from es_operator.observation.config import LEDGER_ANNOTATION, SETTING, ConfigObservation, Entry, Item, Ledger, Stored
 from es_operator.observation.restrictions import setting_text

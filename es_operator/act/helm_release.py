@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from contextlib import suppress
 
+from common.control.operator import require_resource
 from common.control.plan import Tolerated
 from common.helm.copies import Copies, copy_of, decode_copies, encode_copies, without_addresses
 from common.kube.errors import Invalid, NotFound
@@ -13,7 +14,6 @@ from common.kube.secrets import read_secret
 from common.sdk import POD, SECRET, SERVICE, ApiError, Conflict, JsonDict, Key, World
 from common.sdk import Client as Kubernetes
 from common.workload.manifests import encode_data, owner_reference, secret_object
-from es_operator.act.preconditions import require_resource
 from es_operator.objects.metadata import metadata
 from es_operator.objects.names import OPERATOR
 from es_operator.observation import helm_release as calls

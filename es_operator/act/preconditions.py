@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.sdk import POD, PVC, Conflict, CustomResource, Key, Object, PersistentVolumeClaim, Pod, Resource, World
+from common.control.operator import require_resource
+from common.sdk import POD, PVC, Conflict, Key, Object, PersistentVolumeClaim, Pod, Resource, World
 from common.sdk import Client as Kubernetes
 from common.workload.names import selector
 from es_operator.api.versions import Version, parse_versions
@@ -73,14 +74,6 @@ def ready_addresses(key: Key, world: World) -> list[str]:
     if not addresses:
         raise PreconditionFailed("No Elasticsearch pod is ready")
     return addresses
-
-
-def require_resource(key: Key, world: World) -> CustomResource:
-    """The cluster's resource. Raises PreconditionFailed if it was deleted or cannot be parsed."""
-    resource = world.resource(key)
-    if resource is None or resource.spec is None:
-        raise PreconditionFailed("The resource was deleted or is invalid")
-    return resource
 
 
 def label_selector(key: Key) -> str:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import msgspec
 from msgspec.structs import replace
 
+from common.control.operator import require_resource
 from common.sdk import POD, PVC, SECRET, SERVICE, STATEFUL_SET, Key, StatefulSet, World
 from common.sdk import Client as Kubernetes
 from common.workload.manifests import owner_reference
@@ -13,7 +14,6 @@ from es_operator.act.preconditions import (
     label_selector,
     observe_live,
     ready_addresses,
-    require_resource,
 )
 from es_operator.client.cluster import connect
 from es_operator.objects.names import ADOPTED_ANNOTATION, GROUP_LABEL, cluster_labels

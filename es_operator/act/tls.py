@@ -8,13 +8,12 @@ from functools import partial
 from msgspec.structs import replace
 
 from common.certificates import secret_annotations
-from common.certificates.calls import PublishCaBundle
+from common.certificates.act import CertificateDriver, CertificateSecrets
 from common.certificates.company_ca import CompanyCA
 from common.certificates.generate import extend_ca, issue_certificate
-from common.certificates.issuer import Issuer
+from common.certificates.lifecycle import Certificates
 from common.certificates.parse import InvalidCertificate, as_pkcs8, bundle_digest, merge_bundles, parse_certificate
 from common.certificates.public_roots import public_roots
-from common.certificates.publication import publish
 from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY, STANDARD_KEYS
 from common.certificates.spec import Subject
 from common.control.objects.ownership import write_object
@@ -30,8 +29,11 @@ from es_operator.observation.cluster import Observation
 from es_operator.observation.layout import Layout
 from es_operator.observation.state import TlsConfig
 from es_operator.observation.tls import HTTP, PUBLIC_TRUST_PREFIX, PublishCertificate
+from es_operator.observe.cache import observe_cached
+from es_operator.observe.cluster import current_tls_config, observe
 from es_operator.observe.tls_renewal import Renewal, is_released_by_eck, public_files, read_renewal
 from es_operator.observe.tls_sources import find_company_ca, is_public, validate_certificate, with_public_roots
+from es_operator.rules.tls import certificates
 
 
 async def copy_certificate(
@@ -107,13 +109,6 @@ def _issued_files(ca: CompanyCA, subject: Subject, lifetime: float, now: float) 
     return {CERTIFICATE: pair.certificate + ca.intermediates, KEY: pair.key, CA_BUNDLE: ca.bundle}
 
 
-async def publish_ca(
-    call: PublishCaBundle, observed: Observation, resource: CustomResource, world: World, client: Client
-) -> None:
-    """Write the ConfigMap with the cluster's CA."""
-    await publish(call, OPERATOR, resource, cluster_labels(observed.key, observed.layout), world, client)
-
-
 async def publish_certificate(call: PublishCertificate, observed: Observation, world: World, client: Client) -> None:
     """Update ECK's Secret for clients. No node needs it, so a failure raises Tolerated."""
     namespace = observed.key.namespace
@@ -129,8 +124,19 @@ async def publish_certificate(call: PublishCertificate, observed: Observation, w
         raise Tolerated from error
 
 
-def certificate_issuer(observed: Observation, resource: CustomResource, world: World, client: Client) -> Issuer:
-    """Return the issuer of the cluster's certificates."""
-    needed = desired_certificates(observed.key, observed.layout, observed.hub.tls, observed.tls.config)
-    shape = partial(secret_manifest, observed.key, resource, observed.layout, TLS_SECRET_TYPE)
-    return Issuer(OPERATOR, observed.key, resource, needed, shape, world, client)
+def _secrets(key: Key, resource: CustomResource, world: World) -> CertificateSecrets:
+    observed = observe_cached(key, resource, world)
+    config = current_tls_config(observed, world)
+    return CertificateSecrets(
+        desired=desired_certificates(key, observed.layout, observed.hub.tls, config),
+        labels=cluster_labels(key, observed.layout),
+        build=partial(secret_manifest, key, resource, observed.layout, TLS_SECRET_TYPE),
+        is_renewed=config.secured and not observed.taking_over,
+    )
+
+
+async def _observe(key: Key, resource: CustomResource, world: World, client: Client) -> Certificates:
+    return certificates(await observe(key, resource, world))
+
+
+CERTIFICATES = CertificateDriver(secrets=_secrets, observe=_observe)

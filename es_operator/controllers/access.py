@@ -5,12 +5,12 @@ from __future__ import annotations
 from msgspec import Struct
 from msgspec.structs import replace
 
+from common.control.operator import require_resource
 from common.sdk import Admission, Call, Client, CustomResource, Destination, Gate, Key, Operation, Plan, Reason, World
 from common.snapshot.one_time.on_demand import FINAL_PHASES, pending_plan, waiting_plan
 from common.snapshot.schedules.observe import job_image
 from common.workload.manifests import owner_reference
 from es_operator.act.keystore import write_keystore
-from es_operator.act.preconditions import require_resource
 from es_operator.api import v1_snapshot
 from es_operator.objects.backup import job_target
 from es_operator.observation.backup import JobTarget

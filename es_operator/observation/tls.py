@@ -7,9 +7,9 @@ from collections.abc import Mapping
 from msgspec import field
 
 from common.certificates.handshake_error import HandshakeError
+from common.certificates.observation import ManagedCertificates
 from common.control.prediction import InertCall
 from common.kube.address import is_ip_address
-from common.sdk import ObservedCertificates
 from es_operator.observation.state import TLS_OFF, TlsConfig
 
 # The purposes of certificates: clients, other nodes, and the companions of a legacy cluster.
@@ -26,7 +26,7 @@ class PublishCertificate(InertCall, frozen=True):
     secret: str
 
 
-class TlsObservation(ObservedCertificates, frozen=True, kw_only=True):
+class TlsObservation(ManagedCertificates, frozen=True, kw_only=True):
     """The certificates that pods mount, including the copies of user-provided ones."""
 
     config: TlsConfig = TLS_OFF
@@ -36,8 +36,6 @@ class TlsObservation(ObservedCertificates, frozen=True, kw_only=True):
     """The names in a user-provided HTTP certificate. Read only if a companion has to verify it."""
     problems: tuple[str, ...] = ()
     """Problems with those Secrets that require manual action."""
-    taken: tuple[str, ...] = ()
-    """Secrets that have a name the operator needs, but another owner."""
     untrusting_pods: tuple[str, ...] = ()
     """During a CA rotation, the pods that do not trust the new CA yet or could not be probed."""
     handshake_errors: Mapping[str, HandshakeError] = field(default_factory=dict)

@@ -11,9 +11,8 @@ from common.control.objects.ownership import find_unmanaged
 from common.features.volumes.observe import observe_classes
 from common.kube.address import pod_address
 from common.operations.observe import observe_imbalance
-from common.operations.resize.edits import refuse_unusable_resources
 from common.operations.resize.observe import Workloads, observe_resizes
-from common.sdk import PVC, SECRET, STATEFUL_SET, CustomResource, Key, Plan, Reason, World
+from common.sdk import PVC, SECRET, STATEFUL_SET, CustomResource, Key, Reason, World
 from common.workload.names import MANAGED_BY
 from es_operator.api.security import TLS
 from es_operator.client.cluster import Client, RequestFailed, Unauthorized, Unreachable, connect
@@ -106,11 +105,6 @@ async def with_cluster_state(observed: Observation, world: World, *, needs_s3: b
         return replace(observed, rejected=True)  # transient, so keep the last health metrics
     HEALTH_METRICS.record(key, world, cluster.health if cluster else None)
     return replace(observed, cluster=cluster)
-
-
-async def check_resources(observed: Observation, plan: Plan, world: World) -> None:
-    """Raise Refused if the pods could not run with the resources of an edit."""
-    await refuse_unusable_resources(RESIZE, observed.key, plan, world, partial(used_memory, observed, world))
 
 
 async def used_memory(observed: Observation, world: World, name: str) -> int:

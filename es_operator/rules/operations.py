@@ -6,11 +6,11 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.certificates.overlap import is_changing, rotation_requested
+from common.certificates import lifecycle
 from common.features.volumes import expansion
 from common.features.volumes.moves import planned_moves
 from common.operations.resize.rules import resize_operation, with_resize_obstacle
-from common.sdk import Exemption, Gate, Operation, OperationType
+from common.sdk import Gate, Operation, OperationType
 from es_operator.observation.cluster import Observation
 from es_operator.observation.groups import groups
 from es_operator.rules.admission import (
@@ -32,6 +32,7 @@ from es_operator.rules.storage import deletable_pvc
 from es_operator.rules.storage_classes import unmoved_pvcs
 from es_operator.rules.takeover import commit_blocker
 from es_operator.rules.takeover_verdict import takeover_stop
+from es_operator.rules.tls import certificates
 from es_operator.rules.upgrade import requested_upgrade, target_release
 from es_operator.rules.volumes import volumes
 
@@ -152,20 +153,10 @@ def _unrecorded_move(observed: Observation) -> Operation | None:
 
 
 def _ca_rotation(observed: Observation) -> Operation | None:
-    tls = observed.tls
-    if tls.authority is None:
-        return None
-    started = is_changing(tls, observed.meta.annotations, observed.now)
-    if started and observed.taking_over:
-        obstacle = "the takeover to be committed"
-    elif started:
-        obstacle = ""
-    elif rotation_requested(tls.authority, observed.meta.annotations):
-        obstacle = "every node to be in service"
-    else:
-        return None
-    description = "the rotation of the CA"
-    return Operation(OperationType.CA_ROTATION, description, started, obstacle, (Exemption.NO_RESTART,))
+    rotation = None if observed.tls.authority is None else lifecycle.operation(certificates(observed))
+    if rotation is not None and rotation.started and observed.taking_over:
+        return replace(rotation, obstacle="the takeover to be committed")
+    return rotation
 
 
 def _last_steps(observed: Observation, gate: Gate) -> Iterator[Operation]:

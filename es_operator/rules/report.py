@@ -8,7 +8,7 @@ from common.engine.application import Outcome, State
 from common.sdk import Plan
 from common.snapshot.recovery.search import IGNORED_METRIC
 from es_operator.observation.cluster import Observation
-from es_operator.rules import hibernation, move_progress, status, tls, validation
+from es_operator.rules import hibernation, move_progress, status, validation
 from es_operator.rules.conditions import unmigrated_eck_data
 from es_operator.rules.user_revocation import report_user_problems
 
@@ -28,8 +28,7 @@ def health(observed: Observation, outcome: Outcome) -> Plan | None:
 
 
 def findings(observed: Observation, outcome: Outcome, health: Plan) -> Iterator[Plan | None]:
-    """Report the certificates and the users."""
-    yield tls.report_tls(observed)
+    """Report the inventory of a stopped cluster, and the users."""
     if outcome.is_stopped:
         yield hibernation.complete_inventory(observed)
     yield report_user_problems(observed, outcome, health.conditions)

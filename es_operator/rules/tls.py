@@ -8,13 +8,13 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.certificates import overlap, rules
+from common.certificates import lifecycle, rules
 from common.certificates.calls import CompleteRotation, RemovePreviousCas
 from common.certificates.handshake_error import HANDSHAKE_FAILED, describe_handshake_errors
+from common.certificates.lifecycle import Certificates
 from common.certificates.observation import RotationContext
-from common.certificates.report import report_certificates
 from common.keys import user_keys
-from common.sdk import Plan, Reason, Refused, Step, format_names, timestamp, wait
+from common.sdk import Plan, Reason, Refused, Step, timestamp, wait
 from es_operator.objects.tls import desired_certificates, publication
 from es_operator.observation.calls import CopyCertificate
 from es_operator.observation.cluster import Observation
@@ -23,7 +23,6 @@ from es_operator.rules.maintenance import is_rolling
 from es_operator.rules.validation import check_name_lengths, check_name_syntax, check_unique_node_sets
 from es_operator.rules.validation_security import SECURITY_CHECKS
 
-ROTATION_POLL_SECONDS = 5.0  # no watch reports that a node has reloaded its files
 HANDSHAKE_POLL_SECONDS = 10.0
 START_MARGIN_SECONDS = 24 * 3600.0
 """How long certificates must remain valid for a hibernated cluster to start with them."""
@@ -33,7 +32,8 @@ def certificate_steps(observed: Observation) -> tuple[Step, ...]:
     """Return the certificate steps that are due."""
     if not observed.tls.config.secured:
         return ()
-    needed = desired_certificates(observed.key, observed.layout, observed.hub.tls, observed.tls.config)
+    declared = certificates(observed)
+    needed = declared.desired
     tls = observed.tls
     source = observed.hub.takeover.transport_secret if observed.hub.takeover else None
     if observed.taking_over and source and TRANSPORT in needed.secrets:
@@ -48,15 +48,10 @@ def certificate_steps(observed: Observation) -> tuple[Step, ...]:
             leaf, issuer=issuer, subject=subject, not_before=observed.now, not_after=observed.now + needed.life
         )
         tls = replace(tls, leaves={**tls.leaves, TRANSPORT: current})
-    steps = rules.certificate_steps(needed, tls, _rotation_state(observed))
-    if observed.taking_over and not can_remove_previous_ca(observed):  # the nodes still need the source's CA
+    steps = rules.certificate_steps(needed, tls, declared.context)
+    if observed.taking_over and not declared.may_remove_previous_ca:  # the nodes still need the source's CA
         steps = tuple(step for step in steps if not isinstance(step.action, CompleteRotation | RemovePreviousCas))
     return (*steps, *_copy_steps(observed), *_public_secret_steps(observed))
-
-
-def publication_steps(observed: Observation) -> tuple[Step, ...]:
-    """Return the step that publishes the CA, if it is due."""
-    return rules.publication_steps(publication(observed.layout), observed.tls)
 
 
 def renew_despite_invalid_spec(observed: Observation) -> Plan | None:
@@ -71,16 +66,7 @@ def renew_despite_invalid_spec(observed: Observation) -> Plan | None:
             check(observed)
     except Refused:
         return None
-    steps = certificate_steps(observed)
-    if observed.tls.authority is not None and observed.tls.authority.trust > int(rules.FIRST_TRUST_REVISION):
-        steps += publication_steps(observed)  # a rotation also goes on, and clients must get its CA
-    return Plan(steps=steps, requeue_after=rules.RENEWAL_CHECK_SECONDS)
-
-
-def can_remove_previous_ca(observed: Observation) -> bool:
-    """Whether the nodes confirm that the previous CA is no longer needed."""
-    needed = desired_certificates(observed.key, observed.layout, observed.hub.tls, observed.tls.config)
-    return rules.may_remove_previous_ca(needed, observed.tls, _rotation_state(observed))
+    return lifecycle.renew_despite_rejection(certificates(observed), certificate_steps(observed))
 
 
 def expires_before_start(observed: Observation) -> bool:
@@ -90,25 +76,7 @@ def expires_before_start(observed: Observation) -> bool:
 
 def await_ca_rotation(observed: Observation) -> Plan | None:
     """Wait for the nodes to pick up the new CA and their new certificates."""
-    if not overlap.is_changing(observed.tls, observed.meta.annotations, observed.now):
-        return None
-    if observed.tls.untrusting_pods:
-        message = f"Waiting for {format_names(observed.tls.untrusting_pods)} to trust the new CA"
-        return wait("RotatingAuthority", message, ROTATION_POLL_SECONDS)
-    if observed.tls.stale:
-        message = f"Waiting for {format_names(observed.tls.stale)} to serve the new certificate"
-        return wait("RotatingAuthority", message, ROTATION_POLL_SECONDS)
-    return None
-
-
-def report_tls(observed: Observation) -> Plan | None:
-    """Report when the certificates expire, and by when clients must have loaded a new CA."""
-    if not observed.tls.leaves:
-        return None
-    needed = desired_certificates(observed.key, observed.layout, observed.hub.tls, observed.tls.config)
-    deadline = observed.tls.client_deadline
-    renewed_ca = [(deadline, _renewed_ca_reason(observed))] if deadline else []
-    return report_certificates(needed, observed.tls, observed.meta.annotations, observed.now, *renewed_ca)
+    return lifecycle.await_rotation(certificates(observed))
 
 
 def _renewed_ca_reason(observed: Observation) -> Reason:
@@ -160,15 +128,26 @@ def _public_secret_steps(observed: Observation) -> tuple[Step, ...]:
     return (Step(PublishCertificate(name), f"Publishing the HTTP certificate in Secret {name}"),) if name else ()
 
 
-def _rotation_state(observed: Observation) -> RotationContext:
+def certificates(observed: Observation) -> Certificates:
+    """Return the certificates, and whether the nodes have followed the CA."""
     formed = observed.cluster is not None and observed.cluster.formed
     trusts = [leaf.trust for leaf in observed.tls.leaves.values() if leaf.trust.isdecimal()]
     nodes_trust = observed.is_hibernated or (formed and not observed.tls.untrusting_pods)
     idle = formed and not is_rolling(observed) and not observed.leaving and not observed.missing
-    return RotationContext(
+    context = RotationContext(
         now=observed.now,
         annotations=observed.meta.annotations,
         all_trust=nodes_trust,
         at_rest=idle or observed.is_hibernated,
         trust_before=max(trusts, key=int, default=""),
+    )
+    deadline = observed.tls.client_deadline
+    return Certificates(
+        desired=desired_certificates(observed.key, observed.layout, observed.hub.tls, observed.tls.config),
+        observed=observed.tls,
+        context=context,
+        publication=publication(observed.layout),
+        restarts_pods=False,
+        untrusting_pods=observed.tls.untrusting_pods,
+        client_deadlines=[(deadline, _renewed_ca_reason(observed))] if deadline else (),
     )

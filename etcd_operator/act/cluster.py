@@ -4,16 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Sequence
 
-from common.certificates.calls import PublishCaBundle, TlsCall
 from common.control.objects.ownership import set_secret_owner
-from common.operations.resize.act import act_on_resize
-from common.operations.resize.observation import ResizeCall
+from common.control.operator import require_resource
 from common.sdk import POD, Call, Client, CustomResource, Key, Pod, World
 from etcd_operator.act.auth import AuthExecutor
 from etcd_operator.act.cert_manager import renew_certificates
 from etcd_operator.act.maintenance import act_maintenance
 from etcd_operator.act.preconditions import PreconditionError, is_done, unmet_precondition, unmet_restore_precondition
-from etcd_operator.act.tls import act_tls, act_tls_switch, publish_ca
+from etcd_operator.act.tls import act_tls_switch
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.client.cluster import Session, UnhealthyClusterError, session
 from etcd_operator.observation import calls
@@ -37,15 +35,7 @@ UNHEALTHY_REMEDY = (
 
 async def act(call: Call, key: Key, world: World, client: Client) -> None:
     """Execute one call. Raises PreconditionError or EtcdError if that is not possible now."""
-    resource = world.resource(key)
-    if resource is None or resource.spec is None:
-        raise PreconditionError(f"{key} no longer exists")
-    if isinstance(call, TlsCall):
-        await act_tls(call, key, resource, world, client)
-        return
-    if isinstance(call, PublishCaBundle):
-        await publish_ca(call, key, resource, world, client)
-        return
+    resource = require_resource(key, world)
     if isinstance(call, calls.RenewCertificates):
         await renew_certificates(call, resource, world.now, client)
         return
@@ -54,9 +44,6 @@ async def act(call: Call, key: Key, world: World, client: Client) -> None:
         return
     if isinstance(call, calls.SetServing):
         await _set_serving(call, key, world, client)
-        return
-    if isinstance(call, ResizeCall):
-        await act_on_resize(call, key.namespace, world, client)
         return
     await _act_on_live_cluster(call, key, resource, world, client)
 

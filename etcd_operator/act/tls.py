@@ -1,45 +1,40 @@
-"""Issues certificates, rotates the CA, and turns TLS on for a running cluster."""
+"""Tells the core how to write certificates, and turns TLS on for a running cluster."""
 
 from __future__ import annotations
 
 from functools import partial
 
-from common.certificates.calls import PublishCaBundle, RemovePreviousCas, TlsCall
-from common.certificates.issuer import Issuer
-from common.certificates.publication import publish
+from common.certificates.act import CertificateDriver, CertificateSecrets
+from common.certificates.lifecycle import Certificates
 from common.sdk import PVC, Client, CustomResource, Key, World
 from etcd_operator.act.preconditions import PreconditionError
 from etcd_operator.api.hub import hub_of
 from etcd_operator.client.cluster import session
-from etcd_operator.objects.names import OPERATOR, object_labels
+from etcd_operator.objects.names import object_labels
 from etcd_operator.objects.secrets import generated_secret
 from etcd_operator.objects.tls import desired_certificates
 from etcd_operator.observation.calls import RecordPeerTls, TlsSwitchCall, UpdatePeerUrls
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.tls import PVC_PEER_TLS, TLS_ANNOTATION
-from etcd_operator.observe.cluster import observe_live
-from etcd_operator.rules.security.tls import can_drop_previous_ca
+from etcd_operator.observe.cluster import cached_tls_config, observe_live
+from etcd_operator.rules.security.tls import certificates
 from etcd_operator.rules.security.tls_switch import next_url_update
 
 
-async def act_tls(call: TlsCall, key: Key, resource: CustomResource, world: World, client: Client) -> None:
-    """Execute a TLS call. The members need not exist yet, so only removing the previous CA checks them, live."""
-    if isinstance(call, RemovePreviousCas) and not can_drop_previous_ca(
-        await observe_live(key, resource, world, client)
-    ):
-        raise PreconditionError("the previous CA is still in use")
-    await certificate_issuer(key, resource, world, client).do(call)
+def _secrets(key: Key, resource: CustomResource, world: World) -> CertificateSecrets:
+    return CertificateSecrets(
+        desired=desired_certificates(key, hub_of(resource).spec),
+        labels=object_labels(key),
+        build=partial(generated_secret, key, resource, "kubernetes.io/tls"),
+        is_renewed=cached_tls_config(resource, world).target.mode == "Own",
+    )
 
 
-async def publish_ca(call: PublishCaBundle, key: Key, resource: CustomResource, world: World, client: Client) -> None:
-    """Write the ConfigMap with the cluster's CA."""
-    await publish(call, OPERATOR, resource, object_labels(key), world, client)
+async def _observe(key: Key, resource: CustomResource, world: World, client: Client) -> Certificates:
+    return certificates(await observe_live(key, resource, world, client))
 
 
-def certificate_issuer(key: Key, resource: CustomResource, world: World, client: Client) -> Issuer:
-    """Return the issuer of one cluster's certificates."""
-    shape = partial(generated_secret, key, resource, "kubernetes.io/tls")
-    return Issuer(OPERATOR, key, resource, desired_certificates(key, hub_of(resource).spec), shape, world, client)
+CERTIFICATES = CertificateDriver(secrets=_secrets, observe=_observe)
 
 
 async def act_tls_switch(call: TlsSwitchCall, observed: Observation, world: World, client: Client) -> None:

@@ -13,10 +13,10 @@ import msgspec
 from msgspec import Struct, field
 from msgspec.structs import replace
 
+from common.certificates.observation import ManagedCertificates
 from common.certificates.rules import FIRST_TRUST_REVISION
 from common.certificates.secret_keys import STANDARD_KEYS, SecretKeys
 from common.keys import etcd_keys
-from common.sdk import ObservedCertificates
 from common.workload.manifests import decode_or
 from etcd_operator.api.v1_security import TLS
 from etcd_operator.observation.tls_keys import CertRole
@@ -176,7 +176,7 @@ def decode_tls_config(annotation: str) -> TlsConfig:
     return decode_or(annotation, TLS_OFF) if annotation else TLS_OFF
 
 
-class TlsObservation(ObservedCertificates, frozen=True, kw_only=True):
+class TlsObservation(ManagedCertificates, frozen=True, kw_only=True):
     """The observed certificates of one cluster."""
 
     config: TlsConfig = TLS_OFF
@@ -192,8 +192,6 @@ class TlsObservation(ObservedCertificates, frozen=True, kw_only=True):
     """Secrets that cert-manager issued with a previous CA, which conflict with the newer ones."""
     outdated_for_users: tuple[str, ...] = ()
     """The same for the certificates of EtcdUsers."""
-    taken: tuple[str, ...] = ()
-    """Secrets that have a name the operator needs but belong to something else."""
     deployed_trust: str = ""
     """The value of `trust` in the StatefulSet's pod template; empty if there is no StatefulSet."""
     cert_manager_installed: bool = False

@@ -9,7 +9,6 @@ from functools import partial
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.certificates.renewal import due_renewals
 from common.control.checks.missing_mounts import missing_pod_secrets
 from common.control.condition import epoch
 from common.control.objects.closed_service import service_state
@@ -37,7 +36,6 @@ from common.sdk import (
     Pod,
     RawObject,
     StatefulSet,
-    Step,
     World,
 )
 from common.snapshot.copies.observe import with_copies
@@ -52,9 +50,8 @@ from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.api.versions import AUTH_LOG_CHANGED_IN, parse_version
 from etcd_operator.client.members import ClusterReport, query_cluster
 from etcd_operator.client.responses import MemberListEntry
-from etcd_operator.objects.names import APPLICATION, DATA_VOLUME, object_labels
+from etcd_operator.objects.names import APPLICATION, DATA_VOLUME
 from etcd_operator.objects.secrets import pod_template_secrets, snapshot_secrets
-from etcd_operator.objects.tls import desired_certificates
 from etcd_operator.observation import state
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import volume_is_empty
@@ -154,13 +151,10 @@ def observe_cached(resource: CustomResource, world: World) -> Observation:
     return observe_objects(key, resource, world, cached_objects(key, world))
 
 
-def renewals(key: Key, resource: CustomResource, world: World) -> tuple[Step, ...]:
-    """Return the due renewals of the certificates that the operator issues."""
+def cached_tls_config(resource: CustomResource, world: World) -> TlsConfig:
+    """Return the TLS configuration in effect, from the caches alone."""
     observed = observe_cached(resource, world)
-    config = _effective_tls(key, observed.spec, observed.stateful_set, observed.record, observed.claims)
-    if config.target.mode != "Own":
-        return ()
-    return due_renewals(key, resource, desired_certificates(key, observed.spec), object_labels(key), world)
+    return _effective_tls(observed.key, observed.spec, observed.stateful_set, observed.record, observed.claims)
 
 
 def observe_objects(key: Key, resource: CustomResource, world: World, objects: OwnedObjects) -> Observation:

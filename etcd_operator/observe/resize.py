@@ -8,9 +8,8 @@ from functools import partial
 from msgspec.structs import replace
 
 from common.kube.address import pod_address
-from common.operations.resize.edits import refuse_unusable_resources
 from common.operations.resize.observe import Workloads, observe_resizes
-from common.sdk import Plan, Pod, StatefulSet, World
+from common.sdk import Pod, StatefulSet, World
 from etcd_operator.api.ports import METRICS_PORT
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.resize import RESIZE
@@ -27,11 +26,6 @@ async def with_resizes(
     resizes = await observe_resizes(RESIZE, workloads, world, partial(used_memory, observed, world))
     judged = (replace(pod, outdated=resizes.needs_restart(pod.name, outdated=pod.outdated)) for pod in observed.pods)
     return replace(observed, resizes=resizes, pods=tuple(judged))
-
-
-async def check_resources(observed: Observation, plan: Plan, world: World) -> None:
-    """Raise Refused if the pods could not run with the resources of an edit."""
-    await refuse_unusable_resources(RESIZE, observed.key, plan, world, partial(used_memory, observed, world))
 
 
 async def used_memory(observed: Observation, world: World, name: str) -> int:

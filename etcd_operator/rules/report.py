@@ -17,7 +17,6 @@ from etcd_operator.rules import status
 from etcd_operator.rules.backup.stream_status import report_streams
 from etcd_operator.rules.live_import.status import import_annotations
 from etcd_operator.rules.rollout.upgrade import release_annotation
-from etcd_operator.rules.security.tls import report_tls
 from etcd_operator.rules.standby.status import report_promotion, report_standby
 from etcd_operator.rules.storage.maintenance import space_metrics
 
@@ -50,8 +49,7 @@ def _move_record(observed: Observation) -> dict[str, str | None]:
 
 
 def findings(observed: Observation, health: Plan) -> Iterator[Plan | None]:
-    """Report the certificates, and a promotion, which the search for backups or a streamer can find."""
-    yield report_tls(observed)
+    """Report a promotion, which the search for backups or a streamer can find."""
     promotion = report_promotion(observed)
     yield promotion
     if any(condition.type == SUPERSEDED for condition in combine(health, promotion).conditions):

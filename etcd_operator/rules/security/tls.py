@@ -7,18 +7,17 @@ restart and a renewal does not. Source: etcd, "Transport security model"; verifi
 from __future__ import annotations
 
 import re
+from functools import partial
 
-from msgspec.structs import replace
-
-from common.certificates import overlap, rules
+from common.certificates import lifecycle
 from common.certificates.handshake_error import HANDSHAKE_FAILED, Cause, describe_handshake_errors
+from common.certificates.lifecycle import Certificates
 from common.certificates.observation import RotationContext
-from common.certificates.report import report_certificates
-from common.certificates.spec import DesiredCertificates, matches_hostname
+from common.certificates.spec import matches_hostname
 from common.control.outcome import join_names
 from common.kube.address import is_ip_address
 from common.resources.fields import SUBDOMAIN_PATTERN
-from common.sdk import Exemption, Operation, OperationType, Plan, Reason, Refused, Step, format_names, wait
+from common.sdk import Operation, Plan, Reason, Refused, Step, format_names, wait
 from etcd_operator.api.v1_security import TLS
 from etcd_operator.api.versions import parse_version
 from etcd_operator.objects import tls as tls_objects
@@ -26,7 +25,7 @@ from etcd_operator.objects.flags import env_var_name, etcd_env, milliseconds
 from etcd_operator.observation.calls import RenewCertificates
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import deletion_releases_data
-from etcd_operator.observation.tls import TlsObservation, desired_tls_config
+from etcd_operator.observation.tls import desired_tls_config
 from etcd_operator.observation.tls_switch import BOTH_PROTOCOLS_SINCE
 from etcd_operator.rules.state.gate import admits
 
@@ -216,10 +215,7 @@ def certificate_steps(observed: Observation) -> tuple[Step, ...]:
     """Return the steps that are due for the CA and the peer, server and client certificates."""
     if observed.tls.config.target.mode != "Own":
         return early_renewal_steps(observed.tls.outdated)
-    desired, certificates, context = _rotation_inputs(observed)
-    change = _due_ca_change(observed, desired, context)
-    waits = change is not None and not admits(observed, change)
-    return rules.certificate_steps(desired, certificates, replace(context, defers_restarts=waits))
+    return lifecycle.steps(certificates(observed), partial(admits, observed))
 
 
 def early_renewal_steps(names: tuple[str, ...]) -> tuple[Step, ...]:
@@ -228,42 +224,15 @@ def early_renewal_steps(names: tuple[str, ...]) -> tuple[Step, ...]:
     return (Step(RenewCertificates(names), why),) if names else ()
 
 
-def publication_steps(observed: Observation) -> tuple[Step, ...]:
-    """Return the step that publishes the CA, if it is due."""
-    return rules.publication_steps(tls_objects.publication(observed.key, observed.tls), observed.tls)
-
-
 def ca_operation(observed: Observation) -> Operation | None:
-    """Return the change of the CA that is due or under way. There is none while both CAs are merely trusted."""
-    ca = observed.tls.authority
-    if observed.tls.config.target.mode != "Own" or ca is None:
-        return None
-    desired, certificates, context = _rotation_inputs(observed)
-    due = overlap.due_for_removal(certificates, context.annotations, context.now)
-    reissuing = certificates.stale or any(leaf.issuer in due for leaf in certificates.leaves.values())
-    if reissuing or (certificates.rotating and not can_drop_previous_ca(observed)):
-        return Operation(OperationType.CA_ROTATION, "rotating the CA", started=True)
-    return _due_ca_change(observed, desired, context)
-
-
-def _due_ca_change(observed: Observation, desired: DesiredCertificates, context: RotationContext) -> Operation | None:
-    ca = observed.tls.authority
-    work = rules.deferred_ca_change(desired, observed.tls, replace(context, at_rest=True, defers_restarts=True))
-    if ca is None or not work:
-        return None
-    exemptions = [Exemption.NO_RESTART] if _runs_no_member(observed) else []
-    if not observed.operations.window.defers(ca.not_after):
-        exemptions.append(Exemption.CERTIFICATE_EXPIRES)
-    if overlap.is_revoking(ca, context.annotations):
-        exemptions.append(Exemption.CA_REVOKED)
-    obstacle = "" if context.at_rest or can_drop_previous_ca(observed) else "healthy members with no restart pending"
-    return Operation(OperationType.CA_ROTATION, work, obstacle=obstacle, exemptions=tuple(exemptions))
+    """Return the change of the CA that is due or under way."""
+    return lifecycle.operation(certificates(observed))
 
 
 def renew_despite_invalid_spec(observed: Observation) -> Plan | None:
     """Keep renewing certificates while the spec is rejected, unless the TLS settings themselves are invalid."""
     if observed.stateful_set is not None and observed.tls.outdated:
-        return Plan(steps=certificate_steps(observed), requeue_after=rules.RENEWAL_CHECK_SECONDS)
+        return Plan(steps=certificate_steps(observed), requeue_after=lifecycle.RENEWAL_CHECK_SECONDS)
     if observed.stateful_set is None or observed.tls.config.target.mode != "Own":
         return None
     try:
@@ -271,29 +240,12 @@ def renew_despite_invalid_spec(observed: Observation) -> Plan | None:
             check(observed)
     except Refused:
         return None
-    steps = certificate_steps(observed)
-    if observed.tls.authority is not None and observed.tls.authority.trust > int(rules.FIRST_TRUST_REVISION):
-        steps += publication_steps(observed)  # a rotation also goes on, and clients must get its CA
-    return Plan(steps=steps, requeue_after=rules.RENEWAL_CHECK_SECONDS)
+    return lifecycle.renew_despite_rejection(certificates(observed), certificate_steps(observed))
 
 
 def await_ca_rotation(observed: Observation) -> Plan | None:
     """Wait for the members to follow a CA rotation."""
-    if not overlap.is_changing(observed.tls, observed.meta.annotations, observed.now):
-        return None
-    if not all_members_trust_ca(observed):
-        return wait("RotatingAuthority", "Waiting for every member to restart and trust the new CA")
-    if observed.tls.stale:
-        return wait("RotatingAuthority", f"Waiting for {join_names(observed.tls.stale)} to serve a new certificate")
-    return None
-
-
-def report_tls(observed: Observation) -> Plan | None:
-    """Report when the certificates expire, and by when clients must have loaded a new CA."""
-    if not observed.tls.leaves:
-        return None
-    desired = tls_objects.desired_certificates(observed.key, observed.spec)
-    return report_certificates(desired, observed.tls, observed.meta.annotations, observed.now)
+    return lifecycle.await_rotation(certificates(observed))
 
 
 def all_members_trust_ca(observed: Observation) -> bool:
@@ -309,13 +261,9 @@ def all_members_trust_ca(observed: Observation) -> bool:
     )
 
 
-def can_drop_previous_ca(observed: Observation) -> bool:
-    """Whether no member needs the previous CA any more."""
-    return rules.may_remove_previous_ca(*_rotation_inputs(observed))
-
-
-def _rotation_inputs(observed: Observation) -> tuple[DesiredCertificates, TlsObservation, RotationContext]:
-    stopped = _runs_no_member(observed)
+def certificates(observed: Observation) -> Certificates:
+    """Return the certificates, and whether the members have followed the CA."""
+    stopped = observed.is_standby or (observed.operations.hibernation.stopped and not observed.pods)
     trusted = stopped or all_members_trust_ca(observed)
     restarting = observed.tls.config.switch is not None or any(p.outdated for p in observed.pods)
     context = RotationContext(
@@ -326,8 +274,11 @@ def _rotation_inputs(observed: Observation) -> tuple[DesiredCertificates, TlsObs
         at_rest=stopped or (observed.leader is not None and trusted and not restarting),
         trust_before=observed.tls.deployed_trust,
     )
-    return tls_objects.desired_certificates(observed.key, observed.spec), observed.tls, context
-
-
-def _runs_no_member(observed: Observation) -> bool:
-    return observed.is_standby or (observed.operations.hibernation.stopped and not observed.pods)
+    return Certificates(
+        desired=tls_objects.desired_certificates(observed.key, observed.spec),
+        observed=observed.tls,
+        context=context,
+        publication=tls_objects.publication(observed.key, observed.tls),
+        restarts_pods=not stopped,
+        window=observed.operations.window,
+    )

@@ -17,7 +17,6 @@ from common.kube.objects import Object, RawObject, Secret
 from common.kube.resource import CONFIG_MAP, SECRET
 from common.kube.secrets import SecretCache, read_secret
 from common.resources.kind import CustomResource
-from es_operator.act.cluster import _act_on_security
 from es_operator.observation.cluster import Observation
 from es_operator.observe.cluster import observe_security
 from es_operator.operator import OPERATOR
@@ -63,9 +62,11 @@ class Stage:
         """Reconcile certificates and users once, and return the calls."""
         observed = await self.see()
         steps = (*certificate_steps(observed), *user_steps(observed))
+        self.world.custom[self.key.kind].discard(self.key.namespace, self.key.name)
+        self.world.custom[self.key.kind].put(self.resource)
         for step in steps:
             assert isinstance(step.action, Call)
-            await _act_on_security(step.action, self.key, self.resource, self.world, self.client)
+            await OPERATOR.act(step.action, self.key, self.world, self.client)
         return [_words(step) for step in steps]
 
     async def start(self) -> None:

@@ -10,6 +10,7 @@ from typing import Any
 import msgspec
 
 from common.certificates.calls import TlsCall
+from common.certificates.issuer import Issuer
 from common.control.operator import World
 from common.control.plan import Step
 from common.kube.client import Client
@@ -18,7 +19,7 @@ from common.kube.resource import SECRET
 from common.kube.secrets import SecretCache, read_secret
 from common.resources.decode import decode
 from common.resources.kind import CustomResource
-from etcd_operator.act.tls import certificate_issuer
+from etcd_operator.act.tls import CERTIFICATES
 from etcd_operator.api import v1
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.tls import TlsConfig, desired_tls_config
@@ -53,6 +54,11 @@ class TlsHarness:
     def config(self) -> TlsConfig:
         return desired_tls_config(KEY.name, self.resource.spec.tls)
 
+    @property
+    def issuer(self) -> Issuer:
+        secrets = CERTIFICATES.secrets(KEY, self.resource, self.world)
+        return Issuer(OPERATOR.name, KEY, self.resource, secrets.desired, secrets.build, self.world, self.client)
+
     async def see(self) -> Observation:
         observed = await observe_tls(KEY, self.resource, self.resource.spec, self.config, self.template, self.world)
         whole = cluster("abc")
@@ -80,7 +86,7 @@ class TlsHarness:
         steps = certificate_steps(await self.see())
         for step in steps:
             assert isinstance(step.action, TlsCall)
-            await certificate_issuer(KEY, self.resource, self.world, self.client).do(step.action)
+            await self.issuer.do(step.action)
         self.template = (await self.see()).tls.trust
         return [_describe(step) for step in steps]
 

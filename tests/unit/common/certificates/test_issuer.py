@@ -11,7 +11,6 @@ from common.certificates.parse import parse_certificate
 from common.certificates.secret_keys import CERTIFICATE
 from common.kube.errors import Conflict
 from common.kube.resource import SECRET
-from etcd_operator.act.tls import certificate_issuer
 from etcd_operator.rules.security.tls import certificate_steps
 from tests.support.etcd.observations import KEY
 from tests.support.etcd.tls import tls_harness
@@ -20,7 +19,7 @@ from tests.support.etcd.tls import tls_harness
 async def test_the_first_certificates_take_one_request_each() -> None:
     async with tls_harness() as harness:
         for step in certificate_steps(await harness.see()):
-            await certificate_issuer(KEY, harness.resource, harness.world, harness.client).do(step.action)
+            await harness.issuer.do(step.action)
         assert [method for method, _ in harness.api.requests] == ["POST"] * 4
 
 
@@ -39,7 +38,7 @@ async def test_a_ca_that_is_missing_only_from_the_cache_is_not_replaced() -> Non
 async def test_a_ca_that_changed_after_its_creation_is_read_again() -> None:
     async with tls_harness() as harness, tls_harness() as other:
         create, issue = (step.action for step in certificate_steps(await harness.see()))
-        issuer = certificate_issuer(KEY, harness.resource, harness.world, harness.client)
+        issuer = harness.issuer
         await issuer.do(create)
         await other.turn()
         replacement = await harness.api.put("secrets", other.api.objects["secrets"][KEY.namespace, create.secret])

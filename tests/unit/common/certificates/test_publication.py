@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import msgspec
 
+from common.certificates import lifecycle
 from common.kube.objects import RawObject
 from common.sdk import CONFIG_MAP
-from etcd_operator.act.tls import publish_ca
-from etcd_operator.rules.security.tls import publication_steps
+from etcd_operator.operator import OPERATOR
+from etcd_operator.rules.security.tls import certificates
 from tests.support.certificates import ca, certificate
 from tests.support.etcd.observations import KEY
 from tests.support.etcd.tls import tls_harness
@@ -20,7 +21,8 @@ async def test_private_key_in_a_users_bundle_is_not_published():
     async with tls_harness(mode="Secrets", serverSecret="mine", clientAuthentication=False) as db:
         db.world.store(CONFIG_MAP).decode = msgspec.json.Decoder(RawObject).decode
         await db.put("mine", data)
-        (step,) = publication_steps(await db.see())
-        await publish_ca(step.action, KEY, db.resource, db.world, db.client)
+        (step,) = lifecycle.publish(certificates(await db.see())).steps
+        db.world.custom[KEY.kind].put(db.resource)
+        await OPERATOR.act(step.action, KEY, db.world, db.client)
         assert db.api.objects["configmaps"]["default", "db-ca-bundle"]["data"] == {"ca.crt": root.certificate.decode()}
-        assert publication_steps(await db.see()) == ()
+        assert lifecycle.publish(certificates(await db.see())) is None

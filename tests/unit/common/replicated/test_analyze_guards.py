@@ -1,12 +1,15 @@
 """What keeps a step from stopping a pod or deleting a volume."""
 
+import dataclasses
+
 import pytest
 from msgspec.structs import replace
 
+from common.certificates.calls import IssueCertificates
 from common.certificates.secret_annotations import ROTATE_CA
 from common.replicated import volume_record
 from common.replicated.observation import BOOTSTRAP
-from common.sdk import Storage, plan_example
+from common.sdk import Refused, Storage, plan_example
 from common.snapshot.schedules.observation import ObservedRun, ObservedSnapshots
 from tests.support.sample_application import CACHE
 from tests.unit.common.replicated.test_analyze import (
@@ -138,6 +141,19 @@ def test_a_ca_rotation_waits_for_the_window():
 
     assert len(steps(rotating(cluster()))) == 1
     assert steps(rotating(cluster(maintenance_windows=CLOSED))) == []
+
+
+def test_certificates_are_renewed_while_the_spec_is_rejected():
+    def reject(spec):
+        raise Refused("InvalidSpec", "spec.size must be odd")
+
+    app = dataclasses.replace(CACHE, validate=reject)
+    observed = cluster()
+    with pytest.raises(Refused):
+        plan_example(app, observed)
+    plan = plan_example(app, replace(observed, now=observed.certificates.expires - 86400))
+    assert [(type(step.action), step.action.parts) for step in plan.steps] == [(IssueCertificates, ("member", "admin"))]
+    assert plan.rejects_spec
 
 
 def test_a_recorded_move_has_not_started_before_its_pvc_is_deleted():

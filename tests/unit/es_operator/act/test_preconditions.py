@@ -225,7 +225,7 @@ async def test_previous_ca_is_kept_unless_the_nodes_confirm_the_new_one():
         call = RemovePreviousCas(observed.layout.secrets.ca, observed.tls.authority.key_id)
         play.world.custom[KEY.kind].put(play.resource)
         with pytest.raises(Conflict, match="still in use"):
-            await cluster.act(call, KEY, play.world, play.client)
+            await OPERATOR.act(call, KEY, play.world, play.client)
 
 
 async def test_shutdown_record_that_someone_else_wrote_meanwhile_is_left_alone(monkeypatch):

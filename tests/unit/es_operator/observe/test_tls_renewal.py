@@ -11,6 +11,7 @@ import pytest
 from cryptography.hazmat.primitives.asymmetric import rsa
 from msgspec.structs import replace
 
+from common.certificates import lifecycle
 from common.certificates.generate import generate_ca
 from common.certificates.parse import parse_certificate
 from common.kube.objects import RawObject
@@ -18,7 +19,7 @@ from common.sdk import CONFIG_MAP, SECRET, Apply, Refused
 from es_operator.analyze import analyze
 from es_operator.observation.takeover import ECK_CLUSTER_LABEL, ECK_OWNER_LABELS
 from es_operator.observe.auth import read_credentials
-from es_operator.rules.tls import await_ca_rotation, report_tls
+from es_operator.rules.tls import await_ca_rotation, certificates
 from es_operator.rules.tls_conditions import certificate_problems
 from es_operator.rules.validation_security import check_certificates, check_tls_spec
 from tests.support.certificates import ca, certificate, secret_data
@@ -44,7 +45,7 @@ def spec(**tls):
 @pytest.fixture
 async def search(monkeypatch):
     async with stage(spec(issuerSecret=ISSUER)) as play:
-        monkeypatch.setattr("es_operator.act.cluster.observe", lambda *_: play.see())  # the stage has no nodes to ask
+        monkeypatch.setattr("es_operator.act.tls.observe", lambda *_: play.see())  # the stage has no nodes to ask
         yield play
 
 
@@ -86,7 +87,7 @@ async def take_over(search):
 
 
 async def client_reasons(search):
-    return [condition.reason for condition in report_tls(await search.see()).conditions]
+    return [condition.reason for condition in lifecycle.report(certificates(await search.see())).conditions]
 
 
 async def test_commit_renews_the_certificate_for_clients_of_either_ca_certificate(search):

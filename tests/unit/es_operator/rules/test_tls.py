@@ -17,8 +17,8 @@ from es_operator.observe.auth import read_credentials
 from es_operator.rules.operations import cluster_gate
 from es_operator.rules.tls import (
     await_ca_rotation,
-    can_remove_previous_ca,
     certificate_steps,
+    certificates,
 )
 from es_operator.rules.validation_security import check_certificates
 from tests.support.actions import action_name
@@ -123,9 +123,9 @@ async def test_ca_rotation_adds_trust_then_waits_for_clients_and_removes_the_pre
         assert await play.turn() == ["Certify http transport"]
         assert parse_certificate((await play.secret(HTTP)).data["tls.crt"]).issuer_key_id != old
         play.unfollowed = {"stale": ("c-es-all-0",)}
-        assert not can_remove_previous_ca(await play.see()), "a node still serves the previous certificate"
+        assert not certificates(await play.see()).may_remove_previous_ca, "a node still serves the previous certificate"
         play.unfollowed = {}
-        assert can_remove_previous_ca(await play.see())
+        assert certificates(await play.see()).may_remove_previous_ca
 
 
 async def test_upgrade_during_a_rotation_reissues_no_certificate() -> None:
@@ -142,7 +142,7 @@ async def test_upgrade_during_a_rotation_reissues_no_certificate() -> None:
         play.edit(spec_of(), rotate_authority="a", drop_former_authority="")
         assert [await play.turn() for _ in range(3)] == [["ScheduleOverlap"], ["CompleteRotation"], []]
         play.now += DAY
-        assert can_remove_previous_ca(await play.see())
+        assert certificates(await play.see()).may_remove_previous_ca
 
 
 async def test_user_can_skip_both_waiting_periods() -> None:
@@ -151,7 +151,7 @@ async def test_user_can_skip_both_waiting_periods() -> None:
         play.edit(spec_of(), rotate_authority="x", drop_former_authority="x")
         assert await play.turn() == ["RotateAuthority"]
         assert await play.turn() == ["Certify http transport"]
-        assert can_remove_previous_ca(await play.see())
+        assert certificates(await play.see()).may_remove_previous_ca
 
 
 async def test_previous_ca_is_not_removed_while_the_cluster_is_unreachable() -> None:

@@ -6,12 +6,14 @@ import pytest
 from msgspec.structs import replace
 
 from common.certificates.calls import RemovePreviousCas
+from common.kube.errors import Conflict
 from etcd_operator.act.cluster import act
 from etcd_operator.act.preconditions import PreconditionError
 from etcd_operator.api import v1
 from etcd_operator.observation import calls
 from etcd_operator.observation.members import NOSPACE, Alarm, DataFault
 from etcd_operator.observation.recovery import ActiveRebuild, FinishedRecovery
+from etcd_operator.operator import OPERATOR
 from tests.support.etcd.imports import importing
 from tests.support.etcd.observations import cluster, new, terminating
 from tests.support.etcd.operations import (
@@ -78,15 +80,20 @@ def corrupt(observed, name):
         (LOSS, cluster(lost="b", known=False), "db-2 is not lost"),
         (LOSS, terminating(LOST, "a"), "is being deleted"),
         (replace(LOSS, corrupt=("db-0",)), LOST, "not corrupt"),
-        (RemovePreviousCas("db-ca", "key"), cluster(), "still in use"),
         (calls.UpdatePeerUrls("db-1", 0x101, ("https://db-1",)), cluster(), "have changed"),
     ],
 )
 async def test_call_is_refused(monkeypatch, call, live, why):
-    for module in ("cluster", "tls"):
-        monkeypatch.setattr(f"etcd_operator.act.{module}.observe_live", AsyncMock(return_value=live))
+    monkeypatch.setattr("etcd_operator.act.cluster.observe_live", AsyncMock(return_value=live))
     for module in ("cluster", "tls", "maintenance"):
         monkeypatch.setattr(f"etcd_operator.act.{module}.session", lambda *_, **__: pytest.fail("etcd is called"))
     caches = Cluster()
     with pytest.raises(PreconditionError, match=why):
         await act(call, caches.add(v1.KIND, "db", CLUSTER), caches.world, client=None)
+
+
+async def test_previous_ca_is_kept_unless_the_live_members_do_without_it(monkeypatch):
+    monkeypatch.setattr("etcd_operator.act.tls.observe_live", AsyncMock(return_value=cluster()))
+    caches = Cluster()
+    with pytest.raises(Conflict, match="still in use"):
+        await OPERATOR.act(RemovePreviousCas("db-ca", "key"), caches.add(v1.KIND, "db", CLUSTER), caches.world, None)

@@ -5,7 +5,8 @@ import dataclasses
 import pytest
 
 from common.control.plan import Delete, Plan, Step
-from common.replicated import objects, operator
+from common.engine import operator
+from common.replicated import objects
 from common.sdk import Rehearsals, check_pair, conformance_pairs
 from common.testing.conformance.suite import TIMINGS_VARIABLE
 from common.testing.conformance.violations import Check, Violation

@@ -16,8 +16,8 @@ from etcd_operator.api.v1 import Storage
 from etcd_operator.observation.auth import ROOT
 from etcd_operator.rules.security.tls import (
     await_ca_rotation,
-    can_drop_previous_ca,
     certificate_steps,
+    certificates,
     validate_certificates,
     validate_tls_spec,
 )
@@ -141,7 +141,7 @@ async def test_ca_rotation_adds_trust_first_and_removes_it_last() -> None:
         harness.stale = ("db-1",)
         assert await harness.turn() == [], "db-1 still serves a certificate of the previous CA"
         harness.stale = ()
-        assert can_drop_previous_ca(await harness.see())
+        assert certificates(await harness.see()).may_remove_previous_ca
         assert await harness.turn() == ["DropAuthority"]
         assert await harness.turn() == ["Trust peer server client"]
         for name in ALL:

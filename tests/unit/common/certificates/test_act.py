@@ -1,21 +1,26 @@
-"""Certificates are renewed while a cluster cannot be observed."""
+"""Certificates are renewed while a cluster cannot be observed, and a CA is removed only after a live check."""
 
 from dataclasses import replace
 
 import pytest
 
+from common.certificates.act import act_on_certificates
 from common.control.plan import Step
 from common.control.reporting import failure_log
+from common.kube.errors import Conflict
 from common.limits.errors import ResponseTooLarge
 from common.resources.decode import decode
 from es_operator.operator import OPERATOR as ELASTICSEARCH
+from etcd_operator.act.tls import CERTIFICATES
 from etcd_operator.operator import OPERATOR as ETCD
+from etcd_operator.rules.security.tls import certificate_steps, certificates
 from tests.support.es.security import stage
 from tests.support.etcd import observations
 from tests.support.etcd.tls import DAY, tls_harness
 from tests.support.kube.api_server import ApiServer, until
 from tests.toy.operator import BOX, OPERATOR, Ring
 from tests.unit.common.control.reconcile.test_controller import KEY, RECONCILED, box, running_controller
+from tests.unit.etcd_operator.rules.security.test_tls import rotate
 
 
 @pytest.mark.parametrize("error", [ResponseTooLarge.over("db-0", 1 << 20), KeyError("field")])
@@ -66,3 +71,27 @@ async def test_elasticsearch_renews_when_due():
         cluster.now = min(leaf.not_after for leaf in leaves.values()) - DAY
         assert await renew(ELASTICSEARCH, cluster.key, cluster) == set(leaves)
         assert await renew(ELASTICSEARCH, cluster.key, cluster) == set()
+
+
+async def test_previous_ca_stays_if_a_member_turns_out_to_need_it():
+    async with tls_harness(mode="Own") as cluster:
+
+        async def observe(*_):
+            return certificates(await cluster.see())
+
+        async def act(call):
+            driver = replace(CERTIFICATES, observe=observe)
+            await act_on_certificates(driver, ETCD.name, call, observations.KEY, cluster.world, cluster.client)
+
+        await rotate(cluster)
+        cluster.annotate(rotate_authority="once", drop_former_authority="once")
+        await cluster.turn()
+        (removal,) = certificate_steps(await cluster.see())
+        cluster.world.custom[observations.KEY.kind].put(cluster.resource)
+        cluster.stale = ("db-1",)
+        with pytest.raises(Conflict, match="still in use"):
+            await act(removal.action)
+        assert len((await cluster.see()).tls.authority.trusted) == 2
+        cluster.stale = ()
+        await act(removal.action)
+        assert len((await cluster.see()).tls.authority.trusted) == 1

@@ -23,7 +23,7 @@ from common.operations.resize.observation import Resizes
 from common.operations.settings import Operations
 from common.replicated.api import ClusterSpec, SnapshotInfo
 from common.resources.kind import CustomResource
-from common.snapshot.formats.result import BaseResult
+from common.snapshot.formats.result import BaseSnapshotResult
 from common.snapshot.recovery.search import BackupSearch
 from common.snapshot.schedules.observation import ObservedJob, ObservedSnapshots
 from common.workload import names
@@ -77,19 +77,13 @@ class Workload(Struct, frozen=True, kw_only=True):
     """Whether the StatefulSet controller has seen its latest template."""
 
 
-class JobResult(BaseResult, frozen=True, kw_only=True):
+class JobResult(BaseSnapshotResult[SnapshotInfo], frozen=True, kw_only=True):
     """The termination message of a snapshot or restore Job."""
 
-    bucket: str = ""
-    taken: SnapshotInfo | None = None
-    warning: str = ""
-    newest: tuple[SnapshotInfo, ...] = ()
     ancestry: str = ""
     """Of the restored data, as JSON."""
     volume_bytes: int = 0
     """If set, nothing was restored, because the volume must first grow to this size."""
-    expiry: str = ""
-    """Describes a lifecycle rule of the bucket that breaks the backups."""
 
 
 class ClusterObservation[SpecT: ClusterSpec = ClusterSpec, FactsT = Any](Struct, frozen=True, kw_only=True):

@@ -205,6 +205,7 @@ from common.snapshot.api import SnapshotSchedule as SnapshotSchedule
 from common.snapshot.api import StorageLocation as StorageLocation
 from common.snapshot.api import WebIdentity as WebIdentity
 from common.snapshot.formats.result import BaseResult as BaseResult
+from common.snapshot.formats.result import BaseSnapshotResult as BaseSnapshotResult
 from common.snapshot.job_settings import JobSettings as JobSettings
 from common.snapshot.schedules.backup_volumes import ClaimState as ClaimState
 from common.snapshot.schedules.observation import ObservedCronJob as ObservedCronJob

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 
 from msgspec import Struct
 
-from common.sdk import BaseResult, Destination, JobSettings, Key, Retention
+from common.sdk import BaseSnapshotResult, Destination, JobSettings, Key, Retention
 from common.snapshot.schedules import observation
 from es_operator.api.snapshots import SnapshotSummary
 
@@ -82,18 +82,7 @@ class SnapshotEntry(Struct, frozen=True, array_like=True):
     version: str
 
 
-class SnapshotResult(BaseResult, frozen=True, kw_only=True):
-    """The result of one snapshot run."""
+class SnapshotResult(BaseSnapshotResult[SnapshotEntry], frozen=True, kw_only=True):
+    """The result of one snapshot run, or of a Job that only verified the repository."""
 
-    bucket: str = ""
     repository: str = ""
-    taken: SnapshotEntry | None = None
-    """None if the Job only verified the repository."""
-    deleted: int = 0
-    """The number of snapshots that retention deleted."""
-    warning: str = ""
-    """An error that occurred after the snapshot had succeeded."""
-    expiry: str = ""
-    """Describes a lifecycle rule of the bucket that breaks the backups."""
-    newest: tuple[SnapshotEntry, ...] = ()
-    """The schedule's successful snapshots, newest first, as many as fit."""

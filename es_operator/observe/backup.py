@@ -6,7 +6,6 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from common.control.condition import epoch
 from common.sdk import CopyPod, CustomResource, Job, Key, ObjectMeta, ObservedSnapshots, Pod, SnapshotOutcome, World
 from common.snapshot.copies.observe import with_copies
 from common.snapshot.formats.result import decode_result
@@ -16,9 +15,10 @@ from common.snapshot.recovery.search_observe import observe_search, schedule_loc
 from common.snapshot.schedules.observation import SCHEDULE_LABEL, ObservedDrill, ObservedDrills
 from common.snapshot.schedules.observe import (
     SnapshotJobFormat,
+    end_time,
     jobs_with_pods,
     observe_cron_jobs,
-    read_result,
+    observe_job,
     snapshot_outcome,
 )
 from common.workload import names
@@ -66,17 +66,16 @@ def observe_drills(key: Key, resource: CustomResource, world: World) -> Observed
 
 
 def _finished_drill(job: Job, pods: Sequence[Pod]) -> ObservedDrill:
-    end = job.end
-    result = read_result(pods, RestoreResult)
-    assert end is not None  # noqa: S101 - observe_drills passes only finished Jobs
+    run = observe_job(job, pods, RestoreResult)
+    result = run.result
     skipped = f"Skipped {'; '.join(result.skipped)}" if result.skipped else ""
     return ObservedDrill(
-        name=job.metadata.name,
-        ended=epoch(job.status.completion_time or end.last_transition_time),
-        succeeded=end.type == "Complete",
+        name=run.name,
+        ended=end_time(job),
+        succeeded=run.succeeded,
         key=result.key,
-        reason=result.reason or end.reason,
-        message=result.message or end.message,
+        reason=result.reason,
+        message=result.message,
         note=". ".join(filter(None, (result.verified, skipped))),
         unchecked=result.unchecked,
     )

@@ -7,7 +7,7 @@ from typing import Literal
 
 from msgspec import Struct
 
-from common.sdk import BaseResult
+from common.sdk import BaseSnapshotResult
 from common.snapshot.formats.manifest import Manifest
 from common.snapshot.formats.result import MAX_LISTED_SNAPSHOTS, encode_with_newest
 
@@ -28,21 +28,11 @@ class SnapshotSummary(Struct, frozen=True, array_like=True):
     sha256: str
 
 
-class SnapshotResult(BaseResult, frozen=True, kw_only=True):
+class SnapshotResult(BaseSnapshotResult[SnapshotSummary], frozen=True, kw_only=True):
     """The result of one snapshot Job."""
 
-    bucket: str = ""
-    taken: SnapshotSummary | None = None
     hash_kv: int = 0
     compact_revision: int = 0
-    deleted: int = 0
-    """The number of snapshots that retention deleted."""
-    warning: str = ""
-    """An error that occurred after the snapshot was stored."""
-    expiry: str = ""
-    """Describes a lifecycle rule of the bucket that breaks the backups."""
-    newest: tuple[SnapshotSummary, ...] = ()
-    """The schedule's usable snapshots, newest first, as many as fit in the message."""
 
 
 def summarize_manifest(manifest: Manifest) -> SnapshotSummary:

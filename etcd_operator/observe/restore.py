@@ -15,6 +15,7 @@ from common.snapshot.one_time.on_demand import FINAL_PHASES
 from common.snapshot.one_time.restore import CREATED_BY_RESTORE
 from common.snapshot.schedules.observation import SCHEDULE_LABEL, ObservedDrill, ObservedDrills
 from common.snapshot.schedules.observe import (
+    end_time,
     job_image,
     job_start_error,
     jobs_with_pods,
@@ -282,7 +283,7 @@ def _observe_job(job: Job, pods: Sequence[Pod], now: float) -> ObservedRestoreJo
         source_digest=labels.get(RESTORE_SOURCE_LABEL, ""),
         schedule=labels.get(SCHEDULE_LABEL, ""),
         started_at=epoch(job.metadata.creation_timestamp),
-        ended_at=epoch(job.status.completion_time or end.last_transition_time) if end is not None else 0.0,
+        ended_at=end_time(job),
         ended=end is not None,
         terminating=ending,
         succeeded=succeeded,

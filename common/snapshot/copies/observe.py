@@ -24,6 +24,7 @@ from common.snapshot.schedules.observation import ObservedSnapshots, SnapshotEnt
 from common.snapshot.schedules.observe import (
     JOB_NAME,
     RESULT_LOST,
+    end_time,
     find_missing_secrets,
     job_start_error,
     termination_result,
@@ -117,7 +118,7 @@ def _observe_run(key: Key, job: Job, world: World) -> CopyRun:
     end = job.end
     if end is None:
         return replace(run, start_error=job_start_error(job, pods))
-    run = replace(run, ended=epoch(job.status.completion_time or end.last_transition_time) or run.started)
+    run = replace(run, ended=end_time(job) or run.started)
     result = termination_result(pods, lambda message: decode_result(message, CopyResult))
     if end.type == "Complete":
         return run if result is None or result.reason else replace(run, newest=result.newest, message=result.warning)

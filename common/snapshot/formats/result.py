@@ -22,6 +22,22 @@ class BaseResult(Struct, frozen=True, omit_defaults=True, rename="camel", kw_onl
     message: str = ""
 
 
+class BaseSnapshotResult[E](BaseResult, frozen=True, kw_only=True):
+    """The fields that every snapshot Job reports. `E` is the application's summary of a snapshot."""
+
+    bucket: str = ""
+    taken: E | None = None
+    """None if the Job stored no snapshot."""
+    deleted: int = 0
+    """The number of snapshots that retention deleted."""
+    warning: str = ""
+    """A failure that occurred after the snapshot was stored."""
+    expiry: str = ""
+    """Describes a lifecycle rule of the bucket that breaks the backups."""
+    newest: tuple[E, ...] = ()
+    """The schedule's complete snapshots, newest first, as many as fit in the message."""
+
+
 def decode_result[T](message: str, kind: type[T]) -> T | None:
     """Decode a termination message. Return None if it holds no result, as when the container was killed."""
     return decode_or_none(message, kind)

@@ -6,12 +6,11 @@ from collections.abc import Callable, Mapping
 
 from msgspec.structs import replace
 
-from common.control.admission import Admission, Operation, OperationType
+from common.control.admission import Admission, OperationType
 from common.control.condition import timestamp
 from common.control.key import Key
 from common.control.outcome import REQUEUE_WAIT_SECONDS
 from common.control.plan import Apply, Condition, Plan, Reason, Refused, Step
-from common.operations.gate import Gate
 from common.resources.kind import MAX_LABEL_LENGTH
 from common.snapshot.api import Destination
 from common.snapshot.failure import stored_failure
@@ -92,7 +91,7 @@ def analyze_on_demand_snapshot[T: SnapshotEntry, C](
     if observed.cluster_invalid:
         return pending_plan("ClusterInvalid", f"Cluster {cluster} has an invalid spec; see its conditions")
     operation = run_operation(OperationType.SNAPSHOT, observed.meta)
-    if (waiting := waiting_reason(_gate(observed), operation, cluster)) is not None:
+    if (waiting := waiting_reason(observed.gate, operation, cluster)) is not None:
         return waiting_plan(waiting)
     if observed.source is None:
         return pending_plan("ClusterMissing", f"There is no {product} cluster {cluster} in this namespace")
@@ -104,16 +103,9 @@ def analyze_on_demand_snapshot[T: SnapshotEntry, C](
     if isinstance(template, Plan):
         return template
     step = Step(Apply(build_job(observed.job_name, template)), "Taking an on-demand snapshot")
-    if observed.cluster is not None and observed.gate is not None:
+    if observed.cluster is not None:
         step = replace(step, admission=Admission(observed.cluster, operation))
     return pending_plan(STARTING, "Creating the snapshot Job", step)
-
-
-def _gate[T: SnapshotEntry, C](observed: OnDemandSnapshot[T, C]) -> Gate:
-    if observed.gate is not None:
-        return observed.gate
-    hibernation = Operation(OperationType.HIBERNATE, "hibernation", started=True)
-    return Gate((hibernation,) if observed.cluster_hibernated else ())
 
 
 def running_plan[T: SnapshotEntry](run: ObservedRun[T], started: float) -> Plan:

@@ -238,12 +238,11 @@ class OnDemandSnapshot[T: SnapshotEntry, C](OnDemandObservation, frozen=True, kw
     """The operator's own spec type, which has `cluster_name` and `destination`."""
     job_name: str
     cluster_invalid: bool = False
-    cluster_hibernated: bool = False
     source: C | None = None
     """How a Job reaches the cluster; None if the cluster is missing or invalid."""
     destination: Destination | None = None
     run: ObservedRun[T] | None = None
     missing_secrets: tuple[str, ...] = ()
     cluster: Key | None = None
-    gate: Gate | None = None
-    """The cluster's operations. Without them, the snapshot waits only for `cluster_hibernated`."""
+    gate: Gate = Gate()
+    """The cluster's operations."""

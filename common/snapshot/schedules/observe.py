@@ -5,7 +5,6 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from typing import Protocol
 
 import msgspec
 from msgspec import Struct
@@ -18,12 +17,12 @@ from common.control.spec import accepted_spec
 from common.control.stranded.pods import stranded_pod_problem
 from common.kube.json_types import JsonDict
 from common.kube.lookup import Lookup
-from common.kube.objects import HIBERNATED_REPLICAS, CronJob, Job, Pod
-from common.kube.resource import CRON_JOB, JOB, POD, PVC, STATEFUL_SET
+from common.kube.objects import CronJob, Job, Pod
+from common.kube.resource import CRON_JOB, JOB, POD, PVC
 from common.operations.gate import Gate
 from common.resources.kind import CustomResource, Kind
 from common.snapshot.api import StorageLocation
-from common.snapshot.formats.result import MAX_LISTED_SNAPSHOTS, BaseResult, decode_result
+from common.snapshot.formats.result import MAX_LISTED_SNAPSHOTS, BaseResult, BaseSnapshotResult, decode_result
 from common.snapshot.schedules.backup_volumes import ClaimState
 from common.snapshot.schedules.cron_times import cron_times
 from common.snapshot.schedules.observation import (
@@ -57,25 +56,8 @@ class SnapshotJobFormat[T: SnapshotEntry](Struct, frozen=True):
     """Decodes a termination message, given the schedule's name. Returns None if it holds no result."""
 
 
-class _SnapshotResult[S_co](Protocol):
-    @property
-    def reason(self) -> str: ...
-    @property
-    def message(self) -> str: ...
-    @property
-    def bucket(self) -> str: ...
-    @property
-    def warning(self) -> str: ...
-    @property
-    def expiry(self) -> str: ...
-    @property
-    def taken(self) -> S_co | None: ...
-    @property
-    def newest(self) -> Sequence[S_co]: ...
-
-
-def snapshot_outcome[S_co, T: SnapshotEntry](
-    result: _SnapshotResult[S_co] | None, to_status: Callable[[S_co], T]
+def snapshot_outcome[E, T: SnapshotEntry](
+    result: BaseSnapshotResult[E] | None, to_status: Callable[[E], T]
 ) -> SnapshotOutcome[T] | None:
     """Convert the result of a snapshot Job, with each listed snapshot in the form that the status has."""
     if result is None:
@@ -105,16 +87,13 @@ def observe_snapshot_run[T: SnapshotEntry, C](
     cluster: Key,
     world: World,
     job_format: SnapshotJobFormat[T],
-    gate: Gate | None = None,
+    gate: Gate,
 ) -> OnDemandSnapshot[T, C]:
     """Add the Job of an on-demand snapshot, and the destination's Secret if it is missing."""
     run = next((run for run in observe_runs(cluster, world, job_format) if run.name == observed.job_name), None)
     secrets = observed.destination.secret_names if observed.destination is not None else ()
     missing = find_missing_secrets(observed.key, world, secrets)
-    stopped = any(HIBERNATED_REPLICAS in found.metadata.annotations for found in world.owned(cluster, STATEFUL_SET))
-    return msgspec.structs.replace(
-        observed, run=run, missing_secrets=missing, cluster_hibernated=stopped, cluster=cluster, gate=gate
-    )
+    return msgspec.structs.replace(observed, run=run, missing_secrets=missing, cluster=cluster, gate=gate)
 
 
 def observe_snapshot_jobs[T: SnapshotEntry](
@@ -264,7 +243,7 @@ def _observe_run[T: SnapshotEntry](job: Job, pods: Sequence[Pod], job_format: Sn
         message = outcome.message if outcome is not None and outcome.message else end.message
     return msgspec.structs.replace(
         run,
-        ended=epoch(job.status.completion_time or end.last_transition_time) or run.started,
+        ended=end_time(job) or run.started,
         succeeded=succeeded,
         reason=reason,
         message=message,
@@ -311,6 +290,12 @@ def observe_job[R: BaseResult](job: Job, pods: Sequence[Pod], result_type: type[
         result=result,
         start_error="" if end is not None else job_start_error(job, pods),
     )
+
+
+def end_time(job: Job) -> float:
+    """Return when a Job finished, in seconds since the epoch; 0 while it runs."""
+    end = job.end
+    return 0.0 if end is None else epoch(job.status.completion_time or end.last_transition_time)
 
 
 def read_result[R: BaseResult](pods: Sequence[Pod], result_type: type[R]) -> R:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec import Struct
 
-from common.sdk import BaseResult
+from common.sdk import BaseResult, BaseSnapshotResult
 from common.snapshot.formats.manifest import Manifest
 from common.snapshot.lineage.model import Ancestry
 
@@ -20,22 +20,12 @@ class SnapshotSummary(Struct, frozen=True, array_like=True):
     version: str
 
 
-class SnapshotResult(BaseResult, frozen=True, kw_only=True):
+class SnapshotResult(BaseSnapshotResult[SnapshotSummary], frozen=True, kw_only=True):
     """The result of a snapshot Job."""
 
-    bucket: str = ""
     shard: int = 0
-    taken: SnapshotSummary | None = None
     uploaded: int = 0
     """The bytes that an incremental snapshot has added."""
-    deleted: int = 0
-    """The number of snapshots that retention deleted."""
-    warning: str = ""
-    """A failure that occurred after the snapshot was stored."""
-    expiry: str = ""
-    """Describes a lifecycle rule of the bucket that breaks the backups."""
-    newest: tuple[SnapshotSummary, ...] = ()
-    """The schedule's complete snapshots, newest first, as many as fit in the message."""
 
 
 def summarize(manifest: Manifest) -> SnapshotSummary:

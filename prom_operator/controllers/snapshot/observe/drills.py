@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from collections import defaultdict
 
-from common.control.condition import epoch
 from common.sdk import CustomResource, Key, World
 from common.snapshot.schedules.observation import SCHEDULE_LABEL, ObservedDrill, ObservedDrills
-from common.snapshot.schedules.observe import jobs_with_pods, observe_cron_jobs, observe_job
+from common.snapshot.schedules.observe import end_time, jobs_with_pods, observe_cron_jobs, observe_job
 from prom_operator.api.v1_snapshot import shard_name
 from prom_operator.server.names import RESTORE_APPLICATION
 from prom_operator.server.observation.job_results import DrillResult
@@ -39,7 +38,7 @@ def _finished_drills(key: Key, world: World) -> dict[str, list[ObservedDrill]]:
             run = observe_job(job, pods, DrillResult)
             drill = ObservedDrill(
                 name=run.name,
-                ended=epoch(job.status.completion_time or job.end.last_transition_time),
+                ended=end_time(job),
                 succeeded=run.succeeded,
                 key=run.result.key,
                 reason=run.result.reason,

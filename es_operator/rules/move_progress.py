@@ -121,7 +121,9 @@ def is_known_to_fit(observed: Observation, group: NodeGroup) -> bool:
 
 def move_problem(observed: Observation, group: NodeGroup) -> Reason | None:
     """Return why a group's volumes cannot move until the user changes something."""
-    if not remaining_pvcs(observed, group):
+    members = member_group(observed, group)
+    is_starting = members.recorded_move is None and moves.moves_data(members)
+    if not is_starting and not remaining_pvcs(observed, group):
         return None
     only_master = group.node_set.master and len(observed.layout.masters) - group.extra < 2
     if observed.cluster is not None and only_master and not observed.has_voting_configuration:
@@ -131,7 +133,7 @@ def move_problem(observed: Observation, group: NodeGroup) -> Reason | None:
         )
         return Reason(MOVE_IMPOSSIBLE, message, "spec.nodeSets")
     classes = observed.environment.volume_classes
-    return moves.move_problem(member_group(observed, group), classes, _needed_bytes(observed, group))
+    return moves.move_problem(members, classes, _needed_bytes(observed, group))
 
 
 def _needed_bytes(observed: Observation, group: NodeGroup) -> int:

@@ -37,6 +37,7 @@ from common.control.reporting import one_shot
 from common.control.spec import accepted_spec
 from common.engine.forecast.result import Forecast
 from common.engine.forecast.wording import unknown_effect
+from common.features.volumes.report import volume_blocker
 from common.kube.client import Client
 from common.kube.errors import Conflict, Forbidden, Invalid, NotFound
 from common.kube.resource import CRON_JOB, DEPLOYMENT, SERVICE, STATEFUL_SET, STORAGE_CLASS
@@ -98,6 +99,7 @@ async def _predict(application: Application, edit: Edit, client: Client | None) 
     plan = replace(plan, conditions=tuple(one for one in plan.conditions if one.type != verdict.RESIZED_IN_PLACE))
     return replace(
         forecast,
+        blocked=forecast.blocked or volume_blocker(plan.conditions),
         messages=(*forecast.messages, *protection, *messages, *suggest_rehearsal(application, edit, resource)),
         unknown=tuple(dict.fromkeys((*forecast.unknown, *_unknown_calls(application, plan)))),
         findings=(*await all_findings(resource, plan, edit.after), *forecast.findings, *revocations(application, edit)),

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from common.control.outcome import format_names
-from common.control.plan import Condition, Plan, SpecFinding
+from common.control.plan import Condition, Plan, Reason, SpecFinding
 from common.control.verdict import failing
 from common.features.volumes import expansion, moves
 from common.features.volumes.expansion import Volume
@@ -22,6 +22,12 @@ def report(volumes: Volumes) -> Plan:
     all_volumes = expansion.each_volume(volumes)
     conditions = (_unmet_spec(volumes), _lack_of_room(all_volumes), _missing_class(volumes))
     return Plan(conditions=tuple(filter(None, conditions)), metrics=_usage_metrics(all_volumes))
+
+
+def volume_blocker(conditions: Sequence[Condition]) -> Reason | None:
+    """Return why these conditions say that the volumes cannot follow the spec."""
+    found = (finding for one in conditions if one.type == VOLUMES_AS_ASKED for finding in one.findings)
+    return next((Reason(finding.reason, finding.message, finding.field) for finding in found), None)
 
 
 def _unmet_spec(volumes: Volumes) -> Condition | None:

@@ -14,6 +14,8 @@ class BadEdit(NamedTuple):
     field: str | None = ""
     """The rest of the path that `triad plan` names, after that of the setting. None if only the message has one."""
     severity: str = "error"
+    blocked: bool = False
+    """Whether `triad plan` also says that the accepted edit is not carried out."""
 
 
 def window(**fields):
@@ -72,6 +74,14 @@ STORAGE = {
     ),
     "maximum size without a unit": BadEdit(
         "max-size", "100", "InvalidSpec", "100 is 100 bytes, because it has no unit. Did you mean 100Gi?"
+    ),
+    "larger size in a class without expansion": BadEdit(
+        "storage-size",
+        "20Gi",
+        "VolumesCannotGrow",
+        "Set its allowVolumeExpansion if the driver supports it, or restore the previous size",
+        severity="warning",
+        blocked=True,
     ),
     "volume size of zero": BadEdit("storage-size", "0", "InvalidSpec", "use a size such as 200Gi"),
     "maximum size of zero": BadEdit("max-size", "0", "InvalidSpec", "use a size such as 200Gi"),

@@ -8,11 +8,12 @@ from jsonschema import Draft7Validator
 
 from common.control.verdict import RESIZED_IN_PLACE, reports_problem
 from common.keys import user_keys
-from common.kube.resource import SECRET, resource_of
+from common.kube.resource import SECRET, STORAGE_CLASS, resource_of
 from common.resources.json_schema import json_schema
 from common.testing.conformance.scenario import open_scenario
 from common.testing.conformance.suite import create_cluster
 from common.testing.conformance.user import ANNOTATIONS
+from common.testing.kubernetes.admission import DEFAULT_CLASS
 from common.testing.kubernetes.documents import at, copied, merged
 from tests.conformance.es.adapter import NODE_SET
 from tests.conformance.postgres.adapter import Postgres
@@ -112,11 +113,14 @@ class Cluster:
         """Return all that `triad plan` objects to."""
         output = triad_plan(self.scenario.adapter, manifest)
         found = list(output["findings"])
+        blockers = []
         for resource in output["resources"]:
             found += filter(None, (resource["rejection"], *resource["findings"]))
-            if blocked := resource["blocked"]:
-                found.append({"reason": blocked["code"], "severity": "blocked", "field": ""} | blocked)
-        return [Finding(one["reason"], one["message"], _severity(one), one["field"]) for one in found]
+            blockers += filter(None, [resource["blocked"]])
+        return [
+            *(Finding(one["reason"], one["message"], _severity(one), one["field"]) for one in found),
+            *(Finding(one["code"], one["message"], "blocked", one.get("field", "")) for one in blockers),
+        ]
 
     def apply(self, manifest):
         """Return the problems that the conditions report once the operator has seen the edit."""
@@ -131,7 +135,8 @@ class Cluster:
 
 
 def _severity(finding):
-    return finding.get("severity") or ("error" if finding.get("error", True) else "warning")
+    """A rejection has no `error`."""
+    return "error" if finding.get("error", True) else "warning"
 
 
 def _is_problem(condition):
@@ -146,6 +151,7 @@ def running_cluster(name):
     adapter, settings = APPLICATIONS[name]
     with open_scenario(adapter) as scenario:
         scenario.kubernetes.api.create({"metadata": {"name": EXISTING_SECRET}, "stringData": {"user": "a"}}, SECRET)
+        scenario.kubernetes.api.patch(STORAGE_CLASS, DEFAULT_CLASS, {"allowVolumeExpansion": False})
         create_cluster(scenario)
         enforce_pod_checks(scenario.kubernetes.api)
         yield Cluster(name, scenario, settings)

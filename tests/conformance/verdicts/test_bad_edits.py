@@ -38,7 +38,8 @@ def check_verdict(cluster, edit):
     pods = cluster.pod_uids()
 
     planned = [shortened(finding, edit.remedy) for finding in cluster.plan(manifest)]
-    assert planned == [Finding(reason, edit.remedy, edit.severity, field)]
+    severities = (edit.severity, "blocked") if edit.blocked else (edit.severity,)
+    assert planned == [Finding(reason, edit.remedy, severity, field) for severity in severities]
 
     reported = {shortened(finding, edit.remedy) for finding in cluster.apply(manifest)}
     assert reported == {Finding(reason, edit.remedy)}

@@ -13,6 +13,7 @@ from common.cli.registered.simulation import SimulatedReplicas
 from common.control.plan import Reason, SpecFinding
 from common.control.reconcile.executor import needed_steps
 from common.engine.forecast.loop import simulate
+from common.engine.forecast.pause import paused_forecast
 from common.engine.forecast.result import DataLoss, Forecast, Restart
 from common.engine.forecast.templates import Templates
 from common.engine.forecast.wording import unknown_effect
@@ -46,6 +47,9 @@ class Forecaster:
         elif self._app is None or resource.kind is not self._app.kind:
             steps = needed_steps(edit.plan.steps, Applier(None, edit.operator.name, edit.after.stores))
             return Forecast(unknown=tuple(dict.fromkeys(map(unknown_effect, steps))))
+        if resource.spec.paused:
+            live = edit.before.resource(edit.key)
+            return paused_forecast(None if live is None else live.spec, resource.spec)
         observed = await observe(self._app, edit.key, resource, edit.after)
         before = accepted_template(self._app, edit, observed)
         observed = await with_predicted_resizes(self._app, edit, observed, before)
@@ -59,8 +63,6 @@ class Forecaster:
 
 def predict(app: ReplicatedApplication, observed: ClusterObservation, templates: Templates | None = None) -> Forecast:
     """Return what the rules do until the cluster matches its spec. `templates` show which fields an edit changes."""
-    if observed.spec.paused:
-        return Forecast(messages=("While spec.paused is set, the operator does not change the cluster.",))
     observed = replace(observed, gate=derive_gate(app, observed))
     # The application's rules run before the core's, and for as long as hibernation waits.
     own = Forecast() if is_stopping(observed) else _declared_effects(app, observed)

@@ -22,7 +22,7 @@ def accepted_template(app: ReplicatedApplication, edit: Edit, observed: ClusterO
     """Build the pod template of the spec in effect before the edit, if the cluster runs."""
     live = edit.before.resource(edit.key)
     accepted = live and (accepted_spec.fallback(live) or live)
-    if accepted is None or accepted.spec is None or observed.workload is None or observed.spec.paused:
+    if accepted is None or accepted.spec is None or observed.workload is None:
         return None
     template: Template = objects.stateful_set(app, replace(observed, resource=accepted), 0)["spec"]["template"]
     return template

@@ -9,6 +9,7 @@ from msgspec.structs import replace
 
 from common.cli.features.forecast import Edit
 from common.cli.preview.retention import retention_losses
+from common.engine.forecast.pause import EDIT_WAITS, PAUSE_NOTE
 from common.engine.forecast.result import Forecast, Restart
 from common.sdk import CustomResource, Reason, Window
 from common.snapshot.recovery.search import OPTIONAL_RESTORE_NOTE, BackupSearch
@@ -112,9 +113,8 @@ def _deferred(effects: Forecast) -> Forecast:
     }
     pending = ", ".join(f"{what}: {len(items)}" for what, items in counts.items() if items)
     if not pending and effects.blocked is None:
-        return Forecast(messages=("spec.paused is set: the operator does not update, repair or scale the cluster.",))
-    message = "spec.paused is set, so nothing changes until the cluster is resumed"
+        return Forecast(messages=(PAUSE_NOTE,))
     return Forecast(
-        blocked=Reason("SpecPaused", f"{message} ({pending})." if pending else f"{message}."),
+        blocked=Reason("SpecPaused", f"{EDIT_WAITS} ({pending})" if pending else EDIT_WAITS),
         messages=(f"After it is resumed: {effects.blocked.message}",) if effects.blocked else (),
     )

@@ -11,6 +11,7 @@ from common.cli.features.forecast import Edit
 from common.cli.preview.retention import newly_expired, retention_losses
 from common.control.spec import accepted_spec
 from common.control.verdict import HIBERNATION_REFUSED
+from common.engine.forecast.pause import paused_forecast
 from common.engine.forecast.result import DataLoss, Forecast, Restart
 from common.engine.forecast.wording import HIBERNATION_NOTE, TEMPLATE_CHANGES
 from common.operations.hibernation import hibernation_blocker
@@ -19,7 +20,6 @@ from common.snapshot.recovery.search import BackupSearch
 from common.workload.common_metadata import entries_of
 from etcd_operator.api import coreos_v1beta2_backup
 from etcd_operator.api.hub import spec_of
-from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.api.v1_stream import streaming_schedules
 from etcd_operator.cli.forecast import reported
 from etcd_operator.cli.forecast.first_data import first_data_messages, forecast_decision
@@ -65,7 +65,7 @@ async def _cluster(edit: Edit, resource: CustomResource) -> Forecast:
     before = await _baseline(edit, _accepted(edit))
     report = reported.Report.of({} if live is None else live.status)
     if observed.spec.paused:
-        return _paused(observed.spec, None if before is None else before.spec)
+        return paused_forecast(None if before is None else before.spec, observed.spec)
     if (interruption := _interruption(observed, report)) is not None:
         return interruption
     if not observed.operations.hibernation.requested or observed.is_new:
@@ -136,12 +136,6 @@ async def _baseline(edit: Edit, accepted: CustomResource | None) -> Observation 
     world.offline = True  # the members were already queried
     world.lookup = None
     return await observe(edit.key, accepted, world)
-
-
-def _paused(spec: EtcdClusterSpec, accepted: EtcdClusterSpec | None) -> Forecast:
-    if accepted is not None and replace(accepted, paused=True) == spec:
-        return Forecast(messages=("While spec.paused is set, the operator neither changes nor repairs the cluster.",))
-    return Forecast(blocked=Reason("Paused", "spec.paused is set; the edit takes effect when the cluster is resumed"))
 
 
 def _hibernation(observed: Observation, blocker: Reason | None, earlier: Forecast) -> Forecast:

@@ -16,6 +16,7 @@ from common.cli.features.forecast import Edit
 from common.cli.preview.retention import retention_losses
 from common.control.spec import accepted_spec
 from common.control.verdict import HIBERNATION_REFUSED, MAINTENANCE_PENDING
+from common.engine.forecast.pause import paused_forecast
 from common.engine.forecast.result import Forecast
 from common.kube.lookup import LookupForbidden
 from common.kube.resource import NAMESPACE
@@ -32,7 +33,6 @@ from common.sdk import (
     Key,
     OperationType,
     Operator,
-    Reason,
     Refused,
     World,
 )
@@ -119,11 +119,7 @@ async def forecast(edit: Edit) -> Forecast:
         return Forecast()
     if resource.spec.paused:
         live = edit.before.resource(key)
-        if live is not None and live.spec is not None and replace(live.spec, paused=True) == resource.spec:
-            return Forecast(
-                messages=("While spec.paused is set, the operator changes neither pods nor configuration.",)
-            )
-        return Forecast(blocked=Reason("Paused", "spec.paused is set; edits take effect when it is removed"))
+        return paused_forecast(None if live is None else live.spec, resource.spec)
     observed = await _observe(key, resource, edit.after)
     restarting = restarting_edit(observed, BUILDERS[key.kind].apply)
     if observed.previous is not None and restarting is not None and restarting.blocker == CLOSED_WINDOW:

@@ -24,7 +24,7 @@ from es_operator.analyze import analyze
 from es_operator.api import v1_config, v1_restore, v1_snapshot
 from es_operator.api.upgrade_policy import UPGRADE_POLICY
 from es_operator.controllers import rehearsal, restore, snapshot, user
-from es_operator.controllers.access import cached_blocker
+from es_operator.controllers.access import add_repository_keys, cached_blocker
 from es_operator.objects.names import OPERATOR as NAME
 from es_operator.observation.environment import CSI_DRIVER, StorageClass
 from es_operator.observe import config as config_observe
@@ -38,7 +38,7 @@ from es_operator.watches import affected_keys
 ROLES = Reconcilers(
     Reconciler(CLUSTER_KINDS, observe, analyze, act),
     Reconciler((v1_snapshot.KIND,), snapshot.observe, snapshot.analyze, snapshot.act),
-    Reconciler((v1_restore.KIND,), restore.observe, restore.analyze, restore.act),
+    Reconciler((v1_restore.KIND,), restore.observe, restore.analyze, add_repository_keys),
     Reconciler((v1_config.KIND,), config_observe.observe, config_rules.analyze, config_act.act),
     user.RECONCILER,
     rehearsal.RECONCILER,

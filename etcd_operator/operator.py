@@ -69,7 +69,7 @@ ROLES = Reconcilers(
     Reconciler(CLUSTER_KINDS, observe, analyze, act),
     Reconciler((v1_snapshot.KIND,), snapshot.observe, snapshot.analyze),
     Reconciler((coreos_v1beta2_backup.KIND,), coreos_backup.observe, coreos_backup.analyze),
-    Reconciler((v1_restore.KIND, coreos_v1beta2_restore.KIND), restores.observe, restores.analyze, restores.act),
+    Reconciler((v1_restore.KIND, coreos_v1beta2_restore.KIND), restores.observe, restores.analyze),
     user_reconciler(USER_APPLICATION),
     rehearsal_reconciler(REHEARSAL_APPLICATION),
 )

@@ -1,4 +1,4 @@
-"""Decides when a cluster's CA changes, and what the cluster waits for and reports meanwhile. Pure."""
+"""Decides when a cluster's CA changes, and what the cluster waits for meanwhile. Pure."""
 
 from __future__ import annotations
 
@@ -10,7 +10,6 @@ from msgspec.structs import replace
 from common.certificates import overlap, rules
 from common.certificates.calls import PublishCaBundle, RemovePreviousCas
 from common.certificates.observation import ObservedCertificates, RotationContext
-from common.certificates.report import report_certificates
 from common.certificates.spec import DesiredCertificates
 from common.control.admission import Exemption, Operation, OperationType
 from common.control.outcome import format_names, wait
@@ -107,11 +106,3 @@ def await_rotation(certificates: Certificates) -> Plan | None:
     if observed.stale:
         return wait("RotatingAuthority", f"Waiting for {format_names(observed.stale)} to serve the new certificate")
     return None
-
-
-def report(certificates: Certificates) -> Plan:
-    """Report when the certificates expire, and by when clients must have loaded a new CA."""
-    context = certificates.context
-    return report_certificates(
-        certificates.desired, certificates.observed, context.annotations, context.now, *certificates.client_deadlines
-    )

@@ -4,8 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from msgspec.structs import replace
+
 from common.certificates import secret_annotations
 from common.certificates.observation import ManagedCertificates, ObservedCertificate
+from common.certificates.overlap import due_for_removal
 from common.certificates.parse import bundle_digest, check_key_pair, parse_certificate
 from common.certificates.secret_keys import SecretKeys
 from common.certificates.spec import DesiredCertificates
@@ -30,7 +33,7 @@ def observe_managed(
         # Ignore Secrets of a deleted cluster with the same name: they will be garbage collected.
         if name not in taken and (meta.controller is None or meta.controller.uid == resource.metadata.uid)
     }
-    return ManagedCertificates(
+    observed = ManagedCertificates(
         authority=secret_annotations.parse_ca(usable.get(desired.authority, {})),
         leaves={
             part: secret_annotations.parse_leaf(usable[name])
@@ -39,6 +42,7 @@ def observe_managed(
         },
         taken=taken,
     )
+    return replace(observed, removal_due=bool(due_for_removal(observed, resource.metadata.annotations, world.now)))
 
 
 def observe_provided(secret: Secret, keys: SecretKeys) -> ObservedCertificate:

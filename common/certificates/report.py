@@ -2,12 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-
 from common.certificates import overlap
-from common.certificates.observation import ObservedCertificates
+from common.certificates.lifecycle import Certificates
 from common.certificates.secret_annotations import REMOVE_PREVIOUS_CA
-from common.certificates.spec import BACKDATE_SECONDS, DesiredCertificates
+from common.certificates.spec import BACKDATE_SECONDS
 from common.control.condition import timestamp
 from common.control.plan import Condition, Plan, Reason
 
@@ -16,16 +14,11 @@ DEADLINE_METRIC = "client_restart_deadline_timestamp_seconds"
 _FINISH = f"set the annotation {REMOVE_PREVIOUS_CA} to a new value"
 
 
-def report_certificates(
-    desired: DesiredCertificates,
-    observed: ObservedCertificates,
-    annotations: Mapping[str, str],
-    now: float,
-    *other_deadlines: tuple[float, Reason],
-) -> Plan:
+def report_certificates(certificates: Certificates) -> Plan:
     """Report the expiry gauges, and the earliest deadline for as long as a client may depend on a previous CA."""
-    own = filter(None, (_deadline(observed, part, annotations, now) for part in desired.client_facing))
-    deadlines = [*own, *other_deadlines]
+    observed = certificates.observed
+    own = filter(None, (_deadline(certificates, part) for part in certificates.desired.client_facing))
+    deadlines = [*own, *certificates.client_deadlines]
     if not deadlines:
         return Plan(metrics=observed.metrics)
     deadline, reason = min(deadlines, key=lambda found: found[0])
@@ -33,9 +26,10 @@ def report_certificates(
     return Plan(conditions=(condition,), metrics={**observed.metrics, DEADLINE_METRIC: deadline})
 
 
-def _deadline(
-    observed: ObservedCertificates, part: str, annotations: Mapping[str, str], now: float
-) -> tuple[float, Reason] | None:
+def _deadline(certificates: Certificates, part: str) -> tuple[float, Reason] | None:
+    observed = certificates.observed
+    annotations = certificates.context.annotations
+    now = certificates.context.now
     ca = observed.authority
     if ca is None:
         return None

@@ -23,6 +23,8 @@ from common.operations.resize.edits import refuse_unusable_resources
 from common.operations.resize.observation import ResizeCall
 from common.rehearsal.upgrade.hold import with_upgrade_hold
 from common.rehearsal.upgrade.policy import UpgradePolicy
+from common.snapshot.one_time.act import create_restored_cluster
+from common.snapshot.one_time.restore import CreateCluster
 
 OWNED_VIEWS: Mapping[kinds.Resource, type[Object]] = {
     kinds.STATEFUL_SET: StatefulSet,
@@ -52,6 +54,8 @@ def with_shared_features(
                 await act_on_certificates(certificates, operator.name, call, key, world, client)
             case ResizeCall():
                 await act_on_resize(call, key.namespace, world, client)
+            case CreateCluster():
+                await create_restored_cluster(call, client)
             case _:
                 await operator.act(call, key, world, client)
 

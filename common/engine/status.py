@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.certificates import lifecycle
+from common.certificates.report import report_certificates
 from common.control.combine import combine
 from common.control.plan import Condition, Plan, Reason, Refused, refused_plan, with_rejection
 from common.engine.application import Application, Outcome, State
@@ -51,7 +51,7 @@ def _reject_without_status(rejection: Refused, safeguards: Plan) -> Plan:
 
 def _certificates(app: Application, outcome: Outcome) -> Plan | None:
     certificates = app.certificates(outcome.state)
-    return None if certificates is None else lifecycle.report(certificates)
+    return None if certificates is None else report_certificates(certificates)
 
 
 def _backups(app: Application, outcome: Outcome, rejection: Refused | None) -> Plan | None:

@@ -42,8 +42,6 @@ from common.replicated.operations import cached_blocker
 from common.replicated.rehearsal import rehearsal_application
 from common.replicated.resize import resize_application
 from common.resources.kind import CustomResource
-from common.snapshot.one_time.act import create_restored_cluster
-from common.snapshot.one_time.restore import CreateCluster
 from common.snapshot.schedules.limits import schedule_limits
 from common.snapshot.schedules.observation import ON_DEMAND_LABEL
 from common.workload.rehearsal_copy import is_rehearsal_copy
@@ -57,13 +55,14 @@ def build_operator[AppSpecT: ClusterSpec, FactsT](application: ReplicatedApplica
     """Return the operator of an application."""
     app: ReplicatedApplication = application
     name = app.operator_name
-    act = partial(_act, app)
     (snapshot, restore) = app.run_kinds
-    reconcilers: list[Reconciler] = [Reconciler((app.kind,), partial(observe, app), partial(analyze, app), act)]
+    reconcilers: list[Reconciler] = [
+        Reconciler((app.kind,), partial(observe, app), partial(analyze, app), partial(_act, app))
+    ]
     if app.backups is not None:
         reconcilers += [
             Reconciler((snapshot,), partial(runs.observe_snapshot, app), partial(runs.analyze_snapshot, app)),
-            Reconciler((restore,), partial(runs.observe_restore, app), partial(runs.analyze_restore, app), act),
+            Reconciler((restore,), partial(runs.observe_restore, app), partial(runs.analyze_restore, app)),
         ]
         if app.rehearsals is not None:
             reconcilers.append(rehearsal_reconciler(rehearsal_application(app, app.rehearsals, partial(_blocker, app))))
@@ -146,8 +145,6 @@ async def _act(app: ReplicatedApplication, call: Call, key: Key, world: World, c
                 annotations[origin.DATA_ID] = call.resource_uid
             metadata = {"resourceVersion": call.resource_version, "annotations": annotations, "ownerReferences": None}
             await _patch_state({"metadata": metadata, "data": dict.fromkeys(call.obsolete_keys)}, key, world, client)
-        case CreateCluster():
-            await create_restored_cluster(call, app.kind.resource, client)
         case _:
             await _call_application(app, call, key, world)
 

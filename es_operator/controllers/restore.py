@@ -10,8 +10,6 @@ from common.copies.observe import observe_new_copy
 from common.operations.report import OPERATION_WAITS
 from common.sdk import (
     Apply,
-    Call,
-    Client,
     Condition,
     CustomResource,
     Key,
@@ -24,7 +22,6 @@ from common.sdk import (
     World,
     admitted_steps,
 )
-from common.snapshot.one_time.act import create_restored_cluster
 from common.snapshot.one_time.on_demand import (
     FINAL_PHASES,
     final_condition,
@@ -34,7 +31,7 @@ from common.snapshot.one_time.on_demand import (
     name_too_long,
     status_with_start_time,
 )
-from common.snapshot.one_time.restore import CREATED_BY_RESTORE, CreateCluster, NewCopy, create_cluster_call
+from common.snapshot.one_time.restore import CREATED_BY_RESTORE, NewCopy, create_cluster_call
 from common.snapshot.schedules.observation import OnDemandObservation
 from common.snapshot.schedules.observe import find_missing_secrets, jobs_with_pods, observe_job
 from common.snapshot.schedules.operations import run_operation, waiting_reason
@@ -46,7 +43,7 @@ from common.workload.rehearsal_copy import is_rehearsal_copy
 from es_operator.api import v1, v1_restore
 from es_operator.api.plain_spec import plain_spec
 from es_operator.api.v1_restore import ElasticsearchRestoreSpec
-from es_operator.controllers.access import ClusterAccess, add_repository_keys, observe_access
+from es_operator.controllers.access import ClusterAccess, observe_access
 from es_operator.objects.backup import RESTORE_APPLICATION, repository_for
 from es_operator.objects.names import APPLICATION, MASTER_LABEL, OPERATOR, SERVING_LABEL
 from es_operator.objects.restore import RESTORE_JOB_SUFFIX, restore_task
@@ -273,14 +270,6 @@ def _without_cluster(observed: RestoreObservation) -> Plan:
     )
     message = f"Creating cluster {name} from spec.template"
     return _in_progress(observed, "Pending", message, (Step(call, message),))
-
-
-async def act(call: Call, key: Key, world: World, client: Client) -> None:
-    """Create the cluster, or add the S3 credentials to its keystore."""
-    if isinstance(call, CreateCluster):
-        await create_restored_cluster(call, v1.KIND.resource, client)
-    else:
-        await add_repository_keys(call, key, world, client)
 
 
 def _report_job(observed: RestoreObservation, run: ObservedJob[RestoreResult]) -> Plan:

@@ -12,7 +12,6 @@ from common.certificates.generate import issue_certificate
 from common.certificates.handshake import served_fingerprint
 from common.certificates.handshake_error import HandshakeError
 from common.certificates.observe import observe_managed
-from common.certificates.overlap import due_for_removal
 from common.certificates.parse import InvalidCertificate, parse_certificate
 from common.certificates.publication import is_unpublished
 from common.certificates.secret_keys import CERTIFICATE, KEY
@@ -73,15 +72,14 @@ async def observe_tls(
         authority=found.authority,
         leaves=found.leaves,
         taken=found.taken,
+        removal_due=found.removal_due,
         user_secrets=states,
         problems=tuple(problems),
         unpublished=config.https and await is_unpublished(publication(layout), resource, world),
         service_address=_cluster_ip(key, layout, world) if served else "",
         issuer=issuer,
     )
-    if config.http:
-        observed = await with_renewal(observed, resource, layout, world)
-    return replace(observed, removal_due=bool(due_for_removal(observed, resource.metadata.annotations, world.now)))
+    return await with_renewal(observed, resource, layout, world) if config.http else observed
 
 
 def _cluster_ip(key: Key, layout: Layout, world: World) -> str:

@@ -16,8 +16,6 @@ from common.sdk import (
     POD,
     PVC,
     STATEFUL_SET,
-    Call,
-    Client,
     Condition,
     CustomResource,
     Key,
@@ -30,7 +28,6 @@ from common.sdk import (
     World,
     timestamp,
 )
-from common.snapshot.one_time.act import create_restored_cluster
 from common.snapshot.one_time.on_demand import (
     FINAL_PHASES,
     final_condition,
@@ -39,7 +36,7 @@ from common.snapshot.one_time.on_demand import (
     name_too_long,
     status_with_start_time,
 )
-from common.snapshot.one_time.restore import CREATED_BY_RESTORE, CreateCluster, NewCopy, create_cluster_call
+from common.snapshot.one_time.restore import CREATED_BY_RESTORE, NewCopy, create_cluster_call
 from common.snapshot.schedules.observation import OnDemandObservation
 from common.snapshot.schedules.observe import find_missing_secrets, job_image, observe_volumes
 from common.workload import names
@@ -304,13 +301,6 @@ def _create_cluster(observed: EtcdRestoreObservation) -> Plan:
     )
     step = Step(call, f"Creating cluster {observed.cluster} from spec.template")
     return _in_progress(observed, "Verifying", f"Creating cluster {observed.cluster}", (step,))
-
-
-async def act(call: Call, key: Key, world: World, client: Client) -> None:
-    """Create the cluster, unless it already exists."""
-    if not isinstance(call, CreateCluster):
-        raise TypeError(f"{key.kind} does not support the call {type(call).__name__}")
-    await create_restored_cluster(call, v1.KIND.resource, client)
 
 
 def shape_status(status: Mapping[str, object]) -> dict[str, object]:

@@ -7,12 +7,11 @@ from collections.abc import Mapping
 from itertools import compress
 
 from msgspec import Struct
-from msgspec.structs import replace
+from msgspec.structs import asdict, replace
 
 from common.certificates import handshake
 from common.certificates.company_ca import read_company_ca
 from common.certificates.observe import observe_managed, observe_provided
-from common.certificates.overlap import due_for_removal
 from common.certificates.parse import InvalidCertificate
 from common.certificates.publication import is_unpublished
 from common.certificates.secret_keys import CA_KEY, STANDARD_KEYS, SecretKeys
@@ -86,14 +85,7 @@ async def _observe_own(
 ) -> TlsAccess:
     owned = labels(OPERATOR, APPLICATION, key.kind, key.name)
     found = observe_managed(key, resource, desired_certificates(key, spec), owned, world)
-    observed = TlsObservation(
-        config=tls_config,
-        authority=found.authority,
-        leaves=found.leaves,
-        taken=found.taken,
-        deployed_trust=deployed_trust,
-    )
-    observed = replace(observed, removal_due=bool(due_for_removal(observed, resource.metadata.annotations, world.now)))
+    observed = TlsObservation(config=tls_config, deployed_trust=deployed_trust, **asdict(found))
     if spec.tls.issuer_secret:
         observed = await _with_company_ca(observed, key.namespace, spec.tls.issuer_secret, world)
     return TlsAccess(observed, await _credentials(key, spec, observed, world))

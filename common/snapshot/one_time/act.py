@@ -7,11 +7,10 @@ from contextlib import suppress
 
 from common.kube.client import Client
 from common.kube.errors import Conflict
-from common.kube.resource import Resource
 from common.snapshot.one_time.restore import CreateCluster
 
 
-async def create_restored_cluster(call: CreateCluster, resource: Resource, client: Client) -> None:
+async def create_restored_cluster(call: CreateCluster, client: Client) -> None:
     """Create the cluster, unless it already exists."""
     with suppress(Conflict):
-        await client.create(json.loads(call.manifest), resource)
+        await client.create(json.loads(call.manifest))

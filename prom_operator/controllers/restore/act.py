@@ -7,7 +7,6 @@ from contextlib import suppress
 from common.sdk import Call, Client, Conflict, Key, World
 from common.snapshot.one_time.act import create_restored_cluster
 from common.snapshot.one_time.restore import CreateCluster
-from prom_operator.api.v1 import PROMETHEUS
 from prom_operator.controllers.restore.observation import CreateClaim
 
 
@@ -18,6 +17,6 @@ async def act(call: Call, key: Key, world: World, client: Client) -> None:
             with suppress(Conflict):
                 await client.create(pvc)
         case CreateCluster():
-            await create_restored_cluster(call, PROMETHEUS, client)
+            await create_restored_cluster(call, client)
         case _:
             raise TypeError(f"{key.kind} does not support the call {type(call).__name__}")

@@ -11,9 +11,9 @@ import pytest
 from cryptography.hazmat.primitives.asymmetric import rsa
 from msgspec.structs import replace
 
-from common.certificates import lifecycle
 from common.certificates.generate import generate_ca
 from common.certificates.parse import parse_certificate
+from common.certificates.report import report_certificates
 from common.kube.objects import RawObject
 from common.sdk import CONFIG_MAP, SECRET, Apply, Refused
 from es_operator.analyze import analyze
@@ -87,7 +87,7 @@ async def take_over(search):
 
 
 async def client_reasons(search):
-    return [condition.reason for condition in lifecycle.report(certificates(await search.see())).conditions]
+    return [condition.reason for condition in report_certificates(certificates(await search.see())).conditions]
 
 
 async def test_commit_renews_the_certificate_for_clients_of_either_ca_certificate(search):

@@ -37,7 +37,6 @@ from common.replicated.volume_record import groups
 from common.resources.kind import CustomResource
 from common.snapshot.copies.observe import with_copies
 from common.snapshot.formats.result import decode_result
-from common.snapshot.recovery.search import BackupSearch
 from common.snapshot.recovery.search_observe import observe_search, schedule_locations
 from common.snapshot.schedules import observe as snapshots
 from common.snapshot.schedules.observation import SnapshotOutcome
@@ -173,7 +172,7 @@ async def observe(
         members=tuple(members),
         fixed_classes=classes.fixed,
         snapshots=stored,
-        _search=_search(app, key, resource, world),
+        _search=observe_search(key, resource, world, schedule_locations(key, resource.spec.snapshots, pod)),
         missing_classes=classes.missing,
     )
     resizes = await observe_resizes(resize_application(app), workloads, world, partial(used_memory, app, observed))
@@ -192,13 +191,6 @@ async def used_memory(app: ReplicatedApplication, observed: ClusterObservation, 
     """Return the bytes that a member's probe has reported; 0 if it has not."""
     facts = observed.member(name).facts
     return 0 if facts is None or app.used_memory is None else app.used_memory(facts)
-
-
-def _search(app: ReplicatedApplication, key: Key, resource: CustomResource[ClusterSpec], world: World) -> BackupSearch:
-    spec = resource.spec
-    labels = objects.labels(app, key, "snapshot")
-    template = objects.job_inheritance(app, spec.pod_template) if spec.snapshots else {}
-    return observe_search(key, resource, world, schedule_locations(key, spec.snapshots, labels, template, spec.jobs))
 
 
 async def _with_live_pvcs(app: ReplicatedApplication, observed: ClusterObservation, world: World) -> ClusterObservation:

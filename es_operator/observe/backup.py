@@ -103,10 +103,10 @@ def observe_backup_search(
     if key.kind != v1.KIND.key:
         return BackupSearch()
     labels = names.labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
-    pod = job_pod_template(hub) if hub.snapshots else {}
+    pod = CopyPod("es_operator", labels, job_pod_template(hub) if hub.snapshots else {}, hub.jobs)
     locations = (
-        replace(at, pod_template=with_node_user(pod, at.destination))
-        for at in schedule_locations(key, hub.snapshots, labels, pod, hub.jobs)
+        replace(at, pod_template=with_node_user(pod.pod_template, at.destination))
+        for at in schedule_locations(key, hub.snapshots, pod)
     )
     return observe_search(key, resource, world, locations)
 

@@ -41,7 +41,7 @@ SNAPSHOT_FORMAT = SnapshotJobFormat(SNAPSHOT_APPLICATION, SnapshotTaken, _parse_
 
 
 def copy_pod(key: Key, spec: v1.EtcdClusterSpec) -> CopyPod:
-    """Return how the Jobs of scheduled copies run."""
+    """Return how the Jobs of scheduled copies and of the search run."""
     labels = names.labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
     return CopyPod("etcd_operator", labels, with_container_user(spec.pod_template, CONTAINER), spec.jobs)
 
@@ -52,13 +52,14 @@ def observe_backup_search(observed: Observation, resource: CustomResource, world
     spec = observed.spec
     if key.kind != v1.KIND.key:
         return BackupSearch()
-    labels = names.labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
-    pod = with_container_user(spec.pod_template, CONTAINER)
-    locations = list(schedule_locations(key, spec.snapshots, labels, pod, spec.jobs))
+    pod = copy_pod(key, spec)
+    locations = list(schedule_locations(key, spec.snapshots, pod))
     standby = spec.standby
     if standby is not None and (locations or awaits_restore(observed)):
         prefix = source_prefix(observed, standby)
-        locations.append(Location("", standby.destination, prefix, labels, pod, spec.jobs, "followed"))
+        locations.append(
+            Location("", standby.destination, prefix, pod.labels, pod.pod_template, pod.settings, "followed")
+        )
     search = observe_search(key, resource, world, locations)
     has_own_data = search.inherits_data and not observed.recovery_state.empty_volumes and not observed.is_standby
     return replace(search, promote=standby is not None and standby.promote, inherits_data=has_own_data)

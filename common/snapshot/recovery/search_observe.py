@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator
 
 from msgspec.structs import replace
 
@@ -12,17 +12,16 @@ from common.control.objects import inventory
 from common.control.operator import World
 from common.control.plan import Condition
 from common.keys import core_keys
-from common.kube.json_types import JsonMapping
 from common.kube.objects import Job, Pod
 from common.kube.resource import JOB, POD, PVC, STATEFUL_SET
 from common.resources.kind import CustomResource
 from common.snapshot.api import CopySchedule, SnapshotSchedule
 from common.snapshot.formats.result import decode_result
-from common.snapshot.job_settings import JobSettings
 from common.snapshot.one_time.restore import CREATED_BY_RESTORE
 from common.snapshot.recovery.search import APPLICATION, CONDITION, BackupSearch, Location, NewestBackup, SearchJob
 from common.snapshot.schedules.copy_names import COPY_SUFFIX
 from common.snapshot.schedules.observe import job_image, job_start_error, termination_result
+from common.snapshot.schedules.observed_copies import CopyPod
 from common.snapshot.workloads.arguments import key_prefix
 from common.workload import names
 from common.workload.manifests import has_previous_owner, owner_reference
@@ -56,18 +55,12 @@ def observe_search(key: Key, resource: CustomResource, world: World, locations: 
     )
 
 
-def schedule_locations(
-    key: Key,
-    schedules: Iterable[SnapshotSchedule],
-    pod_labels: Mapping[str, str],
-    pod_template: JsonMapping,
-    settings: JobSettings,
-) -> Iterator[Location]:
+def schedule_locations(key: Key, schedules: Iterable[SnapshotSchedule], pod: CopyPod) -> Iterator[Location]:
     """Yield the locations of the schedules in a cluster's own spec, and then those of their copies."""
     copies: list[Location] = []
     for schedule in schedules:
         prefix = key_prefix(schedule.destination, key.namespace, key.name)
-        location = Location(schedule.name, schedule.destination, prefix, pod_labels, pod_template, settings)
+        location = Location(schedule.name, schedule.destination, prefix, pod.labels, pod.pod_template, pod.settings)
         yield location
         if schedule.copy is not None:
             copies.append(copy_location(key, location, schedule.copy))

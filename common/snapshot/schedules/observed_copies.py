@@ -14,7 +14,7 @@ from common.snapshot.schedules.cron_times import CronTimes
 
 
 class CopyPod(Struct, frozen=True):
-    """How an application's copy Jobs run."""
+    """How an application's Jobs run that copy or search its backups."""
 
     package: str
     labels: Mapping[str, str]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from common.control.plan import Plan
+from common.control.plan import Condition, Plan
 
 
 def combine(*plans: Plan[Any] | None) -> Plan:
@@ -12,28 +12,42 @@ def combine(*plans: Plan[Any] | None) -> Plan:
 
     If two have a condition of the same type, or the same key in a mapping, the later one wins.
     """
-    parts = [plan for plan in plans if plan is not None]
-    conditions = {condition.type: condition for part in parts for condition in part.conditions}
+    combined: Plan = Plan()
+    for plan in plans:
+        if plan is not None:
+            combined = _join(combined, plan)
+    return combined
+
+
+def _join(first: Plan[Any], second: Plan[Any]) -> Plan[Any]:
     return Plan(
-        steps=tuple(step for part in parts for step in part.steps),
-        conditions=tuple(conditions.values()),
-        status=_combined_status([part.status for part in parts if part.status]),
-        reasons=tuple(dict.fromkeys(reason for part in parts for reason in part.reasons)),
-        requeue_after=min((part.requeue_after for part in parts if part.requeue_after is not None), default=None),
-        events=tuple(event for part in parts for event in part.events),
-        metrics={name: value for part in parts for name, value in part.metrics.items()},
-        refused=any(part.refused for part in parts),
-        provisional=any(part.provisional for part in parts),
-        annotations={name: value for part in parts for name, value in part.annotations.items()},
-        unready_pods=tuple(pod for part in parts for pod in part.unready_pods),
-        operations=tuple(operation for part in parts for operation in part.operations),
-        decided=tuple(operation for part in parts for operation in part.decided),
-        accepted_json=next((part.accepted_json for part in parts if part.accepted_json), b""),
+        steps=(*first.steps, *second.steps),
+        conditions=_join_conditions(first.conditions, second.conditions),
+        status=_join_statuses(first.status, second.status),
+        reasons=tuple(dict.fromkeys((*first.reasons, *second.reasons))),
+        requeue_after=_earliest(first.requeue_after, second.requeue_after),
+        events=(*first.events, *second.events),
+        metrics={**first.metrics, **second.metrics},
+        refused=first.refused or second.refused,
+        provisional=first.provisional or second.provisional,
+        annotations={**first.annotations, **second.annotations},
+        unready_pods=(*first.unready_pods, *second.unready_pods),
+        operations=(*first.operations, *second.operations),
+        decided=(*first.decided, *second.decided),
+        accepted_json=first.accepted_json or second.accepted_json,
     )
 
 
-def _combined_status(statuses: list[Any]) -> Any:
+def _join_conditions(first: tuple[Condition, ...], second: tuple[Condition, ...]) -> tuple[Condition, ...]:
+    return tuple({condition.type: condition for condition in (*first, *second)}.values()) if second else first
+
+
+def _join_statuses(first: Any, second: Any) -> Any:
     """A typed status must be the only one."""
-    if len(statuses) == 1:
-        return statuses[0]
-    return {name: value for status in statuses for name, value in status.items()}
+    return {**first, **second} if first and second else first or second
+
+
+def _earliest(first: float | None, second: float | None) -> float | None:
+    if first is None or second is None:
+        return second if first is None else first
+    return min(first, second)

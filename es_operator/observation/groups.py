@@ -8,6 +8,7 @@ from msgspec.structs import replace
 
 from common.kube.quantity import QuantityError, to_bytes
 from common.workload.group import Group, GroupMember, VolumeFields
+from common.workload.memoize import once_per_observation
 from common.workload.volume_spec import VolumeSpec, new_pvc_spec
 from es_operator.observation.cluster import Observation
 from es_operator.observation.layout import NodeGroup
@@ -15,6 +16,7 @@ from es_operator.observation.layout import NodeGroup
 _LEGACY_FIELDS = VolumeFields(size="data-volume-size or master-volume-size")
 
 
+@once_per_observation
 def groups(observed: Observation) -> Sequence[Group]:
     """Declare the workload to the shared features."""
     return [member_group(observed, group) for group in observed.layout.groups if group.workload == "StatefulSet"]

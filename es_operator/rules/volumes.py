@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from common.features.volumes.observation import Usage, Volumes
+from common.workload.memoize import once_per_observation
 from es_operator.objects.storage import reached_volume_bytes
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState
@@ -13,6 +14,7 @@ MIN_FILESYSTEM_RATIO = 0.75  # of the PVC; a smaller file system has yet to foll
 MAX_FILESYSTEM_RATIO = 1.25  # of the PVC; a larger file system is shared, and says nothing about it
 
 
+@once_per_observation
 def volumes(observed: Observation) -> Volumes:
     """Return the volumes of the nodes."""
     return Volumes(

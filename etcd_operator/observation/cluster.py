@@ -46,7 +46,7 @@ MIN_CONNECTED_SECONDS = 8.0
 """
 
 
-class Observation(Struct, frozen=True, kw_only=True):
+class Observation(Struct, frozen=True, kw_only=True, dict=True):
     """The state of one cluster at one point in time."""
 
     key: Key

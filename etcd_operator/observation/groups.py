@@ -8,6 +8,7 @@ from msgspec.structs import replace
 
 from common.kube.quantity import to_bytes
 from common.workload.group import Group, GroupMember, VolumeFields
+from common.workload.memoize import once_per_observation
 from common.workload.move_record import recorded_moves
 from common.workload.volume_spec import VolumeSpec
 from etcd_operator.api import v1
@@ -20,6 +21,7 @@ def groups(observed: Observation) -> Sequence[Group]:
     return (member_group(observed),)
 
 
+@once_per_observation
 def member_group(observed: Observation) -> Group:
     """Return the group of all members."""
     volume = None if observed.ephemeral else _volume(observed.spec.storage)

@@ -7,6 +7,7 @@ from msgspec.structs import replace
 from common.features.volumes import expansion
 from common.features.volumes.observation import Usage, Volumes
 from common.sdk import Plan, Reason
+from common.workload.memoize import once_per_observation
 from etcd_operator.objects import quota
 from etcd_operator.objects.volume_size import GROWTH_THRESHOLD
 from etcd_operator.observation.cluster import Observation
@@ -22,6 +23,7 @@ RESTART_TIMEOUT_SECONDS = 600.0
 """A member that exited on a full volume still looks full after an expansion, until the kubelet has restarted it."""
 
 
+@once_per_observation
 def volumes(observed: Observation) -> Volumes:
     """Return the volumes of the members."""
     problem = warn_move_blocked(observed)

@@ -9,6 +9,7 @@ from common.operations.api import MAX_SIZE_ANNOTATION
 from common.sdk import Manifest
 from common.workload.group import Group, GroupMember, VolumeFields
 from common.workload.manifests import json_digest
+from common.workload.memoize import once_per_observation
 from common.workload.move_record import recorded_moves
 from common.workload.volume_spec import VolumeSpec
 from prom_operator.server.observation.workload import Workload
@@ -21,6 +22,7 @@ _FIELDS = VolumeFields(
 )
 
 
+@once_per_observation
 def groups(observed: Workload) -> Sequence[Group]:
     """Declare the workload to the shared features.
 

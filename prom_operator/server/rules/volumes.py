@@ -9,6 +9,7 @@ from common.features.volumes.observation import Usage, Volumes
 from common.features.volumes.report import VOLUMES_HAVE_ROOM
 from common.operations.api import MAX_SIZE_ANNOTATION
 from common.sdk import Condition, format_names
+from common.workload.memoize import once_per_observation
 from prom_operator.server.names import BY_KIND
 from prom_operator.server.observation.groups import groups
 from prom_operator.server.observation.workload import Workload
@@ -19,6 +20,7 @@ NEARLY_FULL = 0.7
 """Of the capacity. The file system takes its share, and a compaction writes a block before it deletes its sources."""
 
 
+@once_per_observation
 def volumes(observed: Workload) -> Volumes:
     """Return the volumes of the replicas. Only a Job can tell whether the data fits a new one."""
     shards = groups(observed)

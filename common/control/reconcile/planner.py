@@ -165,7 +165,7 @@ async def _observe_and_analyze(
     except Refused as refused:
         return legacy.complete(refused_plan(refused.reason, refused.requeue_after), resource)
     except InvalidResource as invalid:
-        return refused_plan(Reason(invalid.problem.code, str(invalid)))
+        return refused_plan(Reason(invalid.problem.code, str(invalid), invalid.problem.field))
 
 
 def with_plain_status(plan: Plan[Any]) -> Plan:

@@ -45,3 +45,8 @@ def test_a_snapshot_owns_its_job():
     (step,) = plan_manifests(OPERATOR, snapshot, CLUSTER, state).steps
     assert step.admission.operation.type == "Snapshot"
     assert step.action.object["metadata"]["ownerReferences"][0]["kind"] == "CacheSnapshot"
+
+
+def test_a_name_that_no_service_can_have_is_rejected_with_its_field():
+    (reason,) = plan_manifests(OPERATOR, CLUSTER | {"metadata": {**CLUSTER["metadata"], "name": "1db"}}).reasons
+    assert (reason.code, reason.field) == ("NameNotUsable", "metadata.name")

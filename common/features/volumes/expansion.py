@@ -105,14 +105,16 @@ def _is_urgent(volume: Volume) -> bool:
 def _next_batch(all_volumes: Sequence[Volume]) -> list[Volume]:
     """Return one PVC of a group, and later as many as have the size already.
 
-    A storage driver that fails then affects only one PVC, and never is more than half of a group expanded at once.
+    A storage driver that fails then affects only one PVC, and one that stalls writes only a minority of the members.
     """
     undersized = [one for one in all_volumes if one.is_undersized]
     if not undersized:
         return []
     group = undersized[0].group
-    finished = sum(0 < one.size <= one.pvc.capacity for one in all_volumes if one.group is group)
-    return [one for one in undersized if one.group is group][: max(finished, 1)]
+    in_group = [one for one in all_volumes if one.group is group]
+    finished = sum(0 < one.size <= one.pvc.capacity for one in in_group)
+    minority = (len(in_group) - 1) // 2
+    return [one for one in undersized if one.group is group][: max(min(finished, minority), 1)]
 
 
 def expansion_step(pvc: ObservedPVC, size: int) -> Step:

@@ -310,9 +310,9 @@
 
 - name: All PVCs of a node set are expanded at once
   edits:
-  - file: es_operator/rules/storage.py
-    before: 'for pvc in small if proven else small[:1]:'
-    after: 'for pvc in small:'
+  - file: common/features/volumes/expansion.py
+    before: '[: max(min(finished, minority), 1)]'
+    after: '[:]'
   caught_by: tests/unit/es_operator/rules/test_storage.py::test_one_pvc_is_expanded_before_the_others
 
 - name: A drained PVC is still deleted after the spec says Retain

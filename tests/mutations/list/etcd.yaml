@@ -204,12 +204,9 @@
 
 - name: All PVCs are expanded at once
   edits:
-  - file: etcd_operator/rules/storage/pvcs.py
-    before: 'if growing := [c for c in observed.claims if c.is_expanding_within(desired)]:'
-    after: 'if growing := []:'
-  - file: etcd_operator/act/preconditions.py
-    before: is still being expanded" if growing else ""
-    after: is still being expanded" if False else ""
+  - file: common/features/volumes/expansion.py
+    before: 'if not due and not expanding:'
+    after: 'if not due:'
   caught_by: tests/unit/etcd_operator/rules/storage/test_pvcs.py::test_pvcs_are_expanded_one_at_a_time
 
 - name: Recreating the StatefulSet deletes all members' pods

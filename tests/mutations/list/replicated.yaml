@@ -64,9 +64,9 @@
 
 - name: The data is moved to volumes that are too small
   edits:
-  - file: common/replicated/moves.py
-    before: return fit_problem(needed, move.target, "spec.storage.size")
-    after: return None
+  - file: common/features/volumes/moves.py
+    before: 'if needed <= group.volume.size:'
+    after: 'if True:'
   caught_by: tests/unit/common/replicated/test_analyze_guards.py::test_a_move_checks_the_class_and_the_fit_before_each_volume
 
 - name: A cluster that does not serve is Available

@@ -211,13 +211,13 @@ class EtcdChecker(invariants.InvariantChecker):
             )
 
     def grows(self, name: str, size: str) -> None:
-        """Check that only one PVC expands at a time."""
+        """Check that only one PVC expands at a time, or a minority of them."""
         growing = [
             c.metadata.name
             for c in self._api.of(PVC).values()
             if c.metadata.name != name and is_expanding(c) and c.metadata.deletion_timestamp is None
         ]
-        if growing:
+        if growing and 2 * (len(growing) + 1) >= len(self._api.of(PVC)):
             raise InvariantViolation(f"{name} is expanded before {growing} has finished expanding")
 
     def deletes(self, resource: Resource, live: Any, propagation: str) -> None:

@@ -12,7 +12,7 @@ def expansions(volumes):
     return {step.action.claim: step.action.size for step in plan.steps} if plan else {}
 
 
-@pytest.mark.parametrize(("finished", "batch"), [(0, 1), (1, 1), (2, 2), (4, 4), (8, 2), (10, 0)])
+@pytest.mark.parametrize(("finished", "batch"), [(0, 1), (1, 1), (2, 2), (4, 4), (5, 4), (8, 2), (10, 0)])
 def test_as_many_pvcs_are_expanded_at_once_as_have_the_size_already(finished, batch):
     sizes = [16] * finished + [8] * (10 - finished)
     expected = {f"db-{ordinal}": "16Gi" for ordinal in range(finished, finished + batch)}

@@ -239,7 +239,7 @@ class Issuer:
         info = parse_certificate(newest.certificate)
         annotations = secret_annotations.ca_annotations(info, state.trusted, state.trust, state.rotation)
         await self._write(
-            self._desired.authority, before, data, annotations | secret_annotations.overlap_annotations(state)
+            self._desired.ca_secret, before, data, annotations | secret_annotations.overlap_annotations(state)
         )
 
     async def _issue(self, ca: Secret, signer: KeyPair, name: str, part: str, replaces: str) -> None:
@@ -248,7 +248,9 @@ class Issuer:
         before = await self._read(name) if replaces or self._is_cached(name) else None
         if before is not None and before.metadata.annotations.get(secret_annotations.FINGERPRINT, "") != replaces:
             raise _conflict(name)
-        pair = await asyncio.to_thread(issue_certificate, signer, subject, self._world.now, self._desired.life)
+        pair = await asyncio.to_thread(
+            issue_certificate, signer, subject, self._world.now, self._desired.lifetime_seconds
+        )
         data = {CERTIFICATE: pair.certificate, KEY: pair.key, CA_BUNDLE: ca.data[CA_BUNDLE]}
         info = parse_certificate(pair.certificate)
         annotations = secret_annotations.leaf_annotations(info, subject.digest, _state(ca).trust)
@@ -281,11 +283,11 @@ class Issuer:
 
     def _created_ca(self) -> Secret | None:
         """Return the CA that the previous call created, unless it has changed since."""
-        observed = self._world.store(SECRET).get(self._key.namespace, self._desired.authority)
+        observed = self._world.store(SECRET).get(self._key.namespace, self._desired.ca_secret)
         return None if observed is None or self._world.secrets is None else self._world.secrets.take(observed.metadata)
 
     async def _read_ca(self) -> Secret:
-        name = self._desired.authority
+        name = self._desired.ca_secret
         found = await self._read(name)
         if found is None or not {CERTIFICATE, KEY, CA_BUNDLE} <= found.data.keys():
             raise _conflict(name)
@@ -302,7 +304,7 @@ class Issuer:
     ) -> None:
         manifest = self._build_secret(name, annotations, encode_data(data))
         response = await write_secret(self._client, manifest, self._operator, before)
-        if before is None and name == self._desired.authority and self._world.secrets is not None:
+        if before is None and name == self._desired.ca_secret and self._world.secrets is not None:
             self._world.secrets.keep(response)
         self._world.remember(SECRET, response)
 

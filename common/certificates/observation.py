@@ -156,5 +156,5 @@ class CertificateInfo(Struct, frozen=True, kw_only=True):
     key_id: str
     issuer_key_id: str
     """The authority key identifier, or an empty string if the extension is missing."""
-    certifies: bool
+    is_ca: bool
     """Whether this is a CA certificate."""

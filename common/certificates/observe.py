@@ -23,7 +23,7 @@ def observe_managed(
     key: Key, resource: CustomResource, desired: DesiredCertificates, labels: Mapping[str, str], world: World
 ) -> ManagedCertificates:
     """Observe the managed certificates from the cache. `labels` identify the Secrets of this cluster."""
-    names = (desired.authority, *desired.secrets.values())
+    names = (desired.ca_secret, *desired.secrets.values())
     found = {name: world.store(SECRET).get(key.namespace, name) for name in names}
     existing = {name: secret.metadata for name, secret in found.items() if secret is not None}
     taken = tuple(name for name, meta in existing.items() if not labels.items() <= meta.labels.items())
@@ -34,7 +34,7 @@ def observe_managed(
         if name not in taken and (meta.controller is None or meta.controller.uid == resource.metadata.uid)
     }
     observed = ManagedCertificates(
-        authority=secret_annotations.parse_ca(usable.get(desired.authority, {})),
+        authority=secret_annotations.parse_ca(usable.get(desired.ca_secret, {})),
         leaves={
             part: secret_annotations.parse_leaf(usable[name])
             for part, name in desired.secrets.items()
@@ -56,5 +56,5 @@ def observe_provided(secret: Secret, keys: SecretKeys) -> ObservedCertificate:
         not_after=info.not_after,
         issuer=info.issuer_key_id,
         fingerprint=info.fingerprint,
-        trust=bundle_digest(secret.data[keys.authorities]),
+        trust=bundle_digest(secret.data[keys.ca_bundle]),
     )

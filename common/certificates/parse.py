@@ -126,7 +126,7 @@ def _info(certificate: x509.Certificate) -> CertificateInfo:
         fingerprint=_fingerprint(certificate),
         key_id=own.digest.hex() if own is not None else "",
         issuer_key_id=(issuer.key_identifier or b"").hex() if issuer is not None else "",
-        certifies=constraints is not None and constraints.ca,
+        is_ca=constraints is not None and constraints.ca,
     )
 
 

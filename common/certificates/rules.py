@@ -36,16 +36,16 @@ def certificate_steps(
     if ca is None:
         return _creation_steps(desired, observed, context)
     if ca.lacks_schedule:
-        return (Step(ScheduleOverlap(desired.authority), "Recording how long the previous CA stays in use"),)
+        return (Step(ScheduleOverlap(desired.ca_secret), "Recording how long the previous CA stays in use"),)
     if ca.has_expired(context.now):  # no pod is healthy until it is replaced
         request = context.annotations.get(secret_annotations.ROTATE_CA, "")
         why = "Replacing the expired CA. Clients must load the new ca.crt"
-        return (Step(RotateCa(desired.authority, ca.key_id, request), why),)
+        return (Step(RotateCa(desired.ca_secret, ca.key_id, request), why),)
     leaf_steps = _leaf_steps(desired, observed, ca, context)
     if not context.defers_restarts and (change := ca_change(desired, observed, context)):
         return (change, *leaf_steps)
     if observed.rotating and _pods_have_followed(desired, observed, ca, context):
-        return (*leaf_steps, Step(CompleteRotation(desired.authority, ca.key_id), "Every pod trusts the new CA"))
+        return (*leaf_steps, Step(CompleteRotation(desired.ca_secret, ca.key_id), "Every pod trusts the new CA"))
     return leaf_steps
 
 
@@ -102,9 +102,9 @@ def _creation_steps(
 ) -> tuple[Step, ...]:
     before = context.trust_before
     trust = int(before) + 1 if before.isdecimal() else int(FIRST_TRUST_REVISION)
-    create = Step(CreateCa(desired.authority, trust), "Creating the cluster's CA")
+    create = Step(CreateCa(desired.ca_secret, trust), "Creating the cluster's CA")
     missing = {part: _MISSING for part in desired.secrets if part not in observed.leaves}
-    return (create, _certify(desired, observed, missing, "")) if missing else (create,)
+    return (create, _issue_step(desired, observed, missing, "")) if missing else (create,)
 
 
 def ca_change(desired: DesiredCertificates, observed: ObservedCertificates, context: RotationContext) -> Step | None:
@@ -115,7 +115,7 @@ def ca_change(desired: DesiredCertificates, observed: ObservedCertificates, cont
     due = overlap.due_for_removal(observed, context.annotations, context.now)
     if may_remove_previous_ca(desired, observed, context):
         kept = tuple(previous.key_id for previous in ca.previous if previous.key_id not in due)
-        removal = RemovePreviousCas(desired.authority, ca.key_id, kept)
+        removal = RemovePreviousCas(desired.ca_secret, ca.key_id, kept)
         return Step(removal, "Removing the previous CA, which is no longer in use")
     why = rotation_reason(ca, context.annotations, context.now)
     # A rotation would make the pending removal request count as spent.
@@ -123,7 +123,7 @@ def ca_change(desired: DesiredCertificates, observed: ObservedCertificates, cont
     if not why or is_removing or observed.rotating or not context.at_rest:
         return None
     request = context.annotations.get(secret_annotations.ROTATE_CA, "")
-    return Step(RotateCa(desired.authority, ca.key_id, request), why)
+    return Step(RotateCa(desired.ca_secret, ca.key_id, request), why)
 
 
 def _leaf_steps(
@@ -142,7 +142,7 @@ def _leaf_steps(
             reasons_by_signer.setdefault(signer, {})[part] = why
         elif _trust_is_outdated(observed, part):
             retrusted.append(part)
-    steps = [_certify(desired, observed, reasons, signer) for signer, reasons in reasons_by_signer.items()]
+    steps = [_issue_step(desired, observed, reasons, signer) for signer, reasons in reasons_by_signer.items()]
     if retrusted:
         call = UpdateCaBundle(tuple(desired.secrets[part] for part in retrusted), tuple(retrusted), ca.trust)
         steps.append(Step(call, "Updating the bundle of trusted CAs"))
@@ -159,7 +159,7 @@ def _required_signer(
     return ca.key_id if context.all_trust or not observed.rotating else ""
 
 
-def _certify(
+def _issue_step(
     desired: DesiredCertificates, observed: ObservedCertificates, reasons: Mapping[str, str], signer: str
 ) -> Step:
     secrets = tuple(desired.secrets[part] for part in reasons)

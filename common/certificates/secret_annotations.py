@@ -24,14 +24,14 @@ SUBJECT = core_keys.SUBJECT
 ROTATION = core_keys.ROTATION
 ISSUING_KEY_ID = core_keys.ISSUING_KEY_ID
 """The newest CA that every pod is known to trust."""
-PREVIOUS_CAS = core_keys.PREVIOUS_AUTHORITIES
+PREVIOUS_CAS = core_keys.PREVIOUS_CAS
 SPENT_REMOVAL = core_keys.SPENT_DROP_REQUEST
 CROSS_SIGNER = core_keys.CROSS_SIGNER
 LEAF_ANNOTATIONS = frozenset({NOT_BEFORE, NOT_AFTER, ISSUER, FINGERPRINT, SUBJECT, CROSS_SIGNER})
 """Annotations that describe the certificate itself and are kept when only the CA bundle changes."""
-ROTATE_CA = user_keys.ROTATE_AUTHORITY
+ROTATE_CA = user_keys.ROTATE_CA
 """Annotation on the custom resource. Each new value requests a CA rotation."""
-REMOVE_PREVIOUS_CA = user_keys.DROP_FORMER_AUTHORITY
+REMOVE_PREVIOUS_CA = user_keys.REMOVE_PREVIOUS_CA
 """Annotation on the custom resource. The value of ROTATE_CA, or a new one after the rotation, ends the overlap."""
 
 

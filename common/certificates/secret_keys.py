@@ -19,12 +19,12 @@ class SecretKeys(Struct, frozen=True):
 
     certificate: str = CERTIFICATE
     key: str = KEY
-    authorities: str = CA_BUNDLE
+    ca_bundle: str = CA_BUNDLE
 
     @property
     def all(self) -> tuple[str, str, str]:
         """All three keys, in the order that messages list them."""
-        return self.certificate, self.key, self.authorities
+        return self.certificate, self.key, self.ca_bundle
 
 
 STANDARD_KEYS = SecretKeys()

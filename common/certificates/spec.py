@@ -50,7 +50,7 @@ def renewal_time(not_before: float, not_after: float) -> float:
 class DesiredCertificates(Struct, frozen=True, kw_only=True):
     """The certificates that the operator issues for one cluster."""
 
-    authority: str
+    ca_secret: str
     """Name of the CA Secret."""
     common_name: str
     """Common name of the CA. It is informational: CAs are identified by key ID."""
@@ -58,7 +58,7 @@ class DesiredCertificates(Struct, frozen=True, kw_only=True):
     """Secret names, keyed by the certificate's purpose."""
     subjects: Mapping[str, Subject]
     """Subjects, keyed like `secrets`."""
-    life: float
+    lifetime_seconds: float
     """Lifetime of a leaf certificate in seconds."""
     client_facing: tuple[str, ...] = ()
     """The purposes of the certificates that clients verify. After a rotation, the previous CA keeps signing them."""

@@ -73,7 +73,7 @@ def explain(
     def rank(section: dict[str, Any]) -> tuple[bool, ...]:
         title = section["title"].lower()
         subjects = {"rehearsal": of_rehearsal, "user": of_user, "snapshot": of_run}
-        return "column" in section, *((subject in title) != wanted for subject, wanted in subjects.items())
+        return "column" in section, *((subject in title) != desired for subject, desired in subjects.items())
 
     for section in sorted((*sections(package), *sections("common")), key=rank):
         if reason in section["entries"]:

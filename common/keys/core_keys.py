@@ -97,9 +97,7 @@ ISSUING_KEY_ID = record("issuing-key-id", ["Secret"], ValueType.TEXT, "The newes
 FINGERPRINT = record("fingerprint", ["Secret"], ValueType.DIGEST, "The certificate.")
 SUBJECT = record("subject", ["Secret"], ValueType.DIGEST, "The names that the certificate was issued for.")
 ROTATION = record("rotation", ["Secret"], ValueType.TEXT, "The last rotation request that was carried out.")
-PREVIOUS_AUTHORITIES = record(
-    "previous-authorities", ["Secret"], ValueType.JSON, "How long each previous CA stays in use."
-)
+PREVIOUS_CAS = record("previous-authorities", ["Secret"], ValueType.JSON, "How long each previous CA stays in use.")
 SPENT_DROP_REQUEST = record(
     "spent-drop-request", ["Secret"], ValueType.TEXT, "A request to remove a CA that no longer applies."
 )

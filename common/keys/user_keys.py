@@ -84,8 +84,8 @@ SKIP_RULES = setting(
 )
 
 # Certificates and credentials
-ROTATE_AUTHORITY = setting("rotate-authority", [On.CLUSTERS], ValueType.TEXT, "Each new value rotates the CA.")
-DROP_FORMER_AUTHORITY = setting(
+ROTATE_CA = setting("rotate-authority", [On.CLUSTERS], ValueType.TEXT, "Each new value rotates the CA.")
+REMOVE_PREVIOUS_CA = setting(
     "drop-former-authority",
     [On.CLUSTERS],
     ValueType.TEXT,

@@ -35,7 +35,7 @@ def check_job(operator: str, observed: RehearsalObservation) -> JsonDict:
         arguments=check.args,
         longest=rehearsal.spec.deadline_seconds,
         pod_template=without_fixed_ids(access.pod_template) if observed.assigned_uids else access.pod_template,
-        more=_pod_patch(check, access),
+        pod_patch=_pod_patch(check, access),
         settings=JobSettings(pod_template=check.pod_template),
     )
     job = build_job(check_job_name(observed.status.copy_name), template)

@@ -62,4 +62,4 @@ def renew_despite_invalid_spec(observed: ClusterObservation) -> Plan | None:
 def publication(key: Key) -> PublishCaBundle:
     """Return the call that publishes the cluster's CAs."""
     desired = objects.desired_certificates(key)
-    return PublishCaBundle(bundle_config_map_name(desired.authority), desired.secrets["admin"])
+    return PublishCaBundle(bundle_config_map_name(desired.ca_secret), desired.secrets["admin"])

@@ -143,7 +143,7 @@ def _snapshot_program(app: ReplicatedApplication, backups: Backups, arguments: S
         name = f"{socket.gethostname()[-5:]}.{backups.extension}"  # the pod's name keeps concurrent Jobs' keys apart
 
         def upload() -> Manifest:
-            chunks = entrypoint.retry_failures(start, options.patience)
+            chunks = entrypoint.retry_failures(start, options.startup_timeout)
             return catalog.upload_object(storage, request, name, chunks, now)
 
         names = rf"{_POD_SUFFIX}\.{re.escape(backups.extension)}|{re.escape(name)}"

@@ -69,14 +69,14 @@ def desired_certificates(key: Key) -> DesiredCertificates:
     """Return the certificates of the members, which they also present to each other, and of the administrator."""
     hosts = (*dns_names(key.name, key.namespace), *dns_names(f"*.{key.name}-members", key.namespace))
     return DesiredCertificates(
-        authority=f"{key.name}-ca",
+        ca_secret=f"{key.name}-ca",
         common_name=key.name,
         secrets={"member": f"{key.name}-member-tls", "admin": f"{key.name}-admin-tls"},
         subjects={
             "member": Subject(common_name="member", names=hosts, server=True, client=True),
             "admin": Subject(common_name="admin", client=True),
         },
-        life=CERTIFICATE_SECONDS,
+        lifetime_seconds=CERTIFICATE_SECONDS,
         client_facing=("member",),
     )
 
@@ -319,7 +319,7 @@ def job_template(
         pod_template=job_inheritance(app, observed.spec.pod_template),
         settings=observed.spec.jobs,
         location=to,
-        more={"spec": {"containers": [container], "volumes": volumes}},
+        pod_patch={"spec": {"containers": [container], "volumes": volumes}},
     )
 
 

@@ -128,7 +128,7 @@ def _retained(key: Key, resource: CustomResource, world: World) -> Retained:
     certificates = objects.desired_certificates(key)
     return Retained(
         volumes=lambda name: (WHEN_DELETED, WHEN_SCALED),
-        secrets=(certificates.authority, *certificates.secrets.values()),
+        secrets=(certificates.ca_secret, *certificates.secrets.values()),
         backups=schedule_limits(resource.spec.snapshots),
     )
 

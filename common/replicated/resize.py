@@ -19,7 +19,7 @@ def resize_application(app: ReplicatedApplication) -> ResizeApplication:
     return ResizeApplication(
         container=app.name,
         field="spec.resources",
-        stays=f"Until its next restart, {app.name} keeps what it sized at its start, such as thread pools.",
+        restart_note=f"Until its next restart, {app.name} keeps what it sized at its start, such as thread pools.",
         restart_cause=restart_cause,
         annotations=(DIGEST,),
     )

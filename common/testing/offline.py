@@ -65,9 +65,11 @@ def observe_example[AppSpecT: ClusterSpec, FactsT](
         operations=read_operations(resource, (), NOW),
     )
     desired = objects.desired_certificates(observed.key)
-    leaf = ObservedCertificate(not_before=NOW, not_after=NOW + desired.life, issuer="ca", trust="1")
+    leaf = ObservedCertificate(not_before=NOW, not_after=NOW + desired.lifetime_seconds, issuer="ca", trust="1")
     leaves = {part: replace(leaf, subject=subject.digest) for part, subject in desired.subjects.items()}
-    ca = ObservedCA(key_id="ca", trusted=("ca",), trust=1, not_before=NOW, not_after=NOW + 10 * desired.life)
+    ca = ObservedCA(
+        key_id="ca", trusted=("ca",), trust=1, not_before=NOW, not_after=NOW + 10 * desired.lifetime_seconds
+    )
     observed = replace(observed, certificates=ObservedCertificates(authority=ca, leaves=leaves))
     earlier = replace(observed, resource=replace(resource, spec=before))
     annotations = objects.pod_annotations(app, earlier)

@@ -36,8 +36,8 @@ class CronField(NamedTuple):
     """The name and allowed values of a cron field."""
 
     what: str
-    least: int
-    most: int
+    minimum: int
+    maximum: int
     names: dict[str, int]
 
 
@@ -159,10 +159,10 @@ def _range_error(part: str, field: CronField) -> str:
     for text, number in ((found["first"], first), (found["last"], last)):
         if number is None:
             short = str(text)[:3].lower()
-            most = _SUNDAY if field.names is _DAYS else field.most
+            most = _SUNDAY if field.names is _DAYS else field.maximum
             is_spelled_out = short in field.names and f" {text}".lower() in _FULL_NAMES
             hint = f". Did you mean {short}?" if is_spelled_out else ""
-            return f"{text!r} is not between {field.least} and {most}{hint}"
+            return f"{text!r} is not between {field.minimum} and {most}{hint}"
     assert first is not None and last is not None  # noqa: S101
     return f"{part!r} ends before it begins" if last < first else ""
 
@@ -172,7 +172,7 @@ def parse_field_value(text: str, field: CronField) -> int | None:
     number = field.names.get(text.lower())
     if number is None and text.isascii() and text.isdecimal():
         number = int(text)
-    return number if number is not None and field.least <= number <= field.most else None
+    return number if number is not None and field.minimum <= number <= field.maximum else None
 
 
 MINUTE_SECONDS = 60
@@ -261,11 +261,11 @@ def _expand_field(text: str, field: CronField) -> frozenset[int]:
         if match is None:
             continue
         step = int(match["step"] or 1)
-        first = field.least
-        last = field.most
+        first = field.minimum
+        last = field.maximum
         if match["first"] not in ("*", "?"):
             first = parse_field_value(match["first"], field) or 0
             alone = match["last"] is None and match["step"] is None
-            last = first if alone else parse_field_value(match["last"] or str(field.most), field) or 0
+            last = first if alone else parse_field_value(match["last"] or str(field.maximum), field) or 0
         found.update(range(first, last + 1, step))
     return frozenset(found)

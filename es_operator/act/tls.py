@@ -52,7 +52,9 @@ async def copy_certificate(
             files = await _copied_files(call, source, world)
         else:
             desired = desired_certificates(key, layout, resource.hub.tls, TlsConfig(secured=True))
-            files = await asyncio.to_thread(_issued_files, ca, desired.subjects[HTTP], desired.life, world.now)
+            files = await asyncio.to_thread(
+                _issued_files, ca, desired.subjects[HTTP], desired.lifetime_seconds, world.now
+            )
     except InvalidCertificate as error:
         raise Conflict(409, "Changed", f"Secret {call.source} {error}") from None
     state = secret_version(source.metadata) if ca is None else call.state
@@ -70,7 +72,7 @@ async def renew_certificate(
         renewal = await read_renewal(resource, layout, world)
     except InvalidCertificate as error:
         raise Conflict(409, "Changed", f"Secret {call.source} {error}") from None
-    lifetime = desired_certificates(key, layout, resource.hub.tls, TlsConfig(secured=True)).life
+    lifetime = desired_certificates(key, layout, resource.hub.tls, TlsConfig(secured=True)).lifetime_seconds
     files = await asyncio.to_thread(_renewed_files, renewal, lifetime, world.now)
     annotations = _annotations(files, call.state)
     manifest = secret_manifest(key, resource, layout, TLS_SECRET_TYPE, call.secret, annotations, encode_data(files))
@@ -91,7 +93,7 @@ async def _copied_files(call: CopyCertificate, source: Secret, world: World) -> 
         earlier = b"" if before is None else public_roots(before.data[CERTIFICATE], world.now)
         bundle = merge_bundles(filter(None, (with_public_roots(source, world.now).data[CA_BUNDLE], earlier)))
     else:
-        bundle = source.data[keys.authorities]
+        bundle = source.data[keys.ca_bundle]
     # cert-manager writes PKCS#1 or SEC 1 by default, and OpenSearch loads only PKCS#8.
     return {CERTIFICATE: source.data[keys.certificate], KEY: as_pkcs8(source.data[keys.key]), CA_BUNDLE: bundle}
 

@@ -35,4 +35,4 @@ def endpoint(api: Api, cluster: Cluster) -> Endpoint:
     if config.plain_http:
         return login
     http = read_data(api, cluster, layout.secrets.http, CERTIFICATE, CA_BUNDLE)
-    return replace(login, tls=True, authorities=http[CA_BUNDLE], server_certificate=http[CERTIFICATE])
+    return replace(login, tls=True, ca_bundle=http[CA_BUNDLE], server_certificate=http[CERTIFICATE])

@@ -205,7 +205,7 @@ class Client:
         fs = body.get("nodes", {}).get("fs", {})
         return fs.get("total_in_bytes", 0) - fs.get("available_in_bytes", 0), fs.get("total_in_bytes", 0)
 
-    async def least_copies(self, indices: Collection[str] = ()) -> dict[str, int]:
+    async def min_copies(self, indices: Collection[str] = ()) -> dict[str, int]:
         """Return the minimum number of shard copies of each index that uses auto-expanding replicas.
 
         Those of `indices` that this API hides are system indices, which Elasticsearch creates with the range 0-1.
@@ -359,7 +359,7 @@ async def connect(
 
     # The status already reports unreachable nodes, and at debug level this logger prints the password header.
     logging.getLogger("elastic_transport").setLevel(logging.ERROR)
-    trusted = _ssl_context(credentials) if credentials is not None and credentials.authorities else None
+    trusted = _ssl_context(credentials) if credentials is not None and credentials.ca_bundle else None
     scheme = "http" if trusted is None else "https"
     headers = {} if credentials is None else {"authorization": _basic_auth(credentials)}
     addresses = addresses[:MAX_ENDPOINTS]
@@ -384,7 +384,7 @@ def _basic_auth(credentials: Credentials) -> str:
 def _ssl_context(credentials: Credentials) -> ssl.SSLContext:
     """Verify nodes against a name that all certificates contain, since none contains the pod's IP address."""
     context = _ServerNameContext(ssl.PROTOCOL_TLS_CLIENT)
-    context.load_verify_locations(cadata=credentials.authorities.decode())
+    context.load_verify_locations(cadata=credentials.ca_bundle.decode())
     credentials.load_certificate(context)
     context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN  # cert-manager's ca.crt can be an intermediate CA
     context.server_name = credentials.server_name

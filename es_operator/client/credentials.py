@@ -20,7 +20,7 @@ PASSWORD_KEY = "password"  # noqa: S105 - the key of a Secret
 class Credentials(Struct, frozen=True, kw_only=True):
     """The trusted CAs and the user for a connection. The repr omits the password."""
 
-    authorities: bytes
+    ca_bundle: bytes
     """The CA bundle in PEM format; empty for plain HTTP."""
     server_name: str
     """A name that every node's certificate contains."""
@@ -45,7 +45,7 @@ def parse_credentials(
     if PASSWORD_KEY not in user_secret or not (http_secret is None or {CERTIFICATE, CA_BUNDLE} <= http_secret.keys()):
         return None
     return Credentials(
-        authorities=b"" if http_secret is None else http_secret[CA_BUNDLE],
+        ca_bundle=b"" if http_secret is None else http_secret[CA_BUNDLE],
         server_name=service_name if http_secret is None else _server_name(http_secret[CERTIFICATE], service_name),
         user=user,
         password=user_secret[PASSWORD_KEY].decode(errors="replace"),

@@ -83,7 +83,7 @@ async def verify(cluster: CustomResource, account: _Account, secret: Secret, wor
     if not addresses or not observed.cluster_uuid or is_closed(observed):
         return Reason("ClusterNotReady", f"Cluster {observed.key.name} does not serve clients at the moment")
     credentials = Credentials(
-        authorities=secret.data[CA_BUNDLE] if current_tls_config(observed, world).https else b"",
+        ca_bundle=secret.data[CA_BUNDLE] if current_tls_config(observed, world).https else b"",
         server_name=secret.data["host"].decode(),
         user=account.username,
         password=password_of(secret),

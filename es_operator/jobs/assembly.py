@@ -273,8 +273,8 @@ class _Assembly:
         """
         info = piece.backup.info
         system = {index for state in info.feature_states for index in state.indices}
-        wanted = {name for name in part_names(piece) - system if is_selected(self._request.indices, name)}
-        present = {index: name for index in earlier if (name := part_of(index, info.data_streams)) in wanted}
+        desired = {name for name in part_names(piece) - system if is_selected(self._request.indices, name)}
+        present = {index: name for index in earlier if (name := part_of(index, info.data_streams)) in desired}
         broken = {present[index] for index in await recovery.unrecoverable_indices(self._snapshots, list(present))}
         if broken:
             await self._require_unused(sorted(filter(is_user_index, broken)))

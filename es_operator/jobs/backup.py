@@ -345,7 +345,9 @@ def main(arguments: Sequence[str]) -> int:
     options = parser().parse_args(arguments)
 
     def work() -> bytes:
-        return encode_with_newest(*asyncio.run(run_backup(request_from_options(options), timeout=options.patience)))
+        return encode_with_newest(
+            *asyncio.run(run_backup(request_from_options(options), timeout=options.startup_timeout))
+        )
 
     return run_snapshot_job(work, SnapshotResult, PERMANENT_FAILURES, options.termination_log)
 

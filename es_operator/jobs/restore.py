@@ -313,6 +313,6 @@ def main(arguments: Sequence[str]) -> int:
     options = parser().parse_args(arguments)
 
     def work() -> RestoreResult:
-        return asyncio.run(run_restore(request_from(RestoreRequest, options), options.patience))
+        return asyncio.run(run_restore(request_from(RestoreRequest, options), options.startup_timeout))
 
     return run_restore_job(work, PERMANENT_FAILURES, options.termination_log)

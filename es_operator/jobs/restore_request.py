@@ -136,7 +136,14 @@ def parser() -> argparse.ArgumentParser:
     add("--earlier-paths", action="store_true", help="also search the paths of earlier resource UIDs")
     add("--drill", action="store_true", help="restore into a temporary node: no replicas, filters or lifecycle")
     _add_recovery_options(command)
-    add("--patience", type=float, default=CONNECT_TIMEOUT_SECONDS, metavar="SECONDS", help="timeout for connecting")
+    add(
+        "--patience",
+        dest="startup_timeout",
+        type=float,
+        default=CONNECT_TIMEOUT_SECONDS,
+        metavar="SECONDS",
+        help="timeout for connecting",
+    )
     add_termination_log_option(command)
     return command
 

@@ -33,7 +33,7 @@ class RealmUser(Struct, frozen=True, kw_only=True):
 
     roles: tuple[str, ...]
     password: PasswordSource
-    made: bool = False
+    generates_password: bool = False
     """Whether the operator generates a missing password."""
 
 
@@ -50,11 +50,13 @@ def desired_realm(layout: Layout, auth: Auth | None) -> FileRealm:
     secrets = layout.secrets
     users = {user.name: RealmUser(roles=tuple(user.roles), password=user.password_secret) for user in auth.users}
     users[OPERATOR_USER] = RealmUser(
-        roles=(OPERATOR_USER,), password=PasswordSource(name=secrets.operator_user), made=True
+        roles=(OPERATOR_USER,), password=PasswordSource(name=secrets.operator_user), generates_password=True
     )
     provided = auth.elastic_password_secret
     users[ELASTIC_USER] = RealmUser(
-        roles=("superuser",), password=provided or PasswordSource(name=secrets.elastic_user), made=provided is None
+        roles=("superuser",),
+        password=provided or PasswordSource(name=secrets.elastic_user),
+        generates_password=provided is None,
     )
     users |= companion_users(layout)
     desired = [*auth.roles, *([EXPORTER_ROLE] if secrets.exporter_user else [])]
@@ -70,7 +72,10 @@ def companion_users(layout: Layout) -> dict[str, RealmUser]:
     name, role = (DASHBOARDS_USER, "kibana_server") if layout.secrets.admin else (KIBANA_USER, "kibana_system")
     users = [(name, role, layout.secrets.kibana_user)] if layout.kibana else []
     users += [(EXPORTER_USER, EXPORTER_USER, layout.secrets.exporter_user)] if layout.secrets.exporter_user else []
-    return {n: RealmUser(roles=(r,), password=PasswordSource(name=secret), made=True) for n, r, secret in users}
+    return {
+        n: RealmUser(roles=(r,), password=PasswordSource(name=secret), generates_password=True)
+        for n, r, secret in users
+    }
 
 
 def role_definition(role: ElasticsearchRole) -> dict[str, object]:

@@ -129,7 +129,7 @@ def drill_cron_job(
         **_source_options(observed.current_uuid if to.prefix else "", observed.hub.snapshots),
     }
     run = job_template(local, "restore", without_empty(options), {SCHEDULE_LABEL: schedule.name}, to)
-    run = replace(run, more=_drill_node(observed, release))
+    run = replace(run, pod_patch=_drill_node(observed, release))
     name = drill_name(cron_job_prefix(observed.key), schedule.name)
     manifest = build_cron_job(name, run, schedule.drill or "", suspend=suspend, time_zone=schedule.time_zone)
     manifest["spec"] |= {"successfulJobsHistoryLimit": 1, "failedJobsHistoryLimit": 1}

@@ -73,11 +73,11 @@ def desired_certificates(key: Key, layout: Layout, tls: TLS, config: TlsConfig) 
         own.append(ADMIN)
     admin_subject = Subject(common_name=ADMIN_COMMON_NAME, client=True)
     return DesiredCertificates(
-        authority=layout.secrets.ca,
+        ca_secret=layout.secrets.ca,
         common_name=f"elasticsearch {key.name}"[:MAX_COMMON_NAME_LENGTH],
         secrets={part: secrets[part] for part in own},
         subjects={HTTP: http_subject, LEGACY: http_subject, TRANSPORT: transport_subject, ADMIN: admin_subject},
-        life=duration_seconds(tls.validity) or 0.0,
+        lifetime_seconds=duration_seconds(tls.validity) or 0.0,
         client_facing=tuple(part for part in own if part != ADMIN),  # remote clusters verify the transport certificate
     )
 

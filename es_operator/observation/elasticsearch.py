@@ -154,7 +154,7 @@ class ClusterState(Struct, frozen=True, kw_only=True, dict=True):
     disks: tuple[setting.Disk, ...] = ()
     watermark: setting.Watermark = setting.Watermark()
     """Requested together with the disks."""
-    least_copies: dict[str, int] = field(default_factory=dict)
+    min_copies: dict[str, int] = field(default_factory=dict)
     """The minimum copies of each index with auto-expanding replicas; requested only for a drain."""
     tiers: dict[str, tuple[str, ...]] = field(default_factory=dict)
     """The tier preference of each index; requested only for a restart with unassigned shards."""

@@ -157,7 +157,7 @@ class ClusterRecord(Struct, frozen=True):
     """The image of that version."""
     files: dict[str, str] = field(default_factory=dict)
     """The elasticsearch.yml files by key, including older ones for nodes that have yet to restart."""
-    terms: TlsConfig = TLS_OFF
+    tls_config: TlsConfig = TLS_OFF
     given_up: tuple[str, ...] = ()
     """The initial masters that were abandoned, recorded while their pods still showed that none had started."""
     bootstrap: BootstrapState = BootstrapState()

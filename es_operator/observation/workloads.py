@@ -30,11 +30,11 @@ class Workload(Struct, frozen=True):
     image: str = ""
     config: str = ""
     """The hash of the settings."""
-    terms: TlsConfig = TLS_OFF
+    tls_config: TlsConfig = TLS_OFF
     terminating: bool = False
-    volumes_go: bool = True
+    deletes_drained_pvcs: bool = True
     """Whether the PVC of a drained node is deleted."""
-    parting: bool = False
+    deletes_pvcs_when_scaled: bool = False
     """Whether its retention policy is `whenScaled: Delete`."""
     old_defaults: bool = False
     """Whether its template has the pod defaults of 0.1.0."""
@@ -84,7 +84,7 @@ class Pod(Struct, frozen=True):
     started: bool = True
     """Whether Elasticsearch has ever started in it, however briefly."""
     terminating: bool = False
-    ends: float = 0.0
+    termination_deadline: float = 0.0
     """When its termination grace period expires; 0 unless it is terminating."""
     node_name: str = ""
     failure_reason: str = ""

@@ -42,7 +42,7 @@ async def observe_auth(key: Key, resource: CustomResource, layout: Layout, world
         found = store.get(key.namespace, user.password.name)
         if found is not None:
             states[name] = secret_version(found.metadata)
-        elif user.made:
+        elif user.generates_password:
             missing_passwords.append(name)
         elif not world.offline:
             problems.append(
@@ -50,7 +50,7 @@ async def observe_auth(key: Key, resource: CustomResource, layout: Layout, world
             )
     current = realm_digest(realm, states)
     for name in states:
-        if current != current_digest or not realm.users[name].made:
+        if current != current_digest or not realm.users[name].generates_password:
             problems += await _password_problems(key, name, realm.users[name], world)
     return AuthObservation(
         missing_passwords=tuple(missing_passwords),

@@ -156,7 +156,7 @@ def _parse_record(found: kube.RawObject | None) -> state.ClusterRecord | None:
         version=parse_version(data.get(state.VERSION_KEY, "")),
         image=data.get(state.IMAGE_KEY, ""),
         files={key: text for key, text in data.items() if key.endswith(".yml")},
-        terms=state.decode_tls_config(data, state.TLS_KEY),
+        tls_config=state.decode_tls_config(data, state.TLS_KEY),
         bootstrap=state.BootstrapState(state.SUSPENDED_KEY in data, data.get(state.RESTART_KEY, "")),
         takeover=decode_or(data[state.TAKEOVER_KEY], state.TakeoverRecord()) if state.TAKEOVER_KEY in data else None,
         node_labels=data.get(state.NODE_LABELS_KEY),

@@ -219,7 +219,7 @@ async def with_imbalance(observed: Observation, world: World) -> Observation:
 
 def current_tls_config(observed: Observation, world: World) -> TlsConfig:
     """Return the effective TLS configuration, given the one that was recorded before the first node started."""
-    existing = observed.record.terms if observed.record else next((w.terms for w in observed.workloads), None)
+    existing = observed.record.tls_config if observed.record else next((w.tls_config for w in observed.workloads), None)
     if existing is None and succeeds_plain_cluster(observed, has_tls_traces=_has_tls_traces(observed, world)):
         return TLS_OFF
     tls = observed.hub.tls

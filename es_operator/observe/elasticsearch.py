@@ -88,11 +88,11 @@ async def _with_shards(client: Client, cluster: ClusterState, leaving: tuple[str
     watermark = await client.watermark() if leaving else cluster.watermark
     versions = parse_versions(n.version for n in cluster.nodes)
     shrinks = leaving and all(v.auto_expand_respects_filters for v in versions)
-    least = await client.least_copies({copy.index for copy in copies}) if shrinks else {}
+    min_copies = await client.min_copies({copy.index for copy in copies}) if shrinks else {}
     stuck = _stuck_copy(cluster, copies, leaving)
     explanation = await client.explain_allocation(stuck) if stuck is not None else ""
     return replace(
-        cluster, copies=copies, disks=disks, watermark=watermark, least_copies=least, explanation=explanation
+        cluster, copies=copies, disks=disks, watermark=watermark, min_copies=min_copies, explanation=explanation
     )
 
 

@@ -73,7 +73,7 @@ def read_usable_ca(secret: Secret, now: float) -> CompanyCA:
 def is_public(secret: Secret, part: str) -> bool:
     """Whether a certificate comes without its CA. Never for transport, where the CA admits nodes."""
     keys = certificate_keys(secret.data)
-    has_bundle = keys is not None and bool(secret.data[keys.authorities].strip())
+    has_bundle = keys is not None and bool(secret.data[keys.ca_bundle].strip())
     return part == HTTP and {CERTIFICATE, KEY} <= secret.data.keys() and not has_bundle
 
 
@@ -105,11 +105,11 @@ def validate_certificate(secret: Secret, now: float, part: str = HTTP) -> None:
     if leaf.not_after <= now:
         raise InvalidCertificate("contains an expired certificate: renew it")
     chain = secret.data[keys.certificate]
-    bundle = secret.data[keys.authorities]
+    bundle = secret.data[keys.ca_bundle]
     _check_java_can_load(chain, bundle)
     if issuer := untrusted_issuer(chain, bundle):
         raise InvalidCertificate(
-            f"does not lead to a CA in its {keys.authorities} ({issuer}): add its CA there, or its intermediate CAs "
+            f"does not lead to a CA in its {keys.ca_bundle} ({issuer}): add its CA there, or its intermediate CAs "
             f"to {keys.certificate}"
         )
     if usage := missing_usage(chain, *USAGES[part]):

@@ -71,7 +71,7 @@ def _next_restart_ready(observed: Observation) -> bool:
 
 def _is_restarting(observed: Observation, pod: Pod | None) -> bool:
     """Whether a node is expected back soon. There is briefly no pod while one is being replaced."""
-    return pod is None or observed.now - max(pod.created, pod.ends) < RESTART_TIMEOUT_SECONDS
+    return pod is None or observed.now - max(pod.created, pod.termination_deadline) < RESTART_TIMEOUT_SECONDS
 
 
 def reconcile_allocation_exclusions(observed: Observation) -> Plan | None:

@@ -65,7 +65,8 @@ def _target_is_restarting(observed: Observation) -> bool:
     """Whether a target node left recently. One that stays away is no longer waited for."""
     pods = [observed.pod(name) for name in _pending_targets(observed)]
     return any(
-        p is None or observed.now - max(p.created, p.ready_since, p.ends) < STARTUP_TIMEOUT_SECONDS for p in pods
+        p is None or observed.now - max(p.created, p.ready_since, p.termination_deadline) < STARTUP_TIMEOUT_SECONDS
+        for p in pods
     )
 
 
@@ -138,7 +139,7 @@ def _replica_shortfall(observed: Observation, cluster: ClusterState, staying: in
         if copy.node:
             placed[copy.index, copy.shard].add(copy.node)
     for (index, _), nodes in sorted(placed.items()):
-        needed = min(len(nodes), cluster.least_copies.get(index, len(nodes)))
+        needed = min(len(nodes), cluster.min_copies.get(index, len(nodes)))
         if nodes & leaving and needed > staying:
             return (
                 f"Index {index} has {needed} copies of each shard, but only {staying} data nodes would remain. "
@@ -299,8 +300,8 @@ def _blocks_restarts(observed: Observation, workload: Workload, first: str) -> b
 
 def _remove_nodes(observed: Observation, workload: Workload, names: tuple[str, ...]) -> Plan:
     fewer = workload.replicas - len(names)
-    volumes_go = workload.volumes_go or observed.drains_for_move
-    call = LowerReplicas(workload.name, workload.uid, workload.resource_version, fewer, names, volumes_go)
+    deletes_pvcs = workload.deletes_drained_pvcs or observed.drains_for_move
+    call = LowerReplicas(workload.name, workload.uid, workload.resource_version, fewer, names, deletes_pvcs)
     remove = step(call, why=f"Removing {format_names(names)}: no shards are left there")
     return release_vote(observed, names[0]) or with_admission(observed, remove, removal_operation(observed))
 

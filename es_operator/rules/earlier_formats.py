@@ -19,6 +19,6 @@ def retention_policy_steps(observed: Observation, after: Plan) -> tuple[Step, ..
     return tuple(
         Step(calls.RetainClaimsWhenScaled(w.name, w.uid, w.resource_version, w.replicas), why, quiet=True, healing=True)
         for w in observed.workloads
-        if w.parting and w.replicas and not w.terminating and w.name not in continuing
+        if w.deletes_pvcs_when_scaled and w.replicas and not w.terminating and w.name not in continuing
         if not scale_down_in_progress(w.name, w.replicas, observed.pods, observed.claims)
     )

@@ -35,9 +35,9 @@ def await_ready_pod(observed: Observation) -> Plan | None:
     """Wait while no pod is ready. There is nothing to poll, and a watch reports every relevant change."""
     if observed.cluster is not None or any(p.ready for p in observed.pods):
         return None
-    troubled = next((p for p in observed.pods if (p.exit_error or p.failure_reason) and not p.terminating), None)
-    if troubled is not None:
-        return wait("PodsDoNotStart", f"{troubled.name}: {troubled.exit_error or troubled.failure_reason}", None)
+    failing = next((p for p in observed.pods if (p.exit_error or p.failure_reason) and not p.terminating), None)
+    if failing is not None:
+        return wait("PodsDoNotStart", f"{failing.name}: {failing.exit_error or failing.failure_reason}", None)
     if (stuck := stuck_terminating_reason(observed)) is not None:
         return wait(stuck.code, stuck.message, None)
     # No watch reports that a pod has been terminating or pending (`is_stuck_pending`) for too long.
@@ -178,7 +178,7 @@ def missing_nodes_reason(observed: Observation) -> Reason | None:
 
 def stuck_terminating_reason(observed: Observation) -> Reason | None:
     """Report pods that are stuck in Terminating. The StatefulSet does not replace them, since they may still write."""
-    stuck = [p for p in observed.pods if p.terminating and is_overdue(p.ends, observed.now)]
+    stuck = [p for p in observed.pods if p.terminating and is_overdue(p.termination_deadline, observed.now)]
     if not stuck:
         return None
     names = format_names([p.name for p in stuck if p.node_name == stuck[0].node_name])

@@ -84,7 +84,7 @@ def awaited_restart(observed: Observation, destination: Destination, *, starting
 
 def awaited_pods(observed: Observation) -> Reason | None:
     """Return the pods that stop or start now. A shard without a replica fails a snapshot until its node is back."""
-    stopping = [pod.name for pod in observed.pods if pod.terminating and observed.now <= pod.ends]
+    stopping = [pod.name for pod in observed.pods if pod.terminating and observed.now <= pod.termination_deadline]
     new = (pod for pod in observed.pods if observed.now - pod.created < STARTUP_SECONDS and not pod.failure_reason)
     joining = observed.reported_nodes < observed.ready  # the port opens before the node joins
     starting = [pod.name for pod in new if joining or not pod.ready]

@@ -31,7 +31,7 @@ def _heap(container: JsonMapping) -> list[str]:
 RESIZE = ResizeApplication(
     container=CONTAINER,
     field="spec.nodeSets[].resources",
-    stays=(
+    restart_note=(
         "Until its next restart, a node keeps the sizes of its thread pools, and its init containers keep the "
         "earlier requests reserved."
     ),

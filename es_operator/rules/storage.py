@@ -141,4 +141,4 @@ def _is_retained(observed: Observation, pvc: Pvc) -> bool:
     if group is None and remaining == {"Retain"}:
         return True  # a removed node set follows the others, also in a forecast, where its StatefulSet is not updated
     workload = observed.workload(pvc.group)
-    return workload is not None and not workload.volumes_go
+    return workload is not None and not workload.deletes_drained_pvcs

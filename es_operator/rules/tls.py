@@ -45,7 +45,11 @@ def certificate_steps(observed: Observation) -> tuple[Step, ...]:
         subject = needed.subjects[TRANSPORT].digest
         # Until the commit, the source's certificate has to appear current.
         current = replace(
-            leaf, issuer=issuer, subject=subject, not_before=observed.now, not_after=observed.now + needed.life
+            leaf,
+            issuer=issuer,
+            subject=subject,
+            not_before=observed.now,
+            not_after=observed.now + needed.lifetime_seconds,
         )
         tls = replace(tls, leaves={**tls.leaves, TRANSPORT: current})
     steps = rules.certificate_steps(needed, tls, declared.context)

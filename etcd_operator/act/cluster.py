@@ -133,8 +133,8 @@ def _leader_address(observed: Observation) -> str:
 
 
 def _followers(observed: Observation, leaving: int | None = None) -> list[SourceAddress]:
-    asked = (member for member in observed.voters if member.alive and not member.leader and member.id != leaving)
-    pods = (observed.pod(member.pod) for member in asked)
+    queried = (member for member in observed.voters if member.alive and not member.leader and member.id != leaving)
+    pods = (observed.pod(member.pod) for member in queried)
     return [SourceAddress(pod.address, CLIENT_PORT, observed.credentials) for pod in pods if pod and pod.address]
 
 

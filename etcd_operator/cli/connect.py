@@ -51,7 +51,7 @@ def _transport(api: Api, cluster: Cluster, config: TlsConfig) -> Endpoint:
     certificate, key, ca = (
         _certificate(api, cluster, "client", config.client) if config.client else (b"", b"", server_ca)
     )
-    return replace(plain, tls=True, authorities=ca, server_certificate=served, certificate=certificate, key=key)
+    return replace(plain, tls=True, ca_bundle=ca, server_certificate=served, certificate=certificate, key=key)
 
 
 def _certificate(api: Api, cluster: Cluster, role: CertRole, secret: str) -> tuple[bytes, bytes, bytes]:
@@ -61,4 +61,4 @@ def _certificate(api: Api, cluster: Cluster, role: CertRole, secret: str) -> tup
         raise CommandError(
             f"Secret {secret} lacks {describe_missing_keys(role, data)}. See `triad why {cluster.argument}`."
         )
-    return data[keys.certificate], data[keys.key], data[keys.authorities]
+    return data[keys.certificate], data[keys.key], data[keys.ca_bundle]

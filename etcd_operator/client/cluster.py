@@ -317,14 +317,14 @@ async def session(
 
 
 def _channel(rpc: ModuleType, target: str, credentials: Credentials | None) -> Any:
-    if credentials is None or not credentials.authorities:
+    if credentials is None or not credentials.ca_bundle:
         return rpc.insecure_channel(target, options=_CHANNEL_OPTIONS)
     from grpc import ssl_channel_credentials  # type: ignore[import-untyped]
 
     own = (credentials.key, credentials.certificate) if credentials.certificate else (None, None)
     # Pods are dialed by IP address, but their certificates contain DNS names.
     options = (*_CHANNEL_OPTIONS, ("grpc.ssl_target_name_override", credentials.server_name))
-    return rpc.secure_channel(target, ssl_channel_credentials(credentials.authorities, *own), options=options)
+    return rpc.secure_channel(target, ssl_channel_credentials(credentials.ca_bundle, *own), options=options)
 
 
 # Never reuse a connection: the address may belong to another pod now.
@@ -346,7 +346,7 @@ async def fetch_statuses(
     found = await _fetch_statuses(targets, port, token_only)
     denied = [address for address, status in found.items() if status.denied]
     if not found and token_of(credentials).value:
-        token_of(credentials).doubted = True
+        token_of(credentials).timed_out = True
     elif not denied:
         return found
     led = [address for address, status in found.items() if status.leader_id and not status.learner]
@@ -384,7 +384,7 @@ async def _fetch_status(address: str, port: int, credentials: Credentials | None
     except PermissionDeniedError:
         return _empty_status(address, denied=True)
     except EtcdError as error:
-        if credentials is None or not credentials.authorities:
+        if credentials is None or not credentials.ca_bundle:
             return None
         failed = await _handshake_error(str(error), address, port, credentials)
         return None if failed is None else _empty_status(address, handshake_error=failed)

@@ -32,7 +32,7 @@ async def http_get(
 ) -> Response | None:
     """Return None if the request fails or is redirected. Raises ResponseTooLarge. A CA selects HTTPS."""
     host, port = endpoint(address, port)
-    secured = credentials if credentials is not None and credentials.authorities else None
+    secured = credentials if credentials is not None and credentials.ca_bundle else None
     timeout = aiohttp.ClientTimeout(total=timeout_for(address, seconds))
     try:
         url = URL.build(scheme="https" if secured else "http", host=host, port=port, path=path)
@@ -59,7 +59,7 @@ async def fails_health_check(address: str, port: int, seconds: float, credential
 
 def _context(credentials: Credentials) -> ssl.SSLContext:
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-    context.load_verify_locations(cadata=credentials.authorities.decode(errors="ignore"))
+    context.load_verify_locations(cadata=credentials.ca_bundle.decode(errors="ignore"))
     if credentials.certificate:
         load_key_pair(context, KeyPair(credentials.certificate, credentials.key))
     return context

@@ -25,7 +25,7 @@ class Token:
     """The token of one cluster. It is valid on every member that was running when it was issued."""
 
     value: str = field(default="", repr=False)
-    doubted: bool = False
+    timed_out: bool = False
     """True after a timeout. A simple token names a Raft index, and a member waits for that index before it checks the
     token. A restore resets the index, so an older token makes calls hang instead of fail.
     """
@@ -84,24 +84,24 @@ class LoginChannel:
                 if AUTH_DISABLED_ERROR not in (error.details() or ""):
                     raise
                 self._token.value = ""
-            self._token.doubted = False
+            self._token.timed_out = False
             return True
         if self._credentials.passwords:
             self._token.value = ""  # so that calls are denied instead of hanging
-            self._token.doubted = False
+            self._token.timed_out = False
         return False
 
     async def _call(self, call: Callable[..., Awaitable[object]], request: object, **options: object) -> object:
         token = self._token
         send = partial(call, request, **options)
-        if token.doubted:
+        if token.timed_out:
             with suppress(self._rpc.AioRpcError):  # without a quorum, the old token is still the best there is
                 await self.log_in()
         try:
             return await send(metadata=token_metadata(token.value))
         except self._rpc.AioRpcError as error:
             if error.code().name == "DEADLINE_EXCEEDED" and token.value and self._credentials.passwords:
-                token.doubted = True
+                token.timed_out = True
             if not is_denial(error.details() or ""):
                 raise
             denial = error

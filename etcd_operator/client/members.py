@@ -43,9 +43,9 @@ class ClusterReport(Struct, frozen=True):
     local_lists: Mapping[str, tuple[MemberListEntry, ...]] = {}
     """Each voter's local member list by pod name, queried only without a quorum."""
     alarms: tuple[Alarm, ...] = ()
-    outvoted: tuple[int, ...] | None = None
+    diverged_members: tuple[int, ...] | None = None
     """During a CORRUPT alarm, the members whose hash differs from the majority's; None if there is no majority."""
-    alike: tuple[int, ...] = ()
+    majority_members: tuple[int, ...] = ()
     """During a CORRUPT alarm, the members of that majority."""
     protocol: ClusterProtocol = ClusterProtocol()
     handshake_errors: Mapping[str, HandshakeError] = {}
@@ -125,7 +125,13 @@ async def _query_quorum(
                     diverged = diverged_members(hashes, voters)
                     majority = majority_members(hashes, voters)
                 protocol = await query_protocol(member, member_status, may_authenticate=may_authenticate)
-                return ClusterReport(listed=listed, alarms=alarms, outvoted=diverged, alike=majority, protocol=protocol)
+                return ClusterReport(
+                    listed=listed,
+                    alarms=alarms,
+                    diverged_members=diverged,
+                    majority_members=majority,
+                    protocol=protocol,
+                )
         except EtcdError:
             continue
     return ClusterReport()

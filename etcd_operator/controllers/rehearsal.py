@@ -42,7 +42,7 @@ def current_spec(original: CustomResource, world: World) -> EtcdClusterSpec:
 def check_access(copy: CustomResource, world: World) -> CheckAccess:
     """Return the variables with which etcdctl connects to the copy as root."""
     observed = observe_cached(copy, world)
-    tls = TLS_OFF if observed.stateful_set is None else observed.stateful_set.terms
+    tls = TLS_OFF if observed.stateful_set is None else observed.stateful_set.tls_config
     url = f"{tls.client_scheme}://{client_service_host(observed.key)}:{CLIENT_PORT}"
     access = CheckAccess(env=[{"name": "ETCDCTL_ENDPOINTS", "value": url}], pod_template=observed.spec.pod_template)
     if not tls.client:

@@ -119,7 +119,7 @@ class EtcdRestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
     """The size in bytes of each member's PVC."""
     safety_blocker: str = ""
     """Why the cluster cannot take its safety snapshot, according to its status."""
-    awaited: Operation | None = None
+    blocking_operation: Operation | None = None
     """The operation of the cluster that has to finish first."""
 
     @property
@@ -195,7 +195,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdResto
         version=_etcd_version(world.store(STATEFUL_SET).get(key.namespace, name), spec),
         waits_for=first.resource_name if first is not None and first.resource_name != key.name else "",
         blocker=unusable.message if unusable else _blocker(cluster_key, cluster, spec, record, world),
-        awaited=cached_gate(cluster_key, world).blocker(_RESTORE),
+        blocking_operation=cached_gate(cluster_key, world).blocker(_RESTORE),
         started=members is not None,
         recovery_state=record.recovery,
         repeats=find_repeated_restore(resource, request, world),
@@ -247,15 +247,15 @@ def _select_snapshot(observed: EtcdRestoreObservation, context: JobContext) -> P
     if (problem := name_too_long(observed.key)) is not None:
         return _failed(observed, problem.code, problem.message)
     if observed.request.source is None and observed.key.kind == coreos_v1beta2_restore.KIND.key:
-        return _failed(observed, "NotServed", observed.request.complaint)
+        return _failed(observed, "NotServed", observed.request.source_error)
     if observed.request.source is None:
-        return _in_progress(observed, "Pending", observed.request.complaint)
+        return _in_progress(observed, "Pending", observed.request.source_error)
     if observed.missing_secret:
         message = missing_secret_message(observed.missing_secret)
         if observed.request.source.alternatives:
             message = f"{message.removesuffix('.')}. {OTHER_DESTINATION_REMEDY}"
         return _in_progress(observed, "Pending", message)
-    if observed.awaited is not None and (state := _LASTING_WAITS.get(observed.awaited.type)):
+    if observed.blocking_operation is not None and (state := _LASTING_WAITS.get(observed.blocking_operation.type)):
         return _in_progress(observed, "Pending", f"Cluster {observed.cluster} {state}")
     if observed.blocker:  # checked first: a finished Job expires, and its successor would read the snapshot again
         return _in_progress(observed, "Pending", observed.blocker)
@@ -274,14 +274,14 @@ def _verify(observed: EtcdRestoreObservation, context: JobContext) -> Plan:
             return _failed(observed, VOLUME_TOO_SMALL, small)
         sentences = (f"Verified {describe_selection(run.outcome.chosen)}", run.outcome.chosen.warning)
         return _in_progress(observed, "Verifying", ". ".join(filter(None, (*sentences, _next_step(observed)))))
-    message = (run.complaint if run is not None else "") or "Selecting and verifying the snapshot"
+    message = (run.stall_reason if run is not None else "") or "Selecting and verifying the snapshot"
     steps = selection_steps(context, observed.request, selection, observed.version)
     return _in_progress(observed, "Verifying", message, steps)
 
 
 def _next_step(observed: EtcdRestoreObservation) -> str:
-    if observed.awaited is not None and not observed.safety_blocker:
-        return waiting_message(_RESTORE, observed.awaited.description)
+    if observed.blocking_operation is not None and not observed.safety_blocker:
+        return waiting_message(_RESTORE, observed.blocking_operation.description)
     if observed.request.skip_safety_snapshot:
         return "The cluster stops without a safety snapshot"
     return observed.safety_blocker or f"The cluster saves its current data, then stops. {skip_advice(observed.request)}"

@@ -49,7 +49,7 @@ async def connection(resource: CustomResource, account: EtcdAccount, world: Worl
     deployed = observe_stateful_set(world.store(STATEFUL_SET).get(key.namespace, key.name))
     if deployed is None:
         return Reason(PROVISIONING, f"Waiting for cluster {key.name} to be created")
-    config = deployed.terms
+    config = deployed.tls_config
     if problem := _certificate_problem(config, account):
         return Reason("CertificateNotPossible", f"Cluster {key.name} {problem}", "spec.login")
     version = parse_version(resource.status.get("currentVersion", "")) or deployed.version
@@ -68,7 +68,7 @@ async def verify(resource: CustomResource, account: EtcdAccount, secret: Secret,
     """Log in with nothing but the Secret, and compare the permissions. This reads and writes no key."""
     key = resource_key(resource)
     credentials = Credentials(
-        authorities=secret.data.get(CA_BUNDLE, b""),
+        ca_bundle=secret.data.get(CA_BUNDLE, b""),
         server_name=secret.data["host"].decode(),
         certificate=secret.data.get(CERTIFICATE, b""),
         key=secret.data.get(KEY, b""),
@@ -145,7 +145,7 @@ def _entries(cluster: _Cluster) -> dict[str, str | bytes]:
     uri = f"{cluster.tls.certificates.config.client_scheme}://{host}:{CLIENT_PORT}"
     entries: dict[str, str | bytes] = {"host": host, "port": str(CLIENT_PORT), "uri": uri, "endpoints": uri}
     if tls is not None:
-        entries[CA_BUNDLE] = tls.authorities
+        entries[CA_BUNDLE] = tls.ca_bundle
     return entries
 
 
@@ -156,7 +156,9 @@ def _certificate(cluster: _Cluster, account: EtcdAccount) -> IssuedCertificate |
     if config.mode == "CertManager":
         return CopiedCertificate(secret=user_certificate_name(cluster.key.name, account.username))
     desired = desired_certificates(cluster.key, cluster.spec)
-    return IssuedCertificate(ca_secret=desired.authority, subject=user_subject(account), lifetime_seconds=desired.life)
+    return IssuedCertificate(
+        ca_secret=desired.ca_secret, subject=user_subject(account), lifetime_seconds=desired.lifetime_seconds
+    )
 
 
 def _disabled(cluster: Key) -> Reason:

@@ -76,7 +76,7 @@ def main(arguments: Sequence[str]) -> int:
 
     def work() -> bytes:
         request = request_from(SnapshotRequest, options, owner=owner_from(options))
-        return encode_snapshot_result(*take_snapshot(request, timeout=options.patience))
+        return encode_snapshot_result(*take_snapshot(request, timeout=options.startup_timeout))
 
     return run_snapshot_job(work, SnapshotResult, PERMANENT_REASONS, options.termination_log)
 

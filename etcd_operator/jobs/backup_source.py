@@ -25,7 +25,7 @@ MAX_LAG_ENTRIES = 1000
 UNREACHABLE = "EtcdUnreachable"
 NO_QUORUM = "NoQuorum"
 TLS_SECRET_INVALID = "TLSSecretInvalid"  # noqa: S105 - a reason, not a secret
-CA_FILE_NAMES = {keys.authorities for names in ACCEPTED_SECRET_KEYS.values() for keys in names}
+CA_FILE_NAMES = {keys.ca_bundle for names in ACCEPTED_SECRET_KEYS.values() for keys in names}
 WINDOW_BYTES = 4 << 20
 """The HTTP/2 window: how much etcd may send ahead of the upload, per round trip."""
 MAX_MESSAGE_BYTES = 64 << 20
@@ -192,5 +192,5 @@ def _tls_files(folder: Path) -> tuple[bytes, bytes | None, bytes | None]:
     keys = find_secret_keys("client", present)
     if keys is None:
         raise Failure(TLS_SECRET_INVALID, f"The client TLS Secret lacks {describe_missing_keys('client', present)}")
-    ca, key, certificate = (folder / name for name in (keys.authorities, keys.key, keys.certificate))
+    ca, key, certificate = (folder / name for name in (keys.ca_bundle, keys.key, keys.certificate))
     return ca.read_bytes(), key.read_bytes(), certificate.read_bytes()

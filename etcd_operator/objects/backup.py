@@ -206,7 +206,7 @@ def cluster_source(
     tls_config = tls.config
     named = credentials.server_name if credentials is not None else client_service_host(key)
     # If the members require no client certificate, the Job needs only the CA.
-    only_trust = (tls.keys_of("server").authorities,) if tls_config.server and not tls_config.client else ()
+    only_trust = (tls.keys_of("server").ca_bundle,) if tls_config.server and not tls_config.client else ()
     suffix = f".{spec.cluster_domain.strip('.')}" if spec.cluster_domain else ""
     return SnapshotSource(
         key=key,

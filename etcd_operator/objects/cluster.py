@@ -55,8 +55,8 @@ def members_config_map(observed: Observation, record: ClusterRecord) -> names.Ma
     """
     config = observed.tls.config
     live = observed.stateful_set
-    switching = config.switch is not None or (live is not None and live.terms.switch is not None)
-    deployed = live.terms if live is not None else (observed.record or record).deployed_tls
+    switching = config.switch is not None or (live is not None and live.tls_config.switch is not None)
+    deployed = live.tls_config if live is not None else (observed.record or record).deployed_tls
     record = replace(record, tls=config if switching else None, deployed_tls=deployed if record.existing else None)
     return _config_map(observed.key, observed.owner, f"{observed.key.name}-members", encode_record(record))
 
@@ -208,7 +208,9 @@ class ClusterObjects:
     def _pvc_spec_annotation(self) -> dict[str, str]:
         """Record the PVC spec that the StatefulSet was created for. Like the PVC template, it never changes."""
         stateful_set = self._observed.stateful_set
-        requested = stateful_set.asked if stateful_set is not None else pvc_spec(self._observed.spec.storage)
+        requested = (
+            stateful_set.requested_claim_spec if stateful_set is not None else pvc_spec(self._observed.spec.storage)
+        )
         if self._observed.ephemeral or requested is None:
             return {}
         return {names.PVC_SPEC_ANNOTATION: msgspec.json.encode(requested, order="sorted").decode()}

@@ -158,12 +158,12 @@ def ensure_job(manifest: Manifest, run: ObservedRestoreJob | None, why: str) -> 
     """
     if run is None:
         return (Step(Apply(manifest), why),)
-    if run.ended or run.terminating or not run.complaint:
+    if run.ended or run.terminating or not run.stall_reason:
         return ()
     if run.applied in {"", with_applied_hash(manifest)["metadata"]["annotations"][APPLIED_HASH]}:
         return ()
     gone = Delete("batch/v1", "Job", manifest["metadata"]["namespace"], run.name, run.uid, propagation="Foreground")
-    return (Step(gone, f"Recreating Job {run.name} with new settings: its pod cannot start ({run.complaint})"),)
+    return (Step(gone, f"Recreating Job {run.name} with new settings: its pod cannot start ({run.stall_reason})"),)
 
 
 def cleanup_job(observed: Observation, pod: str) -> Manifest:

@@ -50,6 +50,6 @@ def _follower_image(observed: Observation) -> str:
     live = observed.stateful_set
     if live is None or not live.follows:
         return observed.restores.image
-    restarting = any(pod.outdated or pod.complaint for pod in observed.pods)
+    restarting = any(pod.outdated or pod.failure_reason for pod in observed.pods)
     failing = any(report.failing for report in observed.followers.values())
     return observed.restores.image if restarting or failing else live.follower_image

@@ -39,7 +39,7 @@ def stream_deployment(observed: Observation, schedule: EtcdSchedule) -> Manifest
         program="stream",
         arguments=[module, "stream", *options, f"--port={STREAM_PORT}"],
         labels={**selector, names.MANAGED_BY: OPERATOR},
-        more=TEMPLATES.render(
+        pod_patch=TEMPLATES.render(
             "stream_pod",
             port=STREAM_PORT,
             memory_limit=f"{memory_limit_mib(_max_request_bytes(observed))}Mi",

@@ -53,11 +53,11 @@ def certificate_subjects(key: Key, spec: EtcdClusterSpec) -> Mapping[str, Subjec
 def desired_certificates(key: Key, spec: EtcdClusterSpec) -> DesiredCertificates:
     """Return the certificates that the operator issues in mode Own."""
     return DesiredCertificates(
-        authority=ca_secret_name(key.name),
+        ca_secret=ca_secret_name(key.name),
         common_name=f"etcd {key.name}"[:MAX_COMMON_NAME_LENGTH],
         secrets={role: f"{key.name}-{role}-tls" for role in CERT_ROLES},
         subjects=certificate_subjects(key, spec),
-        life=milliseconds(spec.tls.validity) / 1000,
+        lifetime_seconds=milliseconds(spec.tls.validity) / 1000,
         client_facing=("server",),
         reloads_certificates=True,
         cross_signer=spec.tls.issuer_secret or "",
@@ -69,7 +69,7 @@ def publication(key: Key, observed: TlsObservation) -> PublishCaBundle:
     config = observed.config.target
     keys = observed.keys_of("client" if config.client else "server")
     return PublishCaBundle(
-        bundle_config_map_name(ca_secret_name(key.name)), config.client or config.server, keys.authorities
+        bundle_config_map_name(ca_secret_name(key.name)), config.client or config.server, keys.ca_bundle
     )
 
 

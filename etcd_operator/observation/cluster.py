@@ -81,9 +81,9 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
     """Pods that denied the status request because the operator is not root."""
     protocol: ClusterProtocol = ClusterProtocol()
     alarms: tuple[Alarm, ...] = ()
-    outvoted: tuple[int, ...] | None = None
+    diverged_members: tuple[int, ...] | None = None
     """During a CORRUPT alarm, the members whose hash differs from the majority's; None if there is no majority."""
-    alike: tuple[int, ...] = ()
+    majority_members: tuple[int, ...] = ()
     """During a CORRUPT alarm, the members of that majority."""
     maintenance_state: MaintenanceState = MaintenanceState()
     storage_classes: StorageClasses = StorageClasses()
@@ -314,7 +314,7 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
     @property
     def pod_problems(self) -> str:
         """The reasons why pods are not running, as a suffix for a message; empty if all are running."""
-        message = [f"; {p.name}: {p.complaint}" for p in self.pods if p.complaint]
+        message = [f"; {p.name}: {p.failure_reason}" for p in self.pods if p.failure_reason]
         if self.missing_pods:
             command = f"kubectl -n {self.key.namespace} describe statefulset {self.key.name}"
             message.append(f"; {self.missing_pods[0]} is missing: see {command}")

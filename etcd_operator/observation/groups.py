@@ -77,7 +77,9 @@ def can_move(observed: Observation) -> bool:
 def template_volume(observed: Observation) -> VolumeSpec | None:
     """Return what the StatefulSet's PVC template was created for."""
     live = observed.stateful_set
-    return None if live is None or live.claim_spec is None else VolumeSpec.of(live.asked or live.claim_spec)
+    return (
+        None if live is None or live.claim_spec is None else VolumeSpec.of(live.requested_claim_spec or live.claim_spec)
+    )
 
 
 def deployed_volume(observed: Observation, desired: VolumeSpec) -> VolumeSpec | None:

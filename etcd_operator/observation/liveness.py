@@ -33,7 +33,7 @@ def must_restart_to_reclaim_space(observed: Observation) -> bool:
         return False
     if all(alarm.name != NOSPACE for alarm in observed.alarms):
         return False
-    is_failing = any(pod.complaint for pod in observed.pods) or any(m.unresponsive for m in observed.members)
+    is_failing = any(pod.failure_reason for pod in observed.pods) or any(m.unresponsive for m in observed.members)
     if is_failing or (observed.ephemeral and observed.spec.size == 1):
         return False
     return any(may_be_killed_by_defragmentation(observed, member) for member in observed.members)

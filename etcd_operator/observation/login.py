@@ -18,7 +18,7 @@ MAX_REMEMBERED_PASSWORDS = 5
 
 
 class PasswordCredentials(Credentials, frozen=True, kw_only=True):
-    """Credentials with which the client logs in when etcd asks for it. Without `authorities`, TLS is not used."""
+    """Credentials with which the client logs in when etcd asks for it. Without `ca_bundle`, TLS is not used."""
 
     scope: str
     """Identifies the cluster. Connections with the same scope share a token."""
@@ -31,7 +31,7 @@ def with_passwords(
     tls: Credentials | None, scope: str, passwords: Iterable[str], user: str = ROOT
 ) -> PasswordCredentials:
     """Add passwords to TLS credentials, or to a connection without TLS."""
-    fields = msgspec.structs.asdict(tls or Credentials(authorities=b"", server_name=""))
+    fields = msgspec.structs.asdict(tls or Credentials(ca_bundle=b"", server_name=""))
     fields.update(scope=scope, user=user, passwords=tuple(dict.fromkeys(passwords)))
     return PasswordCredentials(**fields)
 

@@ -120,7 +120,7 @@ class ObservedPod(Struct, frozen=True, kw_only=True):
     terminating: bool = False
     overdue: bool = False
     """True if the pod is stuck in Terminating because its node is dead."""
-    complaint: str = ""
+    failure_reason: str = ""
     """Why the pod is not running, as Kubernetes reports it."""
     crash_looping: bool = False
     """True if that is because the kubelet waits before it restarts a container that has exited."""
@@ -135,7 +135,7 @@ class ObservedPod(Struct, frozen=True, kw_only=True):
     """True if etcd refuses to bootstrap this member a second time."""
     found_no_space: bool = False
     """The last exit of its member reported a full volume."""
-    tidied: bool = False
+    cleanup_succeeded: bool = False
     """True if its init container has deleted the data from before a restore."""
     needs: MinorVersion | None = None
     """The lowest minor that can read the member's data, if the member exited because it is older."""
@@ -189,7 +189,7 @@ class ObservedStatefulSet(Struct, frozen=True, kw_only=True):
     """The operator image that its restore init containers run, if it has any."""
     claim_spec: JsonDict | None = None
     """The spec of its PVC template; None if the members use an emptyDir."""
-    asked: JsonDict | None = None
+    requested_claim_spec: JsonDict | None = None
     """The PVC spec that it was created for, before defaulting and webhooks; None if that was not recorded."""
     pvc_annotations: dict[str, str] = {}
     """The annotations on its PVC template."""
@@ -199,7 +199,7 @@ class ObservedStatefulSet(Struct, frozen=True, kw_only=True):
     pod_management: str = ""
     terminating: bool = False
     resource_version: str = ""
-    terms: TlsConfig = TLS_OFF
+    tls_config: TlsConfig = TLS_OFF
     """The TLS configuration that it was deployed with."""
     trust: str = ""
     """Identifies the CAs that its pod template trusts."""

@@ -20,6 +20,6 @@ def _has_guard(template: JsonMapping) -> bool:
 RESIZE = ResizeApplication(
     container="etcd",
     field="spec.resources",
-    stays="Until its next restart, etcd may keep the GOMAXPROCS that it started with.",
+    restart_note="Until its next restart, etcd may keep the GOMAXPROCS that it started with.",
     comparable=_comparable,
 )

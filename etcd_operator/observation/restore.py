@@ -84,7 +84,7 @@ class RestoreRequest(Struct, frozen=True, kw_only=True):
     resource_name: str = ""
     """The name of the EtcdRestore, if there is one."""
     source: RestoreSource | None = None
-    complaint: str = ""
+    source_error: str = ""
     """Why `source` is None."""
     skip_safety_snapshot: bool = False
     obstacle: str = ""
@@ -117,7 +117,7 @@ class ObservedRestoreJob(Struct, frozen=True, kw_only=True):
     terminating: bool = False
     succeeded: bool = False
     outcome: RestoreResult = RestoreResult()
-    complaint: str = ""
+    stall_reason: str = ""
     """Why it makes no progress, as Kubernetes reports it."""
     source_digest: str = ""
     """Identifies the destination in which it selects a snapshot, if that was recorded."""
@@ -246,7 +246,7 @@ def restore_volume_problem(volumes: Mapping[str, ClaimState], source: RestoreSou
 def build_request(id_: str, asked_by: str, source: RestoreSource | str, resource_name: str = "") -> RestoreRequest:
     """Return a request with either its source or the reason why it has none."""
     if isinstance(source, str):
-        return RestoreRequest(id=id_, asked_by=asked_by, resource_name=resource_name, complaint=source)
+        return RestoreRequest(id=id_, asked_by=asked_by, resource_name=resource_name, source_error=source)
     return RestoreRequest(id=id_, asked_by=asked_by, resource_name=resource_name, source=source)
 
 

@@ -111,7 +111,7 @@ def _source_at(alternative: Alternative, first: RestoreSource) -> RestoreSource:
 
 def _urgency(search: Search) -> tuple[bool, ...]:
     """Order first what the operator or the user has to act on."""
-    return not search.is_outdated, not search.has_failed, not (search.run and search.run.complaint)
+    return not search.is_outdated, not search.has_failed, not (search.run and search.run.stall_reason)
 
 
 def _explained(search: Search) -> ObservedRestoreJob | None:
@@ -123,7 +123,11 @@ def _explained(search: Search) -> ObservedRestoreJob | None:
     if search.has_failed:
         message = f"{problem}: {run.why.removesuffix('.')}. {OTHER_DESTINATION_REMEDY}"
         return replace(run, outcome=replace(run.outcome, message=message))
-    return replace(run, complaint=f"{problem}: {run.complaint}. {OTHER_DESTINATION_REMEDY}") if run.complaint else run
+    return (
+        replace(run, stall_reason=f"{problem}: {run.stall_reason}. {OTHER_DESTINATION_REMEDY}")
+        if run.stall_reason
+        else run
+    )
 
 
 def _decide(request: RestoreRequest, searches: Sequence[Search]) -> Selection:

@@ -222,7 +222,7 @@ NO_CERTIFICATES = TlsObservation()
 class Credentials(Struct, frozen=True, kw_only=True):
     """The operator's TLS client credentials. The repr omits the key."""
 
-    authorities: bytes
+    ca_bundle: bytes
     """The CA bundle (PEM) that verifies the members."""
     server_name: str
     """A name in every member's server certificate."""

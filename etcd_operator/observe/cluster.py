@@ -113,10 +113,10 @@ async def observe(key: Key, resource: CustomResource, world: World) -> Observati
     observed = await _build_observation(key, resource, world, objects, world.lookup)
     if observed.is_standby:
         # `triad plan` has a route, and predicts nothing from a report.
-        asked = [p for p in observed.pods if p.address and not (p.terminating or world.offline or world.route)]
+        queried = [p for p in observed.pods if p.address and not (p.terminating or world.offline or world.route)]
         fresh = observed.spec.standby is not None and observed.spec.standby.promote
         followers = await observe_followers(
-            {p.name: p.address for p in asked if p.ordinal < observed.spec.size}, fresh=fresh
+            {p.name: p.address for p in queried if p.ordinal < observed.spec.size}, fresh=fresh
         )
         return replace(observed, followers=followers)
     voters = [pod for pod in objects.pods if any(m.pod == pod.metadata.name for m in observed.voters)]
@@ -246,8 +246,8 @@ async def _build_observation(
         foreign=report.foreign,
         denying=report.denying,
         alarms=report.alarms,
-        outvoted=report.outvoted,
-        alike=report.alike,
+        diverged_members=report.diverged_members,
+        majority_members=report.majority_members,
         protocol=report.protocol,
         snapshots=await with_destinations(
             observed.snapshots,
@@ -337,7 +337,7 @@ def _effective_tls(
         by_tls = any(url.startswith("https:") for url in record.own_urls)
     elif pvcs:
         by_tls = any(c.peers_by_tls for c in pvcs)
-    deployed = stateful_set.terms if stateful_set is not None else None
+    deployed = stateful_set.tls_config if stateful_set is not None else None
     if record is not None:
         deployed = record.tls or deployed or record.deployed_tls
     return current_tls_config(key.name, spec.tls, deployed, by_tls, only_volumes=record is None and bool(pvcs))

@@ -43,7 +43,7 @@ async def source_access(
         source = replace(source, tls_keys=keys, problem="" if tls else problem)
     elif requested.uses_tls:
         tls = observed.credentials
-        if tls is None or not tls.authorities:
+        if tls is None or not tls.ca_bundle:
             problem = "spec.importFrom.clientSecret: https endpoints need a Secret with the source's ca.crt; set it"
             source = replace(source, problem=problem)
     login = auth.root_password_secret if auth is not None else None
@@ -57,12 +57,12 @@ async def source_access(
 def _client_certificate(data: Mapping[str, bytes]) -> tuple[Credentials | None, tuple[str, ...]]:
     """Return a CA with or without a client certificate, and the keys that hold them."""
     if (keys := find_secret_keys("client", data)) is not None:
-        authorities = data[keys.authorities]
+        ca_bundle = data[keys.ca_bundle]
         certificate = data[keys.certificate]
         key = data[keys.key]
-        return Credentials(authorities=authorities, server_name="", certificate=certificate, key=key), tuple(keys.all)
-    ca = next((keys.authorities for keys in ACCEPTED_SECRET_KEYS["client"] if data.get(keys.authorities)), None)
-    return (None, ()) if ca is None else (Credentials(authorities=data[ca], server_name=""), (ca,))
+        return Credentials(ca_bundle=ca_bundle, server_name="", certificate=certificate, key=key), tuple(keys.all)
+    ca = next((keys.ca_bundle for keys in ACCEPTED_SECRET_KEYS["client"] if data.get(keys.ca_bundle)), None)
+    return (None, ()) if ca is None else (Credentials(ca_bundle=data[ca], server_name=""), (ca,))
 
 
 class _ServiceSpec(Struct):

@@ -125,7 +125,7 @@ class SourceClient:
     async def _ask(self, host: str, port: int, server_name: str, *, advertised: bool) -> list[Answer]:
         """Return the answers of the members behind a name."""
         credentials = self._credentials
-        if credentials is not None and credentials.authorities:
+        if credentials is not None and credentials.ca_bundle:
             credentials = replace(credentials, server_name=server_name)
         addresses: list[str] = []
         for name in search_names(host, self._namespace):

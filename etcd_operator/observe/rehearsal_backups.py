@@ -54,7 +54,7 @@ async def find_source(original: CustomResource, world: World) -> CopySource | Re
     source = CopySource(restore=restore, is_reported=bool(reported))
     if observed.stateful_set is None:
         return source
-    tls = observed.stateful_set.terms
+    tls = observed.stateful_set.tls_config
     login = root_login(observed.key, observed.spec, TlsObservation(config=tls), world)
     return replace(source, lacks_tls=tls.target.mode == "Off", logs_in=login is not None)
 

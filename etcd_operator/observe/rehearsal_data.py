@@ -52,7 +52,7 @@ async def fingerprint(copy: CustomResource, before: JsonMapping | None, world: W
     running = {parse_version(member.get("version", "")) for member in copy.status.get("members", ())}
     if len(addresses) != observed.spec.size or running != {parse_version(observed.spec.version)}:
         return Reason("WaitingForMembers", f"Waiting for every member to run etcd {observed.spec.version}")
-    tls = await observe_tls(observed.key, copy, observed.spec, deployed.terms, deployed.trust, world)
+    tls = await observe_tls(observed.key, copy, observed.spec, deployed.tls_config, deployed.trust, world)
     try:
         found = await _read_members(addresses, tls.credentials, before["revision"] if before else 0)
     except EtcdError as error:

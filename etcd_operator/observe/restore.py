@@ -288,7 +288,7 @@ def _observe_job(job: Job, pods: Sequence[Pod], now: float) -> ObservedRestoreJo
         terminating=ending,
         succeeded=succeeded,
         outcome=outcome,
-        complaint=""
+        stall_reason=""
         if end is not None
         else stuck or ("its pod is terminating" if ending else job_start_error(job, pods)),
     )

@@ -275,6 +275,4 @@ def _read_credentials(
     if secret is None or not all(k in secret.data for k in keys.all):
         return None
     certificate, key = (secret.data[keys.certificate], secret.data[keys.key]) if with_certificate else (b"", b"")
-    return Credentials(
-        authorities=secret.data[keys.authorities], server_name=server_name, certificate=certificate, key=key
-    )
+    return Credentials(ca_bundle=secret.data[keys.ca_bundle], server_name=server_name, certificate=certificate, key=key)

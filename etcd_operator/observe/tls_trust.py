@@ -36,14 +36,14 @@ def trust_problems(provided: Mapping[CertRole, ProvidedCertificate], config: Tls
         verifier = provided[verifier_role]
         chain = own.secret.data[own.keys.certificate]
         name = own.secret.metadata.name
-        if issuer := untrusted_issuer(chain, verifier.secret.data[verifier.keys.authorities]):
+        if issuer := untrusted_issuer(chain, verifier.secret.data[verifier.keys.ca_bundle]):
             remedy = (
                 "Set spec.tls.issuerRef to an issuer that signs all certificates with one CA, such as a CA issuer"
                 if config.mode == "CertManager"
                 else f"Add its CA there, or its intermediate CAs to {own.keys.certificate}"
             )
             yield (
-                f"Secret {name}: the {role} certificate does not lead to a CA in {verifier.keys.authorities} of Secret "
+                f"Secret {name}: the {role} certificate does not lead to a CA in {verifier.keys.ca_bundle} of Secret "
                 f"{verifier.secret.metadata.name} ({issuer}). {remedy}"
             )
         elif usage := missing_usage(chain, *USAGES[role]):

@@ -85,7 +85,7 @@ def _repair(observed: Observation) -> Operation | None:
     pods = [member.pod for member in observed.own_members if member.id in corrupt or is_lost(member)]
     down = {member.pod for member in observed.own_members if not member.alive}
     outdated = (pod for pod in observed.pods if pod.outdated and not pod.ready and not pod.terminating)
-    pods += [pod.name for pod in outdated if pod.complaint or pod.name in down]
+    pods += [pod.name for pod in outdated if pod.failure_reason or pod.name in down]
     pods += [pod.name for pod in stuck_pods(observed) if pod.name not in pods]
     return member_changes.repair_operation(pods) if pods else None
 

@@ -77,11 +77,11 @@ def validate_storage_size(observed: Observation) -> None:
     desired = requested_bytes(observed)
     if can_move(observed) and not observed.shrinking_refused:
         return
-    least = min(observed.claims, key=lambda c: c.least)  # PVCs that were expanded manually may stay larger
+    smallest = min(observed.claims, key=lambda c: c.least)  # PVCs that were expanded manually may stay larger
     template = template_volume(observed)
     grown = observed.spec.storage.max_size is not None and template is not None and template.size == desired
-    if desired is not None and desired < least.least and not grown:
-        remedy = f"request at least the {least.least} bytes of PVC {least.name}"
+    if desired is not None and desired < smallest.least and not grown:
+        remedy = f"request at least the {smallest.least} bytes of PVC {smallest.name}"
         if can_move(observed):
             remedy += ", or edit the spec again to move to new volumes"
         raise Refused.at("StorageShrinks", "spec.storage.size", f"volumes cannot shrink to {desired} bytes; {remedy}")

@@ -34,7 +34,7 @@ def endpoint(api: Api, cluster: Cluster) -> Endpoint:
         return plain
     served = _certificate(api, cluster, spec.web.tls_config)
     # The spec names no CA, so the certificate itself is trusted, as curl allows from 7.68.
-    return replace(plain, tls=True, authorities=served, server_certificate=served)
+    return replace(plain, tls=True, ca_bundle=served, server_certificate=served)
 
 
 def _certificate(api: Api, cluster: Cluster, tls: ServerTls) -> bytes:

@@ -45,7 +45,9 @@ def pack_files(files: Iterable[TarEntry]) -> Iterator[bytes]:
     return tar_stream(files, lambda name: Failure(CHANGED, f"{name} changed while it was being read"))
 
 
-def unpack(chunks: Iterable[bytes], into: Path, logs: Path, wanted: Callable[[BlockMeta], bool] | None = None) -> None:
+def unpack(
+    chunks: Iterable[bytes], into: Path, logs: Path, is_selected: Callable[[BlockMeta], bool] | None = None
+) -> None:
     """Extract the wanted blocks of an archive that `into` does not have yet, and extract its logs to `logs`."""
     skipped = {path.name for path in into.glob("*")}
     try:
@@ -58,7 +60,11 @@ def unpack(chunks: Iterable[bytes], into: Path, logs: Path, wanted: Callable[[Bl
                 continue
             write_file(into / name, contents)
             # A block's time range follows its data in the archive.
-            if file == "meta.json" and wanted is not None and not wanted(decode_meta(ulid, (into / name).read_bytes())):
+            if (
+                file == "meta.json"
+                and is_selected is not None
+                and not is_selected(decode_meta(ulid, (into / name).read_bytes()))
+            ):
                 remove(into / ulid)
                 skipped.add(ulid)
     except tarfile.TarError as error:

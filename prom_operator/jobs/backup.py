@@ -212,7 +212,7 @@ def main(arguments: Sequence[str]) -> int:
             volume = _recognize_volume(bucket, options)
             owner = shard_owner(bucket, options.prefix, owner_from(options, volume.id), options.peer_volume_uid)
             request = request_from(SnapshotRequest, options, owner=owner, volume=volume)
-            result, newest = take_snapshot(request, timeout=options.patience)
+            result, newest = take_snapshot(request, timeout=options.startup_timeout)
         return encode_with_newest(result, [summarize(manifest) for manifest in newest])
 
     # The claim of the prefix and the retention wait for the storage too.

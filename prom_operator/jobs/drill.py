@@ -105,7 +105,7 @@ def main(arguments: Sequence[str]) -> int:
     options = parser().parse_args(arguments)
 
     def work() -> DrillResult:
-        return run_drill(options.data, PrometheusClient(options.url), options.patience)
+        return run_drill(options.data, PrometheusClient(options.url), options.startup_timeout)
 
     return run_restore_job(work, PERMANENT_FAILURES, options.termination_log)
 
@@ -117,6 +117,7 @@ def parser() -> argparse.ArgumentParser:
     command.add_argument("--url", required=True, help="URL of the server that runs on the directory")
     command.add_argument(
         "--patience",
+        dest="startup_timeout",
         type=float,
         default=STARTUP_TIMEOUT_SECONDS,
         metavar="SECONDS",

@@ -65,7 +65,7 @@ def leave_to_other_replica(options: argparse.Namespace) -> int | None:
     if own is None:
         return None
     preferred = next(iter(urls))
-    histories = read_histories(urls, options.patience)
+    histories = read_histories(urls, options.startup_timeout)
     chosen = fullest(histories, preferred, TAKE_OVER_SECONDS)
     if own == chosen or own == preferred == fullest(histories, preferred, GIVE_UP_SECONDS):
         return None

@@ -36,13 +36,13 @@ class Download(NamedTuple):
     manifest: Manifest
     ranges: tuple[TimeRange, ...] = ()
     """Without any, all of its blocks. Its head is always restored."""
-    avoided: tuple[TimeRange, ...] = ()
+    excluded_ranges: tuple[TimeRange, ...] = ()
     """The times that its blocks must not overlap."""
 
     def includes(self, block: Block | BlockMeta) -> bool:
         """Whether a block is needed. It is never cut, because Prometheus merges overlapping blocks."""
         span = [(block.min_time, block.max_time)]
-        return not self.ranges or (overlap(span, self.ranges) and not overlap(span, self.avoided))
+        return not self.ranges or (overlap(span, self.ranges) and not overlap(span, self.excluded_ranges))
 
     @property
     def part(self) -> RestoredPart:

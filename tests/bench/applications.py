@@ -43,7 +43,7 @@ def _under_load(etcd):
         began = time.monotonic()
         yield figures
         figures["took_s"] = round(time.monotonic() - began, 1)
-    figures |= load.figures.summary()
+    figures |= load.metrics.summary()
 
 
 def upgrade(etcd):

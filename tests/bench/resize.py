@@ -31,7 +31,7 @@ def _compare(search):
         time.sleep(WARM_UP_SECONDS)
         resize_seconds = _seconds_of(search, _nodes(AFTER), lambda: enforced_limits(search) == [AFTER] * NODES)
         restarts = len(containers - container_ids(search))
-        failed = writer.record.failed + searcher.figures.failures.total()
+        failed = writer.record.failed + searcher.metrics.failures.total()
         restarted = {**_nodes(AFTER), "podTemplate": RESTARTED}
         restart_seconds = _seconds_of(search, restarted, lambda: not containers & container_ids(search))
     return {

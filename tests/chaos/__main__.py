@@ -110,7 +110,7 @@ def _run(
     violations: list[str] = []
     settled: dict[str, float] = {}
     load = Load(environment.dial(), MIX, run=f"{options.seed}-{int(time.time())}")
-    storm = Storm(environment.target, faults, options.seed, load.figures, say)
+    storm = Storm(environment.target, faults, options.seed, load.metrics, say)
     others = OtherApplications(environment, options.seed, options.duration, say)
     try:
         with load:
@@ -133,7 +133,7 @@ def _run(
             for r in storm.records
         ],
         "passed_over": storm.skipped,
-        "etcd": load.figures.summary()
+        "etcd": load.metrics.summary()
         | {"watches": {name: [len(s.events), s.connections] for name, s in load.history.streams.items()}},
         "invariants": {
             "acknowledged writes last, keys are linearizable, watches have no holes": "; ".join(violations[:10])

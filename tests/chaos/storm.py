@@ -90,7 +90,7 @@ class Storm:
     target: Target
     faults: Sequence[Fault]
     seed: int
-    figures: ClientMetrics
+    metrics: ClientMetrics
     say: Callable[[str], None]
     records: list[Record] = field(default_factory=list)
     skipped: list[str] = field(default_factory=list)
@@ -192,4 +192,4 @@ class Storm:
         """Record the client metrics since each fault began. Overlapping faults share them."""
         for record in records:
             if not record.clients or record.recovered_after is not None:
-                record.clients = self.figures.between(self._began + record.began, time.monotonic())
+                record.clients = self.metrics.between(self._began + record.began, time.monotonic())

@@ -32,7 +32,7 @@ def test_etcd_restarts_in_its_window(cluster, namespace):
         assert container_ids(etcd) == containers
         etcd.edit(maintenanceWindows=[])
         etcd.settle(3, lambda: not container_ids(etcd) & containers)
-    print(load.figures.summary())
+    print(load.metrics.summary())
     assert enforced_limits(etcd) == [AFTER] * 3
 
 

@@ -116,7 +116,7 @@ def test_pending_etcd_job_is_recreated_only_when_the_pull_secrets_change():
 
     registry = Registry(pull_secrets=("login",), operator_image=DEFAULT_OPERATOR_IMAGE)
     applied = with_applied_hash(registry.manifest(job(registry)))["metadata"]["annotations"][APPLIED_HASH]
-    pending = ObservedRestoreJob(name="job", id="r1", part="tidy", complaint="ImagePullBackOff", applied=applied)
+    pending = ObservedRestoreJob(name="job", id="r1", part="tidy", stall_reason="ImagePullBackOff", applied=applied)
     assert ensure_job(job(registry), pending, "") == ()
     (step,) = ensure_job(job(replace(registry, pull_secrets=("corrected",))), pending, "")
     assert isinstance(step.action, Delete)

@@ -122,25 +122,25 @@ def _resolve_point(api: Api, subject: Subject, flags: RestoreFlags, to: Recovery
 
 def _resolve(api: Api, subject: Subject, flags: RestoreFlags) -> Found:
     """Find the snapshot in the bucket. The name of a snapshot resource stands for its key and its destination."""
-    wanted = flags.snapshot
-    if wanted is None or wanted == LATEST:
-        return find_most_recent(api, subject, flags.destination, flags.image, snapshot_only=wanted == LATEST)
+    desired = flags.snapshot
+    if desired is None or desired == LATEST:
+        return find_most_recent(api, subject, flags.destination, flags.image, snapshot_only=desired == LATEST)
     places = find_places(api, subject)
-    named = next((r for r in snapshot_resources(api, subject) if r["metadata"]["name"] == wanted), None)
+    named = next((r for r in snapshot_resources(api, subject) if r["metadata"]["name"] == desired), None)
     if named is not None:
         status = named.get("status") or {}
-        wanted = (status.get("snapshots") or [status])[0].get("key", "")
-        if not wanted:
+        desired = (status.get("snapshots") or [status])[0].get("key", "")
+        if not desired:
             raise CommandError(f"{subject.application.snapshot.kind} {flags.snapshot} has not stored a snapshot.")
         places = list(filter(None, [place_of(subject, named)])) or places[:1]
     place = choose_place(subject, places, flags.destination)
     url = url_of(subject, place)
     terminal.note(f"Reading {url} (from {place.origin})")
-    listing = read_bucket(api, subject, place, select=wanted, image=flags.image)
+    listing = read_bucket(api, subject, place, select=desired, image=flags.image)
     snapshots = listing.snapshots
     if not snapshots:
         advice = f"`triad backups {subject.argument}` lists the snapshots."
-        raise CommandError(f"There is no snapshot {wanted} in {url}. {advice}")
+        raise CommandError(f"There is no snapshot {desired} in {url}. {advice}")
     if broken := [snapshot for snapshot in snapshots if snapshot.state not in (COMPLETE, PARTIAL)]:
         raise CommandError(f"Snapshot {broken[0].name} is {broken[0].state}. Select another one with --from.")
     return Found(place, listing)

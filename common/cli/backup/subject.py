@@ -66,8 +66,8 @@ def manifest_of(subject: Subject, name: str) -> CustomResource | None:
     """Return the manifest of -f that has the subject's kind and this name. Raises CommandError if it is invalid."""
     kind = _kind(subject.application, subject.kind)
     assert kind is not None  # noqa: S101 - every subject has one
-    wanted = (kind.resource.api_version, kind.resource.kind, name)
-    named = [d for d in subject.documents if (d.api_version, d.kind, d.name) == wanted]
+    desired = (kind.resource.api_version, kind.resource.kind, name)
+    named = [d for d in subject.documents if (d.api_version, d.kind, d.name) == desired]
     if not named:
         return None
     document = max(named, key=lambda d: d.namespace == subject.namespace)

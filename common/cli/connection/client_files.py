@@ -32,11 +32,11 @@ class ClientFiles:
 
 def client_files(endpoint: Endpoint, local_port: int, folder: str) -> ClientFiles:
     """Return the configuration of the endpoint's client, with its files in `folder`."""
-    host = _certified_host(endpoint) if endpoint.tls and endpoint.authorities else None
+    host = _certified_host(endpoint) if endpoint.tls and endpoint.ca_bundle else None
     if endpoint.client == "etcdctl" and host not in (LOOPBACK, "localhost"):
         host = None  # etcdctl can verify only the name that it dials
     url = f"{'https' if endpoint.tls else 'http'}://{host or LOOPBACK}:{local_port}{endpoint.path}"
-    pem = {"cacert": endpoint.authorities, "cert": endpoint.certificate, "key": endpoint.key}
+    pem = {"cacert": endpoint.ca_bundle, "cert": endpoint.certificate, "key": endpoint.key}
     paths = {option: os.path.join(folder, f"{option}.pem") for option, content in pem.items() if content}
     files = {path: pem[option] for option, path in paths.items()}
     verified = not endpoint.tls or host is not None

@@ -27,7 +27,7 @@ class Endpoint:
     path: str = ""
     """The prefix of all URLs."""
     tls: bool = False
-    authorities: bytes = b""
+    ca_bundle: bytes = b""
     """The trusted CAs in PEM format. Empty if they are unknown, so that the certificate cannot be verified."""
     server_certificate: bytes = b""
     certificate: bytes = b""

@@ -62,7 +62,7 @@ def with_resizes(
     calls = (verdict.call for verdict in resizes.verdicts.values())
     untouched = {call.pod for call in calls if isinstance(call, FinishResize) and call.is_reverted}
     resized = tuple(Resize(pod, pod in ephemeral) for pod in resizes.in_place if pod not in stopped | untouched)
-    notes = (app.stays, FALLBACK_NOTE) if resized else ()
+    notes = (app.restart_note, FALLBACK_NOTE) if resized else ()
     return replace(
         forecast,
         resizes=resized,

@@ -74,7 +74,7 @@ class DetailView:
     cluster: Cluster
     api: Api
     """The client for live data, which must not start watches on Secrets."""
-    _asked: tuple[float, Live] | None = field(default=None, init=False)
+    _last_reading: tuple[float, Live] | None = field(default=None, init=False)
 
     def read(self, api: Api) -> Data:
         """Return the data. Raises CommandError if the cluster is gone."""
@@ -84,10 +84,10 @@ class DetailView:
         return describe(api, replace(self.cluster, object=found), self._ask)
 
     def _ask(self, _: Api, cluster: Cluster, running: Sequence[Object]) -> Live:
-        if self._asked is None or time.monotonic() - self._asked[0] > LIVE_DATA_SECONDS:
+        if self._last_reading is None or time.monotonic() - self._last_reading[0] > LIVE_DATA_SECONDS:
             live = ask_pods(self.api, cluster, running)
-            self._asked = time.monotonic(), live
-        return self._asked[1]
+            self._last_reading = time.monotonic(), live
+        return self._last_reading[1]
 
     def lines(self, data: Data, now: float) -> list[Line]:
         """Return the text."""

@@ -16,7 +16,7 @@ class ResizeApplication:
     container: str
     field: str
     """Where the spec has that container's resources."""
-    stays: str
+    restart_note: str
     """A sentence about what the process keeps until its next start."""
     restart_cause: Callable[[Setting, JsonMapping, JsonMapping], str] = lambda setting, old, new: ""
     """Given a changed setting and the container before and after, says why it needs a restart; empty if it does not."""

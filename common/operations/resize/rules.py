@@ -55,7 +55,7 @@ def _step(app: ResizeApplication, call: ResizeCall) -> Step:
     if isinstance(call, RequestResize):
         return Step(call, f"Resizing {call.pod} in place")
     if isinstance(call, FinishResize):
-        return Step(call, f"Resized {call.pod} in place. {app.stays}", quiet=call.is_reverted)
+        return Step(call, f"Resized {call.pod} in place. {app.restart_note}", quiet=call.is_reverted)
     if isinstance(call, RecordMemoryUse):
         return Step(call, f"Recording the memory that {call.pod} uses", quiet=True)
     return Step(call, f"Withdrawing the request to resize {call.pod}")
@@ -95,4 +95,6 @@ def _condition(app: ResizeApplication, resizes: Resizes) -> Condition | None:
         return Condition(RESIZED_IN_PLACE, "Unknown", progress.code, progress.message)
     if not resizes.resized:
         return None
-    return Condition(RESIZED_IN_PLACE, "True", "Resized", f"Resized {format_names(resizes.resized)}. {app.stays}")
+    return Condition(
+        RESIZED_IN_PLACE, "True", "Resized", f"Resized {format_names(resizes.resized)}. {app.restart_note}"
+    )

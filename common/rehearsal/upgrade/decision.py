@@ -68,7 +68,7 @@ class Upgrade:
         return self.rehearsal is not None and self.rehearsal.status.get("phase") == SUCCEEDED
 
     @property
-    def waits(self) -> bool:
+    def is_blocked(self) -> bool:
         """It also waits here for the window, or an evicted pod would start the old version with the new settings."""
         return not self.has_passed or self.window.is_closed
 
@@ -78,7 +78,7 @@ class Upgrade:
         return self.releases.policy.with_immediate_fields(self.releases.current_spec, self.releases.desired_spec)
 
     @cached_property
-    def held(self) -> CustomResource:
+    def without_upgrade(self) -> CustomResource:
         """The cluster as if only the immediate fields had been edited."""
         return _with_spec(self.releases.resource, self.held_spec)
 

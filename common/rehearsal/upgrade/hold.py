@@ -93,7 +93,7 @@ class UpgradeHold(SpecHold):
         if (problem := releases.problem) is not None:
             return replace(resource, spec=None, problem=problem)
         upgrade = self._upgrade(key, releases)
-        return upgrade.held if upgrade is not None and upgrade.waits else resource
+        return upgrade.without_upgrade if upgrade is not None and upgrade.is_blocked else resource
 
     async def plan(self, key: Key, resource: CustomResource, analyze: _Analyze) -> Plan:
         """Plan the spec in effect, and add what the upgrade needs."""
@@ -161,9 +161,9 @@ class UpgradeHold(SpecHold):
         creation, obstacle = self._creation(key, upgrade)
         # An edit that the operator rejects anyway needs no rehearsal.
         rejection = verdict.rejection(await analyze(resource)) if creation else None
-        plan = await (analyze(upgrade.held) if upgrade.waits else _plan_start(upgrade, analyze))
-        if upgrade.waits or upgrade.releases.awaits_deployment:
-            plan = replace(plan, accepted_json=upgrade.held.spec_json)
+        plan = await (analyze(upgrade.without_upgrade) if upgrade.is_blocked else _plan_start(upgrade, analyze))
+        if upgrade.is_blocked or upgrade.releases.awaits_deployment:
+            plan = replace(plan, accepted_json=upgrade.without_upgrade.spec_json)
         if rejection is not None:
             reason = Reason(rejection.reason, rejection.message, rejection.field)
             return with_rejection(reason, plan, RETRY_SECONDS)

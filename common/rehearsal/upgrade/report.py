@@ -38,7 +38,7 @@ def with_upgrade(plan: Plan, upgrade: Upgrade, obstacle: str, now: float) -> Pla
     """Add the state of an upgrade. `obstacle` says why no rehearsal can be created."""
     condition = _condition(upgrade, obstacle)
     plan = replace(plan, conditions=(*plan.conditions, condition))
-    if not upgrade.waits:
+    if not upgrade.is_blocked:
         return plan
     if upgrade.has_passed:
         return _with_closed_window(plan, upgrade, now)

@@ -32,7 +32,7 @@ def copy_options(target: Destination, prefix: str) -> dict[str, object]:
 def with_target_access(template: JobTemplate, target: Destination) -> JobTemplate:
     """Add the Secret, the identity and the PVC of a copy's destination."""
     mounts = {TARGET_MOUNT: SecretMount(target.secret_name)} if target.secret_name else {}
-    return replace(template, secrets={**template.secrets, **mounts}, more=access_patch(target, template.program))
+    return replace(template, secrets={**template.secrets, **mounts}, pod_patch=access_patch(target, template.program))
 
 
 def identity_conflict(source: Destination, target: Destination) -> str:

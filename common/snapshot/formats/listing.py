@@ -153,12 +153,12 @@ def newest_first(snapshots: Iterable[StoredSnapshot]) -> list[StoredSnapshot]:
     return sorted(snapshots, key=lambda s: (s.taken, s.revision or 0, bool(s.timeline), s.name), reverse=True)
 
 
-def select(snapshots: Iterable[StoredSnapshot], wanted: str) -> StoredSnapshot | None:
+def select(snapshots: Iterable[StoredSnapshot], selector: str) -> StoredSnapshot | None:
     """Return the snapshot with this name or key, or for `latest` the newest complete one."""
-    if wanted == LATEST:
+    if selector == LATEST:
         complete = [s for s in newest_first(snapshots) if s.state == COMPLETE and not s.safety]
         return next(iter([s for s in complete if not s.empty] or complete), None)
-    return next((s for s in newest_first(snapshots) if wanted in (s.name, s.key, f"{s.prefix}/{s.name}")), None)
+    return next((s for s in newest_first(snapshots) if selector in (s.name, s.key, f"{s.prefix}/{s.name}")), None)
 
 
 def to_log(listing: Struct) -> bytes:

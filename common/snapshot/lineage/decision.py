@@ -95,8 +95,8 @@ def decide(intent: Intent, destinations: Mapping[str, Inventory | None], now: st
     lineage = Lineage(*read.values())
     tips = _tips(lineage, lineage.backups)
     intent = _with_plain_choice(lineage, intent, tips)
-    wanted = _select(lineage, intent, tips, read)
-    if wanted is None:
+    selected = _select(lineage, intent, tips, read)
+    if selected is None:
         unusable = tuple(_newest_source(lineage, tip, read) for tip in tips)
         if intent.follows and not (unusable and intent.promote):
             return Decision(action=Action.FOLLOW, left_out=unusable)
@@ -104,7 +104,7 @@ def decide(intent: Intent, destinations: Mapping[str, Inventory | None], now: st
             return Decision(action=Action.WAIT, left_out=unusable)
         return _without_backups(lineage, intent)
 
-    head = _loaded_by_standby(lineage, wanted, read[intent.follows]) if intent.follows else wanted
+    head = _loaded_by_standby(lineage, selected, read[intent.follows]) if intent.follows else selected
     others = [tip for tip in tips if tip != head and _has_data(lineage, tip)]
     originals = [
         one for one in lineage.possible_originals(head, lineage.cluster(intent.chosen)) if _has_data(lineage, one)
@@ -128,7 +128,7 @@ def decide(intent: Intent, destinations: Mapping[str, Inventory | None], now: st
         left_out=tuple(left_out),
         promotion=promotion,
     )
-    has_rival = head != wanted or any(_overlaps(lineage, head, other) for other in others)
+    has_rival = head != selected or any(_overlaps(lineage, head, other) for other in others)
     diverged = (has_rival and intent.chosen not in head) or bool(originals)
     if any(source.destination == intent.follows and source.ids == head for source in sources):
         # Following changes nothing, but a promotion cannot be undone.
@@ -233,11 +233,11 @@ def _select(lineage: Lineage, intent: Intent, tips: Sequence[Cluster], read: Map
     return followed if lineage.superseding(followed) is None else _newest(lineage, [followed, *heirs])
 
 
-def _loaded_by_standby(lineage: Lineage, wanted: Cluster, followed: Inventory) -> Cluster:
+def _loaded_by_standby(lineage: Lineage, selected: Cluster, followed: Inventory) -> Cluster:
     """The members of a standby load the newest continuous backup, even if another cluster there is wanted."""
     stream = next((backup for backup in newest_first(followed.backups) if backup.timeline), None)
-    is_there = any(lineage.cluster_of(backup.writer) == wanted for backup in followed.backups)
-    return lineage.cluster_of(stream.writer) if stream is not None and is_there else wanted
+    is_there = any(lineage.cluster_of(backup.writer) == selected for backup in followed.backups)
+    return lineage.cluster_of(stream.writer) if stream is not None and is_there else selected
 
 
 def _newest(lineage: Lineage, clusters: Sequence[Cluster]) -> Cluster | None:

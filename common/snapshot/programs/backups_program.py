@@ -209,12 +209,12 @@ def _download(
 ) -> Report:
     if chosen is None:
         return Report()
-    wanted = chosen
+    desired = chosen
     details = f"taken at {chosen.time}"
     if options.timeline:
-        wanted = msgspec.structs.replace(chosen, timeline=options.timeline, revision=options.to_revision)
+        desired = msgspec.structs.replace(chosen, timeline=options.timeline, revision=options.to_revision)
         details += f", with timeline {options.timeline} up to revision {options.to_revision}"
-    sent = HashingStream(backups.contents(storage, wanted))
+    sent = HashingStream(backups.contents(storage, desired))
     with _await_client(options.port, options.token_sha256) as client:
         for frame in _frames(sent):
             try:

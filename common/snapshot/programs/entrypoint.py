@@ -140,7 +140,12 @@ def snapshot_parser(operator: str, startup_timeout: float) -> argparse.ArgumentP
         help="let snapshots up to this RFC 3339 time expire, even if no newer one has their data",
     )
     command.add_argument(
-        "--patience", type=float, default=startup_timeout, metavar="SECONDS", help="how long to wait for the server"
+        "--patience",
+        dest="startup_timeout",
+        type=float,
+        default=startup_timeout,
+        metavar="SECONDS",
+        help="how long to wait for the server",
     )
     add_termination_log_option(command)
     return command

@@ -54,7 +54,7 @@ class JobTemplate(Struct, frozen=True, kw_only=True):
     """The Job's `activeDeadlineSeconds`, unless `settings` has one."""
     pod_template: JsonMapping = {}
     """The application's pod template, from which the Job inherits its user, identity and placement."""
-    more: JsonMapping = {}
+    pod_patch: JsonMapping = {}
     """A patch for the Job's pod template, such as the application's volumes and the affinity to reach them."""
     settings: JobSettings = JobSettings()
     location: StorageLocation | None = None
@@ -169,5 +169,5 @@ def build_job_pod(job_template: JobTemplate) -> Manifest:
         application=job_template.pod_template,
         settings=job_template.settings,
         location=job_template.location,
-        more=job_template.more,
+        more=job_template.pod_patch,
     )

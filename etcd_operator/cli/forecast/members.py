@@ -25,7 +25,7 @@ def version_of(observed: Observation, pod: ObservedPod) -> Version | None:
 def is_starting(observed: Observation, member: Member) -> bool:
     """Whether a member that does not respond yet is expected to."""
     pod = observed.pod(member.pod)
-    return pod is not None and not pod.complaint and member.pod_seconds < STALL_TIMEOUT_SECONDS
+    return pod is not None and not pod.failure_reason and member.pod_seconds < STALL_TIMEOUT_SECONDS
 
 
 def with_stopped(observed: Observation, before: Observation) -> Observation:
@@ -60,7 +60,7 @@ def with_started(observed: Observation, versions: Mapping[str, Version | None]) 
         for m in observed.members
     )
     pods = (
-        replace(p, ready=True, complaint="", sign=DataFault.NONE, needs=None) if p.name in versions else p
+        replace(p, ready=True, failure_reason="", sign=DataFault.NONE, needs=None) if p.name in versions else p
         for p in observed.pods
     )
     return replace(observed, members=tuple(members), pods=tuple(pods))

@@ -203,9 +203,9 @@ class SimulatedEtcd(Simulation[Observation, ObservedPvc]):
             return ""
         if (running := self._versions.get(name)) not in (None, stateful_set.version):
             return wording.version_changes(running, stateful_set.version)
-        if stateful_set.terms.stage == "Preparing":
+        if stateful_set.tls_config.stage == "Preparing":
             return "It loads its certificates"
-        if stateful_set.terms.stage == "Encrypting":
+        if stateful_set.tls_config.stage == "Encrypting":
             return "It switches to peer TLS"
         if stateful_set.trust not in ("", pod.trust):
             return wording.TRUST_CHANGES

@@ -104,24 +104,24 @@ class Follower:
         self._intervals = ACTIVE
         self._surveyed = self._polled = self._complete = self._fresh = -float("inf")
         """When the last survey and the last poll began, the last poll that reached the end, and the last fresh one."""
-        self._asked = threading.Event()
+        self._report_requested = threading.Event()
         self._answered = threading.Condition()
 
     def run_forever(self) -> None:
         """Follow the backup. Failures are reported and retried."""
         while True:
-            self._asked.wait(self.run_once())
+            self._report_requested.wait(self.run_once())
 
     def run_once(self) -> float:
         """Poll the backup, and return the seconds until the next poll. A request for a fresh report ends that wait."""
-        asked = self._asked.is_set()
-        if asked:
-            self._asked.clear()
+        requested = self._report_requested.is_set()
+        if requested:
+            self._report_requested.clear()
         before = self._copy.state
         self._progressed = min(self._progressed, self._clock())
         try:
             with translate_volume_errors(self._volume):
-                self._follow(asked=asked)
+                self._follow(requested=requested)
         except Exception as error:
             self._fail(error)
         now = self._clock()
@@ -134,14 +134,14 @@ class Follower:
             self._progressed = now + pause  # a promotion must not count the pause as an outage of the backup
         return pause
 
-    def _follow(self, *, asked: bool) -> None:
+    def _follow(self, *, requested: bool) -> None:
         if _has_member_data(self._volume / DATA_FOLDER):
             remedy = "To start etcd on that data, delete the resource and create it without spec.standby"
             raise Failure("VolumeHasData", f"The volume holds the data of a member. {remedy}")
         began = self._clock()
         broken = None
         store = self._store = self._store or StreamStore(open_storage(self._place, PROMPT_SECONDS), self._prefix)
-        survey = asked or began - self._surveyed >= self._intervals.survey_seconds
+        survey = requested or began - self._surveyed >= self._intervals.survey_seconds
         if survey:
             self._survey(store)
         try:
@@ -161,14 +161,14 @@ class Follower:
             raise broken
         generation, head = self._copy.current()
         self._check_version(generation.base)
-        if asked:
+        if requested:
             self._left_out = _later_writes(store, generation.base, head.revision)
         with self._answered:
             self._failure = None
             self._loading = False
             self._progressed = self._clock()
             self._complete = began
-            self._fresh = began if asked else self._fresh
+            self._fresh = began if requested else self._fresh
             self._answered.notify_all()
         self._compact(store)
 
@@ -291,12 +291,12 @@ class Follower:
 
     def report(self, *, fresh: bool = False) -> FollowerReport:
         """Describe the copy. With `fresh`, first try to read everything that the backup has by now."""
-        asked = self._clock()
+        requested_at = self._clock()
         if fresh:
             with self._answered:
-                self._asked.set()
-                self._answered.wait_for(lambda: self._fresh > asked, FRESH_TIMEOUT_SECONDS)
-        is_fresh = self._fresh > asked
+                self._report_requested.set()
+                self._answered.wait_for(lambda: self._fresh > requested_at, FRESH_TIMEOUT_SECONDS)
+        is_fresh = self._fresh > requested_at
         now = self._clock()
         failure = self._failure
         newest = self._newest

@@ -47,7 +47,7 @@ def corrupt_members(observed: Observation) -> Mapping[int, str]:
     found = {}
     alarmed = {a.member for a in observed.alarms if a.name == CORRUPT}
     if alarmed:
-        diverged = set(observed.outvoted or ()) or alarmed.difference(observed.alike)
+        diverged = set(observed.diverged_members or ()) or alarmed.difference(observed.majority_members)
         found = {m.id: "its data is inconsistent" for m in observed.members if m.id in diverged and m.pod}
     for member in observed.members:
         pod = observed.pod(member.pod)
@@ -75,7 +75,7 @@ def _disarm_corrupt_alarms(observed: Observation) -> Plan | None:
     raised = [a for a in observed.alarms if a.name == CORRUPT]
     if not raised:
         return None
-    agreed = {NO_MEMBER_ID, *observed.alike} if observed.outvoted == () else set()
+    agreed = {NO_MEMBER_ID, *observed.majority_members} if observed.diverged_members == () else set()
     listed = {NO_MEMBER_ID, *(m.id for m in observed.members)}
     settled = [a for a in raised if a.member in agreed or a.member not in listed]
     if settled:

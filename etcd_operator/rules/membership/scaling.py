@@ -40,7 +40,7 @@ def start_joining_member(observed: Observation) -> Plan | None:
         return None
     for member in observed.joining:
         pod = observed.pod(member.pod)
-        if pod is None or pod.terminating or member.alive or (observed.ephemeral and not pod.complaint):
+        if pod is None or pod.terminating or member.alive or (observed.ephemeral and not pod.failure_reason):
             continue
         if was_added(observed, member) and not record.may_start_empty(member.pod):
             return proceed("Joining", f"Recreating pod {pod.name} so that it can join", delete_pod(observed, pod))

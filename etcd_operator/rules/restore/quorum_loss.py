@@ -199,11 +199,11 @@ def _without_unreadable(observed: Observation, request: RestoreRequest) -> tuple
 def _stream_problem(run: ObservedRestoreJob, now: float) -> str:
     if run.ended and not run.succeeded:
         return run.why
-    timeout = STREAM_START_TIMEOUT_SECONDS if run.complaint else STREAM_TIMEOUT_SECONDS
+    timeout = STREAM_START_TIMEOUT_SECONDS if run.stall_reason else STREAM_TIMEOUT_SECONDS
     if run.outcome.chosen is not None or now - run.started_at < timeout:
         return ""
     message = f"Job {run.name} reported no result in {timeout:g} s"
-    return f"{message}: {run.complaint}" if run.complaint else message
+    return f"{message}: {run.stall_reason}" if run.stall_reason else message
 
 
 def _is_ahead(observed: Observation, selected: SelectedSnapshot, best: Survivor) -> bool:
@@ -244,7 +244,7 @@ def _force_new_cluster(observed: Observation, rebuild: ActiveRebuild) -> Plan:
         kept = f"if there was enough space, its original data is in before-{rebuild.id} on its volume"
         return wait("RebuildFailed", f"Rebuilding {rebuild.survivor} failed: {run.why}; {kept}")
     message = f"Rebuilding {rebuild.survivor} as a single-member cluster"
-    detail = f"; {run.complaint}" if run is not None and run.complaint else ""
+    detail = f"; {run.stall_reason}" if run is not None and run.stall_reason else ""
     steps = ensure_job(rebuild_job(observed, rebuild), run, message)
     return Plan(steps=steps, reasons=(Reason("Rebuilding", message + detail),), requeue_after=REQUEUE_WAIT_SECONDS)
 

@@ -128,7 +128,7 @@ def _restore_in_place(observed: Observation) -> Plan | None:
         return None
     request = verified.request
     if request.source is None:
-        return wait("RestoreFailed", f"{request.asked_by}: {request.complaint}")
+        return wait("RestoreFailed", f"{request.asked_by}: {request.source_error}")
     safety = safety_snapshot(observed, request, request.source.destination)
     if isinstance(safety, Plan):
         return None if safety_snapshot_is_blocked(safety) else safety
@@ -141,7 +141,7 @@ def _restore_in_place(observed: Observation) -> Plan | None:
 def select_snapshot(observed: Observation, request: RestoreRequest, *confirmations: Action) -> Plan:
     """Select a snapshot for a restore that the cluster requests, which starts only after the live `confirmations`."""
     if request.source is None:
-        return wait("RestoreFailed", f"{request.asked_by}: {request.complaint}")
+        return wait("RestoreFailed", f"{request.asked_by}: {request.source_error}")
     selection = select(request, observed.restores.runs)
     source, run, _ = selection
     if (unusable := restore_volume_problem(observed.snapshots.volumes, source, observed.spec.size)) is not None:
@@ -154,7 +154,7 @@ def select_snapshot(observed: Observation, request: RestoreRequest, *confirmatio
         return wait("RestoreFailed", f"{request.asked_by}: {run.why.removesuffix('.')}. {retry}")
     if run is None or run.outcome.chosen is None:
         steps = selection_steps(job_context(observed), request, selection, member_version(observed))
-        detail = f"; {run.complaint}" if run is not None and run.complaint else ""
+        detail = f"; {run.stall_reason}" if run is not None and run.stall_reason else ""
         message = Reason("Verifying", f"Selecting and verifying the snapshot{detail}")
         return Plan(steps=steps, reasons=(message,), requeue_after=REQUEUE_WAIT_SECONDS)
     selected = run.outcome.chosen
@@ -309,5 +309,7 @@ def clean_up_old_data(observed: Observation) -> Plan | None:
     if failed:
         return wait("TidyingFailed", f"{message}; {'; '.join(failed)}", 60.0)
     steps = tuple(step for pod, run in runs.items() for step in ensure_job(cleanup_job(observed, pod), run, message))
-    problems = "".join(f"; {pod}: {run.complaint}" for pod, run in runs.items() if run is not None and run.complaint)
+    problems = "".join(
+        f"; {pod}: {run.stall_reason}" for pod, run in runs.items() if run is not None and run.stall_reason
+    )
     return Plan(steps=steps, reasons=(Reason("TidyingUp", message + problems),), requeue_after=REQUEUE_WAIT_SECONDS)

@@ -52,7 +52,7 @@ def _failure(observed: Observation, pod: ObservedPod) -> str:
     """With a quorum, `restarts.replace_stuck_pods` replaces the pods that cannot start, one at a time."""
     if _rejects_current_ca(observed, pod):
         return "it does not trust the CA of the current certificates, and etcd loads CAs only at startup"
-    return "it cannot start from its outdated template" if pod.complaint and not observed.has_quorum else ""
+    return "it cannot start from its outdated template" if pod.failure_reason and not observed.has_quorum else ""
 
 
 def _rejects_current_ca(observed: Observation, pod: ObservedPod) -> bool:
@@ -68,5 +68,5 @@ def _runs_without_quorum(observed: Observation) -> bool:
     """Whether enough members run for a quorum. If they do not, the absent ones explain why no pod is ready."""
     if observed.has_quorum or observed.recovery_state.phase:
         return False
-    running = sum(bool(pod.address) and not (pod.complaint or pod.terminating) for pod in observed.pods)
+    running = sum(bool(pod.address) and not (pod.failure_reason or pod.terminating) for pod in observed.pods)
     return running > observed.replicas // 2

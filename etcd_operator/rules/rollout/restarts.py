@@ -39,7 +39,7 @@ def replace_stuck_pods(observed: Observation) -> Plan | None:
     only the pod of a member that has not joined is deleted: any other may hold data.
     """
     for pod in observed.pods:
-        if not pod.outdated or not pod.complaint or pod.terminating or _is_pinned(observed, pod):
+        if not pod.outdated or not pod.failure_reason or pod.terminating or _is_pinned(observed, pod):
             continue
         if observed.resizes.blocker_of(pod.name):
             continue
@@ -129,7 +129,7 @@ def _exemptions(observed: Observation) -> Iterator[Exemption]:
     if _needs_raised_quota(observed) or any(alarm.name == NOSPACE for alarm in observed.alarms):
         yield Exemption.OUT_OF_SPACE
     unready = (pod for pod in observed.pods if pod.outdated and not pod.ready)
-    if any(pod.complaint or pod.unready_seconds >= STALL_TIMEOUT_SECONDS for pod in unready):
+    if any(pod.failure_reason or pod.unready_seconds >= STALL_TIMEOUT_SECONDS for pod in unready):
         yield Exemption.ROLLBACK
     if any(pod.ignores_client_certificates or pod.restarts_for_watches for pod in observed.pods):
         yield Exemption.AUTHENTICATION
@@ -199,7 +199,9 @@ def _is_stalled(observed: Observation, pod: ObservedPod) -> bool:
         return False
     # A pod with an emptyDir can start before its member is added, and then has to wait out the kubelet's backoff.
     early = not member.started and pod.crash_looping
-    return member.pod_seconds >= (FAILING_POD_TIMEOUT_SECONDS if pod.complaint and not early else STALL_TIMEOUT_SECONDS)
+    return member.pod_seconds >= (
+        FAILING_POD_TIMEOUT_SECONDS if pod.failure_reason and not early else STALL_TIMEOUT_SECONDS
+    )
 
 
 def _report_stall(observed: Observation, pod: ObservedPod) -> Plan:

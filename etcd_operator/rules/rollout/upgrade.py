@@ -79,7 +79,7 @@ def _version_change(observed: Observation) -> Operation | None:
     deployed = observed.template_release
     if deployed is None or parse_version(observed.spec.version) == deployed[0]:
         return None
-    cannot_start = not observed.has_quorum and any(pod.complaint for pod in observed.pods)
+    cannot_start = not observed.has_quorum and any(pod.failure_reason for pod in observed.pods)
     exemptions = (Exemption.ROLLBACK,) if cannot_start or _corrects_upgrade(observed, deployed[0]) else ()
     description = f"the change from etcd {deployed[0]} to {observed.spec.version}"
     return Operation(OperationType.UPGRADE, description, exemptions=exemptions)

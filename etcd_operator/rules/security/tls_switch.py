@@ -89,7 +89,7 @@ def _urls(observed: Observation, member: Member, scheme: str) -> list[str]:
 def _is_at_rest(observed: Observation) -> bool:
     """Whether all members are healthy voters of this operator, and run with the current TLS configuration."""
     stateful_set = observed.stateful_set
-    if stateful_set is None or not stateful_set.settled or stateful_set.terms != observed.tls.config:
+    if stateful_set is None or not stateful_set.settled or stateful_set.tls_config != observed.tls.config:
         return False
     if observed.leader is None or any(p.outdated or p.terminating or not p.ready for p in observed.pods):
         return False
@@ -102,7 +102,7 @@ def record_peer_tls(observed: Observation) -> Plan | None:
     A resource that is recreated on these volumes would otherwise serve plaintext at https peer URLs.
     """
     stateful_set = observed.stateful_set
-    if stateful_set is None or not stateful_set.terms.peer:
+    if stateful_set is None or not stateful_set.tls_config.peer:
         return None
     if observed.tls.config.switch is None and TLS_ANNOTATION in stateful_set.pvc_annotations:
         return None

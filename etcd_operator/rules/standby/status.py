@@ -96,6 +96,6 @@ def _not_notified(observed: Observation) -> Condition | None:
     failed = next((run for run in observed.restores.runs if run.part == "notify" and not run.succeeded), None)
     if failed is None or pending_notice(observed) is None:
         return None
-    cause = failed.why or failed.complaint or "The Job is running"
+    cause = failed.why or failed.stall_reason or "The Job is running"
     message = f"The former primary is not told of the promotion yet, so make sure that no client uses it. {cause}"
     return Condition("PrimaryNotified", "False", "NotNotified", message)

@@ -111,7 +111,7 @@ def _hibernation(observed: Observation) -> Operation | None:
         return None
     if hibernation.stopped or _has_no_workload(observed):
         return hibernation_operation(replace(hibernation, stopped=True), (), persistent=True)
-    has_failing_pod = any(pod.complaint for pod in observed.pods)
+    has_failing_pod = any(pod.failure_reason for pod in observed.pods)
     start_failed = start_has_failed(observed.operations.outage, has_failing_pod=has_failing_pod)
     return hibernation_operation(
         hibernation,

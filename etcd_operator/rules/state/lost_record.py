@@ -83,7 +83,7 @@ def _running_learners(observed: Observation) -> dict[str, int]:
     """A learner that has received no data never responds. One that was promoted since gets a voter's time to do so."""
     best = most_current_survivor(observed)
     listed = best.members if best is not None else ()
-    running = {pod.name for pod in observed.pods if pod.address and not (pod.complaint or pod.found_no_data)}
+    running = {pod.name for pod in observed.pods if pod.address and not (pod.failure_reason or pod.found_no_data)}
     return {m.pod: m.id for m in listed if m.learner and m.pod in running and observed.volume_uid(m.pod)}
 
 

@@ -119,7 +119,7 @@ def _is_cleaned_up(observed: Observation, state: RecoveryState, pod: str) -> boo
     running = observed.pod(pod)
     return (
         (run is not None and run.succeeded)
-        or (running is not None and running.tidied and running.ready)
+        or (running is not None and running.cleanup_succeeded and running.ready)
         or observed.pvc_of(pod) is None
     )
 

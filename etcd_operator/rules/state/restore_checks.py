@@ -31,7 +31,7 @@ def restore_obstacle(observed: Observation, request: RestoreRequest) -> str:
     if obstacle := stop_obstacle(observed, request) or request.obstacle:
         return obstacle
     source, run, _ = select(request, observed.restores.runs)
-    if run is not None and (run.complaint or (run.ended and run.outcome.chosen is None)):
+    if run is not None and (run.stall_reason or (run.ended and run.outcome.chosen is None)):
         return f"the result of Job {run.name}"
     return "its safety snapshot" if _safety_is_stuck(observed, request, source.destination) else ""
 

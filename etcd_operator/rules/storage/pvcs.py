@@ -126,9 +126,12 @@ def recreate_unbound_pvcs(observed: Observation) -> Plan | None:
 
 def _pvc_spec_changed(observed: Observation, stateful_set: ObservedStatefulSet) -> bool:
     """Compare with the original request, not with the live template, which a webhook may have changed."""
-    if stateful_set.claim_spec is None or stateful_set.asked is None:
+    if stateful_set.claim_spec is None or stateful_set.requested_claim_spec is None:
         return False
     if observed.spec.storage.ephemeral:
         return True
     desired = pvc_spec(observed.spec.storage)
-    return not (is_superset(stateful_set.asked, desired) and is_superset(desired, stateful_set.asked))
+    return not (
+        is_superset(stateful_set.requested_claim_spec, desired)
+        and is_superset(desired, stateful_set.requested_claim_spec)
+    )

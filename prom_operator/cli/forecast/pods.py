@@ -81,7 +81,7 @@ def predict_pods(running: Running, before: Desired | None, after: Desired) -> Fo
     blocked = ", ".join(sorted(observed.blocked_stateful_sets))
     message = f"StatefulSet {blocked} is not changed while one of its PVCs is being deleted"
     full = full_stateful_sets(observed) & {restart.pod.rpartition("-")[0] for restart in prediction.restarts}
-    waiting = rollout_blocker(full) if full else next(iter(prediction.waits), None)
+    waiting = rollout_blocker(full) if full else next(iter(prediction.blockers), None)
     return Forecast(
         restarts=tuple(prediction.restarts),
         added=tuple(added),
@@ -156,7 +156,7 @@ class _Prediction:
     removed: list[str] = field(default_factory=list)
     losses: list[DataLoss] = field(default_factory=list)
     messages: list[str] = field(default_factory=list)
-    waits: list[Reason] = field(default_factory=list)
+    blockers: list[Reason] = field(default_factory=list)
 
     def update(self, shard: Shard, desired: Manifest) -> None:
         """Add the effects of applying, and perhaps first recreating, the StatefulSet of a shard."""
@@ -216,7 +216,7 @@ class _Prediction:
 
     def _wait(self, what: str, obstacle: str) -> None:
         if obstacle:
-            self.waits.append(Reason(OPERATION_WAITS, f"{what} waits for {obstacle}"))
+            self.blockers.append(Reason(OPERATION_WAITS, f"{what} waits for {obstacle}"))
 
     def _template_change(self, shard: Shard, desired: Manifest) -> str:
         """Say why the StatefulSet gets another pod template, or return an empty string."""

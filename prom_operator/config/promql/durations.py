@@ -30,7 +30,7 @@ class Ranges:
     def __init__(self, tokens: Tokens) -> None:
         self._tokens = tokens
         self._known: dict[str, bool] = {}
-        self._number_seen = False
+        self._has_number = False
 
     def is_subquery(self) -> bool:
         """Read a token such as `[5m]` or `[1h:5m]`, and return whether it is of the second kind."""
@@ -65,8 +65,8 @@ class Ranges:
         after_number = False
         for index, token in enumerate(inside.items):
             if is_number(token):
-                after_number = self._number_seen = True
-            elif token == ":" and not self._number_seen:  # noqa: S105
+                after_number = self._has_number = True
+            elif token == ":" and not self._has_number:  # noqa: S105
                 inside.require(Syntax.SUBQUERY_WITHOUT_NUMBER, index)
             elif after_number and token.lower() == "range":
                 inside.require(Syntax.RANGE_AFTER_NUMBER, index)

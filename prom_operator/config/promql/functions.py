@@ -19,8 +19,8 @@ class Signature(NamedTuple):
     feature: Feature
     parameters: tuple[str, ...]
     """The last one also gives the type of any further argument."""
-    fewest: int
-    most: int
+    min_arguments: int
+    max_arguments: int
     result: str
 
 

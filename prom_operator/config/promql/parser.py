@@ -171,7 +171,7 @@ class _Parser:
         if tokens.items[tokens.at] not in (",", ")"):
             raise tokens.unexpected('an operator, "," or ")"')
         group.arguments += 1
-        if group.arguments <= callee.most:
+        if group.arguments <= callee.max_arguments:
             expected = callee.parameters[min(group.arguments, len(callee.parameters)) - 1]
             if type_ != expected:
                 problem = f"argument {group.arguments} of {callee.feature.name} needs type {expected}, got {type_}"
@@ -192,9 +192,13 @@ class _Parser:
 
     def _close_call(self, callee: Signature) -> str:
         group = self.groups.pop()
-        if not callee.fewest <= group.arguments <= callee.most:
-            bound = f"least {callee.fewest}" if group.arguments < callee.fewest else f"most {callee.most}"
-            count = callee.most if callee.fewest == callee.most else f"at {bound}"
+        if not callee.min_arguments <= group.arguments <= callee.max_arguments:
+            bound = (
+                f"least {callee.min_arguments}"
+                if group.arguments < callee.min_arguments
+                else f"most {callee.max_arguments}"
+            )
+            count = callee.max_arguments if callee.min_arguments == callee.max_arguments else f"at {bound}"
             problem = f"{callee.feature.name} takes {count} argument(s), got {group.arguments}"
             raise self.tokens.error(problem, group.start)
         if callee is _INFO and group.arguments == 1:

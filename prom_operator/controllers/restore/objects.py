@@ -80,7 +80,7 @@ def restore_task(replica: Replica, location: SnapshotLocation, observed: Restore
         secrets=s3_mounts(location.destination),
         longest=DEADLINE_SECONDS,
         pod_template=replica.pod_template,
-        more=replica.pod_patch("restore", placement),
+        pod_patch=replica.pod_patch("restore", placement),
         settings=spec.jobs,
         location=location.destination,
     )

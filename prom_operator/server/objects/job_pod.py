@@ -61,7 +61,7 @@ def volume_job(
         arguments=["prom_operator", *command],
         longest=seconds,
         pod_template=job_pod_template(observed.spec, observed.names.container, assigned_uids=observed.assigned_uids),
-        more={"spec": pod_spec},
+        pod_patch={"spec": pod_spec},
     )
     manifest = build_job(name, job)
     return {**manifest, "metadata": {**manifest["metadata"], "labels": {**labels, KIND: kind}}}

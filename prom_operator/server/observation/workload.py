@@ -157,7 +157,7 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     status_of_0_1_0: bool = False
     """Release 0.1.0 was the last to apply the spec."""
     operations: Operations = Operations()
-    crowded: bool = False
+    replicas_share_node: bool = False
     """All replicas of some shard run on one node."""
     imbalance: Imbalance | None = None
     """One such shard for which another node is free."""

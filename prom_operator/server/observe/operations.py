@@ -60,7 +60,7 @@ async def _observe_balance(observed: Workload, world: World) -> Workload:
     crowded = [pods for pods in complete if pods[0].spec.node_name and len({pod.spec.node_name for pod in pods}) == 1]
     found = [await observe_imbalance(pods, len(pods), world, world.lookup) for pods in crowded]
     first = min(filter(None, found), key=lambda imbalance: not imbalance.movable, default=None)
-    return replace(observed, crowded=bool(crowded), imbalance=first)
+    return replace(observed, replicas_share_node=bool(crowded), imbalance=first)
 
 
 def _with_immediate_fields(accepted: CustomResource, submitted: Workload) -> CustomResource:

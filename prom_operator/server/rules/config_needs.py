@@ -97,9 +97,9 @@ def _is_users_volume(observed: Workload, name: str) -> bool:
 
 def _is_below(pattern: str, path: str) -> bool:
     """Whether a glob pattern can match a path, or a file below it."""
-    wanted = posixpath.normpath(pattern).split("/")
+    desired = posixpath.normpath(pattern).split("/")
     parts = path.split("/")
-    return len(wanted) >= len(parts) and all(map(fnmatchcase, parts, wanted, strict=False))
+    return len(desired) >= len(parts) and all(map(fnmatchcase, parts, desired, strict=False))
 
 
 def _errors(plan: Plan, observed: Workload) -> set[str]:

@@ -111,4 +111,4 @@ def _poll(observed: Workload, outcome: Outcome) -> Plan | None:
     is_starting = any(shard.has_starting_pod for shard in observed.shards)
     if observed.runs or (outcome.work.decided and is_starting):
         return Plan(requeue_after=REQUEUE_UNWATCHED_SECONDS)
-    return Plan(requeue_after=REQUEUE_CROWDED_SECONDS) if observed.crowded else None
+    return Plan(requeue_after=REQUEUE_CROWDED_SECONDS) if observed.replicas_share_node else None

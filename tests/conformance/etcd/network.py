@@ -56,7 +56,7 @@ class MemberNetwork(SourceNetwork):
 
     def _responds(self, address, credentials):
         process = self.process(address)
-        files = (credentials.authorities, credentials.certificate) if credentials else (b"", b"")
+        files = (credentials.ca_bundle, credentials.certificate) if credentials else (b"", b"")
         return (
             process is not None
             and process.serves

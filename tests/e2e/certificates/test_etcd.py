@@ -52,8 +52,8 @@ def test_certificates_are_issued_and_renewed_under_load(etcd: Etcd) -> None:
         await_served(cluster, namespace, etcd.pods(), 2380, PEER)
         await_served(cluster, namespace, etcd.pods(), 2379, SERVER)
         etcd.settle(3, lambda: etcd.read()["status"]["certificatesExpire"] > expires)
-    print(load.figures.summary())
-    assert not load.figures.lost_at
+    print(load.metrics.summary())
+    assert not load.metrics.lost_at
     assert restarted(etcd) == pods
     revisions = [found["status"]["revision"] for found in cluster.list_(API, "Certificate", namespace)]
     assert revisions == [2, 2, 2], "cert-manager must not find a mismatch and issue a certificate again"

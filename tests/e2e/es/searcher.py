@@ -28,7 +28,7 @@ class Searcher(threading.Thread):
         self._client = client.options(max_retries=0)
         self._index = index
         self._over = threading.Event()
-        self.figures = ClientMetrics()
+        self.metrics = ClientMetrics()
 
     def __enter__(self) -> Self:
         self.start()
@@ -50,9 +50,9 @@ class Searcher(threading.Thread):
             try:
                 self._client.search(index=self._index, sort=NEWEST, allow_partial_search_results=False)
             except (ApiError, TransportError) as failure:
-                self.figures.count_failure(f"{type(failure).__name__}: {failure}"[:200])
+                self.metrics.count_failure(f"{type(failure).__name__}: {failure}"[:200])
                 time.sleep(BACKOFF)
             else:
-                self.figures.count_answer("search", began, tries=tries, writes=False)
+                self.metrics.count_answer("search", began, tries=tries, writes=False)
                 return
-        self.figures.count_lost()
+        self.metrics.count_lost()

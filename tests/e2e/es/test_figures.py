@@ -56,7 +56,7 @@ def test_a_rolling_restart_under_load(search: Search) -> None:
         time.sleep(3)
     # Leaving the block verified that the cluster was never red and lost no acknowledged document.
     assert watch.fewest_nodes == 2, "one at a time"
-    searches = searcher.figures.summary()
+    searches = searcher.metrics.summary()
     own = sum(away.values()) + recovering
     figures = {
         **searches, "took_s": round(took, 1), "own_s": round(own, 1), "times": round(took / own, 2),

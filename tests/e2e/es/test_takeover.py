@@ -164,9 +164,9 @@ def test_a_cluster_is_taken_over_although_the_operator_is_killed_after_each_writ
         search.edit(takeover=None)
         search.settle(lambda: certificates.isdisjoint(map(transport_certificate, search.source_pods())))
 
-    print(f"{kind}: killed {len(kills)} times; searches: {searcher.figures.summary()}")
-    assert searcher.figures.answered_at
-    assert not searcher.figures.lost_at, searcher.figures.failures
+    print(f"{kind}: killed {len(kills)} times; searches: {searcher.metrics.summary()}")
+    assert searcher.metrics.answered_at
+    assert not searcher.metrics.lost_at, searcher.metrics.failures
     assert {"patch pods", "delete statefulsets", "apply statefulsets", "delete pods", "patch services"} <= {
         kill.partition("/")[0] for kill in kills
     }

@@ -44,7 +44,7 @@ def test_v1beta1_cluster_without_volumes_upgrades_to_a_current_version_under_loa
         etcd.settle(3)
         assert etcd.member_ids() == first
         upgrade_through(etcd, *UPGRADE_PATH[1:])
-    print(load.figures.summary())
+    print(load.metrics.summary())
 
 
 @pytest.mark.long
@@ -70,5 +70,5 @@ def test_v1beta2_cluster_with_volumes_keeps_its_members_through_upgrades(etcd_v1
     with etcd.clients() as load:
         etcd.kill("db-1")
         upgrade_through(etcd, *UPGRADE_PATH[2:])
-    print(load.figures.summary())
+    print(load.metrics.summary())
     assert etcd.member_ids() == first

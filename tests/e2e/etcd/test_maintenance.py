@@ -67,9 +67,9 @@ def test_defragmentation_frees_compacted_space_under_load(etcd: Etcd) -> None:
 
         eventually(small, 300, "small databases")
         etcd.settle(3)
-    print(load.figures.summary())
+    print(load.metrics.summary())
     # On a slow disk, a member is unavailable for longer than one retry. No other error is acceptable.
-    assert [why for why in load.figures.failures if not why.startswith(AWAY) and PROPOSAL_DROPPED not in why] == []
+    assert [why for why in load.metrics.failures if not why.startswith(AWAY) and PROPOSAL_DROPPED not in why] == []
 
 
 def claims(etcd: Etcd) -> list[dict[str, Any]]:

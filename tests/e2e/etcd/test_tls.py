@@ -120,7 +120,7 @@ def test_certificate_renewal_restarts_no_pod(etcd: Etcd) -> None:
         time.sleep(75)  # until the kubelet has updated the mounted Secrets
         etcd.settle(3)
     assert restarted(etcd) == pods
-    assert not load.figures.lost_at
+    assert not load.metrics.lost_at
 
 
 @pytest.mark.long
@@ -144,8 +144,8 @@ def test_no_request_fails_during_ca_rotation(etcd: Etcd, operator: Installed | L
         annotate(etcd, drop_former_authority="once")
         eventually(lambda: State(old not in trusted(etcd), str(etcd.condition("Progressing").get("message"))), 300)
         etcd.settle(3, lambda: not any(_trust(pod) != "3" for pod in etcd.pods().values()))
-    print(load.figures.summary())
-    assert not load.figures.lost_at
+    print(load.metrics.summary())
+    assert not load.metrics.lost_at
     (new,) = trusted(etcd)
     assert new != old
 

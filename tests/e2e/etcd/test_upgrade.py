@@ -106,7 +106,7 @@ def test_full_upgrade_path_up_and_down_under_load(etcd: Etcd) -> None:
             at = version
     assert etcd.member_ids() == first
     assert any("3.4.23 to 3.5.35; no snapshot was taken first" in note for note in event_messages(etcd, "Applied"))
-    figures = load.figures.summary()
+    figures = load.metrics.summary()
     print(figures)
     assert figures["failed_after_retry"] <= FAILED * figures["requests"]
     assert figures["longest_gap_s"] < LONGEST_GAP

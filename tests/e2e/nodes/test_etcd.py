@@ -38,9 +38,9 @@ class EtcdMembers(Etcd, Application):
     @contextmanager
     def load(self) -> Iterator[Clients]:
         with self.clients(Mix(writes_per_second=30), f"{self.name}-client-tls") as load:
-            clients = Clients(lambda: sum(map(len, load.figures.writes.values())))
+            clients = Clients(lambda: sum(map(len, load.metrics.writes.values())))
             yield clients
-        clients.metrics |= load.figures.summary()
+        clients.metrics |= load.metrics.summary()
 
     def unschedulable_pod(self) -> dict:
         def found() -> State:

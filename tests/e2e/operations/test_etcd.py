@@ -60,7 +60,7 @@ def test_members_move_to_smaller_volumes_of_another_class(etcd, other_class, kil
         etcd.edit(storage={"size": "600Mi", "storageClassName": other_class})
         eventually(moved, 700, "the move")
         etcd.settle(3)
-    print(f"killed {len(kills)} times; {load.figures.summary()}")
+    print(f"killed {len(kills)} times; {load.metrics.summary()}")
     assert sizes == {3, 4}
     assert kills.count("call VerifyCopies") >= 3
     assert etcd.condition("AtRisk") == {}  # the quota fits the new volumes

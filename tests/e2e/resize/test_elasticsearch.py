@@ -22,7 +22,7 @@ def test_only_a_new_heap_size_needs_a_restart(cluster, namespace):
             search.settle()
             assert restarted_pods(plan) == set()
             assert enforced_limits(search) == [limits] * 2
-    searches = searcher.figures.summary()
+    searches = searcher.metrics.summary()
     print(searches)
     assert searches["requests"] > 0
     assert (searches["failed_tries"], writer.record.failed) == (0, 0)

@@ -34,9 +34,9 @@ def test_cpu_and_memory_change_under_load_without_a_restart(etcd):
             assert enforced_limits(etcd) == [limits] * 3
         etcd.edit(maintenanceWindows=[])
         etcd.settle(3)
-    print(load.figures.summary())
+    print(load.metrics.summary())
     assert container_ids(etcd) == containers
-    assert load.figures.summary()["failed_tries"] == 0
+    assert load.metrics.summary()["failed_tries"] == 0
 
     etcd.kill("db-0")
     etcd.settle(3, lambda: etcd.ready() == 3 and container_ids(etcd) != containers)

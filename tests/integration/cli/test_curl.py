@@ -33,7 +33,7 @@ def curl(endpoint, port, tmp_path, host=""):
 def test_curl_verifies_a_certificate_for_any_name(tmp_path, name, trusts_leaf):
     served = certificate("server", CA, names=[name])
     trusted = (served if trusts_leaf else CA).certificate
-    endpoint = Endpoint(port=1, example="", tls=True, authorities=trusted, server_certificate=served.certificate)
+    endpoint = Endpoint(port=1, example="", tls=True, ca_bundle=trusted, server_certificate=served.certificate)
     with tls_server(served, "ok") as port:
         assert curl(endpoint, port, tmp_path).stdout == b'"ok"'
     with tls_server(certificate("server", ca("other"), names=[name]), "ok") as port:

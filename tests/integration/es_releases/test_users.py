@@ -80,7 +80,7 @@ def address(node):
 
 
 def login(user, password=PASSWORD):
-    return Credentials(authorities=b"", server_name="", user=user, password=password)
+    return Credentials(ca_bundle=b"", server_name="", user=user, password=password)
 
 
 async def problem(node, user, permissions):

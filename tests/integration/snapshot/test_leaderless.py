@@ -85,7 +85,7 @@ async def test_peer_port_with_tls_is_read_only_with_a_member_certificate(cluster
         f"--{prefix}peer-skip-client-san-verification",
     )
     member, client = (
-        Credentials(authorities=authority.certificate, server_name=PEER_NAME, certificate=c.certificate, key=c.key)
+        Credentials(ca_bundle=authority.certificate, server_name=PEER_NAME, certificate=c.certificate, key=c.key)
         for c in (peer, certificate("root", authority, usages=(CLIENT,)))
     )
 

@@ -141,9 +141,7 @@ async def test_certificate_that_names_no_user_leads_to_a_login(cluster: Ensemble
         "--client-cert-auth",
     )
     cluster.ctl("get", "a")
-    tls = Credentials(
-        authorities=files["ca.crt"], server_name="etcd", certificate=files["tls.crt"], key=files["tls.key"]
-    )
+    tls = Credentials(ca_bundle=files["ca.crt"], server_name="etcd", certificate=files["tls.crt"], key=files["tls.key"])
     async with session(FIRST, port, with_passwords(tls, f"{cluster.folder}/hash", [PASSWORD])) as member:
         assert (await member.hash_kv(0))[0]
     async with session(FIRST, port, with_passwords(tls, f"{cluster.folder}/add", [PASSWORD])) as member:

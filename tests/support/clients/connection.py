@@ -129,7 +129,7 @@ class Client:
 
     name: str
     dial: Dial
-    figures: ClientMetrics
+    metrics: ClientMetrics
     first: int = 0
     """The index of the first target to dial."""
     _session: Session | None = field(default=None, init=False)
@@ -158,17 +158,17 @@ class Client:
                 answer = await request(self.session, limits)
             except rpc.AioRpcError as error:
                 failure = f"{error.code().name}: {(error.details() or '').partition('; last error')[0]}"
-                self.figures.count_failure(failure)
+                self.metrics.count_failure(failure)
                 await self.redial()
                 if error.code() not in RETRIED and PROPOSAL_DROPPED not in failure:
                     break
             except asyncio.CancelledError:
-                self.figures.count_cut_off()
+                self.metrics.count_cut_off()
                 raise
             else:
-                self.figures.count_answer(self.name, began, tries=tries, writes=writes)
+                self.metrics.count_answer(self.name, began, tries=tries, writes=writes)
                 return answer, tries
-        self.figures.count_lost()
+        self.metrics.count_lost()
         raise RequestFailed(failure)
 
     async def close(self) -> None:

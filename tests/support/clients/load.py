@@ -2,7 +2,7 @@
 
     with Load(Dial(("10.96.0.7:2379",))) as load:
         ...  # what an operator does
-    print(load.figures.summary())
+    print(load.metrics.summary())
 
 On exit the store is read back and the history is checked. A violation raises ConsistencyViolation.
 """
@@ -66,9 +66,9 @@ class Load:
     """The clients of one cluster."""
 
     def __init__(self, dial: Dial, mix: Mix | None = None, *, run: str | None = None) -> None:
-        self.figures = ClientMetrics()
+        self.metrics = ClientMetrics()
         self.history = History()
-        self.patience = START_TIMEOUT_SECONDS
+        self.timeout_seconds = START_TIMEOUT_SECONDS
         self._clients = 0
         self._dial = dial
         self._mix = mix or Mix()
@@ -102,7 +102,7 @@ class Load:
         """Check the history. Raises ConsistencyViolation."""
         if found := violations(self.history):
             raise ConsistencyViolation(found)
-        if not self.figures.writes:
+        if not self.metrics.writes:
             raise ConsistencyViolation(["no write was ever acknowledged"])
 
     def _in_thread(self) -> None:
@@ -121,12 +121,12 @@ class Load:
         watching = [asyncio.create_task(w.run()) for w in watchers]
         try:
             await self._all_begin(*(w.working.wait() for w in watchers))
-            self.figures.began = time.monotonic()
+            self.metrics.began = time.monotonic()
             working = [asyncio.create_task(a.run(stop)) for a in actors]
             await self._all_begin(*(a.working.wait() for a in actors if not isinstance(a, Compactor)))
             self._ready.set()
             await asyncio.to_thread(self._stop.wait)
-            self.figures.ended = time.monotonic()
+            self.metrics.ended = time.monotonic()
             stop.set()
             _, late = await asyncio.wait(working, timeout=STOP_TIMEOUT_SECONDS)
             for task in late:
@@ -145,15 +145,15 @@ class Load:
 
     async def _all_begin(self, *waits: Coroutine[Any, Any, Any]) -> None:
         try:
-            async with asyncio.timeout(self.patience):
+            async with asyncio.timeout(self.timeout_seconds):
                 await asyncio.gather(*waits)
         except TimeoutError:
-            raise ConsistencyViolation([f"not every client was answered within {self.patience:g} s"]) from None
+            raise ConsistencyViolation([f"not every client was answered within {self.timeout_seconds:g} s"]) from None
 
     def _client(self, name: str) -> Client:
         # Each client starts with a different target, as if it had picked one at random.
         self._clients += 1
-        return Client(name, self._dial, self.figures, first=self._clients - 1)
+        return Client(name, self._dial, self.metrics, first=self._clients - 1)
 
     def _actors(self) -> list[Actor]:
         mix = self._mix

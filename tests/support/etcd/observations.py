@@ -125,7 +125,7 @@ def cluster(
                 ordinal=_ordinal(m),
                 uid=f"pod-{m}",
                 outdated=m in outdated,
-                complaint=(complaints or {}).get(m, ""),
+                failure_reason=(complaints or {}).get(m, ""),
                 crash_looping=(complaints or {}).get(m, "").startswith("CrashLoopBackOff"),
                 found_no_data=m in lost,
                 address=f"10.0.0.{_ordinal(m)}",

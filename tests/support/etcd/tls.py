@@ -72,7 +72,7 @@ class TlsHarness:
             now=self.now,
             tls=found,
             credentials=observed.credentials,
-            stateful_set=msgspec.structs.replace(made, terms=self.config, trust=self.template)
+            stateful_set=msgspec.structs.replace(made, tls_config=self.config, trust=self.template)
             if self.managed
             else None,
             pods=tuple(msgspec.structs.replace(p, trust=self.trusts[p.name]) for p in whole.pods)

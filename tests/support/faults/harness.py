@@ -33,14 +33,14 @@ class Harness:
 
     def __init__(
         self, access: ClientConfig, module: str, watched: Sequence[Resource], folder: Path,
-        called: Callable[[str], str] = str, patience: float = TIMEOUT_SECONDS,
+        called: Callable[[str], str] = str, timeout_seconds: float = TIMEOUT_SECONDS,
     ) -> None:  # fmt: skip
         self.namespace = f"faults-{uuid.uuid4().hex[:8]}"
         self.access = access
         self.client = Client(access)
         self.proxy = Proxy(access)
         self.audit = Audit(access, self.namespace, watched, called)
-        self.patience = patience
+        self.timeout_seconds = timeout_seconds
         self.folder = folder / self.namespace
         self.log = self.folder / "operator.log"
         self.starts = 0
@@ -99,7 +99,7 @@ class Harness:
 
         On a busy machine, a reconcile can take longer than that to reach its first write.
         """
-        end = time.monotonic() + self.patience * TIMEOUT_FACTOR
+        end = time.monotonic() + self.timeout_seconds * TIMEOUT_FACTOR
         written = len(self.proxy.writes)
         since = time.monotonic()
         while True:

@@ -190,10 +190,14 @@ class _Writer:
         names = [n for n, f in FUNCTIONS.items() if f.result == type_ and (f.feature.since > (2, 42)) == new]
         name = "info" if type_ == VECTOR and self.rare(0.5) else self.rng.choice(names)
         signature = FUNCTIONS[name]
-        count = self.rng.randint(signature.fewest, min(signature.most, signature.fewest + 2))
+        count = self.rng.randint(signature.min_arguments, min(signature.max_arguments, signature.min_arguments + 2))
         if self.rare(0.5):
             count = self.rng.choice(
-                [max(signature.fewest - 1, 0), min(signature.most, 12), min(signature.most, 12) + 1]
+                [
+                    max(signature.min_arguments - 1, 0),
+                    min(signature.max_arguments, 12),
+                    min(signature.max_arguments, 12) + 1,
+                ]
             )
         types = [*signature.parameters, *(signature.parameters[-1:] or [SCALAR]) * count][:count]
         arguments = [self.expression(each, depth if count < 6 else 0) for each in types]

@@ -26,7 +26,7 @@ from tests.support.simulation.etcd.world import EtcdWorld
 from tests.support.simulation.invariants import InvariantViolation
 
 SECRETS = {"mode": "Secrets", "peerSecret": "peer", "serverSecret": "server", "clientSecret": "client"}
-CREDENTIALS = Credentials(authorities=b"ca", server_name="db")
+CREDENTIALS = Credentials(ca_bundle=b"ca", server_name="db")
 
 
 class TlsWorld(EtcdWorld):

@@ -19,7 +19,7 @@ from prom_operator.server.observation.job_results import RestoreSource
 def with_sources(template: JobTemplate, sources: Sequence[RecoverySource]) -> JobTemplate:
     """Add a `--source` for each source that the Job can read, with its Secrets, identity and PVC."""
     secrets = dict(template.secrets)
-    patch = template.more
+    patch = template.pod_patch
     encoded = []
 
     def mount(secret: str | None) -> str:
@@ -39,7 +39,7 @@ def with_sources(template: JobTemplate, sources: Sequence[RecoverySource]) -> Jo
         encoded.append(msgspec.json.encode(option).decode())
         patch = merge_pod_template(patch, access_patch(replace(destination, client_encryption=None), template.program))
     arguments = [*template.arguments, *format_args({"source": encoded})]
-    return replace(template, arguments=arguments, secrets=secrets, more=patch)
+    return replace(template, arguments=arguments, secrets=secrets, pod_patch=patch)
 
 
 def readable_sources(sources: Sequence[RecoverySource]) -> list[RecoverySource]:

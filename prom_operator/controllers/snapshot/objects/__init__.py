@@ -59,7 +59,7 @@ def snapshot_task(
         secrets=s3_mounts(spec.destination),
         longest=DEADLINE_SECONDS,
         pod_template=replica.pod_template,
-        more=replica.pod_patch("snapshot", {"affinity": next_to_pod(replica.pod)}, read_only=True),
+        pod_patch=replica.pod_patch("snapshot", {"affinity": next_to_pod(replica.pod)}, read_only=True),
         settings=spec.jobs,
         location=spec.destination,
     )

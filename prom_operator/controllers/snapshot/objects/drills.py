@@ -67,7 +67,7 @@ def _restore_task(observed: SnapshotObservation, source: SnapshotSource) -> JobT
         secrets=s3_mounts(destination),
         longest=DEADLINE_SECONDS,
         pod_template=replica.pod_template,
-        more=replica.pod_patch(_RESTORE, {"volumes": [_temporary_volume(source)]}),
+        pod_patch=replica.pod_patch(_RESTORE, {"volumes": [_temporary_volume(source)]}),
         settings=observed.spec.jobs,
         location=destination,
     )

@@ -102,12 +102,12 @@ def test_bundle_of_both_cas_accepts_old_and_new_certificates(ca: KeyPair, tmp_pa
 
 def test_parsed_fields_match_the_issued_certificate(ca: KeyPair) -> None:
     info = parse_certificate(issue_certificate(ca, SERVER, NOW, DAY).certificate)
-    assert (info.common_name, info.names, info.certifies) == ("db", SERVER.names, False)
+    assert (info.common_name, info.names, info.is_ca) == ("db", SERVER.names, False)
     assert info.issuer_key_id == parse_certificate(ca.certificate).key_id != ""
     assert info.not_before < NOW < info.not_after
     assert abs(info.not_after - NOW - DAY) < 2
     root = parse_certificate(ca.certificate)
-    assert root.certifies
+    assert root.is_ca
     assert abs(root.not_after - NOW - CA_LIFETIME_SECONDS) < 2
 
 

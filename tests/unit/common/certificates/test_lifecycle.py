@@ -22,7 +22,7 @@ REQUEST = {ROTATE_CA: "1"}
 
 def certificates(ca=CA, annotations=None, *, all_trust=True, at_rest=True, stale=(), restarts_pods=True, **fields):
     return Certificates(
-        desired=DesiredCertificates(authority="db-ca", common_name="db", secrets={}, subjects={}, life=DAY),
+        desired=DesiredCertificates(ca_secret="db-ca", common_name="db", secrets={}, subjects={}, lifetime_seconds=DAY),
         observed=ObservedCertificates(authority=ca, stale=stale),
         context=RotationContext(now=NOW, annotations=annotations or {}, all_trust=all_trust, at_rest=at_rest),
         publication=None,

@@ -132,7 +132,7 @@ def test_storage_class_that_an_earlier_release_refused_has_no_effect_without_an_
 @pytest.mark.parametrize(("owners", "deleted"), [((), []), (("uid-c-es-old",), ["data-c-es-old-0"])])
 def test_retained_pvc_still_goes_with_a_stateful_set_that_owns_it(owners, deleted):
     before = cluster(spec_of(MASTER, DATA, node_set("old", 1, roles=["data"])))
-    before = replace(before, workloads=tuple(replace(w, volumes_go=False) for w in before.workloads))
+    before = replace(before, workloads=tuple(replace(w, deletes_drained_pvcs=False) for w in before.workloads))
     predicted = after(before, SPEC, pvc_owners={"data-c-es-old-0": owners})
     assert [loss.name for loss in predicted.data_loss] == deleted
     assert noted(predicted, "kept: data-c-es-old-0") == (not deleted)

@@ -107,7 +107,7 @@ async def test_tier_preferences_are_parsed() -> None:
 async def test_auto_expand_replicas_are_parsed() -> None:
     settings = {".kibana_1": "0-1", "wide": "2-all", "plain": "false"}
     response = {name: {"settings": {"index.auto_expand_replicas": value}} for name, value in settings.items()}
-    assert await Client(Transport({**response, "more": {"settings": {}}})).least_copies() == {".kibana_1": 1, "wide": 3}
+    assert await Client(Transport({**response, "more": {"settings": {}}})).min_copies() == {".kibana_1": 1, "wide": 3}
 
 
 async def test_closed_indices_with_listed_shards_are_not_unallocated() -> None:
@@ -153,7 +153,7 @@ async def test_relocating_shard_counts_on_both_nodes() -> None:
 async def test_a_system_index_that_the_settings_api_hides_needs_one_copy():
     shown = {".tasks": {"index.auto_expand_replicas": "1-2"}, ".mine": {"index.uuid": "u"}}
     client = Client(Transport({index: {"settings": settings} for index, settings in shown.items()}))
-    assert await client.least_copies({".geoip_databases", ".tasks", ".mine", "new"}) == {
+    assert await client.min_copies({".geoip_databases", ".tasks", ".mine", "new"}) == {
         ".geoip_databases": 1,
         ".tasks": 2,
     }

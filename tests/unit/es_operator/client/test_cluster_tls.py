@@ -51,7 +51,7 @@ async def node(authority: KeyPair, tmp_path: Path, monkeypatch: pytest.MonkeyPat
 
 
 def me(authority: KeyPair, name: str = NAME, password: str = 'pä"ss\n') -> Credentials:
-    return Credentials(authorities=authority.certificate, server_name=name, user="me", password=password)
+    return Credentials(ca_bundle=authority.certificate, server_name=name, user="me", password=password)
 
 
 async def test_node_is_verified_by_service_name_instead_of_address(node: None, authority: KeyPair) -> None:

@@ -26,7 +26,7 @@ UNTRUSTED = certificate("search", ca("other"), names=["search"])
 
 
 def trusting(anchor: KeyPair) -> Credentials:
-    return Credentials(authorities=anchor.certificate, server_name="search", user="me", password="secret")
+    return Credentials(ca_bundle=anchor.certificate, server_name="search", user="me", password="secret")
 
 
 @pytest.mark.parametrize(

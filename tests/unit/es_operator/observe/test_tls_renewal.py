@@ -251,4 +251,4 @@ async def test_source_with_a_public_certificate_is_verified(search, tmp_path, mo
     observed = await search.see()
     observed = replaced(observed, pods=tuple(replace(pod, adopted=True) for pod in observed.pods))
     credentials = await read_credentials(observed, observed.tls.config, search.world)
-    assert handshake(served, credentials.authorities, credentials.server_name)
+    assert handshake(served, credentials.ca_bundle, credentials.server_name)

@@ -72,7 +72,7 @@ async def test_public_certificate_is_verified_across_changes_of_its_intermediate
     observed = await search.see()
     credentials = await read_credentials(observed, observed.tls.config, search.world)
     for served in (first, await mounted(search)):
-        assert handshake(served, credentials.authorities, credentials.server_name)
+        assert handshake(served, credentials.ca_bundle, credentials.server_name)
 
 
 async def test_companions_verify_the_name_of_a_public_certificate(search):

@@ -104,9 +104,9 @@ def test_impossible_drain_is_not_started() -> None:
 def test_auto_expanding_replicas_do_not_block_a_drain() -> None:
     """Kibana's indices have a replica whenever there are two nodes, which would block scaling from two to one."""
     held = copies(".kibana_1", "c-es-d-0", "c-es-d-1", "c-es-d-2")
-    observed = with_cluster(shrinking(2, held, excluded=""), least_copies={".kibana_1": 1})
+    observed = with_cluster(shrinking(2, held, excluded=""), min_copies={".kibana_1": 1})
     assert next_calls(observed) == [ExcludeFromAllocation(("c-es-d-2", "c-es-d-3"))]
-    assert waits_for(with_cluster(observed, least_copies={".kibana_1": 3})) == "DrainImpossible"
+    assert waits_for(with_cluster(observed, min_copies={".kibana_1": 3})) == "DrainImpossible"
 
 
 def test_no_data_node_is_removed_while_an_unmovable_index_is_closed() -> None:

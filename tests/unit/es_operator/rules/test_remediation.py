@@ -147,14 +147,16 @@ def test_pod_stuck_on_a_lost_kubernetes_node_is_reported() -> None:
     """Manual action is required, so the status must not just say that the node is restarting."""
     observed = running()
     assert observed.cluster is not None
-    ends = msgspec.structs.replace(observed.pods[2], terminating=True, ready=False, ends=NOW - 600, node_name="rack-7")
+    ends = msgspec.structs.replace(
+        observed.pods[2], terminating=True, ready=False, termination_deadline=NOW - 600, node_name="rack-7"
+    )
     gone = with_cluster(replaced(observed, pods=(*observed.pods[:2], ends)), nodes=observed.cluster.nodes[:2])
     for state in (gone, outdated(gone, "c-es-all-0"), asks_for(gone, spec_of(node_set(count=2)))):
         plan = analyze(state)
         assert plan.reasons[0].code == "PodCannotEnd"
         assert "kubectl taint nodes rack-7" in plan.reasons[0].message
         assert {c.type: c.status for c in plan.conditions}["Degraded"] == "True"
-    ending = msgspec.structs.replace(ends, ends=NOW + 60)
+    ending = msgspec.structs.replace(ends, termination_deadline=NOW + 60)
     assert waits_for(replaced(gone, pods=(*observed.pods[:2], ending))) != "PodCannotEnd"
 
 
@@ -268,7 +270,9 @@ def stopping(observed: Observation, ends: float = NOW + 100) -> Observation:
     """The kubelet reports a pod whose process exited on SIGTERM as Failed, with the end of its log."""
     first, *others = observed.pods
     exited = {"failure_reason": "the pod is in phase Failed", "exit_error": "node closed", "ready": False}
-    return replaced(observed, pods=(msgspec.structs.replace(first, terminating=True, ends=ends, **exited), *others))
+    return replaced(
+        observed, pods=(msgspec.structs.replace(first, terminating=True, termination_deadline=ends, **exited), *others)
+    )
 
 
 def test_terminating_pod_is_not_reported_as_failing_to_start() -> None:

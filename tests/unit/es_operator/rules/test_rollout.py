@@ -152,7 +152,7 @@ def test_nothing_else_restarts_until_the_node_is_back() -> None:
     )
     waiting = with_cluster(replaced(observed, pods=young), nodes=away, settings={ALLOCATION_SETTING: "primaries"})
     assert waits_for(waiting) == "NodesStart"
-    ending = pod("c-es-all-2", "c-es-all", terminating=True, ends=NOW + 100)
+    ending = pod("c-es-all-2", "c-es-all", terminating=True, termination_deadline=NOW + 100)
     held = with_cluster(observed, settings={ALLOCATION_SETTING: "primaries"})
     assert waits_for(replaced(held, pods=(*held.pods[:2], ending))) == "RestartUnderWay"
     between_two_pods = replaced(with_cluster(held, nodes=away), pods=held.pods[:2])

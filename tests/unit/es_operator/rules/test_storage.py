@@ -158,12 +158,12 @@ def test_volume_is_deleted_only_with_a_drained_node() -> None:
     """Kubernetes does not check what a volume holds, so `kubectl scale --replicas=0` would delete all data."""
     observed = running(sized(10, count=2))
     (live,) = observed.workloads
-    lowered = replaced(observed, workloads=(msgspec.structs.replace(live, parting=True),))
+    lowered = replaced(observed, workloads=(msgspec.structs.replace(live, deletes_pvcs_when_scaled=True),))
     assert _kept(observed) == []
     assert _kept(lowered) == [RetainClaimsWhenScaled("c-es-all", "uid-c-es-all", "7", 2)]
 
     (other,) = running(spec_of(node_set("other", 2))).workloads
-    unwanted = msgspec.structs.replace(other, parting=True)
+    unwanted = msgspec.structs.replace(other, deletes_pvcs_when_scaled=True)
     assert [c.workload for c in _kept(replaced(lowered, workloads=(live, unwanted)))] == ["c-es-other"]
 
     last = msgspec.structs.replace(observed.pods[0], name="c-es-all-2")
@@ -176,7 +176,7 @@ def test_removed_node_set_keeps_its_retention_policy() -> None:
     other = node_set("other", 1, roles=["data"])
     for goes in (True, False):
         observed = asks_for(running(spec_of(node_set(), other)), spec_of(node_set()))
-        sets = tuple(msgspec.structs.replace(w, volumes_go=goes) for w in observed.workloads)
+        sets = tuple(msgspec.structs.replace(w, deletes_drained_pvcs=goes) for w in observed.workloads)
         observed = with_cluster(replaced(observed, workloads=sets), settings=emptying("c-es-other-0"))
         assert next_calls(observed) == [LowerReplicas("c-es-other", "uid-c-es-other", "7", 0, ("c-es-other-0",), goes)]
 

@@ -196,7 +196,7 @@ async def test_over_tls_each_side_checks_the_other() -> None:
     async def asked(by: Any, trusting: Any, name: str = NAME) -> int:
         own = issue_certificate(by, Subject(common_name="root", client=True), now, 3600)
         credentials = Credentials(
-            authorities=trusting.certificate, server_name=name, certificate=own.certificate, key=own.key
+            ca_bundle=trusting.certificate, server_name=name, certificate=own.certificate, key=own.key
         )
         assert "PRIVATE" not in repr(credentials)
         reply = await query_cluster({"db-0": "127.0.0.1"}, port=etcd.port, credentials=credentials)

@@ -20,7 +20,7 @@ PAST = (-100.0, -10.0)
 
 
 async def errors(port: int, own: KeyPair = OPERATOR) -> dict[str, HandshakeError]:
-    credentials = Credentials(authorities=ROOT.certificate, server_name="db", certificate=own.certificate, key=own.key)
+    credentials = Credentials(ca_bundle=ROOT.certificate, server_name="db", certificate=own.certificate, key=own.key)
     report = await query_cluster({"db-0": "127.0.0.1"}, port=port, credentials=credentials)
     assert not report.answers
     return dict(report.handshake_errors)

@@ -76,7 +76,7 @@ def test_job_that_cannot_start_is_recreated_after_a_fix() -> None:
     assert isinstance(step.action, Apply)
     applied = with_applied_hash(step.action.object)["metadata"]["annotations"][APPLIED_HASH]
     stuck = ObservedRestoreJob(
-        name="j", uid="7", id="r1", part="choose", applied=applied, complaint="ErrImagePull: no such image"
+        name="j", uid="7", id="r1", part="choose", applied=applied, stall_reason="ErrImagePull: no such image"
     )
     assert analyze(observation(run=stuck)).steps == ()
     corrected = JobContext(PLACE.kind, "ns", "db", "ours:2", PLACE.owner, {})
@@ -84,7 +84,7 @@ def test_job_that_cannot_start_is_recreated_after_a_fix() -> None:
     assert step.action == Delete("batch/v1", "Job", "ns", "j", "7", propagation="Foreground")
     going = msgspec.structs.replace(stuck, terminating=True)
     assert analyze(observation(run=going, context=corrected)).steps == ()
-    starts = msgspec.structs.replace(stuck, complaint="")
+    starts = msgspec.structs.replace(stuck, stall_reason="")
     assert analyze(observation(run=starts, context=corrected)).steps == ()
 
 
@@ -176,7 +176,7 @@ def test_final_status_reports_lost_revisions() -> None:
 
 
 def test_missing_source_is_pending_and_unsupported_source_fails() -> None:
-    nowhere = RestoreRequest(id="r1", asked_by="EtcdRestore back", complaint="GCS is not served")
+    nowhere = RestoreRequest(id="r1", asked_by="EtcdRestore back", source_error="GCS is not served")
     assert phase(observation(request=nowhere)) == "Pending"
     assert phase(observation(request=nowhere, key=KEY._replace(kind=coreos_v1beta2_restore.KIND.key))) == "Failed"
 

@@ -60,7 +60,7 @@ def made_with(holding: TlsConfig, **tls: Any) -> Observation:
     agreed = effective_tls_config(desired_tls_config("db", observed.spec.tls), holding, None)
     return msgspec.structs.replace(
         observed,
-        stateful_set=msgspec.structs.replace(observed.stateful_set, terms=holding),
+        stateful_set=msgspec.structs.replace(observed.stateful_set, tls_config=holding),
         tls=TlsObservation(config=agreed),
     )
 

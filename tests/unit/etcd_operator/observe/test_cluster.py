@@ -50,7 +50,7 @@ async def complaint(waiting: dict[str, Any], ended: dict[str, Any] | None = None
     }  # fmt: skip
     world.store(POD).put(msgspec.convert(pod, Pod))
     observed = await observe(KEY, decode(v1.KIND, manifest), world)
-    return observed.pods[0].complaint
+    return observed.pods[0].failure_reason
 
 
 @pytest.mark.parametrize(("owner", "code"), [("uid-db", "RunByAnotherOperator"), ("another", "")])

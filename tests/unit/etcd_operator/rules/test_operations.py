@@ -64,7 +64,7 @@ def test_repair_waits_for_nothing():
 )
 def test_restore_goes_first_unless_it_is_stuck(observed, action):
     assert next_actions(asked(observed)) == []
-    stuck = replace(chosen(), ended=False, succeeded=False, complaint="ErrImagePull")
+    stuck = replace(chosen(), ended=False, succeeded=False, stall_reason="ErrImagePull")
     assert next_actions(asked(observed, stuck)) == [action]
 
 
@@ -81,7 +81,7 @@ def test_cluster_is_not_settled_while_a_move_recreates_its_stateful_set():
 @pytest.mark.parametrize(
     ("problem", "expected"),
     [
-        ({"complaint": "CrashLoopBackOff: sidecar"}, ["RestartMember db-1"]),
+        ({"failure_reason": "CrashLoopBackOff: sidecar"}, ["RestartMember db-1"]),
         ({"unready_seconds": 600}, ["RestartMember db-1"]),
         ({"unready_seconds": 5}, []),
     ],

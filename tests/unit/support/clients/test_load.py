@@ -26,7 +26,7 @@ def run(fault: str) -> Load:
 
 def test_correct_store_passes_and_metrics_are_reported() -> None:
     load = run("")
-    summary = load.figures.summary()
+    summary = load.metrics.summary()
     assert summary["acknowledged_writes"] > 50
     assert (summary["retried"], summary["failed_after_retry"]) == (0, 0)
     assert 0 < summary["p50_ms"] <= summary["p99_ms"]
@@ -38,8 +38,8 @@ def test_correct_store_passes_and_metrics_are_reported() -> None:
 @pytest.mark.parametrize("trouble", ["refuses", "drops proposals", "answers too late"])
 def test_failed_requests_are_retried_once_and_counted(trouble: str) -> None:
     load = run(trouble)
-    assert load.figures.summary()["retried"] > 0
-    assert len(load.figures.failures) == 1
+    assert load.metrics.summary()["retried"] > 0
+    assert len(load.metrics.failures) == 1
 
 
 def test_broken_watches_resume_without_a_gap() -> None:
@@ -71,6 +71,6 @@ def test_inconsistency_is_detected(lie: str, said: str) -> None:
 
 def test_unresponsive_cluster_fails() -> None:
     load = Load(Dial(("127.0.0.1:1",)), Mix(), run="none")
-    load.patience = 0.5
+    load.timeout_seconds = 0.5
     with pytest.raises(ConsistencyViolation, match="not every client was answered"), load:
         pass

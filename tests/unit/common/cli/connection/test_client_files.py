@@ -14,7 +14,7 @@ CA = ca("test")
 def test_etcdctl_skips_verification_only_without_a_loopback_name(name, verified):
     served = certificate("server", CA, names=[name]).certificate
     endpoint = Endpoint(
-        port=1, example="", client="etcdctl", tls=True, authorities=CA.certificate, server_certificate=served
+        port=1, example="", client="etcdctl", tls=True, ca_bundle=CA.certificate, server_certificate=served
     )
     client = client_files(endpoint, 2379, "folder")
     assert client.verified == verified == ("ETCDCTL_INSECURE_SKIP_TLS_VERIFY" not in client.variables)

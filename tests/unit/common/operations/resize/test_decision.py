@@ -13,7 +13,7 @@ from common.operations.resize.observation import RECORD, Candidate, FinishResize
 from common.testing.kubernetes.documents import merged
 from common.testing.kubernetes.resizes import resized
 
-APP = ResizeApplication(container="db", field="spec.resources", stays="")
+APP = ResizeApplication(container="db", field="spec.resources", restart_note="")
 BURSTABLE = {"requests": {"cpu": "1", "memory": "1Gi"}, "limits": {"cpu": "2", "memory": "1Gi"}}
 GUARANTEED = {"limits": {"cpu": "2", "memory": "1Gi"}}
 MORE_CPU = {"limits": {"cpu": "3"}}

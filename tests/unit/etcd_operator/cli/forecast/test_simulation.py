@@ -53,7 +53,7 @@ def with_own_ca(**fields):
     return replace(
         observed,
         tls=TlsObservation(config=config, authority=ca, leaves=leaves, deployed_trust="1"),
-        stateful_set=replace(observed.stateful_set, terms=config, trust="1"),
+        stateful_set=replace(observed.stateful_set, tls_config=config, trust="1"),
         pods=tuple(replace(pod, trust="1") for pod in observed.pods),
     )
 
@@ -207,7 +207,7 @@ def test_provided_secret_restarts_members_only_for_other_cas():
         return replace(observed, tls=TlsObservation(config=config, leaves=leaves, deployed_trust="old"))
 
     before = with_secret(cluster(tls={"mode": "Secrets", "peerSecret": "peers"}), "old", "first")
-    before = replace(before, stateful_set=replace(before.stateful_set, terms=before.tls.config, trust="old"))
+    before = replace(before, stateful_set=replace(before.stateful_set, tls_config=before.tls.config, trust="old"))
     templates = templates_of(before)
     assert predict(with_secret(before, "old", "renewed"), templates) == Forecast()
     replaced = with_secret(before, "new", "renewed")

@@ -94,7 +94,7 @@ class Member:
     def ask_for_fresh_report(self, pool):
         """Return the future report once the request has reached the follower."""
         report = pool.submit(self.follower.report, fresh=True)
-        assert self.follower._asked.wait(60)
+        assert self.follower._report_requested.wait(60)
         self.now += 0.125
         return report
 

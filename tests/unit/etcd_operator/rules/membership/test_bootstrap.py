@@ -94,7 +94,7 @@ def test_unreadable_config_map_is_decoded_conservatively() -> None:
 
 
 def test_stuck_pod_with_an_outdated_template_is_recreated() -> None:
-    stuck = ObservedPod(name="db-0", ordinal=0, uid="p", outdated=True, complaint="ImagePullBackOff")
+    stuck = ObservedPod(name="db-0", ordinal=0, uid="p", outdated=True, failure_reason="ImagePullBackOff")
     fine = ObservedPod(name="db-1", ordinal=1, uid="q", outdated=True)
     observed = msgspec.structs.replace(
         new(), record=decode_record(applied(new(), "ConfigMap")["data"]), pods=(stuck, fine)
@@ -104,7 +104,7 @@ def test_stuck_pod_with_an_outdated_template_is_recreated() -> None:
 
 def test_pod_whose_empty_dir_may_hold_data_is_not_deleted() -> None:
     observed = cluster("abc", ephemeral=True, known=False, outdated="abc", down="abc")
-    pods = tuple(msgspec.structs.replace(p, complaint="CrashLoopBackOff") for p in observed.pods)
+    pods = tuple(msgspec.structs.replace(p, failure_reason="CrashLoopBackOff") for p in observed.pods)
     assert next_actions(msgspec.structs.replace(observed, pods=pods)) == []
 
 

@@ -25,10 +25,12 @@ from tests.support.etcd.observations import cluster, next_actions, non_apply_ste
 NOW = 1_000_000.0
 
 
-def corrupt(*named: int, outvoted: tuple[int, ...] | None = None, members: str = "abc", **rest: Any) -> Observation:
+def corrupt(
+    *named: int, diverged_members: tuple[int, ...] | None = None, members: str = "abc", **rest: Any
+) -> Observation:
     """A cluster with a CORRUPT alarm."""
     alarms = tuple(Alarm(i, CORRUPT) for i in named)
-    return msgspec.structs.replace(cluster(members, **rest), alarms=alarms, outvoted=outvoted, now=NOW)
+    return msgspec.structs.replace(cluster(members, **rest), alarms=alarms, diverged_members=diverged_members, now=NOW)
 
 
 def ending(signs: dict[str, DataFault], members: str = "abc", **rest: Any) -> Observation:
@@ -45,18 +47,18 @@ def test_member_named_by_the_alarm_is_replaced() -> None:
 
 
 def test_hash_majority_overrides_the_member_named_by_the_alarm() -> None:
-    assert next_actions(corrupt(0x101, outvoted=(0x102,))) == ["RemoveMember db-2"]
-    assert next_actions(corrupt(0, outvoted=(0x102,))) == ["RemoveMember db-2"]
+    assert next_actions(corrupt(0x101, diverged_members=(0x102,))) == ["RemoveMember db-2"]
+    assert next_actions(corrupt(0, diverged_members=(0x102,))) == ["RemoveMember db-2"]
 
 
 def test_wrongly_named_member_stays_after_the_corrupt_one_is_removed() -> None:
     """Before 3.5.5 the alarm can name a healthy member. Removing it too would leave one copy of three."""
-    observed = corrupt(0x101, outvoted=(), members="bc", leader="c")
-    (step,) = non_apply_steps(analyze(msgspec.structs.replace(observed, alike=(0x101, 0x102))))
+    observed = corrupt(0x101, diverged_members=(), members="bc", leader="c")
+    (step,) = non_apply_steps(analyze(msgspec.structs.replace(observed, majority_members=(0x101, 0x102))))
     assert step.action == DisarmAlarm(Alarm(0x101, CORRUPT))
-    assert next_actions(msgspec.structs.replace(corrupt(0x101, outvoted=()), alike=(0x100, 0x102))) == [
-        "RemoveMember db-1"
-    ]
+    assert next_actions(
+        msgspec.structs.replace(corrupt(0x101, diverged_members=()), majority_members=(0x100, 0x102))
+    ) == ["RemoveMember db-1"]
 
 
 def test_corrupt_leader_transfers_leadership_to_a_healthy_member() -> None:
@@ -86,8 +88,10 @@ def test_alarm_of_a_removed_member_is_disarmed_immediately() -> None:
 
 
 def test_alarm_without_a_member_is_disarmed_only_if_the_hashes_agree() -> None:
-    assert [s.action for s in non_apply_steps(analyze(corrupt(0, outvoted=())))] == [DisarmAlarm(Alarm(0, CORRUPT))]
-    unclear = corrupt(0, outvoted=None)
+    assert [s.action for s in non_apply_steps(analyze(corrupt(0, diverged_members=())))] == [
+        DisarmAlarm(Alarm(0, CORRUPT))
+    ]
+    unclear = corrupt(0, diverged_members=None)
     assert next_actions(unclear) == []
     assert reasons(unclear) == ["CorruptionUnclear"]
 

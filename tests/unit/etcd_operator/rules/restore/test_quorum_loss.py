@@ -253,7 +253,7 @@ def test_job_that_cannot_start_is_recreated_after_a_fix() -> None:
     """Otherwise it would keep its old pull secrets and wait forever, with all members stopped."""
     made = with_applied_hash(applied(rebuilding("Forcing"), "Job"))["metadata"]["annotations"][APPLIED_HASH]
     stuck = ObservedRestoreJob(
-        name="j", uid="7", id="q", part="rebuild", applied=made, complaint="ErrImagePull: no such image"
+        name="j", uid="7", id="q", part="rebuild", applied=made, stall_reason="ErrImagePull: no such image"
     )
     observed = rebuilding("Forcing", stuck)
     assert confirmations(analyze(observed)) == []

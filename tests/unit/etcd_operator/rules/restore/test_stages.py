@@ -300,7 +300,7 @@ def test_old_data_is_deleted_only_when_all_members_are_ready_and_updated() -> No
 def test_blocked_cleanup_is_reported() -> None:
     """A ReadWriteOncePod volume cannot be shared with its member, so the Job's pod never starts."""
     blocked = ObservedRestoreJob(
-        name="t", id="r1", part="tidy", pod="db-0", complaint="Unschedulable: ReadWriteOncePod"
+        name="t", id="r1", part="tidy", pod="db-0", stall_reason="Unschedulable: ReadWriteOncePod"
     )
     plan = analyze(asked(over(cluster("abc"), leftovers=("db-0", "db-1")), blocked))
     assert "; db-0: Unschedulable: ReadWriteOncePod" in plan.reasons[0].message

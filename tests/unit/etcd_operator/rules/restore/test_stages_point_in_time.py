@@ -241,7 +241,7 @@ RUNNING = ObservedRestoreJob(name="j", id=AUTOMATIC, part="choose", started_at=8
         (replace(selected(AUTOMATIC), outcome=RestoreResult(chosen=CHOSEN)), ""),
         (selected(AUTOMATIC, size=4 << 30), "reaches revision 50, but the volumes are too small"),
         (replace(RUNNING, ended=True, outcome=RestoreResult(message="Access denied")), "be read: Access denied"),
-        (replace(RUNNING, complaint="ErrImagePull"), "no result in 120 s: ErrImagePull"),
+        (replace(RUNNING, stall_reason="ErrImagePull"), "no result in 120 s: ErrImagePull"),
         (replace(RUNNING, started_at=300.0), "no result in 600 s"),
     ],
     ids=["not ahead", "other cluster", "no stream", "too large", "failed", "cannot start", "hangs"],

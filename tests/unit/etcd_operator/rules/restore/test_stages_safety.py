@@ -314,6 +314,6 @@ def test_members_tidy_volumes_that_no_job_can_share(mode, asked_by, by_init_cont
 
     assert init_containers(observed) == ["restore-tidy"] * by_init_container
     assert ("TidyingUp" in reasons(observed)) != by_init_container
-    assert init_containers(replace(observed, pods=(replace(observed.pods[0], tidied=True),))) == []
-    never_joined = replace(observed, pods=(replace(observed.pods[0], tidied=True, ready=False),))
+    assert init_containers(replace(observed, pods=(replace(observed.pods[0], cleanup_succeeded=True),))) == []
+    never_joined = replace(observed, pods=(replace(observed.pods[0], cleanup_succeeded=True, ready=False),))
     assert init_containers(never_joined) == init_containers(observed)

@@ -301,7 +301,9 @@ def turned_back(made: str, formed: bool) -> Observation:
 
 def ending(observed: Observation, needs: tuple[int, int]) -> Observation:
     """Make every pod exit because it is older than its data."""
-    pods = tuple(msgspec.structs.replace(p, needs=needs, complaint="CrashLoopBackOff: invalid") for p in observed.pods)
+    pods = tuple(
+        msgspec.structs.replace(p, needs=needs, failure_reason="CrashLoopBackOff: invalid") for p in observed.pods
+    )
     return msgspec.structs.replace(observed, pods=pods)
 
 
@@ -377,7 +379,7 @@ def test_cluster_version_is_recorded_for_outages() -> None:
 def test_a_crash_loop_is_recognized_in_any_wording() -> None:
     observed = cluster("abc", unstarted="c", outdated="ab", ephemeral=True, **STUCK)
     *others, last = observed.pods
-    crashing = msgspec.structs.replace(last, complaint="it keeps exiting", crash_looping=True)
+    crashing = msgspec.structs.replace(last, failure_reason="it keeps exiting", crash_looping=True)
     assert reasons(msgspec.structs.replace(observed, pods=(*others, crashing))) == ["Upgrading"]
 
 

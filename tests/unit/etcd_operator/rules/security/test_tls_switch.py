@@ -30,7 +30,7 @@ def at(stage, schemes=("http",), tls=SECRETS, **fields):
     return replace(
         observed,
         tls=TlsObservation(config=config, cert_manager_installed=True),
-        stateful_set=replace(observed.stateful_set, terms=config),
+        stateful_set=replace(observed.stateful_set, tls_config=config),
         members=tuple(replace(m, url=urls[m.id][0], other_urls=tuple(urls[m.id][1:])) for m in observed.members),
         claims=tuple(replace(pvc, peers_by_tls=bool(config.peer)) for pvc in observed.claims),
     )
@@ -72,7 +72,7 @@ def test_stage_ends_only_when_every_member_is_healthy_and_current(stage, schemes
     assert (saved(observed).tls.stage, saved(observed).version) == (following, observed.record.version)
     for fault in ("down", "outdated", "unready", "behind", "learner"):
         assert saved(at(stage, schemes, **{fault: "c"})).tls.stage == stage, fault
-    for stale in ({"settled": False}, {"terms": TLS_OFF}):
+    for stale in ({"settled": False}, {"tls_config": TLS_OFF}):
         assert saved(replace(observed, stateful_set=replace(observed.stateful_set, **stale))).tls.stage == stage
 
 

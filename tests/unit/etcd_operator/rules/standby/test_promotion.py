@@ -179,7 +179,7 @@ def test_follower_and_promotion_mount_the_encryption_keys():
         ([], {}, "triad:old"),
         ([cut_off(9, seconds=5)], {}, "triad:old"),
         ([FollowerReport(reason="ChecksumMismatch")], {}, "triad:new"),
-        ([], {"complaint": "ImagePullBackOff"}, "triad:new"),
+        ([], {"failure_reason": "ImagePullBackOff"}, "triad:new"),
         ([report(9)] * 3, {"outdated": True}, "triad:new"),
     ],
 )

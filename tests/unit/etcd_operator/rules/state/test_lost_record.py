@@ -76,6 +76,6 @@ def test_learner_accounts_for_its_volume_but_has_no_vote():
 @pytest.mark.parametrize(("complaint", "counted"), [("", (2, 4)), ("ImagePullBackOff", (0, 2))])
 def test_silent_learner_is_a_possible_voter_if_its_pod_runs(complaint, counted):
     observed = recreated("bc", listing(A, "abcd", learner=True), members="abcd")
-    learner = replace(observed.pods[3], address="127.0.0.4", complaint=complaint)
+    learner = replace(observed.pods[3], address="127.0.0.4", failure_reason=complaint)
     observed = replace(observed, pods=(*observed.pods[:3], learner))
     assert count_lost_voters(reconciled(observed)) == counted

@@ -25,7 +25,9 @@ def moving(members, **fields):
     observed = cluster(members, size=3, storage=SMALL, **fields)
     claims = tuple(replace(c, requested=1024 * MIB) if c.ordinal == 3 else c for c in observed.claims)
     observed = recorded(replace(observed, claims=claims))
-    return replace(observed, stateful_set=replace(observed.stateful_set, asked=pvc_spec(observed.spec.storage)))
+    return replace(
+        observed, stateful_set=replace(observed.stateful_set, requested_claim_spec=pvc_spec(observed.spec.storage))
+    )
 
 
 @pytest.mark.parametrize("storage", [SMALL, {"storageClassName": "fast"}])

@@ -32,7 +32,7 @@ def waiting(storage: dict[str, Any], **first: Any) -> Observation:
         replicas=3,
         version=parse_version("3.6.16"),
         claim_spec=template,
-        asked=template,
+        requested_claim_spec=template,
         resource_version="41",
     )
     numbers = range(3)

@@ -6,10 +6,10 @@ from common.control.commands.entry_point import run_package
 from common.sdk import JobCommand
 
 PROGRAMS = (
-    JobCommand("snapshot", "take one snapshot (run by Jobs)", "es_operator.jobs.backup"),
-    JobCommand("restore", "restore indices from a snapshot (run by Jobs)", "es_operator.jobs.restore"),
-    JobCommand("list-snapshots", "list the stored snapshots (run by Jobs)", "es_operator.jobs.listing"),
-    JobCommand("backups", "verify, copy or download backups (run by Jobs)", "es_operator.jobs.backups"),
+    JobCommand("snapshot", "take one snapshot (run by Jobs)", "es_operator.backup.jobs.backup"),
+    JobCommand("restore", "restore indices from a snapshot (run by Jobs)", "es_operator.restore.jobs.restore"),
+    JobCommand("list-snapshots", "list the stored snapshots (run by Jobs)", "es_operator.backup.jobs.listing"),
+    JobCommand("backups", "verify, copy or download backups (run by Jobs)", "es_operator.backup.jobs.backups"),
 )
 
 if __name__ == "__main__":

@@ -8,109 +8,108 @@ from typing import override
 
 from msgspec.structs import replace
 
-from common.certificates.lifecycle import Certificates
 from common.control.combine import combine
 from common.control.plan import in_lane, remediation_steps
 from common.engine.application import Application, Cluster, Outcome, State
 from common.engine.pipeline import plan_cluster
+from common.features.certificates.lifecycle import Certificates
 from common.features.volumes.observation import Volumes
 from common.sdk import Apply, Gate, OperationType, Plan, Reason, Step, apply_all, wait
-from es_operator.objects.companions import companion_objects, delete_unused_objects, network_policies
-from es_operator.objects.services import disruption_budgets, services
-from es_operator.objects.storage import storage_classes
-from es_operator.observation.calls import SetSecretOwners
-from es_operator.observation.cluster import Observation
-from es_operator.observation.upgrade import Release
-from es_operator.rules import (
-    admission,
-    auth,
-    bootstrap,
-    cluster_settings,
-    companions,
-    earlier_formats,
-    helm_release,
-    hibernation,
-    initial_restore,
-    keystore,
-    move_progress,
-    node_shutdown,
-    rebalancing,
-    remediation,
-    repair,
-    report,
-    restore,
-    rollout,
-    scaling,
-    status,
-    storage,
-    takeover,
-    takeover_release,
-    tls,
-    upgrade,
-    user_revocation,
-    validation,
-    volume_move,
-    volumes,
-    voting,
+from es_operator.auth.rules import await_password, load_users, sync_mounted_secrets, user_steps
+from es_operator.backup.schedules import elasticsearch_backups, repository_steps
+from es_operator.cluster import report, status, validation
+from es_operator.cluster.calls import SetSecretOwners
+from es_operator.cluster.observation import Observation
+from es_operator.companions.objects import companion_objects, delete_unused_objects, network_policies
+from es_operator.companions.rules import key_steps
+from es_operator.keystore.rules import keystore_step, legacy_s3_secret_step, sync_secure_settings
+from es_operator.membership import bootstrap, earlier_formats, remediation, scaling, voting
+from es_operator.membership.drain import drain
+from es_operator.node_shutdown.rules import delete_records_despite_invalid_spec, reconcile_shutdown_records
+from es_operator.operations import admission
+from es_operator.operations.rules import cluster_gate
+from es_operator.restore import initial_rules
+from es_operator.restore.rules import await_backup_search, discard_search, initial_restore_steps
+from es_operator.rollout import hibernation, rebalancing, repair
+from es_operator.rollout.resize import RESIZE
+from es_operator.rollout.restarts import rolling_restart
+from es_operator.settings.restriction_rules import unless_read_only
+from es_operator.settings.rules import (
+    clear_read_only_blocks,
+    clear_voting_exclusions,
+    enable_allocation,
+    enable_allocation_despite_invalid_spec,
+    reconcile_allocation_exclusions,
+    reconcile_awareness,
+    reconcile_minimum_masters,
+    resume_lifecycle,
+    retry_failed_allocations,
 )
-from es_operator.rules.drain import drain
-from es_operator.rules.operations import cluster_gate
-from es_operator.rules.resize import RESIZE
-from es_operator.rules.restrictions import unless_read_only
-from es_operator.rules.schedules import elasticsearch_backups, repository_steps
-from es_operator.rules.takeover_verdict import takeover_stop
+from es_operator.takeover import helm_rules
+from es_operator.takeover import rules as takeover_rules
+from es_operator.takeover.control import release_pvcs
+from es_operator.takeover.verdict import takeover_stop
+from es_operator.tls import rules as tls_rules
+from es_operator.upgrade.observation import Release
+from es_operator.upgrade.rules import UPGRADE_POLL_SECONDS, prepare_upgrade, target_release
+from es_operator.users.revocation import invalidate_credentials
+from es_operator.volumes import move_progress, usage
+from es_operator.volumes.move import drop_surplus_copies, recreate_for_move, replace_unbound_pvcs, replace_volume
+from es_operator.volumes.objects import storage_classes
+from es_operator.volumes.rules import delete_drained_pvcs, record_cluster_on_pvcs, recreate_stateful_set
+from es_operator.workload.services import disruption_budgets, services
 
 INDEPENDENT_RULES = (
-    takeover_release.release_pvcs,
-    initial_restore.record_initial_restore,
-    restore.discard_search,
-    auth.sync_mounted_secrets,
-    cluster_settings.clear_read_only_blocks,
-    cluster_settings.retry_failed_allocations,
-    cluster_settings.resume_lifecycle,
-    storage.record_cluster_on_pvcs,
-    storage.delete_drained_pvcs,
-    auth.load_users,
+    release_pvcs,
+    initial_rules.record_initial_restore,
+    discard_search,
+    sync_mounted_secrets,
+    clear_read_only_blocks,
+    retry_failed_allocations,
+    resume_lifecycle,
+    record_cluster_on_pvcs,
+    delete_drained_pvcs,
+    load_users,
     move_progress.report_move,
-    user_revocation.invalidate_credentials,
+    invalidate_credentials,
 )
 """Rules that neither wait for nor block any other. Their steps come last, so that one that keeps failing cannot
 prevent a node from being replaced.
 """
 RULES = (
     remediation.replace_broken_pods,
-    volume_move.recreate_for_move,
-    volume_move.replace_unbound_pvcs,
+    recreate_for_move,
+    replace_unbound_pvcs,
     repair.restart_stuck_nodes,
     remediation.await_ready_pod,
     bootstrap.await_bootstrap,
-    auth.await_password,
-    tls.await_handshake,
+    await_password,
+    tls_rules.await_handshake,
     remediation.await_master,
     remediation.replace_rejected_nodes,
-    cluster_settings.reconcile_minimum_masters,
-    cluster_settings.enable_allocation,
-    cluster_settings.clear_voting_exclusions,
-    cluster_settings.reconcile_allocation_exclusions,
-    node_shutdown.reconcile_shutdown_records,
-    cluster_settings.reconcile_awareness,
-    volume_move.drop_surplus_copies,
-    volume_move.replace_volume,
+    reconcile_minimum_masters,
+    enable_allocation,
+    clear_voting_exclusions,
+    reconcile_allocation_exclusions,
+    reconcile_shutdown_records,
+    reconcile_awareness,
+    drop_surplus_copies,
+    replace_volume,
     drain,
     scaling.delete_empty_workloads,
     voting.hand_over_votes,
-    rollout.rolling_restart,
-    tls.await_ca_rotation,
-    storage.recreate_stateful_set,
-    upgrade.prepare_upgrade,
+    rolling_restart,
+    tls_rules.await_ca_rotation,
+    recreate_stateful_set,
+    prepare_upgrade,
     status.monitor_health,
 )
 REMEDIATION_RULES = (
     remediation.replace_broken_pods,
     repair.restart_stuck_nodes,
     remediation.replace_rejected_nodes,
-    cluster_settings.enable_allocation,
-    node_shutdown.reconcile_shutdown_records,
+    enable_allocation,
+    reconcile_shutdown_records,
 )
 """Rules that still run while the API server rejects a StatefulSet, because they depend only on existing objects."""
 
@@ -148,12 +147,12 @@ class Elasticsearch(Application):
     @override
     def validate(self) -> None:
         validation.validate(self.observed)
-        takeover.check_takeover(self.observed)
+        takeover_rules.check_takeover(self.observed)
 
     @override
     def safeguards(self, state: State) -> Plan | None:
         observed = self.observed
-        protection = helm_release.protect_from_release(observed)
+        protection = helm_rules.protect_from_release(observed)
         if state is State.PAUSED:
             return combine(protection, Plan(requeue_after=status.HEALTH_POLL_SECONDS))
         if state is not State.REJECTED:
@@ -161,17 +160,17 @@ class Elasticsearch(Application):
         return combine(
             protection,
             Plan(requeue_after=status.HEALTH_POLL_SECONDS) if observed.workloads else None,
-            cluster_settings.enable_allocation_despite_invalid_spec(observed),
-            node_shutdown.delete_records_despite_invalid_spec(observed),
-            tls.renew_despite_invalid_spec(observed),
+            enable_allocation_despite_invalid_spec(observed),
+            delete_records_despite_invalid_spec(observed),
+            tls_rules.renew_despite_invalid_spec(observed),
         )
 
     @override
     def prepare(self) -> Plan | None:
         observed = self.observed
-        if (searching := restore.await_backup_search(observed)) is not None:
+        if (searching := await_backup_search(observed)) is not None:
             return searching
-        if (first := keystore.sync_secure_settings(observed)) is not None:
+        if (first := sync_secure_settings(observed)) is not None:
             return replace(first, provisional=True)
         if (replacement := bootstrap.replace_initial_masters(observed)) is not None:
             # Record this before the pods are deleted: they are the only evidence that their volumes are empty.
@@ -179,9 +178,9 @@ class Elasticsearch(Application):
             record = Step(apply, "Recording that none of the initial masters ever ran", alone=True, quiet=True)
             return combine(Plan((record,)) if replacement.steps else None, replacement)
         mounted = partial(
-            _mounted_object_steps, takeover.with_baseline(observed), self._release, "Taking over the cluster"
+            _mounted_object_steps, takeover_rules.with_baseline(observed), self._release, "Taking over the cluster"
         )
-        return takeover.adopt_source(observed, self._release, mounted)
+        return takeover_rules.adopt_source(observed, self._release, mounted)
 
     @override
     def base_gate(self, *, is_valid: bool) -> Gate:
@@ -197,7 +196,7 @@ class Elasticsearch(Application):
     @override
     def objects(self, state: State, decision: Plan) -> Plan:
         observed = self.observed
-        applies = helm_release.guarded_steps(observed, apply_objects(observed, self._release))
+        applies = helm_rules.guarded_steps(observed, apply_objects(observed, self._release))
         if state is State.HIBERNATED:
             return Plan((*hibernation.preparation_steps(observed), *applies))
         return Plan((*applies, *earlier_formats.retention_policy_steps(observed, decision)))
@@ -208,17 +207,17 @@ class Elasticsearch(Application):
         yield Plan(repository_steps(observed))
         if state is State.HIBERNATED:
             return
-        for rule in (*INDEPENDENT_RULES, partial(takeover.commit, release=self._release)):
+        for rule in (*INDEPENDENT_RULES, partial(takeover_rules.commit, release=self._release)):
             if (plan := rule(observed)) is not None:
                 yield unless_read_only(observed, plan)
         yield rebalancing.mark_master(observed, self._gate)
-        yield takeover.await_verdict(observed)
+        yield takeover_rules.await_verdict(observed)
         if (blocker := self._release.blocker) is not None:
-            yield wait(blocker.code, blocker.message, upgrade.UPGRADE_POLL_SECONDS)
+            yield wait(blocker.code, blocker.message, UPGRADE_POLL_SECONDS)
 
     @override
     def certificates(self, state: State) -> Certificates | None:
-        return tls.certificates(self.observed) if self.observed.tls.leaves else None
+        return tls_rules.certificates(self.observed) if self.observed.tls.leaves else None
 
     @override
     def may_resume(self) -> bool:
@@ -226,7 +225,7 @@ class Elasticsearch(Application):
 
     @override
     def volumes(self) -> Volumes:
-        return volumes.volumes(self.observed)
+        return usage.volumes(self.observed)
 
     @override
     def full_gate(self, work: Plan) -> Gate:
@@ -256,7 +255,7 @@ class Elasticsearch(Application):
 
     @cached_property
     def _release(self) -> Release:
-        return upgrade.target_release(self.observed)
+        return target_release(self.observed)
 
 
 def apply_objects(observed: Observation, release: Release) -> tuple[Step, ...]:
@@ -269,14 +268,14 @@ def apply_objects(observed: Observation, release: Release) -> tuple[Step, ...]:
     independent = (*storage_classes(observed), *services(observed), *disruption_budgets(observed))
     independent += (*companion_objects(observed), *network_policies(observed))
     return (
-        *restore.initial_restore_steps(observed),
+        *initial_restore_steps(observed),
         *_mounted_object_steps(observed, release, why),
         *(
             Step(Apply(manifest, scaling.observed_replicas(observed, manifest)), why)
             for manifest in scaling.desired_workloads(observed, release)
         ),
         *apply_all(independent, why),
-        *companions.key_steps(observed),
+        *key_steps(observed),
         *delete_unused_objects(observed),
         *_secret_owner_steps(observed),
     )
@@ -284,11 +283,11 @@ def apply_objects(observed: Observation, release: Release) -> tuple[Step, ...]:
 
 def _mounted_object_steps(observed: Observation, release: Release, why: str) -> tuple[Step, ...]:
     """Return the steps for the Secrets and the ConfigMap. Before the first pod exists, they can run concurrently."""
-    certificates = tls.certificate_steps(observed)
-    users = auth.user_steps(observed)
+    certificates = tls_rules.certificate_steps(observed)
+    users = user_steps(observed)
     apply = Apply(bootstrap.desired_config_map(observed, release))
     config_map = Step(apply, f"{why}: writing the settings and the initial masters", alone=True)
-    keys = tuple(filter(None, (keystore.legacy_s3_secret_step(observed), keystore.keystore_step(observed))))
+    keys = tuple(filter(None, (legacy_s3_secret_step(observed), keystore_step(observed))))
     if observed.workloads:
         return (*certificates, *users, config_map, *keys)
     certificates, users, keys = (

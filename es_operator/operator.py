@@ -16,32 +16,35 @@ from common.sdk import (
     Watch,
     watch_owned,
 )
-from es_operator.act import config as config_act
-from es_operator.act.cluster import act
-from es_operator.act.shutdown import enable_allocation_on_shutdown
-from es_operator.act.tls import CERTIFICATES
 from es_operator.analyze import analyze
 from es_operator.api import v1_config, v1_restore, v1_snapshot
 from es_operator.api.upgrade_policy import UPGRADE_POLICY
-from es_operator.controllers import rehearsal, restore, snapshot, user
-from es_operator.controllers.access import add_repository_keys, cached_blocker
-from es_operator.objects.names import OPERATOR as NAME
-from es_operator.observation.environment import CSI_DRIVER, StorageClass
-from es_operator.observe import config as config_observe
-from es_operator.observe.cache import CLUSTER_KINDS
-from es_operator.observe.cluster import observe, used_memory
-from es_operator.observe.retention import retained
-from es_operator.rules import config as config_rules
-from es_operator.rules.resize import RESIZE
+from es_operator.backup import controller as backup_controller
+from es_operator.cluster.act import act
+from es_operator.cluster.act_on_exit import enable_allocation_on_shutdown
+from es_operator.cluster.environment import CSI_DRIVER, StorageClass
+from es_operator.cluster.observe import observe, used_memory
+from es_operator.cluster.observe_cache import CLUSTER_KINDS
+from es_operator.cluster.observe_retention import retained
+from es_operator.config import act as config_act
+from es_operator.config import observe as config_observe
+from es_operator.config import rules as config_rules
+from es_operator.rehearsal.controller import RECONCILER
+from es_operator.repositories.controller_access import add_repository_keys, cached_blocker
+from es_operator.restore import controller as restore_controller
+from es_operator.rollout.resize import RESIZE
+from es_operator.tls.act import CERTIFICATES
+from es_operator.users import controller as users_controller
 from es_operator.watches import affected_keys
+from es_operator.workload.names import OPERATOR as NAME
 
 ROLES = Reconcilers(
     Reconciler(CLUSTER_KINDS, observe, analyze, act),
-    Reconciler((v1_snapshot.KIND,), snapshot.observe, snapshot.analyze, snapshot.act),
-    Reconciler((v1_restore.KIND,), restore.observe, restore.analyze, add_repository_keys),
+    Reconciler((v1_snapshot.KIND,), backup_controller.observe, backup_controller.analyze, backup_controller.act),
+    Reconciler((v1_restore.KIND,), restore_controller.observe, restore_controller.analyze, add_repository_keys),
     Reconciler((v1_config.KIND,), config_observe.observe, config_rules.analyze, config_act.act),
-    user.RECONCILER,
-    rehearsal.RECONCILER,
+    users_controller.RECONCILER,
+    RECONCILER,
 )
 
 _DECLARED = Operator(

@@ -5,20 +5,20 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from common.control.reconcile.references import ReferenceIndex
+from common.features.backups.schedules.observation import ON_DEMAND_LABEL
+from common.features.backups.schedules.observe import pending_resource_keys
 from common.helm.record import RECORD_PREFIX
 from common.kube.resource import NODE, STORAGE_CLASS
 from common.sdk import JOB, POD, SECRET, CustomResource, Key, Object, Resource, World
-from common.snapshot.schedules.observation import ON_DEMAND_LABEL
-from common.snapshot.schedules.observe import pending_resource_keys
 from common.workload.names import MANAGED_BY
 from es_operator.api import v1_restore, v1_snapshot
 from es_operator.api.secret_references import referenced_secrets
-from es_operator.objects.names import OPERATOR
-from es_operator.objects.restore import RESTORE_LABEL
-from es_operator.observation.environment import CSI_DRIVER
-from es_operator.observation.node_labels import exposed_labels
-from es_operator.observe.cache import CLUSTER_KINDS, cluster_keys
-from es_operator.observe.helm_release import clusters_from_charts
+from es_operator.cluster.environment import CSI_DRIVER
+from es_operator.cluster.observe_cache import CLUSTER_KINDS, cluster_keys
+from es_operator.node_attributes.observation import exposed_labels
+from es_operator.restore.objects import RESTORE_LABEL
+from es_operator.takeover.observe_helm import clusters_from_charts
+from es_operator.workload.names import OPERATOR
 
 
 def affected_keys(resource: Resource, old: Object | None, new: Object | None, world: World) -> Iterable[Key]:

@@ -6,18 +6,20 @@ from common.control.commands.entry_point import run_package
 from common.sdk import JobCommand
 
 PROGRAMS = (
-    JobCommand("snapshot", "take a snapshot and upload it (run by Jobs)", "etcd_operator.jobs.backup"),
+    JobCommand("snapshot", "take a snapshot and upload it (run by Jobs)", "etcd_operator.backup.jobs.backup"),
     JobCommand(
         "stream",
         "stream every revision to the destination (run by a Deployment)",
-        "etcd_operator.jobs.streamer.program",
+        "etcd_operator.stream.jobs.streamer.program",
     ),
     JobCommand(
-        "standby", "follow a continuous backup (run by the pods of a standby)", "etcd_operator.jobs.standby.program"
+        "standby", "follow a continuous backup (run by the pods of a standby)", "etcd_operator.standby.jobs.program"
     ),
-    JobCommand("restore", "run a step of a restore (run by Jobs and init containers)", "etcd_operator.jobs.restore"),
-    JobCommand("list-snapshots", "list the stored snapshots (run by Jobs)", "etcd_operator.jobs.listing"),
-    JobCommand("backups", "verify, copy or download backups (run by Jobs)", "etcd_operator.jobs.backups"),
+    JobCommand(
+        "restore", "run a step of a restore (run by Jobs and init containers)", "etcd_operator.restore.jobs.restore"
+    ),
+    JobCommand("list-snapshots", "list the stored snapshots (run by Jobs)", "etcd_operator.backup.jobs.listing"),
+    JobCommand("backups", "verify, copy or download backups (run by Jobs)", "etcd_operator.backup.jobs.backups"),
 )
 
 if __name__ == "__main__":

@@ -9,49 +9,58 @@ from typing import override
 
 from msgspec.structs import replace
 
-from common.certificates.lifecycle import Certificates
 from common.control.combine import combine
 from common.control.objects.closed_service import ServiceState
 from common.control.plan import in_lane, remediation_steps
 from common.engine.application import Application, Cluster, Outcome, State
 from common.engine.pipeline import plan_cluster
+from common.features.certificates.lifecycle import Certificates
+from common.features.hibernation.operations import hibernates
 from common.features.volumes.observation import Volumes
 from common.kube.resource import DEPLOYMENT
-from common.operations.hibernation import hibernates
 from common.sdk import Apply, Call, Gate, OperationType, Plan, Reason, Refused, Step
-from etcd_operator.objects.cluster import ClusterObjects
-from etcd_operator.objects.names import DATA_VOLUME
-from etcd_operator.observation.calls import ConfirmNoEarlierCluster
-from etcd_operator.observation.cluster import Observation
-from etcd_operator.observation.members import CONTAINER_CREATION_TIMEOUT_SECONDS
-from etcd_operator.observation.resize import RESIZE
-from etcd_operator.rules import health, report, validation
-from etcd_operator.rules.backup import stream
-from etcd_operator.rules.backup.snapshots import etcd_backups
-from etcd_operator.rules.live_import.checks import validate_import
-from etcd_operator.rules.live_import.stages import plan_import
-from etcd_operator.rules.membership import remediation, scaling, serving
-from etcd_operator.rules.membership.bootstrap import await_garbage_collection, bootstrap
-from etcd_operator.rules.membership.rehearsal import report_damaged_copy
-from etcd_operator.rules.operations import full_gate
-from etcd_operator.rules.restore import new_cluster, quorum_loss
-from etcd_operator.rules.restore.safety import safety_snapshot_is_blocked
-from etcd_operator.rules.restore.stages import await_safety_snapshot, clean_up_old_data, restore
-from etcd_operator.rules.rollout import repair, restarts, upgrade
-from etcd_operator.rules.rollout.rebalancing import rebalance
-from etcd_operator.rules.security import auth, opening, risks, secrets, tls, tls_switch, users
-from etcd_operator.rules.standby import promotion
-from etcd_operator.rules.state import move_checks, recovery_progress, volume_space
-from etcd_operator.rules.state.gate import base_gate
-from etcd_operator.rules.state.history import record_history
-from etcd_operator.rules.state.record import desired_replicas, next_record, replicas_to_confirm, with_pending_votes
-from etcd_operator.rules.storage import maintenance, move, pvcs, volumes
+from etcd_operator.auth import opening
+from etcd_operator.auth.rules import sync_auth, validate_auth, warn_operator_denied
+from etcd_operator.backup.rules import etcd_backups
+from etcd_operator.cluster import health, report, risks, validation
+from etcd_operator.cluster.calls import ConfirmNoEarlierCluster
+from etcd_operator.cluster.observation import Observation
+from etcd_operator.cluster.record import desired_replicas, next_record, replicas_to_confirm, with_pending_votes
+from etcd_operator.live_import.checks import validate_import
+from etcd_operator.live_import.stages import plan_import
+from etcd_operator.maintenance import rules as maintenance_rules
+from etcd_operator.maintenance import volume_space
+from etcd_operator.membership import remediation, scaling, serving
+from etcd_operator.membership.bootstrap import await_garbage_collection, bootstrap
+from etcd_operator.membership.observation import CONTAINER_CREATION_TIMEOUT_SECONDS
+from etcd_operator.operations.gate import base_gate
+from etcd_operator.operations.rules import full_gate
+from etcd_operator.quorum_loss.rules import recover_quorum
+from etcd_operator.rehearsal.rules import report_damaged_copy
+from etcd_operator.restore import new_cluster
+from etcd_operator.restore.lineage import record_history
+from etcd_operator.restore.progress import without_retained_restore
+from etcd_operator.restore.safety import safety_snapshot_is_blocked
+from etcd_operator.restore.stages import await_safety_snapshot, clean_up_old_data, restore
+from etcd_operator.rollout import repair, restarts
+from etcd_operator.rollout.rebalancing import rebalance
+from etcd_operator.rollout.resize import RESIZE
+from etcd_operator.standby import promotion
+from etcd_operator.stream.rules import stream_steps, validate_streams
+from etcd_operator.tls import rules as tls_rules
+from etcd_operator.tls import switch_rules
+from etcd_operator.upgrade.rules import TargetRelease, cancel_downgrade, change_minor_version, target_release
+from etcd_operator.users.rules import user_certificate_steps
+from etcd_operator.volumes import move, move_checks, pvcs, usage
+from etcd_operator.workload import secret_owners
+from etcd_operator.workload.names import DATA_VOLUME
+from etcd_operator.workload.objects import ClusterObjects
 
 VALIDATIONS = (
     *validation.VALIDATIONS,
-    *tls.TLS_VALIDATIONS,
-    auth.validate_auth,
-    stream.validate_streams,
+    *tls_rules.TLS_VALIDATIONS,
+    validate_auth,
+    validate_streams,
     risks.validate_new_cluster,
     risks.validate_token_type,
     validate_import,
@@ -59,24 +68,24 @@ VALIDATIONS = (
     validation.requested_bytes,
 )
 WARNING_RULES = (
-    auth.warn_operator_denied,
-    maintenance.warn_no_space,
+    warn_operator_denied,
+    maintenance_rules.warn_no_space,
     volume_space.warn_volume_full,
-    volumes.warn_expansion_unsupported,
+    usage.warn_expansion_unsupported,
     move_checks.warn_move_blocked,
     remediation.warn_unmanaged_members,
-    tls.warn_certificates_pending,
+    tls_rules.warn_certificates_pending,
 )
 """Rules that report a problem alongside the current operation."""
 CONCURRENT_RULES = (
     remediation.track_unmanaged_members,
-    auth.sync_auth,
-    secrets.set_secret_owners,
+    sync_auth,
+    secret_owners.set_secret_owners,
     await_safety_snapshot,
-    tls_switch.record_peer_tls,
+    switch_rules.record_peer_tls,
     record_history,
     serving.label_serving_pods,
-    volumes.record_growth,
+    usage.record_growth,
 )
 """Rules that run in every reconcile. Their calls come last, so that one that keeps failing cannot block the replacement
 of a member.
@@ -84,17 +93,17 @@ of a member.
 RULES = (
     promotion.replace_followers,
     repair.restart_stuck_pods,
-    tls.await_certificates,
+    tls_rules.await_certificates,
     pvcs.enlarge_pvc_template,
     new_cluster.provide_first_data,
     restore,
     new_cluster.start_over,
-    quorum_loss.recover_quorum,
+    recover_quorum,
     bootstrap,
     health.await_quorum,
     report_damaged_copy,
     remediation.replace_corrupt_member,
-    maintenance.reclaim_space,
+    maintenance_rules.reclaim_space,
     remediation.replace_lost_member,
     remediation.remove_unstarted_unmanaged_member,
     restarts.replace_stuck_pods,
@@ -106,13 +115,13 @@ RULES = (
     scaling.scale_down,
     scaling.delete_unused_pvcs,
     pvcs.recreate_stateful_set,
-    upgrade.cancel_downgrade,
+    cancel_downgrade,
     move.replace_volume,
     restarts.rolling_restart,
-    tls_switch.enable_tls,
-    tls.await_ca_rotation,
-    upgrade.change_minor_version,
-    maintenance.defragment,
+    switch_rules.enable_tls,
+    tls_rules.await_ca_rotation,
+    change_minor_version,
+    maintenance_rules.defragment,
     health.await_members,
     move.await_move_record,
     clean_up_old_data,
@@ -162,7 +171,7 @@ class Etcd(Application):
         if state not in (State.PAUSED, State.REJECTED):
             return None
         observed = self.observed
-        renewal = tls.renew_despite_invalid_spec(observed) if state is State.REJECTED else None
+        renewal = tls_rules.renew_despite_invalid_spec(observed) if state is State.REJECTED else None
         if state is State.REJECTED and not report.is_deployed(observed):
             return renewal
         diagnosis = Plan(reasons=health.diagnose(observed).reasons, requeue_after=health.HEALTH_CHECK_SECONDS)
@@ -194,7 +203,7 @@ class Etcd(Application):
         release = self._release
         record = next_record(observed)
         if record.existing:
-            history = recovery_progress.without_retained_restore(observed, record.recovery, release.version)
+            history = without_retained_restore(observed, record.recovery, release.version)
             record = replace(record, version=str(release.version), image=release.image, recovery=history)
             record = with_pending_votes(record, [step.action for step in decision.steps])
         objects = ClusterObjects(
@@ -215,21 +224,21 @@ class Etcd(Application):
         yield Plan(_stream_steps(observed, state))
         yield Plan(tuple(promotion.notification_steps(observed)))
         yield _with_idle_delay(observed, replace(self._concurrent, steps=calls))
-        yield Plan(tuple(users.user_certificate_steps(observed)))
+        yield Plan(tuple(user_certificate_steps(observed)))
         if state is State.RUNNING and self._release.blocked_by is not None:
             yield Plan(reasons=(self._release.blocked_by,))
 
     @override
     def certificates(self, state: State) -> Certificates | None:
-        return tls.certificates(self.observed) if self.observed.tls.leaves else None
+        return tls_rules.certificates(self.observed) if self.observed.tls.leaves else None
 
     @override
     def may_resume(self) -> bool:
-        return bool(self.observed.pods) or not tls.certificate_steps(self.observed)
+        return bool(self.observed.pods) or not tls_rules.certificate_steps(self.observed)
 
     @override
     def volumes(self) -> Volumes:
-        return volumes.volumes(self.observed)
+        return usage.volumes(self.observed)
 
     @override
     def full_gate(self, work: Plan) -> Gate:
@@ -255,24 +264,24 @@ class Etcd(Application):
         return report.findings(self.observed, health)
 
     @cached_property
-    def _release(self) -> upgrade.TargetRelease:
-        return upgrade.target_release(self.observed)
+    def _release(self) -> TargetRelease:
+        return target_release(self.observed)
 
     @cached_property
     def _concurrent(self) -> Plan:
         observed = self.observed
         rules: Sequence[Callable[[Observation], Plan | None]] = CONCURRENT_RULES
         if hibernates(observed.operations.hibernation, partial(base_gate, observed)):
-            rules = (secrets.set_secret_owners,)
+            rules = (secret_owners.set_secret_owners,)
         elif observed.is_standby:
-            rules = (secrets.set_secret_owners, volumes.record_growth)
+            rules = (secret_owners.set_secret_owners, usage.record_growth)
         return combine(*(rule(observed) for rule in rules))
 
 
 def _stream_steps(observed: Observation, state: State) -> tuple[Step, ...]:
     """A streamer stops after the members, so that it stores their last writes."""
     awaits_members = state is State.HIBERNATED and bool(observed.pods)
-    return tuple(step for step in stream.stream_steps(observed) if not (awaits_members and _applies_deployment(step)))
+    return tuple(step for step in stream_steps(observed) if not (awaits_members and _applies_deployment(step)))
 
 
 def _applies_deployment(step: Step) -> bool:
@@ -307,7 +316,7 @@ def _apply_steps(observed: Observation, objects: ClusterObjects, why: str) -> tu
     why = _CREATED if first else why or "Updating to match the spec"
     starts_over = observed.is_new and observed.was_available  # the caches may not show imported objects yet
     mounted = (
-        *tls.certificate_steps(observed),
+        *tls_rules.certificate_steps(observed),
         Step(Apply(members), _CREATED if first else "Updating the member list", alone=True, quiet=not first),
     )
     return (

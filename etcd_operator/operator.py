@@ -7,10 +7,11 @@ from typing import Any
 
 from common.control.metrics import CLUSTER_METRICS
 from common.engine.operator import with_shared_features
+from common.features.rehearsal.reconciler import rehearsal_reconciler
+from common.features.users.reconciler import user_reconciler
 from common.kube import informer
 from common.kube import resource as kinds
 from common.kube.objects import Deployment
-from common.rehearsal.reconciler import rehearsal_reconciler
 from common.sdk import (
     CustomResource,
     Object,
@@ -20,9 +21,6 @@ from common.sdk import (
     Watch,
     watch_owned,
 )
-from common.users.reconciler import user_reconciler
-from etcd_operator.act.cluster import act
-from etcd_operator.act.tls import CERTIFICATES
 from etcd_operator.analyze import analyze
 from etcd_operator.api import (
     coreos_v1beta1,
@@ -33,20 +31,23 @@ from etcd_operator.api import (
     v1_snapshot,
 )
 from etcd_operator.api.upgrade_policy import UPGRADE_POLICY
-from etcd_operator.controllers import coreos_backup, snapshot
-from etcd_operator.controllers import restore as restores
-from etcd_operator.controllers.rehearsal import REHEARSAL_APPLICATION
-from etcd_operator.controllers.user import USER_APPLICATION
-from etcd_operator.objects.names import OPERATOR as NAME
-from etcd_operator.observation.resize import RESIZE
-from etcd_operator.observe.cluster import observe
-from etcd_operator.observe.gate import blocker
-from etcd_operator.observe.resize import used_memory
-from etcd_operator.observe.resources import CLUSTER_KINDS, stateful_objects
-from etcd_operator.observe.retention import retained
-from etcd_operator.rules.standby.status import STANDBY_METRIC_HELP
-from etcd_operator.rules.storage.maintenance import SPACE_METRIC_HELP
+from etcd_operator.backup import controller as backup_controller
+from etcd_operator.backup import controller_coreos
+from etcd_operator.cluster.act import act
+from etcd_operator.cluster.observe import observe
+from etcd_operator.cluster.observe_resources import CLUSTER_KINDS, stateful_objects
+from etcd_operator.cluster.observe_retention import retained
+from etcd_operator.maintenance.rules import SPACE_METRIC_HELP
+from etcd_operator.operations.observe import blocker
+from etcd_operator.rehearsal.controller import REHEARSAL_APPLICATION
+from etcd_operator.restore import controller as restores
+from etcd_operator.rollout.observe_resize import used_memory
+from etcd_operator.rollout.resize import RESIZE
+from etcd_operator.standby.status import STANDBY_METRIC_HELP
+from etcd_operator.tls.act import CERTIFICATES
+from etcd_operator.users.controller import USER_APPLICATION
 from etcd_operator.watches import affected
+from etcd_operator.workload.names import OPERATOR as NAME
 
 CLUSTER_METRICS.add_gauges(SPACE_METRIC_HELP | STANDBY_METRIC_HELP)
 
@@ -67,8 +68,8 @@ def shape_status(resource: CustomResource, status: dict[str, Any]) -> dict[str, 
 
 ROLES = Reconcilers(
     Reconciler(CLUSTER_KINDS, observe, analyze, act),
-    Reconciler((v1_snapshot.KIND,), snapshot.observe, snapshot.analyze),
-    Reconciler((coreos_v1beta2_backup.KIND,), coreos_backup.observe, coreos_backup.analyze),
+    Reconciler((v1_snapshot.KIND,), backup_controller.observe, backup_controller.analyze),
+    Reconciler((coreos_v1beta2_backup.KIND,), controller_coreos.observe, controller_coreos.analyze),
     Reconciler((v1_restore.KIND, coreos_v1beta2_restore.KIND), restores.observe, restores.analyze),
     user_reconciler(USER_APPLICATION),
     rehearsal_reconciler(REHEARSAL_APPLICATION),

@@ -8,19 +8,19 @@ from typing import Any
 from msgspec import Struct
 
 from common.control.reconcile.references import ReferenceIndex
+from common.features.backups.schedules.observation import ON_DEMAND_LABEL
+from common.features.backups.schedules.observe import pending_resource_keys
 from common.kube.resource import CRD
 from common.sdk import JOB, POD, SECRET, SERVICE, STATEFUL_SET, CustomResource, Key, Resource, World
-from common.snapshot.schedules.observation import ON_DEMAND_LABEL
-from common.snapshot.schedules.observe import pending_resource_keys
 from etcd_operator.api import coreos_v1beta2_backup, v1_snapshot
 from etcd_operator.api.hub import spec_of
-from etcd_operator.objects.restore import RESTORE_NAME_LABEL
-from etcd_operator.objects.secrets import pod_template_secrets, read_secrets
-from etcd_operator.observe.cluster import POD_MONITOR_CRD
-from etcd_operator.observe.requests import legacy_backups
-from etcd_operator.observe.resources import CLUSTER_KINDS, cluster_keys
-from etcd_operator.observe.restore import RESTORE_KINDS
-from etcd_operator.observe.tls import CERTIFICATE_CRD
+from etcd_operator.backup.observe_requests import legacy_backups
+from etcd_operator.cluster.observe import POD_MONITOR_CRD
+from etcd_operator.cluster.observe_resources import CLUSTER_KINDS, cluster_keys
+from etcd_operator.restore.objects import RESTORE_NAME_LABEL
+from etcd_operator.restore.observe import RESTORE_KINDS
+from etcd_operator.tls.observe import CERTIFICATE_CRD
+from etcd_operator.workload.secrets import pod_template_secrets, read_secrets
 
 
 def affected(resource: Resource, old: Any, new: Any, world: World) -> Iterable[Key]:

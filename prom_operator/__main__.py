@@ -9,13 +9,13 @@ PROGRAMS = (
     JobCommand(
         "crd-diff", "compare prometheus-operator's CRDs with the types of this release", "prom_operator.crd_diff"
     ),
-    JobCommand("snapshot", "take a snapshot and upload it (run by Jobs)", "prom_operator.jobs.backup"),
-    JobCommand("restore", "restore a snapshot to an empty volume (run by Jobs)", "prom_operator.jobs.restore"),
-    JobCommand("drill", "query a restored snapshot (run by Jobs)", "prom_operator.jobs.drill"),
-    JobCommand("copy-volume", "copy a volume to an empty one (run by Jobs)", "prom_operator.jobs.copy_volume"),
-    JobCommand("check-room", "check the free space of a volume (run by Jobs)", "prom_operator.jobs.check_room"),
-    JobCommand("list-snapshots", "list the stored snapshots (run by Jobs)", "prom_operator.jobs.listing"),
-    JobCommand("backups", "verify, copy or download backups (run by Jobs)", "prom_operator.jobs.backups"),
+    JobCommand("snapshot", "take a snapshot and upload it (run by Jobs)", "prom_operator.backup.jobs.backup"),
+    JobCommand("restore", "restore a snapshot to an empty volume (run by Jobs)", "prom_operator.restore.jobs.restore"),
+    JobCommand("drill", "query a restored snapshot (run by Jobs)", "prom_operator.restore.jobs.drill"),
+    JobCommand("copy-volume", "copy a volume to an empty one (run by Jobs)", "prom_operator.server.volumes.jobs"),
+    JobCommand("check-room", "check the free space of a volume (run by Jobs)", "prom_operator.server.full_disks.jobs"),
+    JobCommand("list-snapshots", "list the stored snapshots (run by Jobs)", "prom_operator.backup.jobs.listing"),
+    JobCommand("backups", "verify, copy or download backups (run by Jobs)", "prom_operator.backup.jobs.backups"),
 )
 
 if __name__ == "__main__":

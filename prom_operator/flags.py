@@ -16,7 +16,7 @@ from common.kube.quantity import parse as parse_quantity
 from common.resources.fields import SUBDOMAIN_PATTERN
 from common.sdk import Flags
 from prom_operator.api.shared import LabelSelector, SelectorRequirement
-from prom_operator.controllers.kubelet.flags import add_kubelet_flags, read_kubelet_flags
+from prom_operator.kubelet.flags import add_kubelet_flags, read_kubelet_flags
 from prom_operator.settings import DEFAULTS, KindSettings, Settings
 
 _KINDS = {

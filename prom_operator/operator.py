@@ -6,12 +6,12 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any
 
+from common.features.rehearsal.application import RehearsalApplication
+from common.features.rehearsal.reconciler import rehearsal_reconciler
+from common.features.rehearsal.upgrade.hold import with_upgrade_hold
 from common.kube import informer
 from common.kube import resource as kinds
 from common.kube.objects import CronJob
-from common.rehearsal.application import RehearsalApplication
-from common.rehearsal.reconciler import rehearsal_reconciler
-from common.rehearsal.upgrade.hold import with_upgrade_hold
 from common.sdk import (
     Job,
     Kind,
@@ -27,46 +27,56 @@ from common.sdk import (
     watch_owned,
 )
 from common.workload.names import MANAGED_BY
+from prom_operator.alertmanager.analyze import analyze as analyze_alertmanager
+from prom_operator.alertmanager.observe import observe as observe_alertmanager
 from prom_operator.api import alertmanager, thanos_ruler, v1_rehearsal, v1_restore, v1_snapshot
 from prom_operator.api.alertmanager_config import V1ALPHA1, V1BETA1
 from prom_operator.api.monitors import PROBE
 from prom_operator.api.rules import PROMETHEUS_RULE
 from prom_operator.api.scrape_configs import SCRAPE_CONFIG
 from prom_operator.api.upgrade_policy import UPGRADE_POLICY
-from prom_operator.controllers.alertmanager.analyze import analyze as analyze_alertmanager
-from prom_operator.controllers.alertmanager.observe import observe as observe_alertmanager
-from prom_operator.controllers.kubelet.act import maintain_kubelet_service
-from prom_operator.controllers.metrics import OPERATOR_METRICS
-from prom_operator.controllers.prometheus.analyze import analyze
-from prom_operator.controllers.prometheus.observe import observe, stateful_objects
-from prom_operator.controllers.rehearsal.objects import check_access, isolate
-from prom_operator.controllers.rehearsal.observe import resources as rehearsal
-from prom_operator.controllers.rehearsal.observe.fingerprint import ObserveServer, fingerprint
-from prom_operator.controllers.rehearsal.rules import compare, server_error
-from prom_operator.controllers.restore import observe as restore
-from prom_operator.controllers.restore.act import act as act_on_restore
-from prom_operator.controllers.restore.analyze import analyze_restore
-from prom_operator.controllers.snapshot import observe as snapshot
-from prom_operator.controllers.snapshot.act import act as act_on_snapshot
-from prom_operator.controllers.snapshot.analyze import analyze_snapshot
-from prom_operator.controllers.thanos_ruler.analyze import analyze as analyze_ruler
-from prom_operator.controllers.thanos_ruler.observe import observe as observe_ruler
+from prom_operator.backup import observe as snapshot
+from prom_operator.backup.act import act as act_on_snapshot
+from prom_operator.backup.analyze import analyze_snapshot
 from prom_operator.flags import FLAGS
+from prom_operator.kubelet.act import maintain_kubelet_service
+from prom_operator.observe_metrics import OPERATOR_METRICS
+from prom_operator.prometheus.analyze import analyze
+from prom_operator.prometheus.observe import observe, stateful_objects
+from prom_operator.rehearsal import observe as rehearsal
+from prom_operator.rehearsal.objects import check_access, isolate
+from prom_operator.rehearsal.observe_fingerprint import ObserveServer, fingerprint
+from prom_operator.rehearsal.rules import compare, server_error
+from prom_operator.restore import observe as restore
+from prom_operator.restore.act import act as act_on_restore
+from prom_operator.restore.analyze import analyze_restore
 from prom_operator.scope import why_unmanaged
 from prom_operator.server import names
 from prom_operator.server.act import act
-from prom_operator.server.observation.selectors import SELECTABLE_KINDS
-from prom_operator.server.observation.workload import Workload
-from prom_operator.server.observe import views
-from prom_operator.server.observe.operations import with_routine_operations
-from prom_operator.server.observe.references import ReferenceCache
-from prom_operator.server.observe.reports import with_reports
-from prom_operator.server.observe.retention import retained
-from prom_operator.server.observe.rule_validation import validating_rules
-from prom_operator.server.observe.safe_defaults import with_safe_defaults
-from prom_operator.server.observe.versions import with_versions
-from prom_operator.server.observe.workload import Observe
-from prom_operator.server.rules.status import shape_status
+from prom_operator.server.defaults.observe import with_safe_defaults
+from prom_operator.server.defaults.observe_versions import with_versions
+from prom_operator.server.observation import Workload
+from prom_operator.server.observe import Observe
+from prom_operator.server.observe_reports import with_reports
+from prom_operator.server.observe_retention import retained
+from prom_operator.server.observe_views import (
+    REFERENCED_CONFIG_MAP,
+    REFERENCED_SECRET,
+    AlertmanagerConfigView,
+    PodMonitorView,
+    PodView,
+    ProbeView,
+    PrometheusRuleView,
+    ScrapeConfigView,
+    ServiceMonitorView,
+)
+from prom_operator.server.operations.observe import with_routine_operations
+from prom_operator.server.selection.observe_references import ReferenceCache
+from prom_operator.server.selection.observe_rule_validation import validating_rules
+from prom_operator.server.selection.selectors import SELECTABLE_KINDS
+from prom_operator.server.status import shape_status
+from prom_operator.thanos_ruler.analyze import analyze as analyze_ruler
+from prom_operator.thanos_ruler.observe import observe as observe_ruler
 from prom_operator.watches import affected_keys, workload_owner
 
 _MANAGED = f"{MANAGED_BY}={names.OPERATOR}"
@@ -79,7 +89,7 @@ def _namespace(observed: Object) -> str:
 
 WATCHES: tuple[Watch[Any], ...] = (
     Watch(kinds.STATEFUL_SET, StatefulSet, label_selector=_MANAGED, key_of=workload_owner),
-    Watch(kinds.POD, views.PodView, label_selector=_MANAGED, key_of=workload_owner),
+    Watch(kinds.POD, PodView, label_selector=_MANAGED, key_of=workload_owner),
     watch_owned(names.OPERATOR, kinds.JOB, Job),
     watch_owned(names.OPERATOR, kinds.CRON_JOB, CronJob),
     Watch(kinds.PVC, PersistentVolumeClaim, label_selector=_MANAGED, key_of=workload_owner),
@@ -87,15 +97,15 @@ WATCHES: tuple[Watch[Any], ...] = (
     watch_owned(names.OPERATOR, kinds.CONFIG_MAP, RawObject),
     watch_owned(names.OPERATOR, kinds.SERVICE, RawObject),
     Watch(kinds.DISRUPTION_BUDGET, RawObject, key_of=_namespace),
-    Watch(kinds.SERVICE_MONITOR, views.ServiceMonitorView, key_of=_namespace),
-    Watch(kinds.POD_MONITOR, views.PodMonitorView, key_of=_namespace),
-    Watch(PROBE, views.ProbeView, key_of=_namespace),
-    Watch(SCRAPE_CONFIG, views.ScrapeConfigView, key_of=_namespace),
-    Watch(PROMETHEUS_RULE, views.PrometheusRuleView, key_of=_namespace),
-    Watch(V1ALPHA1.resource, views.AlertmanagerConfigView, key_of=_namespace),
+    Watch(kinds.SERVICE_MONITOR, ServiceMonitorView, key_of=_namespace),
+    Watch(kinds.POD_MONITOR, PodMonitorView, key_of=_namespace),
+    Watch(PROBE, ProbeView, key_of=_namespace),
+    Watch(SCRAPE_CONFIG, ScrapeConfigView, key_of=_namespace),
+    Watch(PROMETHEUS_RULE, PrometheusRuleView, key_of=_namespace),
+    Watch(V1ALPHA1.resource, AlertmanagerConfigView, key_of=_namespace),
     Watch(kinds.NAMESPACE, Object, only_metadata=True, fallback=informer.fallback_namespaces),
-    informer.identities(views.REFERENCED_SECRET, _UNMANAGED),
-    informer.identities(views.REFERENCED_CONFIG_MAP, _UNMANAGED),
+    informer.identities(REFERENCED_SECRET, _UNMANAGED),
+    informer.identities(REFERENCED_CONFIG_MAP, _UNMANAGED),
 )
 
 

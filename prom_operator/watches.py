@@ -14,18 +14,18 @@ from prom_operator.api import alertmanager, v1, v1_snapshot
 from prom_operator.api.alertmanager import AlertmanagerSpec
 from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.api.safe_defaults import recorded_defaults
+from prom_operator.server.budgets.observation import BUDGET_ANNOTATION
 from prom_operator.server.names import ALL_SERVERS, COPY, RESTORED_COPY
-from prom_operator.server.observation.budgets import BUDGET_ANNOTATION
-from prom_operator.server.observation.selectors import (
+from prom_operator.server.observation import ServerSpec
+from prom_operator.server.observe_views import REFERENCE_KINDS, SelectableView
+from prom_operator.server.selection.observe_references import ReferenceCache
+from prom_operator.server.selection.selectors import (
     is_selectable,
     matches,
     selectors_for,
     selects,
     selects_namespaces,
 )
-from prom_operator.server.observation.workload import ServerSpec
-from prom_operator.server.observe.references import ReferenceCache
-from prom_operator.server.observe.views import REFERENCE_KINDS, SelectableView
 
 _KIND_BY_APPLICATION = {names.application: names.kind.key for names in (*ALL_SERVERS.values(), COPY, RESTORED_COPY)}
 

@@ -19,11 +19,11 @@ from kubernetes.client.configuration import Configuration
 from kubernetes.client.exceptions import ApiException
 from kubernetes.client.rest import RESTClientObject, should_bypass_proxies
 
+from common.json_types import JsonDict, JsonMapping
 from common.kube.config import ClientConfig
 from common.kube.errors import NotFound, Unreachable, error_from_response
-from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.resource import Resource
-from common.snapshot.transfer.tls import shared_by_threads
+from common.storage.transfer.tls import shared_by_threads
 from common.version import VERSION
 
 Object = JsonDict

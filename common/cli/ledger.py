@@ -11,7 +11,7 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-from common.kube.json_types import JsonDict, JsonMapping
+from common.json_types import JsonDict, JsonMapping
 
 ANY = object()
 """Matches every value."""

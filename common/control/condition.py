@@ -1,24 +1,14 @@
-"""Timestamps, and merging the conditions of a plan into a status."""
+"""Merges the conditions of a plan into a status."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from datetime import UTC, datetime
 
 from common.control.plan import Condition
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
+from common.text import timestamp
 
 MAX_STORED_MESSAGE_LENGTH = 32768  # as in metav1.Condition; a message may quote a pod
-
-
-def timestamp(seconds: float) -> str:
-    """Format a time as the API server does: RFC 3339 in UTC, with whole seconds."""
-    return datetime.fromtimestamp(seconds, UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
-
-
-def epoch(time: str | None) -> float:
-    """Parse a timestamp into seconds since the epoch, or return 0 if it is empty."""
-    return datetime.fromisoformat(time).timestamp() if time else 0.0
 
 
 def merge_conditions(

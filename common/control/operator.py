@@ -14,10 +14,10 @@ from common.control.plan import Call, Plan, Step
 from common.control.spec import accepted_spec, legacy
 from common.control.spec.retained import Retained
 from common.control.spec.spec_hold import SpecHold
+from common.json_types import JsonDict
 from common.kube.client import Client
 from common.kube.errors import Conflict
 from common.kube.informer import Watch
-from common.kube.json_types import JsonDict
 from common.kube.lookup import Lookup
 from common.kube.objects import Object, Secret
 from common.kube.resource import SECRET, STATEFUL_SET, Resource, declare

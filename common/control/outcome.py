@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 
 from common.control.plan import Action, Plan, Reason, Step
 
@@ -29,9 +29,3 @@ def proceed(code: str, message: str, *actions: Action, requeue_after: float = RE
 def join_names(names: Iterable[str]) -> str:
     """Return all names, sorted."""
     return ", ".join(sorted(names))
-
-
-def format_names(names: Sequence[str], most: int = 5) -> str:
-    """Return the first few names in their order, and the number of the others."""
-    shown = ", ".join(names[:most])
-    return shown if len(names) <= most else f"{shown} and {len(names) - most} more"

@@ -8,7 +8,7 @@ from typing import ClassVar, Literal, cast
 import msgspec
 
 from common.control.admission import Admission, Operation, OperationStatus
-from common.kube.json_types import JsonMapping
+from common.json_types import JsonMapping
 
 Manifest = JsonMapping
 """A Kubernetes object, or a part of one, as plain values."""

@@ -9,17 +9,17 @@ from typing import Any, ClassVar
 
 from msgspec import Struct
 
-from common.certificates.lifecycle import Certificates
 from common.control.admission import OperationType
 from common.control.key import Key
 from common.control.plan import Plan, Reason, Refused
+from common.features.backups.driver import Backups
+from common.features.certificates.lifecycle import Certificates
+from common.features.rebalance.rules import Imbalance
+from common.features.resize.application import ResizeApplication
+from common.features.resize.observation import Resizes
 from common.features.volumes.observation import Volumes
-from common.operations.balance import Imbalance
 from common.operations.gate import Gate
-from common.operations.resize.application import ResizeApplication
-from common.operations.resize.observation import Resizes
 from common.operations.settings import Operations
-from common.snapshot.backups.driver import Backups
 
 
 class Cluster(Struct, frozen=True, kw_only=True):

@@ -7,24 +7,24 @@ from collections.abc import Awaitable, Callable, Mapping
 from functools import partial
 from typing import Any
 
-from common.certificates.act import CertificateDriver, act_on_certificates, due_renewals
-from common.certificates.calls import PublishCaBundle, TlsCall
 from common.control.key import Key, owner_key
 from common.control.objects.budgets import with_budget_watch
 from common.control.operator import Operator, World, watch_owned
 from common.control.plan import Call, Plan
+from common.features.backups.one_time.act import create_restored_cluster
+from common.features.backups.one_time.restore import CreateCluster
+from common.features.certificates.act import CertificateDriver, act_on_certificates, due_renewals
+from common.features.certificates.calls import PublishCaBundle, TlsCall
+from common.features.rehearsal.upgrade.hold import with_upgrade_hold
+from common.features.rehearsal.upgrade.policy import UpgradePolicy
+from common.features.resize.act import act_on_resize
+from common.features.resize.application import ResizeApplication
+from common.features.resize.edits import refuse_unusable_resources
+from common.features.resize.observation import ResizeCall
 from common.kube import resource as kinds
 from common.kube.client import Client
 from common.kube.informer import identities
 from common.kube.objects import CronJob, Job, Object, PersistentVolumeClaim, Pod, RawObject, StatefulSet
-from common.operations.resize.act import act_on_resize
-from common.operations.resize.application import ResizeApplication
-from common.operations.resize.edits import refuse_unusable_resources
-from common.operations.resize.observation import ResizeCall
-from common.rehearsal.upgrade.hold import with_upgrade_hold
-from common.rehearsal.upgrade.policy import UpgradePolicy
-from common.snapshot.one_time.act import create_restored_cluster
-from common.snapshot.one_time.restore import CreateCluster
 
 OWNED_VIEWS: Mapping[kinds.Resource, type[Object]] = {
     kinds.STATEFUL_SET: StatefulSet,

@@ -7,20 +7,20 @@ from functools import partial
 
 from msgspec.structs import replace
 
-from common.certificates import lifecycle
 from common.control.admission import Exemption, Operation, OperationType
 from common.control.combine import combine
 from common.control.plan import Plan, Refused
 from common.engine.application import Application, Outcome, State
 from common.engine.status import report
+from common.features.backups.steps import resume_schedules, schedule_steps
+from common.features.certificates import lifecycle
+from common.features.hibernation.operations import hibernates
 from common.features.hibernation.steps import stopped_steps
+from common.features.resize.rules import resize_pods
 from common.features.volumes.rules import update_pvcs
 from common.operations import table
 from common.operations.gate import Gate
-from common.operations.hibernation import hibernates
-from common.operations.resize.rules import resize_pods
 from common.operations.window import deferred_work
-from common.snapshot.backups.steps import resume_schedules, schedule_steps
 
 _INDEPENDENT_OPERATIONS = (*table.STATES, OperationType.SNAPSHOT, OperationType.CREATE)
 """These need no rule of the cluster."""

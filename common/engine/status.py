@@ -4,18 +4,18 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.certificates.report import report_certificates
 from common.control.combine import combine
 from common.control.plan import Condition, Plan, Reason, Refused, refused_plan, with_rejection
 from common.engine.application import Application, Outcome, State
+from common.features.backups.report import report_backups
+from common.features.certificates.report import report_certificates
 from common.features.hibernation.status import report_blocked, report_missing_pvcs, report_stopped
+from common.features.rebalance.rules import report_balance
+from common.features.resize.rules import report_resize
 from common.features.volumes.report import report as report_volumes
-from common.operations.balance import report_balance
-from common.operations.hibernation import Hibernation
 from common.operations.report import report_gate
-from common.operations.resize.rules import report_resize
+from common.operations.settings import Hibernation
 from common.operations.window import report_window
-from common.snapshot.backups.report import report_backups
 
 PAUSED = Reason("Paused", "spec.paused is set; the operator makes no changes")
 

@@ -9,7 +9,7 @@ import msgspec
 from msgspec import Struct
 
 from common.helm.record import MAX_RECORD_BYTES
-from common.kube.json_types import JsonDict, JsonMapping
+from common.json_types import JsonDict, JsonMapping
 from common.limits.compression import decompress
 
 _KEY = "copies"

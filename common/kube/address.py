@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from ipaddress import ip_address
 from typing import Self
 
 Route = Callable[[str, str, int], tuple[str, int]]
@@ -38,12 +37,3 @@ def endpoint(address: str, port: int) -> tuple[str, int]:
 def timeout_for(address: str, seconds: float) -> float:
     """Return the timeout of a request that may take `seconds` inside the cluster."""
     return seconds + FORWARDING_SECONDS if isinstance(address, ForwardedAddress) else seconds
-
-
-def is_ip_address(name: str) -> bool:
-    """Whether the name is an IP address, as opposed to a DNS name."""
-    try:
-        ip_address(name)
-    except ValueError:
-        return False
-    return True

@@ -13,7 +13,7 @@ from typing import Literal
 import msgspec
 import yaml
 
-from common.kube.json_types import JsonMapping
+from common.json_types import JsonMapping
 
 _LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 _EXEC_VERSIONS = ("client.authentication.k8s.io/v1", "client.authentication.k8s.io/v1beta1")

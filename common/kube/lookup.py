@@ -9,9 +9,9 @@ from typing import Any, Final
 
 import msgspec
 
+from common.json_types import JsonDict, JsonMapping
 from common.kube.client import Client
 from common.kube.errors import Forbidden
-from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import Object
 from common.kube.resource import Resource
 

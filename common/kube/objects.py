@@ -16,8 +16,8 @@ import msgspec
 from msgspec import UNSET, Raw, Struct, UnsetType, field
 from msgspec.structs import force_setattr
 
+from common.json_types import JsonDict
 from common.keys import core_keys
-from common.kube.json_types import JsonDict
 from common.kube.shared_labels import INTERN_CACHE_SIZE, shared_labels
 
 ANNOTATION_CACHE_SIZE = 256  # small, because many sets are unique and the others recur quickly

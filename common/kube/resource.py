@@ -6,7 +6,7 @@ from collections.abc import Iterable
 
 import msgspec
 
-from common.kube.json_types import JsonMapping
+from common.json_types import JsonMapping
 
 
 class Resource(msgspec.Struct, frozen=True):

@@ -7,7 +7,7 @@ from contextlib import suppress
 
 from msgspec import Struct
 
-from common.kube.json_types import JsonDict, JsonMapping
+from common.json_types import JsonDict, JsonMapping
 from common.kube.lookup import Lookup, LookupForbidden
 from common.kube.resource import CONTROLLER_REVISION
 

@@ -16,9 +16,9 @@ import msgspec
 from aiohttp.client_exceptions import ClientConnectionError
 from yarl import URL
 
+from common.json_types import JsonMapping
 from common.kube.config import ClientConfig
 from common.kube.errors import Invalid, Unauthorized, Unreachable, error_from_response
-from common.kube.json_types import JsonMapping
 from common.kube.kubeconfig import ConfigError
 from common.kube.resource import LEASE, SECRET, Resource
 

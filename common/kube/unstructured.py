@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import msgspec
 
+from common.json_types import JsonDict
 from common.keys import label_keys
-from common.kube.json_types import JsonDict
 from common.kube.objects import RawObject
 
 OWNER_NAMESPACE = label_keys.NAMESPACE

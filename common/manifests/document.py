@@ -6,7 +6,7 @@ import re
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 from common.resources.validate import FieldPath
 
 _FIELD_IN_MESSAGE = re.compile(r"^spec(?=: )|(?<![\w./-])(?:spec|metadata)(?:\.[\w-]+|\[[^\]]+\])+")

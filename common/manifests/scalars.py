@@ -6,7 +6,7 @@ import base64
 import math
 import re
 
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 
 _TAG = "tag:yaml.org,2002:"
 _WORDS: JsonDict = {

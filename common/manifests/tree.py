@@ -9,7 +9,7 @@ from copy import deepcopy
 from dataclasses import dataclass, field
 from typing import Any
 
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 from common.manifests.document import Position
 from common.manifests.limits import Usage, check_depth
 from common.manifests.scalars import key_text

@@ -9,8 +9,8 @@ from __future__ import annotations
 
 from msgspec import Struct
 
-from common.control.condition import epoch
 from common.resources.kind import CustomResource
+from common.text import epoch
 
 DOWN_TIMEOUT_SECONDS = 300.0
 """Longer than an election, or than a start that replays a large log."""

@@ -9,18 +9,27 @@ from msgspec import Struct
 from common.control.admission import OperationType
 from common.control.annotations.check import invalid_value
 from common.control.annotations.values import parse_windows
-from common.control.condition import epoch
 from common.control.plan import SpecFinding
 from common.control.reporting.operation_status import reported_running
 from common.control.verdict import HIBERNATED
 from common.keys import user_keys
 from common.kube.objects import HIBERNATED_REPLICAS, StatefulSet
 from common.kube.quantity import to_bytes
-from common.operations.hibernation import Hibernation
 from common.operations.repair import Outage, read_outage
 from common.operations.window import Window, window_at
 from common.resources.kind import CustomResource
+from common.text import epoch
 from common.workload.maintenance_window import MaintenanceWindow
+
+
+class Hibernation(Struct, frozen=True, kw_only=True):
+    """Whether a cluster should be stopped, and whether it is."""
+
+    requested: bool = False
+    stopped: bool = False
+    """True if hibernation has scaled one of its StatefulSets to zero. Pods may still be terminating."""
+    resuming: bool = False
+    """True from a resume until the status has reported that the cluster serves."""
 
 
 class Operations(Struct, frozen=True, kw_only=True):

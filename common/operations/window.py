@@ -7,9 +7,9 @@ from collections.abc import Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.control.condition import timestamp
 from common.control.plan import Condition, Plan, Reason
 from common.control.verdict import MAINTENANCE_PENDING
+from common.text import timestamp
 from common.workload.maintenance_window import MaintenanceWindow
 from common.workload.schedule import next_due
 

@@ -8,12 +8,13 @@ from typing import Any, override
 
 from msgspec.structs import replace
 
-from common.certificates.lifecycle import Certificates
 from common.control.combine import combine
 from common.control.outcome import REQUEUE_WAIT_SECONDS
 from common.control.plan import Apply, Manifest, Plan, Reason, Refused, Step, apply_all, remediation_steps
 from common.engine.application import Application, Cluster, Outcome, State
 from common.engine.pipeline import plan_cluster
+from common.features.backups.driver import Backups
+from common.features.certificates.lifecycle import Certificates
 from common.features.volumes.moves import refuse_missing_class
 from common.features.volumes.observation import Volumes
 from common.kube.resource import CONFIG_MAP
@@ -37,7 +38,6 @@ from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import ClusterObservation, resizes_of
 from common.replicated.resize import resize_application
 from common.replicated.volume_record import groups, storage_classes
-from common.snapshot.backups.driver import Backups
 from common.workload.names import check_name
 
 POLL_SECONDS = 30.0  # no watch reports what the probes find

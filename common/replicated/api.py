@@ -12,21 +12,21 @@ from msgspec import Meta, Struct, defstruct
 from common.control.admission import OperationStatuses
 from common.control.spec.accepted_spec import LastAcceptedSpec
 from common.control.verdict import RESIZED_IN_PLACE
+from common.features.backups import api as snapshot
+from common.features.backups.api import Destination, SnapshotSchedule
+from common.features.backups.job_settings import JOB_RESOURCES, JobSettings
+from common.features.backups.one_time.kinds import KEY, PHASE, BaseRunStatus, CopyOf, SnapshotDestination, run_kind
+from common.features.rehearsal.api import RehearsalOptions, rehearsal_kind
+from common.features.rehearsal.upgrade.api import RehearsalSettings
+from common.features.resize.decision import BLOCKED_REASONS
 from common.features.volumes.rules import BLOCKED_REASONS as VOLUMES_BLOCKED
 from common.keys.declaration import MetadataKey
 from common.kube.resource import Resource
 from common.operations.api import Hibernated, MaintenanceWindows, MaxSize
-from common.operations.resize.decision import BLOCKED_REASONS
-from common.rehearsal.api import RehearsalOptions, rehearsal_kind
-from common.rehearsal.upgrade.api import RehearsalSettings
 from common.replicated.copy_spec import isolate_copy
 from common.resources import fields
 from common.resources.fields import Embedded, Image, Label, Quantity, Resources, Text, doc, keyed
 from common.resources.kind import AGE, Column, Kind, Readiness, Scale
-from common.snapshot import api as snapshot
-from common.snapshot.api import Destination, SnapshotSchedule
-from common.snapshot.job_settings import JOB_RESOURCES, JobSettings
-from common.snapshot.one_time.kinds import KEY, PHASE, BaseRunStatus, CopyOf, SnapshotDestination, run_kind
 from common.workload.client_service import ClientService
 from common.workload.common_metadata import CommonMetadata
 from common.workload.volume_spec import VolumeSettings

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.certificates import lifecycle, rules
-from common.certificates.calls import PublishCaBundle
-from common.certificates.lifecycle import Certificates
-from common.certificates.observation import RotationContext
-from common.certificates.spec import bundle_config_map_name
 from common.control.admission import Operation
 from common.control.key import Key
 from common.control.plan import Plan, Step
+from common.features.certificates import lifecycle, rules
+from common.features.certificates.calls import PublishCaBundle
+from common.features.certificates.lifecycle import Certificates
+from common.features.certificates.observation import RotationContext
+from common.features.certificates.spec import bundle_config_map_name
 from common.replicated import objects, rollout
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import CORE, ClusterObservation

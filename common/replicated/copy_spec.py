@@ -5,8 +5,8 @@ from __future__ import annotations
 from msgspec import Struct
 from msgspec.structs import FieldInfo, fields
 
-from common.copies.spec import isolate_cluster, isolate_metadata, part
-from common.kube.json_types import JsonDict
+from common.features.copies.spec import isolate_cluster, isolate_metadata, part
+from common.json_types import JsonDict
 from common.kube.objects import ObjectMeta
 
 _REDEFINABLE = ("service", "common_metadata", "rehearsal")

@@ -5,8 +5,7 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.control.admission import Operation, OperationType
-from common.control.condition import epoch
-from common.control.outcome import format_names, proceed, wait
+from common.control.outcome import proceed, wait
 from common.control.plan import Plan, Reason, Step, apply_all
 from common.control.reporting.operation_status import is_reported_running
 from common.features.volumes.moves import missing_class
@@ -24,6 +23,7 @@ from common.replicated.observation import (
     record,
 )
 from common.replicated.volume_record import member_group, storage_classes
+from common.text import epoch, format_names
 from common.workload.manifests import has_previous_owner
 
 SLOW_START_SECONDS = 300.0

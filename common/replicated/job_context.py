@@ -8,10 +8,10 @@ import msgspec
 
 from common.control.plan import Manifest
 from common.control.spec.accepted_spec import json_in_effect
+from common.features.backups.workloads.arguments import format_args
+from common.features.backups.workloads.jobs import SECRETS_DIRECTORY, SecretMount
 from common.replicated.application import Credential
 from common.resources.kind import CustomResource
-from common.snapshot.workloads.arguments import format_args
-from common.snapshot.workloads.jobs import SECRETS_DIRECTORY, SecretMount
 
 DATA_ID_VARIABLE = "TRIAD_DATA_ID"
 OPTIONS_VARIABLE = "TRIAD_OPTIONS"

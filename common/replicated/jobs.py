@@ -18,32 +18,31 @@ from pathlib import Path
 
 import msgspec
 
-from common.control.condition import timestamp
-from common.control.outcome import format_names
+from common.features.backups.formats import listing, report
+from common.features.backups.formats.listing import StoredSnapshot
+from common.features.backups.formats.manifest import Manifest, Owner
+from common.features.backups.formats.result import encode_with_newest
+from common.features.backups.lineage import messages
+from common.features.backups.lineage.decision import latest
+from common.features.backups.lineage.graph import Lineage
+from common.features.backups.lineage.model import encode_ancestry
+from common.features.backups.lineage.store import hand_over_prefix, read_inventory
+from common.features.backups.programs import backups_program, catalog, entrypoint, list_program, verification
+from common.features.backups.programs.backups_program import SNAPSHOT_MISSING
+from common.features.backups.programs.lifecycle import harmful_expiry
+from common.features.backups.recovery.search import DISMISS_ANNOTATION
+from common.features.backups.workloads.jobs import SECRETS_DIRECTORY
 from common.replicated import job_context
 from common.replicated.api import SnapshotInfo
 from common.replicated.application import DATA_DIRECTORY, Backups, ClusterContext, Connection, ReplicatedApplication
 from common.replicated.observation import JobResult
 from common.replicated.volumes import restored_bytes
 from common.resources.decode import decode_spec
-from common.snapshot.backends import open_storage
-from common.snapshot.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS, Failure
-from common.snapshot.formats import listing, report
-from common.snapshot.formats.listing import StoredSnapshot
-from common.snapshot.formats.manifest import Manifest, Owner
-from common.snapshot.formats.result import encode_with_newest
-from common.snapshot.lineage import messages
-from common.snapshot.lineage.decision import latest
-from common.snapshot.lineage.graph import Lineage
-from common.snapshot.lineage.model import encode_ancestry
-from common.snapshot.lineage.store import hand_over_prefix, read_inventory
-from common.snapshot.programs import backups_program, catalog, entrypoint, list_program, verification
-from common.snapshot.programs.backups_program import SNAPSHOT_MISSING
-from common.snapshot.programs.lifecycle import harmful_expiry
-from common.snapshot.recovery.search import DISMISS_ANNOTATION
-from common.snapshot.runtime.volume_errors import translate_volume_errors
-from common.snapshot.transfer.storage import Storage
-from common.snapshot.workloads.jobs import SECRETS_DIRECTORY
+from common.storage.backends import open_storage
+from common.storage.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS, Failure
+from common.storage.runtime.volume_errors import translate_volume_errors
+from common.storage.transfer.storage import Storage
+from common.text import format_names, timestamp
 
 STARTUP_TIMEOUT_SECONDS = 60.0
 VOLUME_NOT_EMPTY = "VolumeNotEmpty"

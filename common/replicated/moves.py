@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from common.control.admission import Operation, OperationType
 from common.control.objects.storage import orphan_stateful_set
-from common.control.outcome import format_names, proceed, wait
+from common.control.outcome import proceed, wait
 from common.control.plan import Condition, Plan, Reason
 from common.features.volumes import moves
 from common.features.volumes.moves import MOVING_VOLUMES
@@ -21,6 +21,7 @@ from common.replicated.observation import (
     delete_pvc,
     when_admitted,
 )
+from common.text import format_names
 
 
 def problem(app: ReplicatedApplication, observed: ClusterObservation) -> Reason | None:

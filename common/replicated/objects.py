@@ -8,28 +8,12 @@ from posixpath import dirname
 
 from msgspec.structs import replace
 
-from common.certificates.secret_keys import certificate_volume
-from common.certificates.spec import DesiredCertificates, Subject, dns_names
 from common.control.key import Key
 from common.control.objects.closed_service import closing_selector, must_be_closed
 from common.control.plan import Manifest
-from common.copies.spec import part
-from common.features.volumes.recovery import grown_volume_bytes
-from common.helm.keep import PRUNE_PROTECTION
-from common.keys import core_keys
-from common.kube.json_types import JsonDict, JsonMapping
-from common.kube.objects import ObjectMeta
-from common.kube.quantity import format_bytes
-from common.kube.resource import CONFIG_MAP, PVC, SERVICE, STATEFUL_SET, Resource
-from common.rehearsal.pod_isolation import separate_pod_spec
-from common.replicated import job_context
-from common.replicated.application import DATA_DIRECTORY, TLS_DIRECTORY, ReplicatedApplication
-from common.replicated.observation import BOOTSTRAP, ClusterObservation, client_service_state
-from common.replicated.origin import RESTORE_TARGET, data_id, first_copy, recorded, snapshot_member, state_annotations
-from common.resources.kind import CustomResource
-from common.snapshot.api import Destination, SnapshotSchedule
-from common.snapshot.schedules.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
-from common.snapshot.workloads.arguments import (
+from common.features.backups.api import Destination, SnapshotSchedule
+from common.features.backups.schedules.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
+from common.features.backups.workloads.arguments import (
     bucket_options,
     format_args,
     key_prefix,
@@ -37,8 +21,24 @@ from common.snapshot.workloads.arguments import (
     s3_mounts,
     without_empty,
 )
-from common.snapshot.workloads.job_pods import with_container_user
-from common.snapshot.workloads.jobs import JobTemplate, SecretMount
+from common.features.backups.workloads.job_pods import with_container_user
+from common.features.backups.workloads.jobs import JobTemplate, SecretMount
+from common.features.certificates.secret_keys import certificate_volume
+from common.features.certificates.spec import DesiredCertificates, Subject, dns_names
+from common.features.copies.spec import part
+from common.features.rehearsal.pod_isolation import separate_pod_spec
+from common.features.volumes.recovery import grown_volume_bytes
+from common.helm.keep import PRUNE_PROTECTION
+from common.json_types import JsonDict, JsonMapping
+from common.keys import core_keys
+from common.kube.objects import ObjectMeta
+from common.kube.quantity import format_bytes
+from common.kube.resource import CONFIG_MAP, PVC, SERVICE, STATEFUL_SET, Resource
+from common.replicated import job_context
+from common.replicated.application import DATA_DIRECTORY, TLS_DIRECTORY, ReplicatedApplication
+from common.replicated.observation import BOOTSTRAP, ClusterObservation, client_service_state
+from common.replicated.origin import RESTORE_TARGET, data_id, first_copy, recorded, snapshot_member, state_annotations
+from common.resources.kind import CustomResource
 from common.workload import manifests, names
 from common.workload.client_service import ClientService, with_service_settings
 from common.workload.common_metadata import entries_of, with_pod_metadata

@@ -8,24 +8,24 @@ from typing import Any
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.certificates.observation import ObservedCertificates
 from common.control.admission import Operation, OperationType
 from common.control.key import Key
 from common.control.objects.closed_service import ServiceState
 from common.control.outcome import proceed, wait
 from common.control.plan import Delete, Plan
 from common.control.prediction import PredictedCall, SimulatedCluster
+from common.features.backups.formats.result import BaseSnapshotResult
+from common.features.backups.recovery.search import BackupSearch
+from common.features.backups.schedules.observation import ObservedJob, ObservedSnapshots
+from common.features.certificates.observation import ObservedCertificates
+from common.features.resize.observation import Resizes
 from common.keys import core_keys
 from common.kube.objects import ObjectMeta
 from common.kube.resource import POD, PVC, Resource
 from common.operations.gate import Gate, admitted_steps
-from common.operations.resize.observation import Resizes
 from common.operations.settings import Operations
 from common.replicated.api import ClusterSpec, SnapshotInfo
 from common.resources.kind import CustomResource
-from common.snapshot.formats.result import BaseSnapshotResult
-from common.snapshot.recovery.search import BackupSearch
-from common.snapshot.schedules.observation import ObservedJob, ObservedSnapshots
 from common.workload import names
 from common.workload.copies import is_copy
 from common.workload.pvc import ObservedPVC

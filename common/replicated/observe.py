@@ -12,13 +12,20 @@ from tempfile import TemporaryDirectory
 
 from msgspec.structs import replace
 
-from common.certificates.observe import observe_managed
-from common.certificates.publication import is_unpublished
-from common.certificates.secret_keys import STANDARD_KEYS
 from common.control.key import Key
 from common.control.objects.closed_service import service_state
 from common.control.operator import World
 from common.control.plan import Refused
+from common.features.backups.copies.observe import with_copies
+from common.features.backups.formats.result import decode_result
+from common.features.backups.recovery.observe import observe_search, schedule_locations
+from common.features.backups.schedules import observe as snapshots
+from common.features.backups.schedules.observation import SnapshotOutcome
+from common.features.backups.schedules.observed_copies import CopyPod
+from common.features.certificates.observe import observe_managed
+from common.features.certificates.publication import is_unpublished
+from common.features.certificates.secret_keys import STANDARD_KEYS
+from common.features.resize.observe import Workloads, observe_resizes
 from common.features.volumes.observe import observe_classes
 from common.kube.errors import Forbidden
 from common.kube.objects import Object, PersistentVolumeClaim, Pod, StatefulSet
@@ -26,7 +33,6 @@ from common.kube.ownership import may_delete
 from common.kube.resource import CONFIG_MAP, POD, PVC, SERVICE, STATEFUL_SET
 from common.limits.errors import ResponseTooLarge
 from common.operations.observe import observe_operations
-from common.operations.resize.observe import Workloads, observe_resizes
 from common.replicated import extra_objects, objects, volume_record
 from common.replicated.api import MAX_SIZE, ClusterSpec, SnapshotInfo
 from common.replicated.application import ClusterContext, Connection, ReplicatedApplication
@@ -35,12 +41,6 @@ from common.replicated.observation import ClusterObservation, JobResult, Member,
 from common.replicated.resize import resize_application
 from common.replicated.volume_record import groups
 from common.resources.kind import CustomResource
-from common.snapshot.copies.observe import with_copies
-from common.snapshot.formats.result import decode_result
-from common.snapshot.recovery.search_observe import observe_search, schedule_locations
-from common.snapshot.schedules import observe as snapshots
-from common.snapshot.schedules.observation import SnapshotOutcome
-from common.snapshot.schedules.observed_copies import CopyPod
 from common.workload.manifests import has_previous_owner
 from common.workload.payload import stored_data
 from common.workload.pvc import observe_pvc

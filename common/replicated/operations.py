@@ -7,14 +7,14 @@ from msgspec.structs import replace
 from common.control.admission import Operation, OperationType
 from common.control.objects.closed_service import ServiceState
 from common.control.reporting.operation_status import is_reported_running
+from common.features.backups.schedules.operations import snapshot_operations
+from common.features.hibernation import operations
+from common.features.resize.rules import resize_operation
 from common.features.volumes import expansion
-from common.operations import hibernation
 from common.operations.gate import Gate
-from common.operations.resize.rules import resize_operation
 from common.replicated import certificates, creation, moves, rollout, scaling, volumes
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import BOOTSTRAP, CORE, ClusterObservation, client_service_state, resizes_of
-from common.snapshot.schedules.operations import snapshot_operations
 
 REPAIR = Operation(OperationType.REPAIR, "the replacement of a pod that does not work", identity=CORE)
 
@@ -60,7 +60,7 @@ def cached_blocker(observed: ClusterObservation, operation: Operation) -> Operat
 def _base_gate(observed: ClusterObservation, *, serving: bool) -> Gate:
     found = (
         creation.operation(observed, serving=serving),
-        hibernation.resume_operation(observed.operations.hibernation, serving=serving),
+        operations.resume_operation(observed.operations.hibernation, serving=serving),
         *snapshot_operations(observed.snapshots.runs, observed.snapshot_requests, observed.now),
         _hibernation(observed),
     )
@@ -74,12 +74,12 @@ def _hibernation(observed: ClusterObservation) -> Operation | None:
     if observed.state.get(BOOTSTRAP) == "" and not any(m.pod for m in observed.members):
         state = replace(state, stopped=state.stopped or observed.workload is None)  # it was recreated while hibernated
     if state.stopped:
-        return hibernation.hibernation_operation(state, (), persistent=True)
+        return operations.hibernation_operation(state, (), persistent=True)
     pvcs = [member.pvc for member in observed.members if member.pvc is not None]
     is_unmanaged = any(member.has_unmanaged_pvc for member in observed.members)
     obstacle = "an unmanaged PVC to be labeled" if is_unmanaged else ""
     failed = creation.start_has_failed(observed)
-    return hibernation.hibernation_operation(state, pvcs, persistent=True, obstacle=obstacle, start_failed=failed)
+    return operations.hibernation_operation(state, pvcs, persistent=True, obstacle=obstacle, start_failed=failed)
 
 
 def derive_gate(app: ReplicatedApplication, observed: ClusterObservation) -> Gate:

@@ -7,8 +7,6 @@ from collections.abc import Iterable, Mapping
 from functools import partial
 from typing import NoReturn
 
-from common.certificates.act import CertificateDriver, CertificateSecrets
-from common.certificates.lifecycle import Certificates
 from common.control.admission import Admission, Operation
 from common.control.commands import cli
 from common.control.key import Key
@@ -16,14 +14,18 @@ from common.control.operator import Operator, Reconciler, Reconcilers, World, ow
 from common.control.plan import Call, Tolerated
 from common.control.spec.retained import WHEN_DELETED, WHEN_SCALED, Retained
 from common.engine.operator import OWNED_VIEWS, with_shared_features
+from common.features.backups.schedules.limits import schedule_limits
+from common.features.backups.schedules.observation import ON_DEMAND_LABEL
+from common.features.certificates.act import CertificateDriver, CertificateSecrets
+from common.features.certificates.lifecycle import Certificates
+from common.features.rehearsal.reconciler import rehearsal_reconciler
+from common.features.rehearsal.upgrade.policy import STANDARD_IMMEDIATE_FIELDS, UpgradePolicy
+from common.json_types import JsonDict
 from common.kube import resource as kinds
 from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict
-from common.kube.json_types import JsonDict
 from common.kube.objects import Object
 from common.kube.unstructured import Unstructured
-from common.rehearsal.reconciler import rehearsal_reconciler
-from common.rehearsal.upgrade.policy import STANDARD_IMMEDIATE_FIELDS, UpgradePolicy
 from common.replicated import extra_objects, objects, origin, runs
 from common.replicated.analyze import analyze
 from common.replicated.api import ClusterSpec
@@ -42,8 +44,6 @@ from common.replicated.operations import cached_blocker
 from common.replicated.rehearsal import rehearsal_application
 from common.replicated.resize import resize_application
 from common.resources.kind import CustomResource
-from common.snapshot.schedules.limits import schedule_limits
-from common.snapshot.schedules.observation import ON_DEMAND_LABEL
 from common.workload.rehearsal_copy import is_rehearsal_copy
 
 

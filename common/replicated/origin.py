@@ -9,11 +9,11 @@ import msgspec
 from msgspec import Struct
 
 from common.control.objects.storage import AnnotateClaim
+from common.features.backups.lineage.model import Ancestry
 from common.keys import core_keys
 from common.replicated.api import SnapshotInfo
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import BOOTSTRAP, ClusterObservation, Member
-from common.snapshot.lineage.model import Ancestry
 from common.workload.manifests import decode_or_none
 
 KEY = "TRIAD_ORIGIN"

@@ -7,18 +7,18 @@ from msgspec.structs import replace
 from common.control.objects.storage import AnnotateClaim
 from common.control.outcome import REQUEUE_WAIT_SECONDS, proceed, wait
 from common.control.plan import Action, Apply, Condition, Delete, Plan, Step
+from common.features.backups.lineage.model import decode_ancestry, encode_ancestry
+from common.features.backups.one_time.restore import SKIP_INITIAL_RESTORE, skips_initial_restore
+from common.features.backups.recovery import search
+from common.features.backups.recovery.rules import await_choice, await_search
+from common.features.backups.schedules.observation import ObservedJob
+from common.features.backups.workloads.jobs import build_job, job_name
 from common.features.volumes.expansion import GROWING_VOLUMES, expansion_step, waiting_reason
 from common.kube.quantity import to_bytes
 from common.kube.resource import JOB
 from common.replicated import objects, origin, volumes
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import BOOTSTRAP, RESTORED, ClusterObservation, JobResult, RecordState, backup_search
-from common.snapshot.lineage.model import decode_ancestry, encode_ancestry
-from common.snapshot.one_time.restore import SKIP_INITIAL_RESTORE, skips_initial_restore
-from common.snapshot.recovery import search
-from common.snapshot.recovery.search_rules import await_choice, await_search
-from common.snapshot.schedules.observation import ObservedJob
-from common.snapshot.workloads.jobs import build_job, job_name
 
 
 def is_optional(observed: ClusterObservation) -> bool:

@@ -6,14 +6,14 @@ import asyncio
 from collections.abc import Callable
 from functools import partial
 
-from common.certificates.secret_keys import certificate_volume
 from common.control.admission import Admission, Operation
 from common.control.operator import World
 from common.control.plan import Reason
 from common.control.reconcile.bookkeeping import resource_key
-from common.kube.json_types import JsonDict, JsonMapping
-from common.rehearsal.application import RehearsalApplication
-from common.rehearsal.values import CheckAccess, Comparison, RestoredBackup
+from common.features.certificates.secret_keys import certificate_volume
+from common.features.rehearsal.application import RehearsalApplication
+from common.features.rehearsal.values import CheckAccess, Comparison, RestoredBackup
+from common.json_types import JsonDict, JsonMapping
 from common.replicated import objects, origin, rehearsal_spec
 from common.replicated.api import RestoreSource
 from common.replicated.application import TLS_DIRECTORY, Rehearsals, ReplicatedApplication

@@ -7,16 +7,16 @@ from msgspec.structs import FieldInfo, replace
 
 from common.control.key import Key
 from common.control.plan import Reason, Refused
-from common.kube.json_types import JsonDict
-from common.rehearsal.isolation import CopySpec, Isolation
-from common.rehearsal.values import NO_BACKUP
+from common.features.backups.one_time.restore import without_nulls
+from common.features.backups.workloads.arguments import key_prefix
+from common.features.rehearsal.isolation import CopySpec, Isolation
+from common.features.rehearsal.values import NO_BACKUP
+from common.json_types import JsonDict
 from common.replicated import objects
 from common.replicated.api import ClusterSpec, RestoreSource
 from common.replicated.application import Rehearsals, ReplicatedApplication
 from common.replicated.copy_spec import own_fields
 from common.replicated.observation import ClusterObservation
-from common.snapshot.one_time.restore import without_nulls
-from common.snapshot.workloads.arguments import key_prefix
 from common.workload.manifests import to_unstructured
 
 NOT_ISOLATED = "CopyNotIsolated"

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from common.kube.json_types import JsonMapping
-from common.operations.resize.application import ResizeApplication
-from common.operations.resize.sizes import Setting
+from common.features.resize.application import ResizeApplication
+from common.features.resize.sizes import Setting
+from common.json_types import JsonMapping
 from common.replicated.application import ReplicatedApplication
 from common.replicated.objects import DIGEST
 

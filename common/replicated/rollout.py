@@ -4,17 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from common.certificates import overlap
-from common.certificates.secret_annotations import REMOVE_PREVIOUS_CA
 from common.control.admission import Exemption, Operation, OperationType
-from common.control.condition import epoch
 from common.control.outcome import proceed, wait
 from common.control.plan import Plan
 from common.control.reporting.operation_status import is_reported_running
+from common.features.certificates import overlap
+from common.features.certificates.secret_annotations import REMOVE_PREVIOUS_CA
+from common.features.resize.observation import RECORD
+from common.features.resize.rules import with_resize_obstacle
 from common.operations.gate import Gate
 from common.operations.repair import PodState, repair_reason
-from common.operations.resize.observation import RECORD
-from common.operations.resize.rules import with_resize_obstacle
 from common.replicated import objects, volume_record
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import (
@@ -27,6 +26,7 @@ from common.replicated.observation import (
     restart,
     when_admitted,
 )
+from common.text import epoch
 
 MISSING_PVC_SECONDS = 10.0  # a pod can reach the cache before its PVC
 TYPES = (OperationType.UPGRADE, OperationType.RESTART)

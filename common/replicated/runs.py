@@ -7,7 +7,14 @@ from msgspec.structs import replace
 from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Plan, Reason, Step
-from common.copies.observe import observe_new_copy
+from common.features.backups.api import Destination
+from common.features.backups.one_time import on_demand
+from common.features.backups.one_time.restore import CREATED_BY_RESTORE, NewCopy, create_cluster_call
+from common.features.backups.schedules.observation import OnDemandObservation, OnDemandSnapshot
+from common.features.backups.schedules.observe import observe_snapshot_request, observe_snapshot_run
+from common.features.backups.workloads.arguments import default_destination
+from common.features.backups.workloads.jobs import JobTemplate
+from common.features.copies.observe import observe_new_copy
 from common.kube.resource import PVC
 from common.replicated import objects, origin
 from common.replicated.api import RestoreSpec, SnapshotInfo, SnapshotSpec
@@ -16,13 +23,6 @@ from common.replicated.observation import RESTORED, ClusterObservation
 from common.replicated.observe import observe_objects, snapshot_format
 from common.replicated.operations import cached_gate, is_interrupted
 from common.resources.kind import CustomResource
-from common.snapshot.api import Destination
-from common.snapshot.one_time import on_demand
-from common.snapshot.one_time.restore import CREATED_BY_RESTORE, NewCopy, create_cluster_call
-from common.snapshot.schedules.observation import OnDemandObservation, OnDemandSnapshot
-from common.snapshot.schedules.observe import observe_snapshot_request, observe_snapshot_run
-from common.snapshot.workloads.arguments import default_destination
-from common.snapshot.workloads.jobs import JobTemplate
 from common.workload.manifests import owner_reference
 
 RESTORE_POLL_SECONDS = 3.0

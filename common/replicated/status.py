@@ -7,11 +7,11 @@ from collections.abc import Iterator
 from msgspec.structs import replace
 
 from common.control.admission import OperationType
-from common.control.condition import timestamp
 from common.control.objects.closed_service import closed_condition
 from common.control.objects.pvc_protection import terminating_pvcs_condition
 from common.control.plan import Condition, Plan, Reason
 from common.engine.application import Outcome
+from common.features.backups.copies.rules import copy_statuses
 from common.operations import table
 from common.operations.gate import waiting_message
 from common.operations.report import OPERATION_WAITS
@@ -26,7 +26,7 @@ from common.replicated import (
 from common.replicated.api import ClusterStatus
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import ClusterObservation
-from common.snapshot.copies.rules import copy_statuses
+from common.text import timestamp
 
 _NOT_EDITS = (OperationType.SNAPSHOT, OperationType.MAINTENANCE, OperationType.HIBERNATE, OperationType.CA_ROTATION)
 """The members match the spec while these are requested, or another condition says that they do not."""

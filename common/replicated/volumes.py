@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from common.features.backups.formats.listing import StoredSnapshot
 from common.features.volumes.moves import move_problem
 from common.features.volumes.observation import Usage, Volumes
 from common.features.volumes.recovery import recovery_volume_bytes
@@ -9,7 +10,6 @@ from common.replicated import origin
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import ClusterObservation
 from common.replicated.volume_record import member_group, storage_classes
-from common.snapshot.formats.listing import StoredSnapshot
 
 NEARLY_FULL = 0.8
 

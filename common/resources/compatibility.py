@@ -7,7 +7,7 @@ import re
 from collections.abc import Mapping
 from typing import Final
 
-from common.kube.json_types import JsonMapping
+from common.json_types import JsonMapping
 from common.resources.patterns import exactly_one_rule, with_pattern
 
 Node = JsonMapping

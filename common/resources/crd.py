@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Sequence
 
+from common.json_types import JsonDict
 from common.keys import core_keys
-from common.kube.json_types import JsonDict
 from common.kube.resource import CRD
 from common.resources.kind import DEFAULT_STATUS, Column, Kind
 from common.resources.patterns import explain_patterns

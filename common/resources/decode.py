@@ -9,8 +9,8 @@ from typing import Any, NamedTuple
 
 import msgspec
 
+from common.json_types import JsonDict, JsonMapping
 from common.keys.user_keys import COPY_OF
-from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import ObjectMeta, shared_json
 from common.resources.fields import PATTERN_DESCRIPTIONS, describe_pattern, in_plain_words
 from common.resources.kind import CustomResource, Kind, Problem

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 from common.resources.crd import object_schema
 from common.resources.kind import Kind
 from common.resources.patterns import with_pattern

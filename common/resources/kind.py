@@ -8,8 +8,8 @@ from typing import Any, Generic, Literal, TypeVar
 
 import msgspec
 
+from common.json_types import JsonDict, JsonMapping
 from common.keys.declaration import MetadataKey
-from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import Object, ObjectMeta
 from common.kube.resource import Resource
 

@@ -9,8 +9,8 @@ from typing import NamedTuple
 
 import msgspec
 
+from common.json_types import JsonDict
 from common.kube import quantity
-from common.kube.json_types import JsonDict
 from common.resources.corrections import did_you_mean
 from common.resources.fields import QUANTITY_PATTERN, describe_pattern
 from common.resources.validate import FieldPath, format_path

@@ -13,11 +13,11 @@ from contextlib import suppress
 
 import msgspec
 
+from common.json_types import JsonMapping
 from common.kube.client import Client
 from common.kube.codec import Bookmark
 from common.kube.compare import differs, with_applied_hash
 from common.kube.errors import Forbidden, Gone
-from common.kube.json_types import JsonMapping
 from common.kube.objects import ObjectCondition, RawObject
 from common.kube.resource import CRD, Resource
 from common.resources.compatibility import breaking_changes

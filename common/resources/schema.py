@@ -12,7 +12,7 @@ from collections.abc import Sequence
 import msgspec
 from msgspec import inspect as types
 
-from common.kube.json_types import JsonDict, JsonMapping
+from common.json_types import JsonDict, JsonMapping
 from common.resources.fields import DEFAULTED
 from common.resources.patterns import RULES, exactly_one_rule
 

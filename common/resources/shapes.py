@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 
 from msgspec import inspect as types
 
-from common.kube.json_types import JsonMapping
+from common.json_types import JsonMapping
 
 MAX_NAME_LENGTH = 60
 MAX_PATH_LENGTH = 200

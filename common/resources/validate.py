@@ -14,7 +14,7 @@ from typing import Any, NamedTuple
 import msgspec
 from msgspec import inspect as types
 
-from common.kube.json_types import JsonDict, JsonMapping
+from common.json_types import JsonDict, JsonMapping
 from common.resources.corrections import did_you_mean
 from common.resources.fields import PORT_REMEDY, QUANTITY_PATTERN, describe_pattern
 from common.resources.shapes import MAX_NAME_LENGTH, field_path

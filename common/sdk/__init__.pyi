@@ -1,4 +1,6 @@
 # Resource types
+from common.features.backups.api import Destination as Destination
+from common.features.backups.schedules.cron_times import CronTimes as CronTimes
 from common.keys.declaration import MetadataKey as MetadataKey
 from common.keys.declaration import ValueType as ValueType
 from common.kube.resource import Resource as Resource
@@ -15,8 +17,6 @@ from common.resources.kind import Kind as Kind
 from common.resources.kind import OneShot as OneShot
 from common.resources.kind import Readiness as Readiness
 from common.resources.kind import Scale as Scale
-from common.snapshot.api import Destination as Destination
-from common.snapshot.schedules.cron_times import CronTimes as CronTimes
 from common.workload.version import Version as Version
 
 # isort: split
@@ -37,8 +37,6 @@ from common.workload.manifests import owned_object as owned_object
 
 # isort: split
 # Plans
-from common.control.condition import timestamp as timestamp
-from common.control.outcome import format_names as format_names
 from common.control.outcome import proceed as proceed
 from common.control.outcome import step as step
 from common.control.outcome import wait as wait
@@ -55,6 +53,8 @@ from common.control.plan import SpecFinding as SpecFinding
 from common.control.plan import Step as Step
 from common.control.plan import apply_all as apply_all
 from common.operations.window import defer as defer
+from common.text import format_names as format_names
+from common.text import timestamp as timestamp
 
 # isort: split
 # Operations
@@ -106,7 +106,7 @@ from common.replicated.observation import restart as restart
 from common.replicated.observation import when_admitted as when_admitted
 from common.replicated.operator import build_operator as build_operator
 from common.replicated.operator import run_application as run_application
-from common.snapshot.failure import Failure as Failure
+from common.storage.failure import Failure as Failure
 from common.workload.client_service import ClientService as ClientService
 from common.workload.client_service import ServiceSettings as ServiceSettings
 from common.workload.common_metadata import CommonMetadata as CommonMetadata
@@ -131,10 +131,6 @@ from common.testing.offline import plan_manifests as plan_manifests
 
 # isort: split
 # Supporting types
-from common.certificates.observation import ObservedCA as ObservedCA
-from common.certificates.observation import ObservedCertificate as ObservedCertificate
-from common.certificates.observation import ObservedCertificates as ObservedCertificates
-from common.certificates.observation import PreviousCA as PreviousCA
 from common.cli.features.application import Application as Application
 from common.cli.features.application import ClusterKind as ClusterKind
 from common.control.admission import Admission as Admission
@@ -144,6 +140,41 @@ from common.control.operator import Flags as Flags
 from common.control.operator import StateObjects as StateObjects
 from common.control.plan import Action as Action
 from common.control.spec.retained import BackupLimits as BackupLimits
+from common.features.backups.api import AzureBlob as AzureBlob
+from common.features.backups.api import BackupVolume as BackupVolume
+from common.features.backups.api import ClientEncryption as ClientEncryption
+from common.features.backups.api import CopySchedule as CopySchedule
+from common.features.backups.api import CopyStatus as CopyStatus
+from common.features.backups.api import Encryption as Encryption
+from common.features.backups.api import GoogleStorage as GoogleStorage
+from common.features.backups.api import Retention as Retention
+from common.features.backups.api import SnapshotSchedule as SnapshotSchedule
+from common.features.backups.api import StorageLocation as StorageLocation
+from common.features.backups.api import WebIdentity as WebIdentity
+from common.features.backups.formats.result import BaseResult as BaseResult
+from common.features.backups.formats.result import BaseSnapshotResult as BaseSnapshotResult
+from common.features.backups.job_settings import JobSettings as JobSettings
+from common.features.backups.schedules.backup_volumes import ClaimState as ClaimState
+from common.features.backups.schedules.observation import ObservedCronJob as ObservedCronJob
+from common.features.backups.schedules.observation import ObservedJob as ObservedJob
+from common.features.backups.schedules.observation import ObservedRun as ObservedRun
+from common.features.backups.schedules.observation import ObservedSnapshots as ObservedSnapshots
+from common.features.backups.schedules.observation import SnapshotEntry as SnapshotEntry
+from common.features.backups.schedules.observation import SnapshotOutcome as SnapshotOutcome
+from common.features.backups.schedules.observed_copies import CopyCronJob as CopyCronJob
+from common.features.backups.schedules.observed_copies import CopyPod as CopyPod
+from common.features.backups.schedules.observed_copies import CopyRun as CopyRun
+from common.features.backups.schedules.observed_copies import DesiredCopy as DesiredCopy
+from common.features.backups.schedules.observed_copies import ObservedCopies as ObservedCopies
+from common.features.certificates.observation import ObservedCA as ObservedCA
+from common.features.certificates.observation import ObservedCertificate as ObservedCertificate
+from common.features.certificates.observation import ObservedCertificates as ObservedCertificates
+from common.features.certificates.observation import PreviousCA as PreviousCA
+from common.features.rehearsal.api import RehearsalCheck as RehearsalCheck
+from common.features.rehearsal.api import RehearsalOptions as RehearsalOptions
+from common.features.rehearsal.upgrade.api import RehearsalSettings as RehearsalSettings
+from common.json_types import JsonDict as JsonDict
+from common.json_types import JsonMapping as JsonMapping
 from common.kube.client import Listing as Listing
 from common.kube.client import Propagation as Propagation
 from common.kube.codec import Bookmark as Bookmark
@@ -153,8 +184,6 @@ from common.kube.codec import WatchEvent as WatchEvent
 from common.kube.config import ClientConfig as ClientConfig
 from common.kube.errors import ApiError as ApiError
 from common.kube.informer import Fallback as Fallback
-from common.kube.json_types import JsonDict as JsonDict
-from common.kube.json_types import JsonMapping as JsonMapping
 from common.kube.objects import ContainerState as ContainerState
 from common.kube.objects import ContainerStates as ContainerStates
 from common.kube.objects import ContainerStatus as ContainerStatus
@@ -174,13 +203,10 @@ from common.kube.objects import Secret as Secret
 from common.kube.objects import StatefulSetStatus as StatefulSetStatus
 from common.kube.store import HasMeta as HasMeta
 from common.kube.store import Store as Store
-from common.operations.hibernation import Hibernation as Hibernation
 from common.operations.repair import Outage as Outage
+from common.operations.settings import Hibernation as Hibernation
 from common.operations.settings import Operations as Operations
 from common.operations.window import Window as Window
-from common.rehearsal.api import RehearsalCheck as RehearsalCheck
-from common.rehearsal.api import RehearsalOptions as RehearsalOptions
-from common.rehearsal.upgrade.api import RehearsalSettings as RehearsalSettings
 from common.replicated.api import RestoreSource as RestoreSource
 from common.replicated.api import RestoreSpec as RestoreSpec
 from common.replicated.api import SnapshotInfo as SnapshotInfo
@@ -192,33 +218,7 @@ from common.resources.fields import StatusCondition as StatusCondition
 from common.resources.kind import LegacyAPI as LegacyAPI
 from common.resources.kind import Problem as Problem
 from common.resources.kind import ValidationRule as ValidationRule
-from common.snapshot.api import AzureBlob as AzureBlob
-from common.snapshot.api import BackupVolume as BackupVolume
-from common.snapshot.api import ClientEncryption as ClientEncryption
-from common.snapshot.api import CopySchedule as CopySchedule
-from common.snapshot.api import CopyStatus as CopyStatus
-from common.snapshot.api import Encryption as Encryption
-from common.snapshot.api import GoogleStorage as GoogleStorage
-from common.snapshot.api import Provider as Provider
-from common.snapshot.api import Retention as Retention
-from common.snapshot.api import SnapshotSchedule as SnapshotSchedule
-from common.snapshot.api import StorageLocation as StorageLocation
-from common.snapshot.api import WebIdentity as WebIdentity
-from common.snapshot.formats.result import BaseResult as BaseResult
-from common.snapshot.formats.result import BaseSnapshotResult as BaseSnapshotResult
-from common.snapshot.job_settings import JobSettings as JobSettings
-from common.snapshot.schedules.backup_volumes import ClaimState as ClaimState
-from common.snapshot.schedules.observation import ObservedCronJob as ObservedCronJob
-from common.snapshot.schedules.observation import ObservedJob as ObservedJob
-from common.snapshot.schedules.observation import ObservedRun as ObservedRun
-from common.snapshot.schedules.observation import ObservedSnapshots as ObservedSnapshots
-from common.snapshot.schedules.observation import SnapshotEntry as SnapshotEntry
-from common.snapshot.schedules.observation import SnapshotOutcome as SnapshotOutcome
-from common.snapshot.schedules.observed_copies import CopyCronJob as CopyCronJob
-from common.snapshot.schedules.observed_copies import CopyPod as CopyPod
-from common.snapshot.schedules.observed_copies import CopyRun as CopyRun
-from common.snapshot.schedules.observed_copies import DesiredCopy as DesiredCopy
-from common.snapshot.schedules.observed_copies import ObservedCopies as ObservedCopies
+from common.storage.addressing import Provider as Provider
 from common.testing.conformance.scenario import AdapterFactory as AdapterFactory
 from common.testing.conformance.user import ManifestPath as ManifestPath
 from common.testing.conformance.user import Session as Session

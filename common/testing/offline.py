@@ -9,11 +9,11 @@ from tempfile import NamedTemporaryFile
 import msgspec
 from msgspec.structs import replace
 
-from common.certificates.observation import ObservedCA, ObservedCertificate, ObservedCertificates
 from common.control.commands.offline import load_world
 from common.control.operator import Operator
 from common.control.plan import Manifest, Plan
 from common.control.reconcile.planner import compute_plan, with_plain_status
+from common.features.certificates.observation import ObservedCA, ObservedCertificate, ObservedCertificates
 from common.kube.objects import ObjectMeta
 from common.kube.quantity import to_bytes
 from common.operations.settings import read_operations

@@ -6,8 +6,8 @@ from collections.abc import Iterable, Mapping
 
 from msgspec import Raw
 
+from common.json_types import JsonDict, JsonMapping
 from common.keys import user_keys
-from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import ObjectMeta, Pod, StatefulSet
 from common.workload.names import KIND
 from common.workload.pod_template import as_mapping

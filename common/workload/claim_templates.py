@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import msgspec
 
+from common.json_types import JsonDict, JsonMapping
 from common.kube.compare import Manifest, covers
-from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import StatefulSet
 
 _FIELD = "volumeClaimTemplates"

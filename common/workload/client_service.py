@@ -7,7 +7,7 @@ from typing import Annotated, Literal
 
 from msgspec import Meta, Struct
 
-from common.kube.json_types import JsonDict, JsonMapping
+from common.json_types import JsonDict, JsonMapping
 from common.resources.fields import doc
 from common.workload.common_metadata import Entries, with_defaults
 from common.workload.metadata_keys import check_labels

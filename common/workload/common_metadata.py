@@ -8,8 +8,8 @@ from typing import Annotated
 import msgspec
 from msgspec import Meta, Struct
 
+from common.json_types import JsonDict, JsonMapping
 from common.keys import core_keys, user_keys
-from common.kube.json_types import JsonDict, JsonMapping
 from common.resources.fields import doc
 from common.workload.manifests import decode_or
 from common.workload.metadata_keys import check_annotations, check_labels, why_reserved

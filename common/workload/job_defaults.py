@@ -11,7 +11,7 @@ from collections.abc import Mapping
 import msgspec
 from msgspec import Struct
 
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 from common.workload.manifests import decode_or_none
 from common.workload.registry import IMAGE_VARIABLE, Registry
 

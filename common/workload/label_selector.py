@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from common.kube.json_types import JsonMapping
+from common.json_types import JsonMapping
 from common.workload.pod_template import as_mapping, as_mappings
 
 

@@ -9,7 +9,7 @@ from typing import Any
 
 import msgspec
 
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 from common.kube.objects import ObjectMeta
 from common.kube.resource import Resource
 from common.kube.unstructured import OWNER_NAMESPACE

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
-from common.kube.json_types import JsonMapping
+from common.json_types import JsonMapping
 from common.kube.resource import CONFIG_MAP, SECRET, Resource
 from common.resources.validate import FieldPath
 from common.workload.pod_template import as_mappings

@@ -6,8 +6,8 @@ from collections.abc import Collection, Iterator
 
 from msgspec import Struct
 
+from common.json_types import JsonDict, JsonMapping
 from common.keys import user_keys
-from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import ObjectMeta
 from common.workload.pod_template import as_mapping, as_mappings
 

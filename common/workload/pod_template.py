@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Callable, Hashable, Mapping
 from typing import Final
 
-from common.kube.json_types import JsonDict, JsonMapping
+from common.json_types import JsonDict, JsonMapping
 from common.workload.manifests import to_unstructured
 
 MergeKey = Callable[[JsonMapping], Hashable]

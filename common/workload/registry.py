@@ -7,7 +7,7 @@ from collections.abc import Mapping
 
 from msgspec import Struct
 
-from common.kube.json_types import JsonDict, JsonMapping
+from common.json_types import JsonDict, JsonMapping
 from common.resources.fields import SUBDOMAIN_PATTERN
 from common.version import VERSION
 

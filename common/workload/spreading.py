@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 
 
 def preferred_anti_affinity(selector: Mapping[str, str]) -> JsonDict:

@@ -19,7 +19,7 @@ from typing import Any, NamedTuple
 import jinja2
 import yaml
 
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 from common.workload.manifests import to_unstructured
 
 SUFFIX = ".yaml.j2"

@@ -7,8 +7,8 @@ from typing import Annotated
 import msgspec
 from msgspec import Struct
 
+from common.json_types import JsonDict, JsonMapping
 from common.keys import core_keys
-from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import ObjectMeta
 from common.kube.quantity import MEBIBYTE, QuantityError, to_bytes
 from common.resources.fields import ObjectName, Quantity, doc

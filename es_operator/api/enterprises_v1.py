@@ -6,10 +6,10 @@ the image tag. `Scheduler` and the top-level `type` are internals of the origina
 
 from __future__ import annotations
 
+from common.features.backups.workloads.arguments import without_empty
 from common.resources import fields
 from common.resources.kind import AGE
 from common.sdk import Column, CustomResource, Destination, Kind, LegacyAPI, Resource
-from common.snapshot.workloads.arguments import without_empty
 from es_operator.api.auxiliary import HttpService
 from es_operator.api.enterprises_v1_storage import ignored_storage_fields
 from es_operator.api.enterprises_v1_types import (

@@ -7,9 +7,9 @@ from typing import Annotated
 from msgspec import Meta, Struct, field
 
 from common.control.spec.accepted_spec import LastAcceptedSpec
+from common.features.backups.api import ENDPOINT_PATTERN, LastSnapshotTime
 from common.resources.fields import CertificatesExpire, EmbeddedList, Text
 from common.sdk import Conditions, Embedded, ObservedGeneration, doc, matching
-from common.snapshot.api import ENDPOINT_PATTERN, LastSnapshotTime
 from es_operator.api.snapshots import SnapshotSummary
 
 Amount = Annotated[

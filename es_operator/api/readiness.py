@@ -1,9 +1,9 @@
 """How the reasons of an Elasticsearch cluster affect its Ready condition."""
 
 from common.control.verdict import RESIZED_IN_PLACE
+from common.features.resize.decision import BLOCKED_REASONS
 from common.features.volumes.report import VOLUMES_AS_ASKED
 from common.features.volumes.rules import BLOCKED_REASONS as VOLUMES_BLOCKED
-from common.operations.resize.decision import BLOCKED_REASONS
 from common.sdk import Readiness
 
 CLUSTER_READINESS = Readiness(

@@ -7,6 +7,8 @@ from typing import Annotated, Literal
 from msgspec import Meta, Struct, field
 
 from common.control.spec.accepted_spec import LastAcceptedSpec
+from common.features.backups.api import CopyStatuses, DrillStatus, LastSnapshotTime
+from common.features.backups.job_settings import JOB_RESOURCES
 from common.operations.api import Hibernated, MaintenanceWindows, Rebalancing
 from common.resources.fields import CertificatesExpire, Image, ObjectName, Text, keyed
 from common.resources.kind import AGE
@@ -29,8 +31,6 @@ from common.sdk import (
     doc,
     matching,
 )
-from common.snapshot.api import CopyStatuses, DrillStatus, LastSnapshotTime
-from common.snapshot.job_settings import JOB_RESOURCES
 from es_operator.api.auxiliary import DisruptionBudget, Exporter, HttpService, Kibana, KibanaStatus
 from es_operator.api.copy_spec import isolate_copy
 from es_operator.api.distribution import DistributionName

@@ -9,8 +9,8 @@ from common.cli.connection.endpoint import choose_pod, read_endpoint
 from common.cli.errors import CommandError
 from common.cli.features.backup import Backup, JobPod, Place, RestoreRequest, Row, Subject
 from common.cli.status.probe import get
-from common.copies.spec import part
-from common.copies.template import detach_certificates, detach_fields, detach_volumes
+from common.features.copies.spec import part
+from common.features.copies.template import detach_certificates, detach_fields, detach_volumes
 from common.kube.errors import Forbidden
 from common.sdk import CustomResource, Destination, JobSettings, Key, format_names
 from common.workload import names
@@ -20,11 +20,11 @@ from es_operator.api import enterprises_v1, v1, v1_snapshot
 from es_operator.api.copy_spec import IDENTITY_SETTINGS, drop_settings
 from es_operator.api.snapshots import NO_FEATURE_STATES
 from es_operator.api.versions import Version, parse_version
-from es_operator.objects import names as es_names
-from es_operator.objects.backup import SNAPSHOT_APPLICATION, job_pod_template, repository_for, with_node_user
-from es_operator.observation.restore import INTERNAL_PREFIXES, Inventory, SnapshotContents, data_stream_of
-from es_operator.observation.revocation import replaces_api_keys
-from es_operator.rules.restore_selection import select
+from es_operator.backup.objects import SNAPSHOT_APPLICATION, job_pod_template, repository_for, with_node_user
+from es_operator.restore.observation import INTERNAL_PREFIXES, Inventory, SnapshotContents, data_stream_of
+from es_operator.restore.selection import select
+from es_operator.users.revocation_observation import replaces_api_keys
+from es_operator.workload import names as es_names
 
 FIRST_WITH_HIDDEN_INDICES = Version(7, 7, 0)
 _NO_INDEX = "no index"

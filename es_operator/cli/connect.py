@@ -5,17 +5,17 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE
 from common.cli.connection.endpoint import Endpoint, deployed_stateful_set, read_data
 from common.cli.connection.resource import resource_in_effect
 from common.cli.features.cluster import Cluster
+from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE
 from common.sdk import Key
 from es_operator.api import enterprises_v1, v1
+from es_operator.auth.objects import desired_realm
+from es_operator.auth.observation import ELASTIC_USER
 from es_operator.client.cluster import PORT
-from es_operator.objects.auth import desired_realm
-from es_operator.objects.names import SERVING_LABEL, layout_of
-from es_operator.observation.auth import ELASTIC_USER
-from es_operator.observation.state import TLS_ANNOTATION, decode_tls_config
+from es_operator.cluster.state import TLS_ANNOTATION, decode_tls_config
+from es_operator.workload.names import SERVING_LABEL, layout_of
 
 if TYPE_CHECKING:
     from common.cli.api import Api

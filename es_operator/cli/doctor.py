@@ -7,7 +7,7 @@ from common.cli.doctor.profile import Alerts, Profile
 from common.kube.resource import CRON_JOB
 from common.sdk import JOB, POD, PVC
 from es_operator.api.secret_references import referenced_secrets
-from es_operator.objects.names import AUXILIARY_LABEL
+from es_operator.workload.names import AUXILIARY_LABEL
 
 PROFILE = Profile(
     lambda resource: referenced_secrets(resource.hub),

@@ -1,5 +1,5 @@
 """What `triad plan` knows about ElasticsearchUsers."""
 
-from es_operator.rules import user_policy
+from es_operator.users import policy
 
-POLICY = user_policy.POLICY
+POLICY = policy.POLICY

@@ -17,14 +17,13 @@ from urllib.parse import quote, urlencode
 
 from msgspec import Struct
 
-from common.certificates.handshake_error import HandshakeError, describe_handshake_errors
-from common.control.condition import epoch
+from common.features.certificates.handshake_error import HandshakeError, describe_handshake_errors
 from common.kube.address import endpoint, timeout_for
+from common.text import epoch
 from es_operator.api.versions import Version
 from es_operator.client.credentials import Credentials
-from es_operator.observation.elasticsearch import CLOSED, NO_CLUSTER_UUID, Health, Node, ShardCopy, VotingConfiguration
-from es_operator.observation.restrictions import BLOCK_SETTINGS, FILTER_GROUPS, setting_text
-from es_operator.observation.settings import (
+from es_operator.cluster.elasticsearch import CLOSED, NO_CLUSTER_UUID, Health, Node, ShardCopy, VotingConfiguration
+from es_operator.settings.observation import (
     ALLOCATION_SETTING,
     AWARENESS_SETTING,
     DISK_THRESHOLD_SETTING,
@@ -37,6 +36,7 @@ from es_operator.observation.settings import (
     parse_watermark,
     watermark_setting,
 )
+from es_operator.settings.restrictions import BLOCK_SETTINGS, FILTER_GROUPS, setting_text
 
 if TYPE_CHECKING:
     from elastic_transport import AsyncTransport, BaseNode

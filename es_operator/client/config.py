@@ -8,19 +8,32 @@ from urllib.parse import quote
 from common.workload.pod_template import as_mapping
 from es_operator.client.cluster import LONG_TIMEOUT_SECONDS, Client
 from es_operator.client.config_errors import describe_error
-from es_operator.observation import config
-from es_operator.observation.config import REMOTE, SETTING, Item, Recorded, Stored
+from es_operator.config.observation import (
+    COMPONENT,
+    PIPELINE,
+    POLICY,
+    REMOTE,
+    ROLE_MAPPING,
+    SETTING,
+    TEMPLATE,
+    Item,
+    Recorded,
+    Stored,
+    decode_record,
+    encode_record,
+    record_setting,
+)
 
 _PATHS = {
-    config.POLICY: "/_ilm/policy",
-    config.PIPELINE: "/_ingest/pipeline",
-    config.COMPONENT: "/_component_template",
-    config.TEMPLATE: "/_index_template",
-    config.ROLE_MAPPING: "/_security/role_mapping",
+    POLICY: "/_ilm/policy",
+    PIPELINE: "/_ingest/pipeline",
+    COMPONENT: "/_component_template",
+    TEMPLATE: "/_index_template",
+    ROLE_MAPPING: "/_security/role_mapping",
 }
 _OPENSEARCH_PATHS = _PATHS | {
-    config.POLICY: "/_plugins/_ism/policies",
-    config.ROLE_MAPPING: "/_plugins/_security/api/rolesmapping",
+    POLICY: "/_plugins/_ism/policies",
+    ROLE_MAPPING: "/_plugins/_security/api/rolesmapping",
 }
 
 
@@ -68,11 +81,11 @@ class ConfigClient:
     async def read_record(self, resource: str) -> dict[Item, Recorded]:
         """Return the ownership record of the resource with this name."""
         persistent, _ = await self._settings()
-        return config.decode_record(str(persistent.get(config.record_setting(resource), "")))
+        return decode_record(str(persistent.get(record_setting(resource), "")))
 
     async def write_record(self, resource: str, record: Mapping[Item, Recorded]) -> str:
         """Replace the ownership record of the resource with this name."""
-        return await self.write_settings({config.record_setting(resource): config.encode_record(record)})
+        return await self.write_settings({record_setting(resource): encode_record(record)})
 
     async def _settings(self) -> tuple[dict[str, object], dict[str, object]]:
         body = await self._client.request("GET", "/_cluster/settings?flat_settings=true")
@@ -83,14 +96,14 @@ class ConfigClient:
         status, body = await self._client.send("GET", self._path(item))
         if status >= 400:
             return Stored() if status == 404 else Stored(error=describe_error(status, body))
-        if item.type in (config.COMPONENT, config.TEMPLATE):
-            name = "component_template" if item.type == config.COMPONENT else "index_template"
+        if item.type in (COMPONENT, TEMPLATE):
+            name = "component_template" if item.type == COMPONENT else "index_template"
             return Stored(next((found[name] for found in body.get(f"{name}s", ())), None))
-        if item.type == config.POLICY and self._paths is _OPENSEARCH_PATHS:
+        if item.type == POLICY and self._paths is _OPENSEARCH_PATHS:
             version = f"?if_seq_no={int(body['_seq_no'])}&if_primary_term={int(body['_primary_term'])}"
             return Stored({"policy": body["policy"]}, condition=version)
         found = body.get(item.name)
-        return Stored({"policy": found["policy"]} if found and item.type == config.POLICY else found)
+        return Stored({"policy": found["policy"]} if found and item.type == POLICY else found)
 
     def _path(self, item: Item) -> str:
         return f"{self._paths[item.type]}/{quote(item.name, safe='')}"

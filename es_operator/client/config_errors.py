@@ -6,7 +6,7 @@ from collections.abc import Mapping
 
 from common.sdk import JsonMapping
 from common.workload.pod_template import as_mapping
-from es_operator.observation.config import MAX_ERROR_LENGTH
+from es_operator.config.observation import MAX_ERROR_LENGTH
 
 _GAP = " ... "
 

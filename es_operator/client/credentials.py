@@ -7,12 +7,12 @@ import ssl
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.certificates.handshake import load_key_pair
-from common.certificates.parse import parse_certificate
-from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY
-from common.certificates.spec import KeyPair, matches_hostname
+from common.features.certificates.handshake import load_key_pair
+from common.features.certificates.parse import parse_certificate
+from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY
+from common.features.certificates.spec import KeyPair, matches_hostname
 from common.sdk import Data
-from es_operator.observation.auth import OPERATOR_USER
+from es_operator.auth.observation import OPERATOR_USER
 
 PASSWORD_KEY = "password"  # noqa: S105 - the key of a Secret
 

@@ -6,7 +6,7 @@ import json
 from typing import Any
 
 from es_operator.client.cluster import LONG_TIMEOUT_SECONDS, Client, RequestFailed
-from es_operator.observation.settings import LIFECYCLE_PAUSED_SETTING
+from es_operator.settings.observation import LIFECYCLE_PAUSED_SETTING
 
 BACKGROUND_JOBS_OFF = {
     "data_streams.lifecycle.poll_interval": "3650d",

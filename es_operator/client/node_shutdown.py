@@ -7,8 +7,8 @@ from urllib.parse import quote
 
 from es_operator.api.versions import parse_versions
 from es_operator.client.cluster import ALL_SHARDS_TIMEOUT_SECONDS, Client, RequestFailed
-from es_operator.observation.elasticsearch import RESTART_TIMEOUT_SECONDS, Node
-from es_operator.observation.node_shutdown import ShutdownRecord, ShutdownType
+from es_operator.cluster.elasticsearch import RESTART_TIMEOUT_SECONDS, Node
+from es_operator.node_shutdown.observation import ShutdownRecord, ShutdownType
 
 
 async def shutdown_records(client: Client, nodes: Iterable[Node]) -> tuple[ShutdownRecord, ...] | None:

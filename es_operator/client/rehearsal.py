@@ -6,8 +6,8 @@ from common.sdk import JsonDict
 from es_operator.api.versions import Version
 from es_operator.client.cluster import LONG_TIMEOUT_SECONDS, Client, Unreachable
 from es_operator.client.config_errors import describe_error
-from es_operator.observation.rehearsal import CopyData
-from es_operator.observation.restore import is_user_index
+from es_operator.rehearsal.observation import CopyData
+from es_operator.restore.observation import is_user_index
 
 _ARCHIVED = "archived."
 _SEARCH = "/_search?size=1&terminate_after=1&allow_partial_search_results=false&filter_path=error,took"

@@ -11,8 +11,8 @@ from msgspec import Struct
 
 from common.sdk import Failure, JsonDict
 from es_operator.client.snapshots import REQUEST_REJECTED, SnapshotClient
-from es_operator.observation.restore import Inventory, LiveIndex
-from es_operator.observation.settings import DISK_THRESHOLD_SETTING, flatten_settings
+from es_operator.restore.observation import Inventory, LiveIndex
+from es_operator.settings.observation import DISK_THRESHOLD_SETTING, flatten_settings
 
 LIMITS_OFF = {"cluster.max_shards_per_node": 1_000_000, DISK_THRESHOLD_SETTING: False}
 _MOUNTED_STORE_TYPES = ("snapshot", "remote_snapshot")

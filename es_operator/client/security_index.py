@@ -11,8 +11,8 @@ from collections.abc import Callable, Collection
 import msgspec
 
 from common.sdk import JsonDict
+from es_operator.auth.observation import SECURITY_INDEX, LoadedUsers, SecurityIndex
 from es_operator.client.cluster import LONG_TIMEOUT_SECONDS, Client, RequestFailed
-from es_operator.observation.auth import SECURITY_INDEX, LoadedUsers, SecurityIndex
 
 RECORD_ID = "triad"
 """The document in which the operator records what the nodes have loaded. The plugin reads documents only by ID."""

@@ -11,10 +11,10 @@ from msgspec import Struct, field
 from msgspec.structs import replace
 
 from common.sdk import Failure, JsonDict
-from common.snapshot import failure
+from common.storage import failure
 from es_operator.api.versions import Version
 from es_operator.client.cluster import Client, Unreachable
-from es_operator.observation.restore import SnapshotContents, data_stream_of, is_user_index
+from es_operator.restore.observation import SnapshotContents, data_stream_of, is_user_index
 
 KEYS_NOT_LOADED = "KeysNotRead"
 PLUGIN_MISSING = "PluginMissing"

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable
 from urllib.parse import quote
 
+from common.features.users.identity import is_generated
 from common.sdk import JsonDict
-from common.users.identity import is_generated
+from es_operator.auth.observation import ELASTIC_USER
 from es_operator.client.cluster import LONG_TIMEOUT_SECONDS, TIMEOUT_SECONDS, Client, RequestFailed
-from es_operator.observation.auth import ELASTIC_USER
 
 FILE_REALM = "file1"
 _API_KEYS = "/_security/api_key"

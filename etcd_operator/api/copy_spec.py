@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from common.copies.spec import drop, isolate_cluster, isolate_pod_template, part
+from common.features.copies.spec import drop, isolate_cluster, isolate_pod_template, part
 from common.sdk import JsonDict, ObjectMeta
 
 

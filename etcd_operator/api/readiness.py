@@ -1,8 +1,8 @@
 """How the reasons of an etcd cluster affect its Ready condition."""
 
 from common.control.verdict import RESIZED_IN_PLACE
+from common.features.resize.decision import BLOCKED_REASONS
 from common.features.volumes.rules import BLOCKED_REASONS as VOLUMES_BLOCKED
-from common.operations.resize.decision import BLOCKED_REASONS
 from common.sdk import Readiness
 
 CLUSTER_READINESS = Readiness(

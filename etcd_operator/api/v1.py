@@ -8,6 +8,16 @@ from typing import Annotated, Literal
 from msgspec import Meta, Struct, field
 
 from common.control.spec.accepted_spec import LastAcceptedSpec
+from common.features.backups.api import (
+    CopyStatuses,
+    DrillStatus,
+    LastSnapshotTime,
+    OptionalRestore,
+    ScheduleName,
+    SnapshotTime,
+    reject_source_with_optional,
+)
+from common.features.backups.job_settings import JOB_RESOURCES
 from common.operations.api import Hibernated, MaintenanceWindows, MaxSize, Rebalancing
 from common.resources.fields import (
     SUBDOMAIN_PATTERN,
@@ -42,16 +52,6 @@ from common.sdk import (
     doc,
     matching,
 )
-from common.snapshot.api import (
-    CopyStatuses,
-    DrillStatus,
-    LastSnapshotTime,
-    OptionalRestore,
-    ScheduleName,
-    SnapshotTime,
-    reject_source_with_optional,
-)
-from common.snapshot.job_settings import JOB_RESOURCES
 from common.workload.volume_spec import new_pvc_spec
 from etcd_operator.api.copy_spec import isolate_copy
 from etcd_operator.api.readiness import CLUSTER_READINESS

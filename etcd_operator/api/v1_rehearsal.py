@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from common.rehearsal.api import rehearsal_kind
+from common.features.rehearsal.api import rehearsal_kind
 from common.sdk import Label, RehearsalOptions, Resource, doc
 from etcd_operator.api.v1 import EtcdClusterSpec
 

@@ -6,9 +6,9 @@ from typing import Annotated
 
 from msgspec import Struct
 
+from common.features.backups.one_time.kinds import KEY, MESSAGE, PHASE, CopyOf, run_kind
 from common.resources.fields import CompletionTime, StartTime
 from common.sdk import Column, Conditions, Label, ObservedGeneration, Resource, doc
-from common.snapshot.one_time.kinds import KEY, MESSAGE, PHASE, CopyOf, run_kind
 from etcd_operator.api.v1 import EtcdClusterSpec, RestoreFrom
 
 

@@ -6,6 +6,8 @@ from typing import Annotated
 
 from msgspec import Struct
 
+from common.features.backups.api import SnapshotPhase, StatusBucket
+from common.features.backups.one_time.kinds import KEY, PHASE, SIZE, BaseRunStatus, SnapshotDestination, run_kind
 from common.resources.fields import StatusMessage
 from common.sdk import (
     Column,
@@ -13,8 +15,6 @@ from common.sdk import (
     Resource,
     doc,
 )
-from common.snapshot.api import SnapshotPhase, StatusBucket
-from common.snapshot.one_time.kinds import KEY, PHASE, SIZE, BaseRunStatus, SnapshotDestination, run_kind
 
 
 class EtcdSnapshotSpec(Struct, rename="camel", frozen=True, kw_only=True):

@@ -10,12 +10,12 @@ from common.cli.errors import CommandError
 from common.cli.features.backup import Backup, JobPod, Place, RestoreRequest, Row, Subject
 from common.cli.features.cluster import Cluster
 from common.cli.status.probe import scrape
-from common.copies.spec import part
-from common.copies.template import detach_certificates, detach_claim, detach_fields
+from common.features.backups.workloads.arguments import default_destination
+from common.features.backups.workloads.job_pods import with_container_user
+from common.features.copies.spec import part
+from common.features.copies.template import detach_certificates, detach_claim, detach_fields
 from common.resources.decode import decode_spec
 from common.sdk import CustomResource, JobSettings
-from common.snapshot.workloads.arguments import default_destination
-from common.snapshot.workloads.job_pods import with_container_user
 from common.workload import names
 from common.workload.assigned_uids import without_fixed_ids
 from common.workload.pod_template import as_mapping
@@ -23,18 +23,18 @@ from etcd_operator.api import coreos_v1beta2_backup, v1_snapshot
 from etcd_operator.api.hub import hub_of
 from etcd_operator.api.ports import METRICS_PORT
 from etcd_operator.api.v1 import EtcdClusterSpec
-from etcd_operator.jobs.restore_select import version_conflict
-from etcd_operator.objects import names as etcd_names
-from etcd_operator.objects.backup import SNAPSHOT_APPLICATION
-from etcd_operator.observation.restore import SKIP_SAFETY_SNAPSHOT, s3_destination
-from etcd_operator.observe import resources
-from etcd_operator.observe.requests import local_cluster_name
+from etcd_operator.backup.objects import SNAPSHOT_APPLICATION
+from etcd_operator.backup.observe_requests import local_cluster_name
+from etcd_operator.cluster import observe_resources
+from etcd_operator.restore.jobs.select import version_conflict
+from etcd_operator.restore.observation import SKIP_SAFETY_SNAPSHOT, s3_destination
+from etcd_operator.workload import names as etcd_names
 
 
 class EtcdBackups(Backup):
     """Snapshots and continuous backups, whose restore replaces all data."""
 
-    CLUSTER_KINDS = resources.CLUSTER_KINDS
+    CLUSTER_KINDS = observe_resources.CLUSTER_KINDS
     SNAPSHOT_KIND = v1_snapshot.KIND
     APPLICATION = etcd_names.APPLICATION
     IN_PLACE = True

@@ -5,16 +5,16 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from common.certificates.parse import InvalidCertificate, parse_certificate
 from common.cli.connection.endpoint import Endpoint, deployed_stateful_set, read_data
 from common.cli.errors import CommandError
 from common.cli.features.cluster import Cluster
+from common.features.certificates.parse import InvalidCertificate, parse_certificate
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.api.v1 import KIND
-from etcd_operator.observation.auth import ROOT
-from etcd_operator.observation.login import verifies_client_certificate
-from etcd_operator.observation.tls import TLS_ANNOTATION, TlsConfig, decode_tls_config
-from etcd_operator.observation.tls_keys import CertRole, describe_missing_keys, find_secret_keys
+from etcd_operator.auth.login import verifies_client_certificate
+from etcd_operator.auth.observation import ROOT
+from etcd_operator.tls.keys import CertRole, describe_missing_keys, find_secret_keys
+from etcd_operator.tls.observation import TLS_ANNOTATION, TlsConfig, decode_tls_config
 
 if TYPE_CHECKING:
     from common.cli.api import Api

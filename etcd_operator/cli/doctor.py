@@ -13,7 +13,7 @@ from common.cli.status.state import conditions
 from common.kube.resource import CRON_JOB
 from common.sdk import JOB, POD, PVC, CustomResource, Key
 from etcd_operator.api.hub import hub_of
-from etcd_operator.observation.stream import STREAM_CONDITION
+from etcd_operator.stream.observation import STREAM_CONDITION
 from etcd_operator.watches import secret_references
 
 STREAMS = Check("Continuous backup")

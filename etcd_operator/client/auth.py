@@ -6,9 +6,9 @@ import asyncio
 from collections.abc import Callable, Sequence
 from typing import Any
 
+from etcd_operator.auth.observation import Access, Grant, LiveAuth
 from etcd_operator.client.cluster import PermissionDeniedError, Session
-from etcd_operator.observation import calls
-from etcd_operator.observation.auth import Access, Grant, LiveAuth
+from etcd_operator.cluster import calls
 
 _ACCESS: tuple[Access, ...] = ("READ", "WRITE", "READWRITE")
 """In the order of etcd's Permission.Type enum."""

@@ -15,9 +15,10 @@ from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import replace
 
-from common.certificates.handshake_error import HandshakeError, parse_handshake_error
+from common.features.certificates.handshake_error import HandshakeError, parse_handshake_error
 from common.kube.address import endpoint, timeout_for
 from etcd_operator.api.ports import CLIENT_PORT
+from etcd_operator.auth.login import PasswordCredentials
 from etcd_operator.client.channel import (
     AUTH_DISABLED_ERROR,
     BASE_CHANNEL_OPTIONS,
@@ -31,9 +32,8 @@ from etcd_operator.client.limits import LIMIT_OPTION, check_error, checked
 from etcd_operator.client.login import LoginChannel, token_of
 from etcd_operator.client.raft_log import parse_probe_error, probe_target, probe_that_excludes_3_4
 from etcd_operator.client.responses import MemberListEntry, MemberStatus
-from etcd_operator.observation.login import PasswordCredentials
-from etcd_operator.observation.members import Alarm
-from etcd_operator.observation.tls import Credentials
+from etcd_operator.membership.observation import Alarm
+from etcd_operator.tls.observation import Credentials
 
 if TYPE_CHECKING:
     from google.protobuf.message import Message

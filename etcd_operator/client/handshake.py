@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from common.certificates.handshake import probe_client_certificate
-from common.certificates.handshake_error import HandshakeError, parse_handshake_error
-from common.certificates.spec import KeyPair
+from common.features.certificates.handshake import probe_client_certificate
+from common.features.certificates.handshake_error import HandshakeError, parse_handshake_error
+from common.features.certificates.spec import KeyPair
 
 _CONNECTING = "failed to connect to all addresses"
 _NO_CONNECTION = "Failed to connect to remote host"

@@ -10,11 +10,11 @@ from typing import NamedTuple
 import aiohttp
 from yarl import URL
 
-from common.certificates.handshake import load_key_pair
-from common.certificates.spec import KeyPair
+from common.features.certificates.handshake import load_key_pair
+from common.features.certificates.spec import KeyPair
 from common.kube.address import endpoint, timeout_for
 from common.limits.http import read_body
-from etcd_operator.observation.tls import Credentials
+from etcd_operator.tls.observation import Credentials
 
 MAX_METRICS_BYTES = 4 << 20
 """With --metrics=extensive, a member reports less than 1 MB."""

@@ -14,8 +14,8 @@ from functools import partial
 from types import ModuleType
 from typing import Any
 
+from etcd_operator.auth.login import PasswordCredentials
 from etcd_operator.client.channel import AUTH_DISABLED_ERROR, WRONG_PASSWORD_ERROR, is_denial, token_metadata
-from etcd_operator.observation.login import PasswordCredentials
 
 MAX_CACHED_TOKENS = 4096
 

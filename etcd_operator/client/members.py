@@ -15,13 +15,13 @@ from contextlib import suppress
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.certificates.handshake_error import HandshakeError
+from common.features.certificates.handshake_error import HandshakeError
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.api.versions import AUTH_LOG_CHANGED_IN, REPORTS_DOWNGRADE_SINCE, parse_version
 from etcd_operator.client.cluster import EtcdError, Session, fetch_statuses, session
 from etcd_operator.client.responses import MemberListEntry, MemberStatus
-from etcd_operator.observation.members import CORRUPT, Alarm, ClusterProtocol
-from etcd_operator.observation.tls import Credentials
+from etcd_operator.membership.observation import CORRUPT, Alarm, ClusterProtocol
+from etcd_operator.tls.observation import Credentials
 
 type Query[T] = Callable[[Session], Awaitable[T]]
 KvHash = tuple[int, int]

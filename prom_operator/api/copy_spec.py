@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from common.copies.spec import drop, isolate_metadata, part
-from common.rehearsal.pod_isolation import separate_pod_spec
+from common.features.copies.spec import drop, isolate_metadata, part
+from common.features.rehearsal.pod_isolation import separate_pod_spec
 from common.sdk import JsonDict, ObjectMeta
 
 UNLIMITED_RETENTION = "100y"

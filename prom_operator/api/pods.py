@@ -21,7 +21,7 @@ class _KeywordPodSettings(SpecStruct, kw_only=True, frozen=True):
 
 
 class PodSettings(_KeywordPodSettings, frozen=True):
-    """Fields that prom_operator/server/objects/pod.py copies to the pod template."""
+    """Fields that prom_operator/server/workload/pod.py copies to the pod template."""
 
     image_pull_policy: str | None = None
     image_pull_secrets: EmbeddedList = field(default_factory=list)

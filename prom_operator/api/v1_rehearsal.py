@@ -6,7 +6,7 @@ from typing import Annotated
 
 from msgspec import field
 
-from common.rehearsal.api import rehearsal_kind
+from common.features.rehearsal.api import rehearsal_kind
 from common.resources.fields import ObjectName
 from common.sdk import Embedded, RehearsalOptions, Resource, doc
 

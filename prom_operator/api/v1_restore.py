@@ -6,6 +6,8 @@ from typing import Annotated
 
 from msgspec import Meta, Struct
 
+from common.features.backups.api import SnapshotTime
+from common.features.backups.one_time.kinds import MESSAGE, PHASE, BaseRunStatus, CopyOf, run_kind
 from common.resources.fields import ObjectName, StatusMessage, Timestamp
 from common.sdk import (
     Destination,
@@ -15,8 +17,6 @@ from common.sdk import (
     Resource,
     doc,
 )
-from common.snapshot.api import SnapshotTime
-from common.snapshot.one_time.kinds import MESSAGE, PHASE, BaseRunStatus, CopyOf, run_kind
 
 
 class RestoreSource(Struct, rename="camel", frozen=True, kw_only=True):

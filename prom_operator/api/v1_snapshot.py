@@ -9,6 +9,8 @@ from typing import Annotated, Literal
 
 from msgspec import Struct
 
+from common.features.backups.api import CopyStatuses, DrillStatus, LastSnapshotTime, SnapshotTime, StatusBucket
+from common.features.backups.one_time.kinds import MESSAGE, PHASE, BaseRunStatus, run_kind
 from common.resources.fields import CronSchedule, ObjectName, StatusMessage, TimeZone
 from common.sdk import (
     Column,
@@ -21,8 +23,6 @@ from common.sdk import (
     SnapshotSchedule,
     doc,
 )
-from common.snapshot.api import CopyStatuses, DrillStatus, LastSnapshotTime, SnapshotTime, StatusBucket
-from common.snapshot.one_time.kinds import MESSAGE, PHASE, BaseRunStatus, run_kind
 
 
 class PrometheusSnapshotSpec(Struct, rename="camel", frozen=True, kw_only=True):

@@ -7,17 +7,17 @@ import msgspec
 from common.cli.api import Api, Object
 from common.cli.errors import CommandError
 from common.cli.features.backup import Backup, JobPod, Place, RestoreRequest, Row, Subject, destination_fields
-from common.copies.spec import part
-from common.copies.template import detach_claim, detach_volumes
+from common.features.backups.workloads.arguments import without_empty
+from common.features.copies.spec import part
+from common.features.copies.template import detach_claim, detach_volumes
 from common.resources.decode import decode_spec
 from common.sdk import Key, ObjectMeta
-from common.snapshot.workloads.arguments import without_empty
 from common.workload import names as common_names
 from common.workload.assigned_uids import without_fixed_ids
 from prom_operator.api import v1, v1_snapshot
-from prom_operator.controllers.prometheus.objects.replica import Replica, volume_blocker
-from prom_operator.controllers.snapshot.analyze import blocker
-from prom_operator.controllers.snapshot.observation import SnapshotObservation
+from prom_operator.backup.analyze import blocker
+from prom_operator.backup.observation import SnapshotObservation
+from prom_operator.prometheus.replica import Replica, volume_blocker
 from prom_operator.server import names
 
 

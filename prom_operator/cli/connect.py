@@ -11,7 +11,7 @@ from common.cli.connection.resource import resource_in_effect
 from common.cli.features.cluster import Cluster
 from prom_operator.api import agent, alertmanager, thanos_ruler, v1
 from prom_operator.api.web import ServerTls
-from prom_operator.server.objects.pod import route_prefix
+from prom_operator.server.workload.pod import route_prefix
 
 if TYPE_CHECKING:
     from common.cli.api import Api

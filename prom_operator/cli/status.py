@@ -46,7 +46,7 @@ def live_facts(api: Api, cluster: Cluster, running: Sequence[Object]) -> Facts:
     """Read the expiry of the web certificate, and the size of each TSDB."""
     from common.cli.connection.endpoint import read_endpoint
     from common.cli.status.probe import scrape
-    from prom_operator.server.observation.writes import DATA_METRICS
+    from prom_operator.server.full_disks.observation import DATA_METRICS
 
     endpoint = read_endpoint(api, cluster)
     has_tsdb = cluster.kind.resource.kind in ("Prometheus", "ThanosRuler")

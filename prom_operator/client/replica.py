@@ -12,7 +12,7 @@ from urllib.parse import urlencode, urlsplit
 
 import msgspec
 
-from common.certificates.handshake_error import Cause, find_handshake_error
+from common.features.certificates.handshake_error import Cause, find_handshake_error
 from common.kube.tls import unverified_context
 from common.limits.metrics import parse_values
 from common.sdk import Failure

@@ -26,35 +26,35 @@ from common.sdk import (
     Step,
 )
 from common.workload.move_record import moves_annotation
-from prom_operator.server.observation.groups import groups
-from prom_operator.server.observation.versions import VERSIONS_ANNOTATION
-from prom_operator.server.observation.workload import Workload
-from prom_operator.server.rules import report
-from prom_operator.server.rules.admission import admit_changes, waiting_reason, without_configuration
-from prom_operator.server.rules.adoption import record_adoption, refuse_outdated_fallback
-from prom_operator.server.rules.config_gaps import gap_first, rollout_gaps
-from prom_operator.server.rules.data_versions import record_data_versions
-from prom_operator.server.rules.full_rollouts import pause_full_rollouts
-from prom_operator.server.rules.hibernation import missing_pvcs, scale_retained_shards
-from prom_operator.server.rules.last_replica import protect_last_replicas, stalled_rollouts
-from prom_operator.server.rules.moves import move_volumes, refuse_interrupting_move
-from prom_operator.server.rules.new_volumes import refuse_abandoning_pvcs, replace_pods_without_pvcs
-from prom_operator.server.rules.rebalancing import is_settled, rebalance
-from prom_operator.server.rules.requests import reported_gate
-from prom_operator.server.rules.resumes import admit_resumes
-from prom_operator.server.rules.rollout import RECREATING, recreate
-from prom_operator.server.rules.safe_defaults import defaults_annotations
-from prom_operator.server.rules.static_volumes import refuse_static_volumes
-from prom_operator.server.rules.status import workload_status
-from prom_operator.server.rules.storage import (
+from prom_operator.server import report
+from prom_operator.server.defaults.data_versions import record_data_versions
+from prom_operator.server.defaults.rules import defaults_annotations
+from prom_operator.server.defaults.versions import VERSIONS_ANNOTATION
+from prom_operator.server.full_disks.rollouts import pause_full_rollouts
+from prom_operator.server.full_disks.wal_repair import repair_wals
+from prom_operator.server.observation import Workload
+from prom_operator.server.operations.admission import admit_changes, waiting_reason, without_configuration
+from prom_operator.server.operations.requests import reported_gate
+from prom_operator.server.operations.windows import restarting_edit
+from prom_operator.server.reloads.config_gaps import gap_first, rollout_gaps
+from prom_operator.server.rollout.adoption import record_adoption, refuse_outdated_fallback
+from prom_operator.server.rollout.hibernation import missing_pvcs, scale_retained_shards
+from prom_operator.server.rollout.last_replica import protect_last_replicas, stalled_rollouts
+from prom_operator.server.rollout.rebalancing import is_settled, rebalance
+from prom_operator.server.rollout.resumes import admit_resumes
+from prom_operator.server.rollout.rules import RECREATING, recreate
+from prom_operator.server.rollout.stuck_pods import replace_stuck_pods
+from prom_operator.server.status import workload_status
+from prom_operator.server.validation import read_references
+from prom_operator.server.volumes.moves import move_volumes, refuse_interrupting_move
+from prom_operator.server.volumes.new_volumes import refuse_abandoning_pvcs, replace_pods_without_pvcs
+from prom_operator.server.volumes.rules import (
     protect_terminating_pvcs,
     without_stateful_sets,
 )
-from prom_operator.server.rules.stuck_pods import replace_stuck_pods
-from prom_operator.server.rules.validation import read_references
-from prom_operator.server.rules.volumes import volumes
-from prom_operator.server.rules.wal_repair import repair_wals
-from prom_operator.server.rules.windows import restarting_edit
+from prom_operator.server.volumes.static_volumes import refuse_static_volumes
+from prom_operator.server.volumes.usage import volumes
+from prom_operator.server.workload.groups import groups
 
 
 @dataclass(frozen=True)

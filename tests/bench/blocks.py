@@ -17,10 +17,10 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
-from common.snapshot.programs.entrypoint import retry_failures
-from common.snapshot.workloads.arguments import format_args
+from common.features.backups.programs.entrypoint import retry_failures
+from common.features.backups.workloads.arguments import format_args
+from prom_operator.backup.jobs.tsdb import block_files
 from prom_operator.client.replica import PrometheusClient
-from prom_operator.jobs.tsdb import block_files
 from tests.integration.prom.loopback import Prometheus
 from tests.support import storages
 from tests.support.prom.promtool import create_blocks

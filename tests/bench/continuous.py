@@ -16,7 +16,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
-from common.snapshot.workloads.arguments import format_args
+from common.features.backups.workloads.arguments import format_args
 from tests.bench.writers import Writers
 from tests.support.etcd.history import restore_snapshot
 from tests.support.servers import S3, Etcd

@@ -10,8 +10,8 @@ from tempfile import TemporaryDirectory
 
 import msgspec
 
-from common.snapshot.backends import open_storage
-from common.snapshot.workloads.arguments import format_args
+from common.features.backups.workloads.arguments import format_args
+from common.storage.backends import open_storage
 from deploy.local.tools import tool
 from tests.bench.snapshots import Bench
 from tests.support.es.repository import FakeRepository

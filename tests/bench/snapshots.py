@@ -14,9 +14,9 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
-from common.snapshot.backends import open_storage
-from common.snapshot.transfer.storage import BucketConfig
-from common.snapshot.workloads.arguments import format_args
+from common.features.backups.workloads.arguments import format_args
+from common.storage.backends import open_storage
+from common.storage.transfer.storage import BucketConfig
 from deploy.local.tools import tool
 from tests.support import storages
 from tests.support.servers import ACCESS, S3, SECRET, Etcd, program

@@ -26,7 +26,7 @@ class MeasuredEtcd(Etcd):
             text = f'etcd_server_id{{server_id="a"}} 1\nprocess_resident_memory_bytes {USED_BYTES:.8e}\n'
             return Response({}, text.encode())
 
-        with super().connected(), patch("etcd_operator.observe.member_metrics.http_get", metrics):
+        with super().connected(), patch("etcd_operator.membership.observe_metrics.http_get", metrics):
             yield
 
 

@@ -7,10 +7,10 @@ import pytest
 
 from common.cli.backup import copy_removal
 from common.cli.errors import CommandError
-from common.copies import observe as copy_observe
+from common.features.backups.one_time.restore import NewCopy
+from common.features.copies import observe as copy_observe
 from common.kube.resource import POD, PVC, SECRET, SERVICE
 from common.resources import decode
-from common.snapshot.one_time.restore import NewCopy
 from common.testing.conformance.copy_actions import FRONT_SERVICE
 from common.testing.conformance.scenario import open_scenario
 from common.testing.conformance.suite import check_pair, check_sequence, create_cluster
@@ -19,8 +19,8 @@ from common.testing.kubernetes.api import NAMESPACE
 from common.testing.kubernetes.documents import at, condition_of, merged, name_of, selects
 from common.workload.copies import COPY_OF
 from common.workload.names import INSTANCE, MANAGED_BY
-from prom_operator.controllers.prometheus import observe as prometheus_observe
-from prom_operator.controllers.prometheus.objects import rehearsal as prometheus_copy
+from prom_operator.prometheus import observe as prometheus_observe
+from prom_operator.rehearsal import copy_objects as prometheus_copy
 from prom_operator.server.names import SERVER
 from tests.conformance.es.adapter import ElasticsearchAdapter
 from tests.conformance.etcd.adapter import Etcd

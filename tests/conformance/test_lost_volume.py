@@ -4,11 +4,11 @@ import re
 
 import pytest
 
-from common.control.condition import timestamp
 from common.control.reporting.local_volumes import NODE_DOWN_SECONDS, POLL_SECONDS
 from common.kube.resource import NODE, PERSISTENT_VOLUME, POD, PVC
 from common.testing.conformance.scenario import open_scenario
 from common.testing.kubernetes.documents import condition_of, name_of
+from common.text import timestamp
 from tests.conformance.es.adapter import ElasticsearchAdapter
 from tests.conformance.etcd.adapter import Etcd
 from tests.conformance.prom.adapter import Prometheus

@@ -281,7 +281,7 @@ def test_a_missing_measurement_does_not_end_the_wait_for_more_memory(cache, grow
 
 def test_members_from_before_the_learner_guard_are_resized():
     with ExitStack() as stack:
-        with patch("etcd_operator.objects.learner_guard.desired_guard", return_value=None):
+        with patch("etcd_operator.membership.learner_guard.desired_guard", return_value=None):
             cluster = stack.enter_context(running_cluster(ADAPTERS["etcd"]))
         for action in ("resize", "scale-up", "resize", "resize"):
             cluster.scenario.request(action)

@@ -11,7 +11,7 @@ from common.testing.conformance.scenario import open_scenario
 from common.testing.conformance.suite import create_cluster
 from common.testing.kubernetes.documents import at, condition_of, name_of
 from common.testing.kubernetes.pods import data_of
-from es_operator.observation.calls import Flush
+from es_operator.cluster.calls import Flush
 from tests.conformance.es.adapter import ElasticsearchAdapter
 from tests.conformance.etcd.adapter import Etcd
 from tests.conformance.prom.adapter import Prometheus

@@ -14,7 +14,15 @@ pytestmark = pytest.mark.timeout(1800)
 
 TESTS = (
     "tests/unit/common",
-    "tests/unit/es_operator/act",
+    "tests/unit/es_operator/auth/test_act.py",
+    "tests/unit/es_operator/auth/test_act_kibana.py",
+    "tests/unit/es_operator/cluster/test_act.py",
+    "tests/unit/es_operator/cluster/test_act_preconditions.py",
+    "tests/unit/es_operator/config/test_act.py",
+    "tests/unit/es_operator/keystore/test_act.py",
+    "tests/unit/es_operator/rehearsal/test_act.py",
+    "tests/unit/es_operator/takeover/test_act_eck_records.py",
+    "tests/unit/es_operator/users/test_act.py",
     "tests/unit/es_operator/client",
     "tests/unit/test_crds_only_grow.py",
     "tests/unit/test_released_workloads.py",
@@ -31,8 +39,8 @@ for package in ("common", "etcd_operator", "es_operator", "prom_operator"):
 """
 CREATE_CA = """
 import time
-from common.certificates.generate import generate_ca
-from common.certificates.parse import parse_certificate
+from common.features.certificates.generate import generate_ca
+from common.features.certificates.parse import parse_certificate
 print(parse_certificate(generate_ca("db", time.time()).certificate).common_name)
 """
 
@@ -47,7 +55,7 @@ def python(request, tmp_path_factory):
 def test_every_installed_module_can_be_imported(python, tmp_path):
     done = subprocess.run([python, "-I", "-c", IMPORT_ALL], cwd=tmp_path, capture_output=True, text=True)
     assert done.returncode == 0, done.stderr
-    assert "etcd_operator.jobs.streamer.program" in done.stdout.splitlines()
+    assert "etcd_operator.stream.jobs.streamer.program" in done.stdout.splitlines()
 
 
 def test_the_installed_package_creates_a_ca(python, tmp_path):

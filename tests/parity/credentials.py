@@ -7,8 +7,8 @@ from functools import cache
 from typing import Any
 from uuid import UUID
 
-from common.certificates.generate import generate_ca, issue_certificate
-from common.certificates.spec import Subject
+from common.features.certificates.generate import generate_ca, issue_certificate
+from common.features.certificates.spec import Subject
 from tests.parity.cases import CONFIG_MAP, SECRET
 
 YEAR = 365 * 86400.0  # seconds

@@ -12,8 +12,8 @@ import msgspec
 from common.control.plan import Plan
 from prom_operator.config.references import Reference
 from prom_operator.server import names
-from prom_operator.server.observation.calls import ReadReferences
-from prom_operator.server.observe.references import ReferencedData
+from prom_operator.server.calls import ReadReferences
+from prom_operator.server.selection.observe_references import ReferencedData
 from tests.parity.cases import Case, Manifest
 from tests.parity.credentials import credentials
 from tests.parity.outputs import Output

@@ -18,8 +18,8 @@ import yaml
 from kubernetes import config as official_config
 
 from deploy.local.builds import NEWEST_PROMETHEUS, OLDER_PROMETHEUS_OPERATOR, PROMETHEUS_OPERATOR_VERSION, Build
-from prom_operator.server.observation.versions import VERSIONS_ANNOTATION
-from prom_operator.server.rules.adoption import FINALIZER
+from prom_operator.server.defaults.versions import VERSIONS_ANNOTATION
+from prom_operator.server.rollout.adoption import FINALIZER
 from tests.integration.prom.conftest import Space, found
 from tests.parity.cases import SECRET
 from tests.parity.credentials import credentials

@@ -16,7 +16,7 @@ INTRODUCTION = """\
 Each operator serves these metrics at `/metrics` on its `--metrics-bind-address`, together with the standard `process_*`
 metrics. A metric about a cluster has samples only once the operator has observed a value for it.
 [Monitoring](../monitoring.md) covers scraping, alerts and dashboards."""
-STREAMER = "etcd_operator.jobs.streamer.progress"
+STREAMER = "etcd_operator.stream.jobs.streamer.progress"
 
 
 class _EveryValue(dict[str, float]):

@@ -3,7 +3,7 @@
 import hashlib
 import subprocess
 
-from common.snapshot.transfer.storage import PART_BYTES
+from common.storage.transfer.storage import PART_BYTES
 from tests.support.job_programs import Jobs
 from tests.support.relay import relayed_destination
 

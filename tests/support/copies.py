@@ -4,11 +4,11 @@ import json
 
 import msgspec
 
-from common.snapshot.backends import open_storage
-from common.snapshot.backends.volume import Volume
-from common.snapshot.failure import Failure
-from common.snapshot.programs import entrypoint
-from common.snapshot.workloads.arguments import format_args
+from common.features.backups.programs import entrypoint
+from common.features.backups.workloads.arguments import format_args
+from common.storage.backends import open_storage
+from common.storage.backends.volume import Volume
+from common.storage.failure import Failure
 from tests.support.storages import job_options, volume
 
 

@@ -1,11 +1,11 @@
 """The backups of an application that has one schedule."""
 
 from common.control.key import Key
-from common.snapshot.api import Destination, ScheduleWithDrill
-from common.snapshot.backups.driver import Backups
-from common.snapshot.recovery.search import Application, BackupSearch
-from common.snapshot.schedules.observation import ObservedSnapshots
-from common.snapshot.workloads.jobs import JobTemplate
+from common.features.backups.api import Destination, ScheduleWithDrill
+from common.features.backups.driver import Backups
+from common.features.backups.recovery.search import Application, BackupSearch
+from common.features.backups.schedules.observation import ObservedSnapshots
+from common.features.backups.workloads.jobs import JobTemplate
 
 HOURLY = ScheduleWithDrill(name="hourly", schedule="@hourly", destination=Destination(bucket="backups"))
 CRON_JOB = "db-snapshot-hourly"

@@ -8,7 +8,7 @@ from urllib.parse import urlsplit
 
 from msgspec.structs import replace
 
-from common.snapshot.transfer.storage import BucketConfig
+from common.storage.transfer.storage import BucketConfig
 from tests.support.storages import ScriptedServer, secret_folder, service_account_key
 
 

@@ -13,10 +13,10 @@ from pathlib import Path
 
 import msgspec
 
-from common.snapshot.formats.listing import from_log
-from common.snapshot.formats.report import Report
-from common.snapshot.transfer.storage import BucketConfig
-from common.snapshot.workloads.arguments import format_args
+from common.features.backups.formats.listing import from_log
+from common.features.backups.formats.report import Report
+from common.features.backups.workloads.arguments import format_args
+from common.storage.transfer.storage import BucketConfig
 from tests.support.ports import free_port
 from tests.support.storages import job_options
 from tests.support.waiting import eventually

@@ -1,6 +1,6 @@
 """Finds I/O, clocks and randomness in the pure modules of an operator and in all first-party code that they import.
 
-A module is pure unless its path marks it as effectful, so a new module or workload is checked without being listed.
+A module is pure unless its path marks it as effectful, so a new module or subject is checked without being listed.
 Imports are compared with an allowlist, so a new client library fails the check as well.
 """
 
@@ -10,9 +10,9 @@ from functools import cache
 from common import sdk
 
 PACKAGES = ("common", "etcd_operator", "es_operator", "prom_operator")
-EFFECTFUL = {
-    *("__main__", "crd_diff", "operator", "watches", "flags", "scope", "cli"),
-    *("jobs", "act", "observe", "client", "controllers"),
+WIRING = {
+    *("__main__", "operator", "watches"),
+    *("prom_operator.crd_diff", "prom_operator.flags", "prom_operator.scope", "prom_operator.kubelet.flags"),
 }
 PURE_LIBRARIES = {
     *("__future__", "abc", "base64", "binascii", "bisect", "calendar", "collections", "contextlib", "copy"),
@@ -31,17 +31,26 @@ def read_modules(root):
     return {".".join(p.relative_to(root).with_suffix("").parts).removesuffix(".__init__"): p.read_text() for p in paths}
 
 
+def phase(module):
+    """What a module of an operator may do. Its folder is its subject, so its name says this."""
+    _, *parts = module.split(".")
+    if module in WIRING or (len(parts) == 1 and parts[0] in WIRING):
+        return "wiring"
+    if parts[:1] in (["api"], ["client"], ["cli"]):
+        return parts[0]
+    if "jobs" in parts:
+        return "jobs"
+    first_word = module.rpartition(".")[2].partition("_")[0]
+    return first_word if first_word in ("observe", "act", "controller") else "pure"
+
+
 def must_be_pure(module):
     package, *parts = module.split(".")
     if module.startswith("common.replicated."):
-        return parts[1] not in {*EFFECTFUL, "runs", "rehearsal"}
+        return parts[1] not in {"jobs", "observe", "operator", "runs", "rehearsal"}
     if module.startswith("common.features.volumes."):
-        return parts[2] not in {*EFFECTFUL, "default_class"}
-    if parts[:1] == ["server"]:
-        parts = parts[1:]
-    elif parts[:1] == ["controllers"] and len(parts) > 2:  # a controller that is a package has phases of its own
-        parts = parts[2:]
-    return package != "common" and bool(parts) and parts[0] not in EFFECTFUL
+        return parts[2] not in {"observe", "default_class"}
+    return package != "common" and bool(parts) and phase(module) in ("api", "pure")
 
 
 def violations(modules, allowed=frozenset()):

@@ -11,10 +11,10 @@ from common.control.plan import Reason, refused_plan, with_rejection
 from common.control.reconcile.planner import compute_plan
 from common.control.reporting.status import build_status, unobserved_status
 from common.control.spec import accepted_spec
+from common.features.users.observation import UserObservation
+from common.features.users.rules import analyze as analyze_user
 from common.resources.decode import decode
 from common.resources.kind import DEFAULT_STATUS
-from common.users.observation import UserObservation
-from common.users.rules import analyze as analyze_user
 from es_operator.analyze import analyze as analyze_es
 from es_operator.api import enterprises_v1
 from es_operator.api import v1 as es_v1
@@ -23,10 +23,10 @@ from es_operator.api import v1_rehearsal as es_rehearsal
 from es_operator.api import v1_restore as es_restore
 from es_operator.api import v1_snapshot as es_snapshot
 from es_operator.api import v1_user as es_user
-from es_operator.observation.config import PIPELINE, ConfigObservation, Item
-from es_operator.observation.config import Stored as StoredItem
+from es_operator.config.observation import PIPELINE, ConfigObservation, Item
+from es_operator.config.observation import Stored as StoredItem
+from es_operator.config.rules import analyze as analyze_config
 from es_operator.operator import OPERATOR as ES
-from es_operator.rules.config import analyze as analyze_config
 from etcd_operator.analyze import analyze as analyze_etcd
 from etcd_operator.api import coreos_v1beta1, coreos_v1beta2, coreos_v1beta2_backup, coreos_v1beta2_restore
 from etcd_operator.api import v1 as etcd_v1

@@ -21,9 +21,9 @@ import pytest
 from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric import rsa
 
-from common.snapshot.backends import open_storage
-from common.snapshot.failure import Failure
-from common.snapshot.transfer.storage import BucketConfig
+from common.storage.backends import open_storage
+from common.storage.failure import Failure
+from common.storage.transfer.storage import BucketConfig
 from deploy.local import azurite as azurite_package
 from deploy.local.releases import AGE
 from deploy.local.tools import tool

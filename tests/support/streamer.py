@@ -10,11 +10,11 @@ from typing import Any
 
 import msgspec
 
-from common.snapshot.backends import open_storage
-from common.snapshot.transfer.storage import BucketConfig
-from common.snapshot.workloads.arguments import format_args
-from etcd_operator.jobs.stream.store import StreamStore
-from etcd_operator.observation.stream_report import StreamReport
+from common.features.backups.workloads.arguments import format_args
+from common.storage.backends import open_storage
+from common.storage.transfer.storage import BucketConfig
+from etcd_operator.stream.jobs.format.store import StreamStore
+from etcd_operator.stream.report import StreamReport
 from tests.support.ports import free_port
 from tests.support.s3_fixtures import Store
 from tests.support.servers import Process

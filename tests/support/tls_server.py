@@ -12,7 +12,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from threading import Thread
 from typing import Any
 
-from common.certificates.spec import KeyPair
+from common.features.certificates.spec import KeyPair
 
 
 @contextmanager

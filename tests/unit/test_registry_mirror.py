@@ -14,14 +14,14 @@ from common.kube.compare import APPLIED_HASH, with_applied_hash
 from common.kube.objects import StatefulSet
 from common.workload.registry import DEFAULT_OPERATOR_IMAGE, Registry
 from es_operator.api.versions import image_tag
-from es_operator.observation.environment import Environment
-from es_operator.observe import workloads as es_pods
+from es_operator.cluster.environment import Environment
+from es_operator.membership.scaling import desired_workloads
 from es_operator.operator import OPERATOR as ES
-from es_operator.rules.scaling import desired_workloads
-from es_operator.rules.upgrade import target_release
-from etcd_operator.objects.restore import cleanup_job, ensure_job
-from etcd_operator.observation.restore import ObservedRestoreJob, RestoreObservation
+from es_operator.upgrade.rules import target_release
+from es_operator.workload import observe as es_pods
 from etcd_operator.operator import OPERATOR as ETCD
+from etcd_operator.restore.objects import cleanup_job, ensure_job
+from etcd_operator.restore.observation import ObservedRestoreJob, RestoreObservation
 from prom_operator.operator import OPERATOR as PROM
 from tests.support.es import observations as es
 from tests.support.etcd.observations import cluster

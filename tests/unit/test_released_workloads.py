@@ -13,7 +13,7 @@ import yaml
 from common.control.commands.cli import main
 from common.kube.objects import ObjectMeta
 from common.testing.kubernetes.documents import at, merged
-from es_operator.objects.keystore import secure_settings_entries
+from es_operator.keystore.objects import secure_settings_entries
 from tests.upgrade.baseline import (
     ANNOTATION_PREFIX,
     PODS,

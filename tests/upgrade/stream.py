@@ -5,7 +5,7 @@ import threading
 from contextlib import contextmanager
 
 from deploy.install.waiting import State
-from etcd_operator.observation.stream_report import STREAM_PORT
+from etcd_operator.stream.report import STREAM_PORT
 from tests.upgrade.scenario import NEW_IMAGE, OLD_IMAGE, THREADS, image_of, wait
 
 PREFIX = "stream/"

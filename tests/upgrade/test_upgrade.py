@@ -4,8 +4,8 @@ import pytest
 
 from common.kube.compare import PREEXISTING
 from deploy.install.waiting import State
-from etcd_operator.objects.secrets import credential_secrets
-from prom_operator.server.observation.versions import VERSIONS_ANNOTATION
+from etcd_operator.workload.secrets import credential_secrets
+from prom_operator.server.defaults.versions import VERSIONS_ANNOTATION
 from tests.upgrade.scenario import NEW_IMAGE, OLD_IMAGE, replace_image, wait
 
 pytestmark = pytest.mark.timeout(1800)  # the first test includes the whole setup

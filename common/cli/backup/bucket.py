@@ -19,17 +19,17 @@ from common.cli.clusters import member_pods
 from common.cli.errors import CommandError
 from common.cli.features.backup import Place, Subject
 from common.control.metadata.sources import own_entries
+from common.features.backups.api import Destination
+from common.features.backups.copies.objects import with_target_access
+from common.features.backups.formats.listing import PROGRAM, Listing, from_log
+from common.features.backups.formats.result import BaseResult
+from common.features.backups.one_time.target import RecoveryTarget
+from common.features.backups.recovery.search import Location, listing_template
+from common.features.backups.schedules.observe import JOB_NAME, pod_start_error, read_result
+from common.features.backups.workloads.jobs import build_job, job_name
 from common.kube.errors import ApiError, Forbidden
 from common.kube.objects import Job, ObjectMeta, Pod
 from common.kube.resource import CORE_EVENT, JOB, POD
-from common.snapshot.api import Destination
-from common.snapshot.copies.objects import with_target_access
-from common.snapshot.formats.listing import PROGRAM, Listing, from_log
-from common.snapshot.formats.result import BaseResult
-from common.snapshot.one_time.target import RecoveryTarget
-from common.snapshot.recovery.search import Location, listing_template
-from common.snapshot.schedules.observe import JOB_NAME, pod_start_error, read_result
-from common.snapshot.workloads.jobs import build_job, job_name
 from common.workload.assigned_uids import uses_assigned_uids
 from common.workload.common_metadata import with_defaults
 from common.workload.job_defaults import JobDefaults

@@ -13,10 +13,9 @@ from common.cli.backup.flags import DestinationFlags
 from common.cli.backup.places import choose_place, find_places, url_of
 from common.cli.features.backup import Subject, destination_fields
 from common.cli.terminal import Line, Part, Styled
-from common.control.condition import epoch
-from common.control.outcome import format_names
-from common.snapshot.formats.listing import COMPLETE, RecoverableWindow, RecoveredParts, StoredSnapshot
-from common.snapshot.workloads.arguments import without_empty
+from common.features.backups.formats.listing import COMPLETE, RecoverableWindow, RecoveredParts, StoredSnapshot
+from common.features.backups.workloads.arguments import without_empty
+from common.text import epoch, format_names
 
 
 def _scope(snapshot: StoredSnapshot) -> str | None:

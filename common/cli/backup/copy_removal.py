@@ -13,13 +13,13 @@ from common.cli.api import Api, Object
 from common.cli.clusters import parse_reference
 from common.cli.errors import CommandError
 from common.cli.features.application import Application
-from common.control.outcome import format_names
+from common.features.backups.one_time.on_demand import FINAL_PHASES
+from common.features.backups.one_time.restore import CREATED_BY_RESTORE
 from common.kube import resource as kinds
 from common.kube.compare import PREEXISTING
 from common.kube.objects import ObjectMeta
 from common.kube.resource import Resource
-from common.snapshot.one_time.on_demand import FINAL_PHASES
-from common.snapshot.one_time.restore import CREATED_BY_RESTORE
+from common.text import format_names
 from common.workload.copies import COPY_OF, original_of
 from common.workload.names import INSTANCE, MANAGED_BY
 

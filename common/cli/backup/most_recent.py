@@ -15,11 +15,10 @@ from common.cli.backup.places import find_places, places_to_search, snapshot_res
 from common.cli.backup.point_in_time import has_continuous_backups
 from common.cli.errors import CommandError
 from common.cli.features.backup import Place, Subject
-from common.control.condition import epoch
-from common.control.outcome import format_names
-from common.snapshot.coverage import Coverage, Part, assemble
-from common.snapshot.formats.listing import LATEST, Listing, RecoveryPoint, StoredSnapshot, newest_first
-from common.snapshot.one_time.most_recent import is_passed_over, most_recent
+from common.features.backups.coverage import Coverage, Part, assemble
+from common.features.backups.formats.listing import LATEST, Listing, RecoveryPoint, StoredSnapshot, newest_first
+from common.features.backups.one_time.most_recent import is_passed_over, most_recent
+from common.text import epoch, format_names
 
 
 @dataclass(frozen=True)

@@ -12,12 +12,12 @@ from common.cli.api import Api, Object
 from common.cli.backup.flags import FLAGS, DestinationFlags
 from common.cli.errors import USAGE, CommandError
 from common.cli.features.backup import Place, Subject, destination_fields
+from common.features.backups.api import Destination
+from common.features.backups.job_settings import JobSettings
+from common.features.backups.schedules.copy_names import COPY_SUFFIX
 from common.kube.errors import Forbidden
 from common.kube.resource import PVC, SECRET, Resource
 from common.resources.decode import decode_spec, parse_validation_error
-from common.snapshot.api import Destination
-from common.snapshot.job_settings import JobSettings
-from common.snapshot.schedules.copy_names import COPY_SUFFIX
 
 
 class MissingReference(CommandError):

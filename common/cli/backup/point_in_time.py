@@ -7,9 +7,9 @@ from datetime import UTC, datetime
 
 from common.cli.errors import USAGE, CommandError
 from common.cli.features.backup import Subject
+from common.features.backups.formats.listing import LATEST
+from common.features.backups.one_time.target import RecoveryTarget
 from common.resources.fields import TIME_PATTERN, duration_seconds, go_duration
-from common.snapshot.formats.listing import LATEST
-from common.snapshot.one_time.target import RecoveryTarget
 
 _EXPECTED = "Expected a revision such as 48211, a time such as 2026-01-31T12:00:00Z, an age such as -10m, or latest"
 _AGE = re.compile(r"-(?P<age>([0-9]{1,5}(\.[0-9]{1,3})?[smhd]){1,4})")

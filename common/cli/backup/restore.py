@@ -25,10 +25,9 @@ from common.cli.backup.target import (
 from common.cli.clusters import member_pods
 from common.cli.errors import USAGE, CommandError
 from common.cli.features.backup import RestoreRequest, Row, Subject
-from common.control.condition import epoch
-from common.control.outcome import format_names
-from common.snapshot.formats.listing import COMPLETE, LATEST, PARTIAL
-from common.snapshot.one_time.target import RecoveryTarget
+from common.features.backups.formats.listing import COMPLETE, LATEST, PARTIAL
+from common.features.backups.one_time.target import RecoveryTarget
+from common.text import epoch, format_names
 
 
 @dataclass(frozen=True)

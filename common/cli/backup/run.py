@@ -12,9 +12,9 @@ from common.cli import terminal, units
 from common.cli.api import Api, Object
 from common.cli.backup.outages import despite_outage
 from common.cli.errors import INTERRUPTED, CommandError
+from common.features.backups.one_time.on_demand import FINAL_PHASES
 from common.kube.errors import ApiError
 from common.kube.resource import Resource
-from common.snapshot.one_time.on_demand import FINAL_PHASES
 
 POLL_SECONDS = 1.0
 SILENT_OPERATOR_SECONDS = 20.0

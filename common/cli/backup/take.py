@@ -13,7 +13,7 @@ from common.cli.backup.subject import live_subject, require_elasticsearch
 from common.cli.editing import is_hibernated
 from common.cli.errors import CommandError
 from common.cli.features.backup import Place, Subject, destination_fields
-from common.snapshot.workloads.arguments import without_empty
+from common.features.backups.workloads.arguments import without_empty
 
 
 def take_snapshot(

@@ -10,12 +10,12 @@ from common.cli.editing import require_active
 from common.cli.errors import USAGE, CommandError
 from common.cli.features.backup import Row, Subject
 from common.cli.features.cluster import Cluster
-from common.control.outcome import format_names
 from common.control.spec.accepted_spec import fields_in_effect
+from common.features.backups.one_time.on_demand import FINAL_PHASES
+from common.features.backups.one_time.restore import without_nulls
 from common.kube.resource import PVC
 from common.resources.kind import CustomResource, InvalidResource
-from common.snapshot.one_time.on_demand import FINAL_PHASES
-from common.snapshot.one_time.restore import without_nulls
+from common.text import format_names
 from common.workload import names
 from common.workload.copies import COPY_OF
 from common.workload.manifests import to_unstructured

@@ -26,12 +26,12 @@ from common.cli.errors import FAILED, USAGE, CommandError
 from common.cli.features.backup import Place, Subject, destination_fields
 from common.cli.terminal import Part, Styled
 from common.cli.tunnel import open_stream
+from common.features.backups.api import Destination
+from common.features.backups.copies.objects import copy_options, identity_conflict
+from common.features.backups.formats.listing import LATEST
+from common.features.backups.formats.report import DOWNLOAD_PORT, FRAME_HEADER_BYTES, PROGRAM, Report
 from common.kube.errors import ApiError
-from common.snapshot.api import Destination
-from common.snapshot.backends.volume import publish_new
-from common.snapshot.copies.objects import copy_options, identity_conflict
-from common.snapshot.formats.listing import LATEST
-from common.snapshot.formats.report import DOWNLOAD_PORT, FRAME_HEADER_BYTES, PROGRAM, Report
+from common.storage.backends.volume import publish_new
 
 DEFAULT_TIMEOUT_SECONDS = 6 * 3600.0
 _STYLES = {"OK": "green", "Failed": "red", "Skipped": "yellow"}

@@ -41,7 +41,7 @@ def restart(
     """
     from common.cli import editing
     from common.cli.clusters import find_cluster, member_pods
-    from common.control.condition import timestamp
+    from common.text import timestamp
 
     api = session.api
     cluster = find_cluster(api, session.namespace, name)
@@ -197,8 +197,8 @@ def maintain(session: Session, name: str, seconds: float, dry_run: bool, yes: bo
     """
     from common.cli import editing
     from common.cli.clusters import find_cluster
-    from common.control.condition import timestamp
     from common.operations.api import OPEN_UNTIL_ANNOTATION
+    from common.text import timestamp
     from common.workload.maintenance_window import MAX_WINDOW_SECONDS
 
     if seconds > MAX_WINDOW_SECONDS:

@@ -14,7 +14,7 @@ from common.cli.errors import CommandError
 from common.cli.features.backup import Place, Subject
 from common.cli.terminal import note
 from common.kube.errors import ApiError
-from common.snapshot.failure import CREDENTIALS_MISSING
+from common.storage.failure import CREDENTIALS_MISSING
 
 BUCKETS = Check("Buckets")
 TIMEOUT_SECONDS = 120.0

@@ -10,7 +10,7 @@ from typing import Literal
 import msgspec
 
 from common.cli.terminal import Line, Part, Styled, table
-from common.control.outcome import format_names
+from common.text import format_names
 
 Result = Literal["ok", "warning", "failed", "not checked"]
 _STYLES: dict[Result, str] = {"ok": "green", "warning": "yellow", "failed": "bold red", "not checked": "dim"}

@@ -15,8 +15,8 @@ from common.cli.features.application import Application
 from common.cli.features.cluster import Cluster
 from common.cli.status.causes import Cause, Events, edit_time, pod_causes
 from common.cli.units import duration
-from common.control.condition import epoch
 from common.kube.resource import CORE_EVENT, DEPLOYMENT, LEASE, POD
+from common.text import epoch
 from common.workload.names import APPLICATION
 from common.workload.pod_template import as_mappings
 

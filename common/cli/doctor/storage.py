@@ -12,10 +12,10 @@ from typing import TYPE_CHECKING
 
 from common.cli.doctor.findings import Check, Finding, count, some
 from common.cli.doctor.survey import Namespace, Unreadable, explain, fields, is_finished, name_of
-from common.control.condition import epoch
 from common.kube.errors import ApiError
 from common.kube.quantity import parse, to_bytes
 from common.kube.resource import JOB, PVC, RESOURCE_QUOTA, STATEFUL_SET, STORAGE_CLASS
+from common.text import epoch
 
 if TYPE_CHECKING:
     from common.cli.api import Object

@@ -12,15 +12,15 @@ import msgspec
 from common.cli.api import Api, Object
 from common.cli.features.application import Application, ClusterKind
 from common.cli.features.cluster import Cluster
-from common.copies.spec import part
-from common.copies.template import detach_volumes
+from common.features.backups.api import CopySchedule, Destination
+from common.features.backups.formats.listing import RecoveryPoint, StoredSnapshot
+from common.features.backups.job_settings import JobSettings
+from common.features.backups.one_time.restore import without_nulls
+from common.features.backups.workloads.arguments import key_prefix
+from common.features.copies.spec import part
+from common.features.copies.template import detach_volumes
 from common.manifests.document import Document
 from common.resources.kind import CustomResource, Kind
-from common.snapshot.api import CopySchedule, Destination
-from common.snapshot.formats.listing import RecoveryPoint, StoredSnapshot
-from common.snapshot.job_settings import JobSettings
-from common.snapshot.one_time.restore import without_nulls
-from common.snapshot.workloads.arguments import key_prefix
 
 Row = tuple[str, str]
 """A label and its text in the summary of a restore."""

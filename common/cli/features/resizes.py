@@ -9,15 +9,15 @@ from msgspec.structs import replace
 from common.cli.features.forecast import Edit
 from common.engine.forecast.result import Forecast, Resize
 from common.engine.forecast.templates import Template, is_equivalent
-from common.kube.json_types import JsonDict
+from common.features.resize import sizes
+from common.features.resize.application import ResizeApplication
+from common.features.resize.causes import without_sizes
+from common.features.resize.observation import FinishResize, Resizes
+from common.features.resize.observe import MemoryReader, Workloads, observe_resizes
+from common.features.resize.rules import restart_messages
+from common.json_types import JsonDict
 from common.kube.quantity import QuantityError
 from common.kube.resource import POD, STATEFUL_SET
-from common.operations.resize import sizes
-from common.operations.resize.application import ResizeApplication
-from common.operations.resize.causes import without_sizes
-from common.operations.resize.observation import FinishResize, Resizes
-from common.operations.resize.observe import MemoryReader, Workloads, observe_resizes
-from common.operations.resize.rules import restart_messages
 from common.workload.payload import decode_spec
 
 FALLBACK_NOTE = (

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import UTC, datetime
 from typing import Any
 
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 
 
 def value[T: (str, int, bool, list[Any], JsonDict)](found: object, type_: type[T], *path: str) -> T:

@@ -8,7 +8,7 @@ from typing import Any
 
 import msgspec
 
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 
 HIDDEN = "(hidden)"
 _WORDS = "passw|passphrase|token|secret|credential|authorization|authentication|(access|api|private)[-_.]?key"

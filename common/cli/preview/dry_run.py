@@ -10,7 +10,6 @@ import msgspec
 
 from common.cli.api import FIELD_MANAGER, MERGE_PATCH, Api, Object
 from common.cli.preview.merge import Update, merge_locally, plan_update, visible
-from common.control.condition import timestamp
 from common.kube.client import APPLY_PATCH, yaml_safe
 from common.kube.errors import Conflict, Forbidden, Invalid, NotFound
 from common.kube.objects import ObjectMeta
@@ -19,6 +18,7 @@ from common.manifests.document import Document
 from common.resources.crd import object_schema
 from common.resources.decode import format_validation_error
 from common.resources.kind import Kind
+from common.text import timestamp
 
 
 @dataclass(frozen=True)

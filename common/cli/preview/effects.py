@@ -24,7 +24,6 @@ from common.cli.preview.users import revocations, without_login
 from common.control import verdict
 from common.control.checks.missing_mounts import missing_mounts, required_mounts
 from common.control.checks.service_edits import service_rejection
-from common.control.condition import timestamp
 from common.control.errors.failures import INVALID
 from common.control.errors.remedies import describe_invalid_object
 from common.control.key import Key
@@ -37,16 +36,17 @@ from common.control.reporting import one_shot
 from common.control.spec import accepted_spec
 from common.engine.forecast.result import Forecast
 from common.engine.forecast.wording import unknown_effect
+from common.features.rehearsal.api import FAMILY as REHEARSAL
+from common.features.rehearsal.upgrade.api import is_required
+from common.features.users.rules import PROVISIONING
 from common.features.volumes.report import volume_blocker
 from common.kube.client import Client
 from common.kube.errors import Conflict, Forbidden, Invalid, NotFound
 from common.kube.resource import CRON_JOB, DEPLOYMENT, SERVICE, STATEFUL_SET, STORAGE_CLASS
 from common.operations.settings import read_operations
 from common.operations.table import STATES
-from common.rehearsal.api import FAMILY as REHEARSAL
-from common.rehearsal.upgrade.api import is_required
 from common.resources.kind import CustomResource
-from common.users.rules import PROVISIONING
+from common.text import timestamp
 
 _REPEATED_RESTORE = ("AlreadyRestored", "Imported")
 _VALIDATED_KINDS = frozenset(resource.kind for resource in (SERVICE, DEPLOYMENT, CRON_JOB, STORAGE_CLASS))

@@ -16,7 +16,7 @@ from tempfile import TemporaryDirectory
 from common.cli.errors import CommandError
 from common.cli.preview.coverage import Ledger, Unchecked
 from common.cli.preview.partial_build import FILE_NAMES, PartialBuild, kustomization_file
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 from common.manifests.document import Document, Finding, InputError
 from common.manifests.limits import Usage
 from common.manifests.read import expand_paths, manifest_files, read_content, read_manifests

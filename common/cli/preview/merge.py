@@ -11,7 +11,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
-from common.kube.json_types import JsonDict, JsonMapping
+from common.json_types import JsonDict, JsonMapping
 
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 HELM_MANAGERS = ("helm", "helm-controller")

@@ -9,9 +9,9 @@ from msgspec.structs import replace
 
 from common.cli.preview.result import Preview
 from common.cli.session import Session
-from common.control.outcome import format_names
 from common.kube.errors import Forbidden
 from common.kube.resource import Resource
+from common.text import format_names
 
 _REMEDY = "Pass the namespace that it is deployed to with -n, or --allow-new if it is new."
 

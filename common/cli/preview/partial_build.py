@@ -13,7 +13,7 @@ from pathlib import Path
 
 from common.cli.features.values import value
 from common.cli.preview.coverage import Unchecked
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 from common.manifests.document import Document, InputError
 from common.manifests.limits import Usage
 from common.manifests.read import read_content, read_manifests

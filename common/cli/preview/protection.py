@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from common.cli.features.forecast import Edit
 from common.control.retention import observe
 from common.control.spec.retained import protected
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 from common.kube.objects import Object
 from common.kube.resource import PVC, STATEFUL_SET, Resource
 from common.resources.kind import CustomResource

@@ -7,8 +7,8 @@ from collections.abc import Iterator
 from common.cli.features.application import Application
 from common.cli.features.forecast import Edit
 from common.control.plan import Plan
-from common.rehearsal.api import PENDING
-from common.rehearsal.upgrade.api import is_required
+from common.features.rehearsal.api import PENDING
+from common.features.rehearsal.upgrade.api import is_required
 from common.resources.kind import CustomResource
 
 _SUGGESTION = "This upgrade cannot be undone. Try it on a copy first: run `triad rehearse` with the same manifests."

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from common.engine.forecast.result import DataLoss
-from common.snapshot.api import Retention, SnapshotSchedule
+from common.features.backups.api import Retention, SnapshotSchedule
 
 
 def retention_losses(

@@ -14,14 +14,14 @@ from common.cli.preview.worlds import Worlds
 from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import SpecFinding
+from common.features.users.api import ALLOWED_NAMESPACES_FIELD
+from common.features.users.index import users_of
+from common.features.users.policy import UserPolicy, cluster_of
 from common.kube.client import Client
 from common.kube.codec import Codec
 from common.kube.errors import Forbidden, NotFound
 from common.resources.decode import decode
 from common.resources.kind import CustomResource, Kind
-from common.users.api import ALLOWED_NAMESPACES_FIELD
-from common.users.index import users_of
-from common.users.policy import UserPolicy, cluster_of
 
 _Policy = UserPolicy[Any, Any]
 _ACCESS_REVOKED = "AccessRevoked"

@@ -13,8 +13,8 @@ from common.cli.features.values import value
 from common.cli.registered.forecast import Forecaster
 from common.control.key import Key
 from common.control.operator import Operator
+from common.features.rehearsal.api import FAMILY as REHEARSAL
 from common.kube.resource import CRON_JOB, POD, PVC
-from common.rehearsal.api import FAMILY as REHEARSAL
 from common.replicated import objects
 from common.replicated.api import ClusterSpec
 from common.replicated.application import ReplicatedApplication

@@ -17,6 +17,7 @@ from common.engine.forecast.pause import paused_forecast
 from common.engine.forecast.result import DataLoss, Forecast, Restart
 from common.engine.forecast.templates import Templates
 from common.engine.forecast.wording import unknown_effect
+from common.features.backups.recovery.search import OPTIONAL_RESTORE_NOTE
 from common.kube.apply import Applier
 from common.operations.gate import waiting_message
 from common.operations.report import OPERATION_WAITS
@@ -27,7 +28,6 @@ from common.replicated.observation import BOOTSTRAP, ClusterObservation, backup_
 from common.replicated.observe import observe
 from common.replicated.operations import derive_gate, is_stopping
 from common.replicated.resize import resize_application
-from common.snapshot.recovery.search import OPTIONAL_RESTORE_NOTE
 
 _LATER = "on request or shortly before the previous CA expires"
 

@@ -10,7 +10,7 @@ from common.cli.features.forecast import Edit
 from common.cli.features.resizes import predict_resizes
 from common.control.spec import accepted_spec
 from common.engine.forecast.templates import Template
-from common.operations.resize.observation import Resizes
+from common.features.resize.observation import Resizes
 from common.replicated import objects
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import ClusterObservation

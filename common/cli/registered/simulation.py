@@ -12,8 +12,6 @@ from typing import override
 
 from msgspec.structs import replace
 
-from common.certificates.observation import ObservedCertificates
-from common.control.condition import timestamp
 from common.control.objects.closed_service import ServiceState
 from common.control.plan import Delete, Plan, Reason
 from common.engine.forecast import wording
@@ -22,16 +20,18 @@ from common.engine.forecast.kubernetes import Kubernetes
 from common.engine.forecast.objects import SimulatedPod, SimulatedPvc, SimulatedStatefulSet, pvc_template
 from common.engine.forecast.simulation import Simulation
 from common.engine.forecast.templates import Templates
+from common.features.certificates.observation import ObservedCertificates
+from common.features.hibernation.operations import hibernation_blocker
+from common.features.resize.observation import RECORD, Resizes
 from common.kube.objects import ObjectMeta
 from common.operations.gate import waiting_message
-from common.operations.hibernation import hibernation_blocker
 from common.operations.report import OPERATION_WAITS
-from common.operations.resize.observation import RECORD, Resizes
 from common.replicated import objects, origin, volume_record
 from common.replicated.analyze import analyze
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import BOOTSTRAP, ClusterObservation, Member, Workload, resizes_of
 from common.replicated.operations import derive_gate
+from common.text import timestamp
 from common.workload.pvc import ObservedPVC
 
 _POD_ANNOTATIONS = {objects.DIGEST: "", objects.TRUST: "certificates", objects.EXPIRES: "certificates"}

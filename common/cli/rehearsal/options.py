@@ -10,9 +10,9 @@ from common.cli import terminal
 from common.cli.api import Object
 from common.cli.errors import USAGE, CommandError
 from common.cli.features.values import mappings, value
+from common.features.rehearsal.api import CHECK_CONTAINER, RehearsalOptions
 from common.kube.resource import JOB
 from common.manifests.read import read_manifests
-from common.rehearsal.api import CHECK_CONTAINER, RehearsalOptions
 
 
 def flag_options(members: int | None, check_file: str | None, deadline: float | None) -> Object:

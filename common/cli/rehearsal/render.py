@@ -8,7 +8,7 @@ from common.cli import units
 from common.cli.api import Object
 from common.cli.features.values import seconds
 from common.cli.terminal import Line, Part, Styled, table
-from common.rehearsal.api import FAILED, SUCCEEDED
+from common.features.rehearsal.api import FAILED, SUCCEEDED
 
 _STYLES = {SUCCEEDED: "green", FAILED: "red"}
 

@@ -8,9 +8,9 @@ from common.cli.backup.run import RunOptions, one_shot, run, validate
 from common.cli.errors import CommandError
 from common.cli.rehearsal.edit import ClusterEdit
 from common.cli.rehearsal.render import result_lines
+from common.features.rehearsal.upgrade.api import read_settings
 from common.kube.errors import Forbidden, NotFound
 from common.kube.resource import Resource
-from common.rehearsal.upgrade.api import read_settings
 from common.workload.manifests import to_unstructured
 
 

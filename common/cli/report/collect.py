@@ -20,12 +20,12 @@ from common.cli.report.archive import Archive, new_tar
 from common.cli.report.redaction import Redactor, without_quoted_output
 from common.cli.status.detail import describe
 from common.cli.status.explain import explain
-from common.control.condition import timestamp
 from common.kube import resource as kinds
 from common.kube.errors import ApiError
 from common.kube.resource import CORE_EVENT, RESOURCE_QUOTA
 from common.resources.kind import Kind
 from common.resources.schema import Schema, structural_schema
+from common.text import timestamp
 from common.version import VERSION
 from common.workload.names import APPLICATION
 

@@ -17,7 +17,7 @@ from common.cli.doctor.survey import fields, inflate
 from common.cli.preview.merge import LAST_APPLIED
 from common.cli.report import allowlists
 from common.control.spec import accepted_spec
-from common.kube.json_types import JsonDict, JsonMapping
+from common.json_types import JsonDict, JsonMapping
 from common.resources.schema import ANYTHING, Schema
 from common.workload.names import MANAGED_BY
 from common.workload.scrubbing import CREDENTIAL, DISTINCTIVE_LENGTH, REDACTED, Scrubber, credentials_in

@@ -9,7 +9,7 @@ import msgspec
 from common.cli.features.cluster import Cluster
 from common.cli.features.status import known
 from common.cli.features.values import value
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 from common.kube.objects import ObjectMeta
 from common.workload.copies import COPY_OF
 from common.workload.rehearsal_copy import REHEARSAL_UID, is_rehearsal_copy

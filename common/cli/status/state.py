@@ -19,7 +19,7 @@ from common.control.verdict import (
     VOLUMES_REACHABLE,
     reports_problem,
 )
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 
 StateName = Literal[
     "Ready", "Progressing", "Paused", "Degraded", "Unavailable", "Rejected", "Unknown", "Stale", "Deleting",

@@ -10,7 +10,6 @@ from functools import lru_cache
 import msgspec
 import yaml
 
-from common.control.condition import epoch, timestamp
 from common.keys.declaration import Value, ValueType
 from common.kube.quantity import QuantityError, to_bytes
 from common.resources.corrections import did_you_mean
@@ -18,6 +17,7 @@ from common.resources.fields import QUANTITY_PATTERN, Timestamp, in_plain_words
 from common.resources.plausibility import size_mistake
 from common.resources.typos import corrected
 from common.resources.validate import find_faults
+from common.text import epoch, timestamp
 from common.workload.common_metadata import CommonMetadata
 from common.workload.maintenance_window import MaintenanceWindow
 from common.workload.yaml_loader import Loader

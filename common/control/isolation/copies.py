@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 
 from common.control.isolation.protection import Protection
-from common.control.outcome import format_names
-from common.kube.json_types import JsonMapping
+from common.json_types import JsonMapping
 from common.kube.resource import STATEFUL_SET
 from common.resources.kind import CustomResource
+from common.text import format_names
 from common.workload.copies import original_of
 from common.workload.names import APPLICATION, INSTANCE, MANAGED_BY
 from common.workload.network.policies import EGRESS, INGRESS, Labels, Policy, policy_manifest

@@ -12,8 +12,8 @@ from functools import partial
 from msgspec.structs import replace
 
 from common.control.plan import Manifest
+from common.json_types import JsonDict
 from common.kube.errors import Forbidden, Invalid, NotFound
-from common.kube.json_types import JsonDict
 from common.kube.lookup import Lookup, LookupForbidden
 from common.kube.objects import RawObject
 from common.kube.ownership import may_delete

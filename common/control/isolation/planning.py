@@ -18,7 +18,7 @@ from common.control.key import Key
 from common.control.metadata.manifests import Labeler
 from common.control.operator import World
 from common.control.plan import Apply, Condition, Delete, Manifest, Plan, Step
-from common.kube.json_types import JsonDict, JsonMapping
+from common.json_types import JsonDict, JsonMapping
 from common.kube.lookup import Lookup
 from common.kube.resource import CRON_JOB, NETWORK_POLICY, POD, STATEFUL_SET
 from common.resources.kind import CustomResource

@@ -13,9 +13,9 @@ from common.control.operator import Operator, World
 from common.control.plan import Apply, Plan
 from common.control.reporting.status import merge_patch
 from common.control.spec import accepted_spec
+from common.json_types import JsonDict
 from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict, NotFound
-from common.kube.json_types import JsonDict
 from common.kube.objects import Object, ObjectMeta
 from common.kube.ownership import may_delete
 from common.kube.resource import CRON_JOB, JOB, POD, STATEFUL_SET, Resource

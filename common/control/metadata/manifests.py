@@ -9,9 +9,9 @@ from common.control.key import Key
 from common.control.metadata.sources import requested_entries
 from common.control.operator import World
 from common.control.plan import Manifest
+from common.json_types import JsonDict, JsonMapping
 from common.keys import core_keys
 from common.kube.compare import APPLIED_HASH, with_applied_hash
-from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import Object, ObjectMeta, RawObject
 from common.kube.resource import CERTIFICATE, CRON_JOB, JOB, POD_MONITOR, SERVICE_MONITOR, STATEFUL_SET, resource_of
 from common.resources.kind import CustomResource

@@ -14,9 +14,9 @@ from msgspec.structs import replace
 from common.control.key import Key, owner_key
 from common.control.operator import Operator, World
 from common.control.plan import Apply, Delete, Manifest, Plan, Step
+from common.json_types import JsonDict, JsonMapping
 from common.kube.compare import APPLIED_HASH
 from common.kube.informer import Watch
-from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import RawObject
 from common.kube.ownership import may_delete
 from common.kube.resource import DISRUPTION_BUDGET, POD, STATEFUL_SET, Resource

@@ -11,12 +11,12 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
-from common.control.condition import epoch
 from common.control.plan import Condition, Plan, Reason
 from common.keys import core_keys
 from common.kube.objects import Object
 from common.kube.resource import CONFIG_MAP, PVC, SECRET, Resource
 from common.resources.kind import CustomResource
+from common.text import epoch
 from common.workload.manifests import decode_or_none
 
 if TYPE_CHECKING:

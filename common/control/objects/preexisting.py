@@ -16,10 +16,10 @@ from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Apply, Step
 from common.control.reporting.events import EventRecorder
+from common.json_types import JsonDict
 from common.kube.client import Client
 from common.kube.compare import APPLIED_HASH, PREEXISTING
 from common.kube.errors import ApiError, Forbidden, NotFound
-from common.kube.json_types import JsonDict
 from common.kube.objects import Object, ObjectMeta
 from common.kube.ownership import identifying_labels
 from common.kube.resource import CONFIG_MAP, DISRUPTION_BUDGET, NETWORK_POLICY, SECRET, SERVICE, Resource, resource_of

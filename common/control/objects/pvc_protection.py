@@ -6,7 +6,7 @@ from collections.abc import Iterable
 
 from common.control.plan import Condition
 from common.helm.keep import PRUNE_PROTECTION
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 from common.kube.objects import ObjectMeta, StatefulSet
 from common.workload.payload import decode_spec
 

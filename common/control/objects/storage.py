@@ -10,7 +10,7 @@ from collections.abc import Mapping
 
 from common.control.plan import Delete, Manifest
 from common.control.prediction import InertCall, PredictedCall, SimulatedCluster
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 from common.kube.quantity import to_bytes
 from common.kube.resource import STATEFUL_SET
 from common.workload.pvc import ObservedPVC

@@ -14,7 +14,6 @@ from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 
-from common.control.condition import timestamp
 from common.control.errors.failures import tolerated
 from common.control.key import Key
 from common.control.operator import Operator, World
@@ -26,6 +25,7 @@ from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict, Forbidden, NotFound, TooManyRequests, Unauthorized, Unreachable
 from common.resources.decode import decode
 from common.resources.kind import CustomResource
+from common.text import timestamp
 
 log = logging.getLogger(__name__)
 

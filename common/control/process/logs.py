@@ -7,7 +7,7 @@ import logging
 import sys
 from typing import Literal
 
-from common.control.condition import timestamp
+from common.text import timestamp
 
 _STANDARD = frozenset(vars(logging.makeLogRecord({}))) | {"message", "asctime", "taskName", "settings"}
 

@@ -11,10 +11,10 @@ import logging
 
 import msgspec
 
+from common.json_types import JsonDict
 from common.kube.client import Client
 from common.kube.compare import APPLIED_HASH, with_applied_hash
 from common.kube.errors import ApiError, NotFound
-from common.kube.json_types import JsonDict
 from common.kube.objects import Object, ObjectMeta
 from common.kube.resource import CONFIG_MAP, POD_MONITOR, Resource
 

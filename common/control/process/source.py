@@ -20,11 +20,11 @@ from types import ModuleType
 from common.control import metrics
 from common.control.key import Key
 from common.control.operator import Operator, World
+from common.json_types import JsonMapping
 from common.kube.client import Client
 from common.kube.config import ClientConfig
 from common.kube.errors import ApiError, Forbidden, NotFound
 from common.kube.informer import Informer
-from common.kube.json_types import JsonMapping
 from common.kube.kubeconfig import ConfigError
 from common.kube.lookup import Lookup
 from common.kube.objects import Object, ObjectMeta

@@ -8,7 +8,6 @@ from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
 import msgspec
 
 from common.control.checks.service_edits import rejected_service
-from common.control.condition import epoch, timestamp
 from common.control.errors.remedies import describe_invalid_object
 from common.control.key import Key
 from common.control.metadata.manifests import Labeler
@@ -19,15 +18,16 @@ from common.control.plan import Apply, Delete, Plan, Reason, Step
 from common.control.reporting import one_shot
 from common.control.reporting.status import merge_patch
 from common.control.spec import accepted_spec
+from common.json_types import JsonDict, JsonMapping
 from common.keys import core_keys
 from common.kube.apply import dry_run_create
 from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict, Forbidden, Invalid, NameTaken, NotFound
-from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import Object, RawObject
 from common.kube.resource import CONFIG_MAP, PVC, SERVICE, STATEFUL_SET
 from common.resources.decode import decode
 from common.resources.kind import CustomResource
+from common.text import epoch, timestamp
 from common.workload.move_record import pending_move_record, recorded_moves
 from common.workload.names import MANAGED_BY
 from common.workload.pvc import observe_pvc

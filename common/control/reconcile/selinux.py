@@ -12,9 +12,9 @@ from msgspec.structs import replace
 from common.control.metadata.manifests import BUILT_HASH
 from common.control.operator import World
 from common.control.plan import Apply, Manifest, Plan, Step
+from common.json_types import JsonDict, JsonMapping
 from common.kube.compare import APPLIED_HASH, with_applied_hash
 from common.kube.discovery import OPENSHIFT_GROUP, kubernetes_version, serves_group
-from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.resource import CRON_JOB, JOB
 from common.workload.mounts import walk
 from common.workload.pod_template import as_mapping, as_mappings, merge_pod_template

@@ -21,9 +21,9 @@ from common.control.reporting.status import (
     with_previous_generation,
 )
 from common.control.spec import accepted_spec
+from common.json_types import JsonDict
 from common.kube.client import Client
 from common.kube.errors import NotFound
-from common.kube.json_types import JsonDict
 from common.resources.decode import decode
 from common.resources.kind import CustomResource
 from common.workload.manifests import to_unstructured

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import msgspec
 
-from common.control.outcome import format_names
 from common.control.plan import Condition, Plan
 from common.control.spec.accepted_spec import json_in_effect
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 from common.resources.decode import isolated_spec
 from common.resources.kind import CustomResource
+from common.text import format_names
 from common.workload.copies import COPY_OF, original_of
 
 CONDITION = "Isolated"

@@ -10,7 +10,7 @@ from collections import OrderedDict, deque
 from collections.abc import Sequence
 from typing import Literal
 
-from common.control.condition import changed_conditions, timestamp
+from common.control.condition import changed_conditions
 from common.control.errors.failures import DENIALS, REQUEST_FAILED, STEP_FAILED
 from common.control.plan import Apply, Call, Condition, Delete, Plan, Step
 from common.control.reporting.status import plan_conditions
@@ -20,6 +20,7 @@ from common.kube.errors import ApiError
 from common.kube.objects import ObjectMeta
 from common.kube.resource import EVENT, Resource
 from common.resources.kind import CustomResource
+from common.text import timestamp
 
 log = logging.getLogger(__name__)
 

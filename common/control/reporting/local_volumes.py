@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from contextlib import suppress
 
-from common.control.condition import epoch
 from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Plan, SpecFinding
@@ -15,6 +14,7 @@ from common.control.verdict import VOLUMES_REACHABLE, failing
 from common.kube.lookup import LookupForbidden
 from common.kube.objects import PersistentVolumeClaim, Pod
 from common.kube.resource import POD, PVC
+from common.text import epoch
 from common.workload.local_volumes import NodeHealth, VolumeNodes, find_volume_nodes
 
 VOLUME_NODE_LOST = "VolumeNodeLost"

@@ -14,8 +14,8 @@ import msgspec
 from common.control.operator import World
 from common.control.plan import Condition, Plan, Reason
 from common.control.reporting.readiness import DERIVED_CONDITIONS
+from common.json_types import JsonDict
 from common.keys import core_keys, user_keys
-from common.kube.json_types import JsonDict
 from common.kube.resource import CONFIG_MAP, PVC
 from common.resources.kind import CustomResource, Kind
 from common.workload.manifests import decode_or_none

@@ -11,7 +11,6 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from common.control.condition import epoch, timestamp
 from common.control.errors.failures import FAILED, FAILED_CREATE, Failure
 from common.control.errors.remedies import remedy_for, terminating_pvc_remedy
 from common.control.key import Key
@@ -26,6 +25,7 @@ from common.kube.errors import MAX_MESSAGE_LENGTH, ApiError, Forbidden
 from common.kube.objects import CronJob, Deployment, Job, Object, Pod, StatefulSet
 from common.kube.resource import CRON_JOB, DEPLOYMENT, EVENT, JOB, POD, STATEFUL_SET, Resource
 from common.resources.kind import CustomResource
+from common.text import epoch, timestamp
 from common.workload.shortage import (
     Workload,
     cron_job_lacks_job,

@@ -11,12 +11,12 @@ from collections.abc import Mapping
 
 from common.control.condition import merge_conditions
 from common.control.errors.failures import FAILED
-from common.control.outcome import format_names
 from common.control.plan import Condition, Plan
 from common.control.spec import accepted_spec
 from common.control.verdict import HIBERNATED, HIBERNATION_REFUSED, MAINTENANCE_PENDING, STANDBY, UPGRADE_REHEARSED
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 from common.resources.kind import CustomResource, Readiness
+from common.text import format_names
 
 READY = "Ready"
 RECONCILING = "Reconciling"

@@ -13,7 +13,7 @@ from common.control.reporting import one_shot
 from common.control.reporting.readiness import READY, RECONCILING, STALLED, after_failed_step, with_readiness
 from common.control.spec import accepted_spec
 from common.control.verdict import OPERATIONS
-from common.kube.json_types import JsonDict, JsonMapping
+from common.json_types import JsonDict, JsonMapping
 from common.resources.kind import CustomResource
 
 ACCEPTED = Condition("Accepted", "True", "Valid")

@@ -12,19 +12,19 @@ from msgspec.structs import replace
 from common.control.errors.failures import failure_of
 from common.control.key import Key
 from common.control.operator import Operator, World
-from common.control.outcome import format_names
 from common.control.plan import Condition, Delete, Manifest, Plan
 from common.control.reporting.events import EventRecorder
 from common.control.reporting.failure_log import RETENTION, FailureLog, Subject
 from common.control.reporting.status import merge_patch
 from common.control.retention import observe
 from common.control.spec.retained import WHEN_DELETED, Retained, protected
+from common.json_types import JsonDict
 from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict, Forbidden, Invalid, NotFound
-from common.kube.json_types import JsonDict
 from common.kube.objects import Object, ObjectMeta, StatefulSet
 from common.kube.resource import JOB, POD, PVC, SECRET, STATEFUL_SET, Resource
 from common.resources.kind import CustomResource
+from common.text import format_names
 from common.workload.names import MANAGED_BY
 from common.workload.payload import decode_spec
 

@@ -14,7 +14,7 @@ from common.control.operator import Operator, World
 from common.control.plan import Apply, Manifest, Plan, Refused
 from common.control.spec import accepted_spec
 from common.control.spec.retained import POLICY, Retained, outdated_owners, protected, retained_by
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 from common.kube.objects import Object, ObjectMeta, RawObject
 from common.kube.ownership import may_delete
 from common.kube.resource import CRON_JOB, DEPLOYMENT, JOB, STATEFUL_SET, Resource

@@ -18,8 +18,8 @@ import msgspec
 from common.control.condition import merge_conditions
 from common.control.errors.failures import DENIALS
 from common.control.plan import Condition, Reason
+from common.json_types import JsonDict
 from common.keys import core_keys
-from common.kube.json_types import JsonDict
 from common.limits.compression import decompress
 from common.resources.decode import decode_spec, with_isolation, with_recorded_fields
 from common.resources.fields import doc

@@ -9,8 +9,8 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
 from common.control.plan import Call
+from common.json_types import JsonMapping
 from common.keys import core_keys
-from common.kube.json_types import JsonMapping
 from common.kube.objects import ObjectMeta, OwnerReference
 from common.kube.resource import CRON_JOB, DEPLOYMENT, JOB, POD, STATEFUL_SET
 from common.manifests.document import value_at

@@ -1,4 +1,7 @@
-"""The hook through which part of a valid edit is kept from an operator's rules. See `common.rehearsal.upgrade`."""
+"""The hook through which part of a valid edit is kept from an operator's rules.
+
+See `common.features.rehearsal.upgrade`.
+"""
 
 from __future__ import annotations
 

@@ -9,8 +9,8 @@ from __future__ import annotations
 import math
 from collections.abc import Iterable
 
-from common.control.condition import epoch
 from common.kube.objects import Pod
+from common.text import epoch
 
 STRANDED_SECONDS = 30.0
 """How long after the end of its grace period a pod counts as stranded. A kubelet has killed it by then."""

@@ -18,8 +18,8 @@ from common.control.combine import combine
 from common.control.plan import Delete, Event, Plan, SpecFinding, Step
 from common.control.stranded.pods import stranded_at, stranded_pod_problem
 from common.control.verdict import failing
+from common.json_types import JsonDict
 from common.keys import core_keys
-from common.kube.json_types import JsonDict
 from common.kube.objects import Job, ObjectMeta, Pod
 from common.kube.resource import CRON_JOB, JOB
 from common.workload.names import BACKUP_VOLUME_PREFIX

@@ -6,8 +6,8 @@ from collections.abc import Iterator, Mapping
 
 from msgspec import Struct
 
+from common.json_types import JsonMapping
 from common.kube.compare import covers
-from common.kube.json_types import JsonMapping
 
 Template = JsonMapping
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from common.control.outcome import format_names
 from common.control.plan import Step
 from common.control.reporting.events import step_reason
 from common.engine.forecast.templates import Template, is_equivalent
-from common.kube.json_types import JsonMapping
+from common.json_types import JsonMapping
+from common.text import format_names
 from common.workload.pod_template import as_mapping, as_mappings
 
 HIBERNATION_NOTE = "The cluster is unavailable until it is resumed. Its PVCs are kept, and its schedules are suspended."

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from common.control.outcome import REQUEUE_WAIT_SECONDS, format_names
+from common.control.outcome import REQUEUE_WAIT_SECONDS
 from common.control.plan import Condition, Plan, Reason, SpecFinding
 from common.control.verdict import HIBERNATED, HIBERNATION_REFUSED, failing
+from common.features.hibernation.operations import HIBERNATING, hibernation_blocker
 from common.operations.gate import Gate
-from common.operations.hibernation import HIBERNATING, Hibernation, hibernation_blocker
+from common.operations.settings import Hibernation
+from common.text import format_names
 
 REQUEUE_HIBERNATED_SECONDS = 3600.0
 """Certificates are still renewed."""

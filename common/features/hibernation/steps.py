@@ -13,7 +13,7 @@ from msgspec.structs import replace
 from common.control.admission import Admission, OperationType
 from common.control.key import Key
 from common.control.plan import Apply, Manifest, Step
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 from common.kube.objects import HIBERNATED_REPLICAS
 from common.kube.resource import CRON_JOB, DEPLOYMENT, JOB, STATEFUL_SET
 from common.operations.gate import Gate

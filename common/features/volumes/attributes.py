@@ -9,13 +9,14 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from common.control.objects.storage import ChangeClaim
-from common.control.outcome import format_names, proceed, wait
+from common.control.outcome import proceed, wait
 from common.control.plan import Plan
 from common.control.prediction import SimulatedCluster
 from common.features.volumes.expansion import POLL_SECONDS
 from common.features.volumes.moves import replaced_pvcs
 from common.features.volumes.observation import Volumes
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
+from common.text import format_names
 from common.workload.pvc import ObservedPVC
 
 MODIFYING_VOLUMES = "ModifyingVolumes"

@@ -12,11 +12,11 @@ from msgspec import Struct
 
 from common.control.admission import Operation, OperationType
 from common.control.objects.storage import GrowClaim
-from common.control.outcome import format_names
 from common.control.plan import Plan, Reason, Step
 from common.features.volumes.moves import planned_move
 from common.features.volumes.observation import Usage, Volumes
 from common.kube.quantity import MEBIBYTE, format_bytes
+from common.text import format_names
 from common.workload.group import Group
 from common.workload.pvc import ObservedPVC
 

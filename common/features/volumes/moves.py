@@ -14,8 +14,8 @@ from msgspec.structs import replace
 from common.control.outcome import proceed
 from common.control.plan import Delete, Plan, Reason, Refused
 from common.features.volumes.observation import StorageClasses
+from common.json_types import JsonMapping
 from common.keys import user_keys
-from common.kube.json_types import JsonMapping
 from common.kube.objects import ObjectMeta
 from common.kube.quantity import MEBIBYTE
 from common.kube.resource import POD, PVC

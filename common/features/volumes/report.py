@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from common.control.outcome import format_names
 from common.control.plan import Condition, Plan, Reason, SpecFinding
 from common.control.verdict import failing
 from common.features.volumes import expansion, moves
 from common.features.volumes.expansion import Volume
 from common.features.volumes.observation import Volumes
+from common.text import format_names
 
 VOLUMES_AS_ASKED = "VolumesAsAsked"
 VOLUMES_HAVE_ROOM = "VolumesHaveRoom"

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
-from common.certificates.secret_annotations import REMOVE_PREVIOUS_CA, ROTATE_CA, ROTATION, TRUSTED_KEY_IDS
 from common.control.admission import OperationType as Type
-from common.control.condition import timestamp
+from common.features.certificates.secret_annotations import REMOVE_PREVIOUS_CA, ROTATE_CA, ROTATION, TRUSTED_KEY_IDS
 from common.kube.quantity import to_bytes
 from common.kube.resource import POD, PVC, SECRET
 from common.testing.conformance.faults import BAD_SETTING, FaultyProcesses
@@ -16,6 +15,7 @@ from common.testing.kubernetes.documents import at, is_terminating
 from common.testing.kubernetes.pods import FakePod
 from common.testing.kubernetes.volumes import claims_of
 from common.testing.kubernetes.workloads import POD_NAME
+from common.text import timestamp
 from common.workload.names import INSTANCE
 
 REQUIRED = (

@@ -9,11 +9,11 @@ from contextlib import AbstractContextManager, nullcontext
 from common.cli.features.application import IN_POD_TEMPLATE, RESTARTED_AT, Application
 from common.control.admission import OperationType
 from common.control.operator import Operator
-from common.kube.json_types import JsonDict
+from common.features.backups.schedules.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
+from common.json_types import JsonDict
 from common.kube.objects import HIBERNATED_REPLICAS
 from common.kube.quantity import to_bytes, to_millis
 from common.kube.resource import JOB, PVC, STATEFUL_SET
-from common.snapshot.schedules.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
 from common.testing.conformance.actions import SCHEDULE, members_of, standard_actions
 from common.testing.conformance.node_failures import node_failure_actions
 from common.testing.conformance.resize import RESIZE, cpu_request

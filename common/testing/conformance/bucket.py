@@ -6,12 +6,12 @@ from collections import defaultdict
 
 import msgspec
 
-from common.control.condition import timestamp
+from common.features.backups.formats.listing import COMPLETE, StoredSnapshot
+from common.features.backups.lineage.model import Branch, Inventory, decode_ancestry
+from common.features.backups.programs.list_program import search_result
 from common.replicated import job_context
-from common.snapshot.formats.listing import COMPLETE, StoredSnapshot
-from common.snapshot.lineage.model import Branch, Inventory, decode_ancestry
-from common.snapshot.programs.list_program import search_result
 from common.testing.kubernetes.pods import FakePod
+from common.text import timestamp
 
 
 class FakeCatalog:

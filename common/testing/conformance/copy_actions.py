@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 from common.kube.resource import SERVICE
 from common.testing.conformance.actions import members_of
 from common.testing.conformance.adapter import ConformanceAdapter

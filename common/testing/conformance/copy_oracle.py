@@ -6,7 +6,7 @@ from contextvars import ContextVar
 
 from common.control.key import Key
 from common.control.plan import Plan
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 from common.kube.resource import CRON_JOB, POD, SERVICE
 from common.testing.conformance.adapter import ConformanceAdapter
 from common.testing.conformance.oracle import Oracle

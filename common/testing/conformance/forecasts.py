@@ -9,8 +9,8 @@ from common.cli.preview.worlds import Overlay, load_worlds
 from common.control.key import Key
 from common.control.plan import Refused
 from common.engine.forecast.result import Forecast
+from common.json_types import JsonDict
 from common.kube.client import Client
-from common.kube.json_types import JsonDict
 from common.kube.resource import POD, PVC, resource_of
 from common.testing.conformance.adapter import ConformanceAdapter
 from common.testing.kubernetes.api import NAMESPACE

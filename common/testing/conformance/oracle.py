@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from common.certificates.secret_annotations import REMOVE_PREVIOUS_CA
 from common.control.admission import OperationType as Type
 from common.control.key import Key
 from common.control.plan import Call
-from common.kube.json_types import JsonDict
+from common.features.certificates.secret_annotations import REMOVE_PREVIOUS_CA
+from common.json_types import JsonDict
 from common.kube.resource import CONFIG_MAP, DEPLOYMENT, JOB, POD, PVC, SECRET, SERVICE, STATEFUL_SET
 from common.operations.table import Caveat
 from common.testing.conformance.actions import OUTAGES

@@ -7,7 +7,7 @@ from functools import partial
 
 from common.control.admission import OperationType as Type
 from common.control.verdict import UPGRADE_REHEARSED
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 from common.kube.resource import Resource
 from common.testing.conformance.actions import next_value
 from common.testing.conformance.adapter import ConformanceAdapter

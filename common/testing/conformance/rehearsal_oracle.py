@@ -7,9 +7,9 @@ from dataclasses import dataclass, field
 
 from common.control.key import Key
 from common.control.plan import Plan
-from common.kube.json_types import JsonDict
+from common.features.rehearsal.api import FAILED, SUCCEEDED
+from common.json_types import JsonDict
 from common.kube.resource import CONTROLLER_REVISION, CRON_JOB, NETWORK_POLICY, POD, SERVICE
-from common.rehearsal.api import FAILED, SUCCEEDED
 from common.testing.conformance.actions import members_of
 from common.testing.conformance.adapter import ConformanceAdapter
 from common.testing.conformance.oracle import Oracle

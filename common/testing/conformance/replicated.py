@@ -11,17 +11,16 @@ import msgspec
 
 from common.cli.registered.application import adapt
 from common.control.admission import OperationType
-from common.control.condition import timestamp
 from common.control.plan import Call
-from common.kube.json_types import JsonDict
+from common.features.backups.formats import listing
+from common.features.backups.lineage.graph import Lineage
+from common.features.backups.lineage.model import encode_ancestry
+from common.json_types import JsonDict
 from common.replicated.api import SnapshotInfo
 from common.replicated.application import Connection, ReplicatedApplication
 from common.replicated.jobs import STARTUP_TIMEOUT_SECONDS
 from common.replicated.observation import BOOTSTRAP, JobResult
 from common.replicated.volumes import restored_bytes
-from common.snapshot.formats import listing
-from common.snapshot.lineage.graph import Lineage
-from common.snapshot.lineage.model import encode_ancestry
 from common.testing.conformance.adapter import ConformanceAdapter
 from common.testing.conformance.bucket import FakeCatalog, job_option
 from common.testing.conformance.copy_actions import copy_actions
@@ -33,6 +32,7 @@ from common.testing.kubernetes.documents import merged, name_of
 from common.testing.kubernetes.pods import FakePod, ProcessExit, Program
 from common.testing.kubernetes.volumes import Volume
 from common.testing.kubernetes.workloads import POD_NAME
+from common.text import timestamp
 from common.workload.names import INSTANCE
 
 TRANSFER_SECONDS = 20.0

@@ -10,7 +10,7 @@ from contextlib import ExitStack, contextmanager
 from typing import Any
 
 from common.control.admission import OperationType
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 from common.kube.resource import CRON_JOB, POD, PVC, Resource, resource_of
 from common.testing.conformance.adapter import ConformanceAdapter
 from common.testing.conformance.copy_oracle import CopyOracle

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from common.control.key import Key
 from common.control.plan import Call, Plan
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 from common.kube.resource import CRON_JOB, JOB, POD, PVC, STATEFUL_SET
 from common.testing.kubernetes.api import Change
 from common.testing.kubernetes.cluster import FakeKubernetes

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import Any, NamedTuple, Protocol
 
 from common.control.admission import OperationType
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 from common.kube.resource import Resource, resource_of
 from common.testing.kubernetes.cluster import FakeKubernetes
 from common.testing.kubernetes.documents import at, copied, merged, name_of

@@ -9,8 +9,8 @@ import re
 from base64 import b64encode
 from collections.abc import Mapping
 
+from common.json_types import JsonDict
 from common.kube.errors import Forbidden, Invalid
-from common.kube.json_types import JsonDict
 from common.kube.quantity import to_bytes
 from common.kube.resource import POD, Resource
 from common.testing.kubernetes.documents import at, is_terminating, merged, name_of, owners_of

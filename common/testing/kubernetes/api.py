@@ -9,14 +9,14 @@ from contextlib import contextmanager
 from random import Random
 from typing import Literal, NamedTuple
 
-from common.control.condition import timestamp
+from common.json_types import JsonDict
 from common.kube.errors import Conflict, Forbidden, NotFound
-from common.kube.json_types import JsonDict
 from common.kube.resource import NAMESPACE as NAMESPACES
 from common.kube.resource import POD, PVC, STORAGE_CLASS, Resource, resource_of
 from common.testing.kubernetes import admission, managed_fields
 from common.testing.kubernetes.documents import at, is_terminating, merged, name_of, namespace_of, owners_of
 from common.testing.kubernetes.resizes import resized, resources_of
+from common.text import timestamp
 
 NAMESPACE = "default"
 """The namespace of every call that names none."""

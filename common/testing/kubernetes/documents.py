@@ -8,7 +8,7 @@ from typing import Any
 
 import msgspec
 
-from common.kube.json_types import JsonDict, JsonMapping
+from common.json_types import JsonDict, JsonMapping
 
 _TERM = re.compile(r"(!?)([\w./-]+)\s*(?:(!=|==?|\bin\b|\bnotin\b)\s*(\([^)]*\)|[^,]*))?")
 _FIELD_TERM = re.compile(r"([\w.]+)(!=|==?)([^,]*)")

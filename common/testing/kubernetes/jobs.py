@@ -8,13 +8,13 @@ from __future__ import annotations
 import math
 from functools import lru_cache
 
-from common.control.condition import epoch, timestamp
-from common.kube.json_types import JsonDict
+from common.features.backups.schedules.observe import JOB_NAME
+from common.json_types import JsonDict
 from common.kube.resource import CRON_JOB, JOB, POD
-from common.snapshot.schedules.observe import JOB_NAME
 from common.testing.kubernetes.api import Api
 from common.testing.kubernetes.documents import at, is_terminating, merged, name_of, reference_to
 from common.testing.kubernetes.workloads import create_pod
+from common.text import epoch, timestamp
 from common.workload.schedule import every_seconds, is_never_due, next_due
 
 

@@ -8,15 +8,15 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from ipaddress import IPv4Address
 
-from common.control.condition import timestamp
-from common.kube.json_types import JsonDict
+from common.features.resize.sizes import run_once
+from common.json_types import JsonDict
 from common.kube.resource import NODE, POD, PVC
-from common.operations.resize.sizes import run_once
 from common.testing.kubernetes.api import KUBELET_FINALIZER, Api
 from common.testing.kubernetes.documents import at, condition_of, is_terminating, name_of
 from common.testing.kubernetes.pods import FakePod, Processes, ProcessExit, Program, environment, missing_reference
 from common.testing.kubernetes.resizes import RESIZE_SECONDS, resize_condition, resources_of
 from common.testing.kubernetes.volumes import Volume, Volumes, claims_of
+from common.text import timestamp
 
 STOP_SECONDS = 2.0
 FIRST_BACKOFF_SECONDS = 10.0

@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from common.json_types import JsonDict
 from common.kube.errors import Conflict
-from common.kube.json_types import JsonDict
 from common.testing.kubernetes.documents import at, merged, owners_of
 
 Path = tuple[str, ...]

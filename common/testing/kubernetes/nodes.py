@@ -8,13 +8,13 @@ from __future__ import annotations
 import math
 from collections.abc import Iterator
 
-from common.control.condition import timestamp
-from common.kube.json_types import JsonDict
+from common.features.backups.workloads.job_pods import toleration_seconds
+from common.json_types import JsonDict
 from common.kube.resource import NODE, POD
-from common.snapshot.workloads.job_pods import toleration_seconds
 from common.testing.kubernetes.api import Api
 from common.testing.kubernetes.documents import at, condition_of, is_terminating, name_of
 from common.testing.kubernetes.kubelet import Kubelet
+from common.text import timestamp
 
 NOTICE_SECONDS = 50.0
 """How long a node counts as ready after its last heartbeat."""

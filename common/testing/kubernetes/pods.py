@@ -7,7 +7,7 @@ from base64 import b64decode
 from collections.abc import Generator, Iterator
 from dataclasses import dataclass, field
 
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 from common.kube.resource import CONFIG_MAP, SECRET, Resource
 from common.testing.kubernetes.api import Api
 from common.testing.kubernetes.documents import at, name_of

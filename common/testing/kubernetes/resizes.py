@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.kube.json_types import JsonDict
-from common.operations.resize import sizes
+from common.features.resize import sizes
+from common.json_types import JsonDict
 from common.testing.kubernetes.admission import invalid
 from common.testing.kubernetes.documents import at, merged
 

@@ -8,10 +8,10 @@ from typing import Any, NamedTuple
 
 import msgspec
 
+from common.json_types import JsonDict
 from common.kube.client import APPLY_PATCH, STRATEGIC_PATCH, Client
 from common.kube.config import ClientConfig
 from common.kube.errors import NotFound
-from common.kube.json_types import JsonDict
 from common.kube.resource import Resource
 from common.kube.transport import JSON, Transport
 from common.testing.kubernetes.api import Actor, Api

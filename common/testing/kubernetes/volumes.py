@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 from common.kube.quantity import to_bytes
 from common.kube.resource import PERSISTENT_VOLUME, POD, PVC, STORAGE_CLASS
 from common.testing.kubernetes.admission import requested_size

@@ -10,7 +10,7 @@ from itertools import count, islice
 
 import msgspec
 
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 from common.kube.resource import CONTROLLER_REVISION, DEPLOYMENT, POD, PVC, STATEFUL_SET
 from common.testing.kubernetes.api import Api
 from common.testing.kubernetes.documents import (

@@ -10,7 +10,7 @@ from urllib.parse import urlsplit
 
 from msgspec import Struct
 
-from common.kube.json_types import JsonDict, JsonMapping
+from common.json_types import JsonDict, JsonMapping
 from common.workload.network.policies import EGRESS, ISOLATED, Labels, Policy, pods_in
 from common.workload.pod_template import as_mapping, as_mappings
 

@@ -10,8 +10,8 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from msgspec import Struct
 
+from common.json_types import JsonDict, JsonMapping
 from common.keys import label_keys
-from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.resource import NETWORK_POLICY
 from common.resources.kind import CustomResource
 from common.workload.label_selector import selects

@@ -11,8 +11,8 @@ from common.cli.features.forecast import Edit
 from common.cli.preview.retention import retention_losses
 from common.engine.forecast.pause import EDIT_WAITS, PAUSE_NOTE
 from common.engine.forecast.result import Forecast, Restart
+from common.features.backups.recovery.search import OPTIONAL_RESTORE_NOTE, BackupSearch
 from common.sdk import CustomResource, Reason, Window
-from common.snapshot.recovery.search import OPTIONAL_RESTORE_NOTE, BackupSearch
 from common.workload.copies import is_copy
 from es_operator.api import v1_config, v1_restore, v1_user
 from es_operator.api.versions import parse_version
@@ -23,10 +23,10 @@ from es_operator.cli.forecast.start import Start, observe_edit
 from es_operator.cli.forecast.takeover import commit_messages, predict_takeover, with_stop
 from es_operator.cli.forecast.templates import changed_access, desired_templates
 from es_operator.cli.forecast.users import predict_user
-from es_operator.observe.cache import find_cluster
-from es_operator.observe.cluster import observe
-from es_operator.observe.config import observe as observe_config
-from es_operator.rules.restore import await_backup_search
+from es_operator.cluster.observe import observe
+from es_operator.cluster.observe_cache import find_cluster
+from es_operator.config.observe import observe as observe_config
+from es_operator.restore.rules import await_backup_search
 
 
 async def forecast(edit: Edit) -> Forecast:

@@ -8,10 +8,10 @@ from common.engine.forecast.effects import Effects
 from common.engine.forecast.result import DataLoss
 from common.sdk import POD, format_names
 from es_operator.cli.forecast.start import Start
-from es_operator.observation.cluster import Observation
-from es_operator.observation.elasticsearch import ClusterState, Node
-from es_operator.rules.rollout_predicates import role_rank
-from es_operator.rules.upgrade_checks import pending_major_upgrade
+from es_operator.cluster.elasticsearch import ClusterState, Node
+from es_operator.cluster.observation import Observation
+from es_operator.rollout.predicates import role_rank
+from es_operator.upgrade.checks import pending_major_upgrade
 
 
 class Availability:

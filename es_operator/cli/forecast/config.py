@@ -8,10 +8,10 @@ from collections.abc import Iterator
 from common.cli.preview.diff import changes
 from common.engine.forecast.result import Forecast
 from common.sdk import format_names
-from es_operator.observation.config import ConfigObservation, Item
-from es_operator.observe.config import CLUSTER_UNREACHABLE
-from es_operator.rules import config as rules
-from es_operator.rules.config_overlap import overlap_with
+from es_operator.config import rules
+from es_operator.config.observation import ConfigObservation, Item
+from es_operator.config.observe import CLUSTER_UNREACHABLE
+from es_operator.config.overlap import overlap_with
 
 MAX_FIELDS = 10
 

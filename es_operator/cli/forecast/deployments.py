@@ -12,11 +12,11 @@ from common.kube.objects import Deployment
 from common.kube.resource import DEPLOYMENT
 from common.sdk import Manifest
 from es_operator.cli.forecast.templates import POD_ANNOTATIONS
-from es_operator.objects.names import AUXILIARY_LABEL
-from es_operator.observation.cluster import Observation
-from es_operator.observation.environment import AuxiliaryObject
-from es_operator.observation.workloads import Workload
-from es_operator.observe.workloads import parse_companion, parse_deployment
+from es_operator.cluster.environment import AuxiliaryObject
+from es_operator.cluster.observation import Observation
+from es_operator.workload.names import AUXILIARY_LABEL
+from es_operator.workload.observation import Workload
+from es_operator.workload.observe import parse_companion, parse_deployment
 
 
 class Deployments:

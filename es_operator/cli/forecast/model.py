@@ -7,12 +7,12 @@ from collections.abc import Collection, Iterator
 from msgspec.structs import replace
 
 from es_operator.api.v1 import ALL_ROLES
-from es_operator.observation import settings
-from es_operator.observation.cluster import Observation
-from es_operator.observation.elasticsearch import CLOSED, TIER_LETTERS, ClusterState, Health, Node, VotingConfiguration
-from es_operator.observation.volume_move import decode_progress, with_extra_node
-from es_operator.observation.workloads import Pod
-from es_operator.rules.remediation import not_joined_reason, stuck_terminating_reason
+from es_operator.cluster.elasticsearch import CLOSED, TIER_LETTERS, ClusterState, Health, Node, VotingConfiguration
+from es_operator.cluster.observation import Observation
+from es_operator.membership.remediation import not_joined_reason, stuck_terminating_reason
+from es_operator.settings.observation import Disk
+from es_operator.volumes.move_observation import decode_progress, with_extra_node
+from es_operator.workload.observation import Pod
 
 ROLE_LETTERS = {
     "master": "m", "data": "d", "ingest": "i", "ml": "l", "remote_cluster_client": "r", "transform": "t",
@@ -86,9 +86,9 @@ def without_obstacles(observed: Observation) -> Observation:
     )
 
 
-def empty_disks(observed: Observation) -> tuple[settings.Disk, ...]:
+def empty_disks(observed: Observation) -> tuple[Disk, ...]:
     """Return a disk without data for each PVC."""
-    return tuple(settings.Disk(pvc.node, 0, 0, 0, pvc.capacity) for pvc in observed.claims)
+    return tuple(Disk(pvc.node, 0, 0, 0, pvc.capacity) for pvc in observed.claims)
 
 
 def with_annotations(observed: Observation, annotations: dict[str, str]) -> Observation:
@@ -113,7 +113,7 @@ def following_pods(observed: Observation, before: Observation) -> Observation:
     return _with_cluster(observed, disks=tuple(_disks(observed, before)))
 
 
-def _disks(observed: Observation, before: Observation) -> Iterator[settings.Disk]:
+def _disks(observed: Observation, before: Observation) -> Iterator[Disk]:
     """Yield the disks with the space that their PVCs have gained. That of a new PVC is empty."""
     capacities = {pvc.uid: pvc.capacity for pvc in before.claims}
     gains = {pvc.node: pvc.capacity - capacities[pvc.uid] for pvc in observed.claims if pvc.uid in capacities}
@@ -121,7 +121,7 @@ def _disks(observed: Observation, before: Observation) -> Iterator[settings.Disk
     for disk in observed.cluster.disks if observed.cluster else ():
         if disk.node not in new:
             yield replace(disk, total=disk.total + gains.get(disk.node, 0))
-    yield from (settings.Disk(node, 0, 0, 0, pvc.capacity) for node, pvc in new.items())
+    yield from (Disk(node, 0, 0, 0, pvc.capacity) for node, pvc in new.items())
 
 
 def _without_pods(observed: Observation, names: Collection[str]) -> Observation:

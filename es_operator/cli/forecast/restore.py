@@ -11,10 +11,10 @@ from es_operator.api.snapshots import NO_FEATURE_STATES
 from es_operator.api.v1_restore import ElasticsearchRestoreSpec
 from es_operator.api.versions import OLDEST_ELASTICSEARCH
 from es_operator.client.cluster import RequestFailed, Unauthorized, Unreachable, connect
-from es_operator.observation.restore import Inventory, SnapshotContents
-from es_operator.observe.cache import observe_cached
-from es_operator.observe.cluster import current_credentials, ready_addresses
-from es_operator.rules.restore_selection import select
+from es_operator.cluster.observe import current_credentials, ready_addresses
+from es_operator.cluster.observe_cache import observe_cached
+from es_operator.restore.observation import Inventory, SnapshotContents
+from es_operator.restore.selection import select
 
 
 async def closed_indices(key: Key, cluster: CustomResource, world: World) -> list[str] | None:

@@ -16,31 +16,31 @@ from common.engine.forecast.loop import simulate
 from common.engine.forecast.objects import SimulatedPod, SimulatedPvc, SimulatedStatefulSet, pvc_template
 from common.engine.forecast.result import Forecast
 from common.engine.forecast.simulation import Simulation
+from common.features.hibernation.operations import hibernation_blocker
 from common.kube.quantity import to_bytes
 from common.kube.resource import DEPLOYMENT
-from common.operations.hibernation import hibernation_blocker
 from common.sdk import Call, Delete, Manifest, ObservedPVC, Plan, Reason, Step
 from common.workload.volume_spec import VolumeSpec
 from es_operator.analyze import analyze
+from es_operator.backup.rules import pre_upgrade_snapshot
 from es_operator.cli.forecast import model
 from es_operator.cli.forecast.availability import Availability
 from es_operator.cli.forecast.deployments import Deployments
 from es_operator.cli.forecast.start import Start
 from es_operator.cli.forecast.templates import POD_ANNOTATIONS, data_loss_cause, desired_templates
-from es_operator.observation.calls import LowerReplicas, RestartNode
-from es_operator.observation.cluster import Observation
-from es_operator.observation.tls import TlsObservation
-from es_operator.observation.workloads import Pod, Pvc, Workload
-from es_operator.observe.workloads import parse_stateful_set
-from es_operator.rules.backup import pre_upgrade_snapshot
-from es_operator.rules.hibernation import hibernation_gate
-from es_operator.rules.maintenance import is_rolling
-from es_operator.rules.move_progress import move_problems, report_move
-from es_operator.rules.overrides import SKIP_ANNOTATION, is_skipped
-from es_operator.rules.resize import RESIZE
-from es_operator.rules.rollout_predicates import restart_blockers, restart_order, role_rank
-from es_operator.rules.upgrade import target_release
-from es_operator.rules.upgrade_checks import UPGRADE_WAITS
+from es_operator.cluster.calls import LowerReplicas, RestartNode
+from es_operator.cluster.observation import Observation
+from es_operator.operations.maintenance import is_rolling
+from es_operator.rollout.hibernation import hibernation_gate
+from es_operator.rollout.overrides import SKIP_ANNOTATION, is_skipped
+from es_operator.rollout.predicates import restart_blockers, restart_order, role_rank
+from es_operator.rollout.resize import RESIZE
+from es_operator.tls.observation import TlsObservation
+from es_operator.upgrade.checks import UPGRADE_WAITS
+from es_operator.upgrade.rules import target_release
+from es_operator.volumes.move_progress import move_problems, report_move
+from es_operator.workload.observation import Pod, Pvc, Workload
+from es_operator.workload.observe import parse_stateful_set
 
 PRE_UPGRADE_SNAPSHOT = "PreUpgradeSnapshot"
 _CURRENT = "current"

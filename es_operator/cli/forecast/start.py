@@ -14,34 +14,34 @@ from common.cli.features.forecast import Edit
 from common.cli.features.resizes import predict_resizes
 from common.control.spec import accepted_spec
 from common.engine.forecast.templates import Template, Templates
+from common.features.resize.observation import Resizes
 from common.features.volumes.moves import planned_moves
 from common.kube.resource import DEPLOYMENT
 from common.kube.revisions import read_revisions
-from common.operations.resize.observation import Resizes
 from common.sdk import PVC, STATEFUL_SET, CustomResource, Refused, World, format_names
-from es_operator.act.keystore import stored_entries
-from es_operator.act.keystore_file import SEED_ENTRY
 from es_operator.api.snapshots import IndexSchedule
 from es_operator.cli.forecast.model import empty_disks, joined_node
 from es_operator.cli.forecast.templates import desired_templates
-from es_operator.objects.keystore import secure_settings_entries
-from es_operator.objects.repository_needs import s3_destinations
-from es_operator.observation.cluster import Observation
-from es_operator.observation.elasticsearch import ClusterState, Health
-from es_operator.observation.groups import groups
-from es_operator.observation.state import KeystoreState, SecureSettingsState
-from es_operator.observe.cluster import (
+from es_operator.cluster.elasticsearch import ClusterState, Health
+from es_operator.cluster.observation import Observation
+from es_operator.cluster.observe import (
     observe_security,
     used_memory,
     with_cluster_state,
     with_imbalance,
     with_volume_classes,
 )
-from es_operator.observe.repositories import with_repositories
-from es_operator.rules.keystore import s3_plugin_is_bundled
-from es_operator.rules.move_progress import is_stable
-from es_operator.rules.resize import RESIZE
-from es_operator.rules.validation import validate
+from es_operator.cluster.state import KeystoreState, SecureSettingsState
+from es_operator.cluster.validation import validate
+from es_operator.keystore.act import stored_entries
+from es_operator.keystore.act_file import SEED_ENTRY
+from es_operator.keystore.objects import secure_settings_entries
+from es_operator.keystore.rules import s3_plugin_is_bundled
+from es_operator.repositories.needs import s3_destinations
+from es_operator.repositories.observe import with_repositories
+from es_operator.rollout.resize import RESIZE
+from es_operator.volumes.move_progress import is_stable
+from es_operator.workload.groups import groups
 
 EDITED = "edited"
 """Stands in for a revision or digest that differs from the current one."""

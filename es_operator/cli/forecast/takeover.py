@@ -8,9 +8,9 @@ from msgspec.structs import replace
 
 from common.engine.forecast.result import Forecast, Restart
 from common.sdk import Plan, format_names
-from es_operator.observation.cluster import Observation
-from es_operator.rules.rollout_predicates import restart_rank
-from es_operator.rules.takeover_verdict import TAKING_OVER, takeover_verdict
+from es_operator.cluster.observation import Observation
+from es_operator.rollout.predicates import restart_rank
+from es_operator.takeover.verdict import TAKING_OVER, takeover_verdict
 
 
 def predict_takeover(observed: Observation, plan: Plan) -> Forecast:

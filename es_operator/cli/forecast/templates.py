@@ -8,15 +8,15 @@ from common.engine.forecast.templates import Template
 from common.keys import es_keys
 from common.sdk import JsonMapping
 from common.workload.pod_template import as_mapping, as_mappings, find_container
-from es_operator.objects.companions import companion_objects
-from es_operator.objects.names import CONTAINER, GROUP_LABEL
-from es_operator.objects.workloads import workload_manifest
-from es_operator.observation.cluster import Observation
-from es_operator.observation.layout import Layout
-from es_operator.observation.repositories import ACCESS_ANNOTATION
-from es_operator.observation.upgrade import Release
-from es_operator.observe.workloads import CONFIG_ANNOTATION
-from es_operator.rules.upgrade import desired_image
+from es_operator.cluster.observation import Observation
+from es_operator.companions.objects import companion_objects
+from es_operator.repositories.observation import ACCESS_ANNOTATION
+from es_operator.upgrade.observation import Release
+from es_operator.upgrade.rules import desired_image
+from es_operator.workload.layout import Layout
+from es_operator.workload.names import CONTAINER, GROUP_LABEL
+from es_operator.workload.objects import workload_manifest
+from es_operator.workload.observe import CONFIG_ANNOTATION
 
 POD_ANNOTATIONS = {
     CONFIG_ANNOTATION: "settings",

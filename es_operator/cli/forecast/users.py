@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from common.engine.forecast.result import Forecast
 from common.sdk import CustomResource
-from es_operator.rules.user_policy import first_excess
+from es_operator.users.policy import first_excess
 
 
 def predict_user(before: CustomResource | None, after: CustomResource) -> Forecast:

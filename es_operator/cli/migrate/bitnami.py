@@ -11,7 +11,7 @@ from es_operator.cli.migrate.plugins import is_installable
 from es_operator.cli.migrate.security import read_password, secret_key_at
 from es_operator.cli.migrate.settings import VERIFICATION_SETTING, read_settings_file
 from es_operator.cli.migrate.source import HOME, Context, SourceNodes, is_below, is_true, official_image
-from es_operator.objects.names import APPLICATION
+from es_operator.workload.names import APPLICATION
 
 _HOME = "/opt/bitnami/elasticsearch"
 _PREFIX = "ELASTICSEARCH_"

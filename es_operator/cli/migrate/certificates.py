@@ -6,24 +6,24 @@ import time
 
 import msgspec
 
-from common.certificates.parse import InvalidCertificate, parse_certificate
-from common.certificates.secret_keys import CA_KEY, STANDARD_KEYS
 from common.cli.api import Object
+from common.features.certificates.parse import InvalidCertificate, parse_certificate
+from common.features.certificates.secret_keys import CA_KEY, STANDARD_KEYS
 from common.kube.secrets import decode_secret
 from common.sdk import SECRET, Secret, timestamp
 from es_operator.cli.migrate.source import Context, SourceNodes
-from es_operator.objects.tls import certificate_keys
-from es_operator.observation.takeover import ECK_RESOURCE
-from es_operator.observation.tls import HTTP, TRANSPORT
-from es_operator.observe.tls_renewal import (
+from es_operator.takeover.observation import ECK_RESOURCE
+from es_operator.tls.conditions import manual_renewal_advice
+from es_operator.tls.objects import certificate_keys
+from es_operator.tls.observation import HTTP, TRANSPORT
+from es_operator.tls.observe_renewal import (
     CERT_MANAGER_ANNOTATION,
     ECK_CA_SUFFIX,
     ECK_CERTIFICATE_SUFFIX,
     ECK_PUBLIC_SUFFIX,
     read_issuer,
 )
-from es_operator.observe.tls_sources import validate_certificate
-from es_operator.rules.tls_conditions import manual_renewal_advice
+from es_operator.tls.observe_sources import validate_certificate
 
 
 def certificate_fields(context: Context, name: str, nodes: SourceNodes, http_secret: str) -> Object:

@@ -16,7 +16,7 @@ from es_operator.cli.migrate.pod import avoid_operator_names
 from es_operator.cli.migrate.security import security
 from es_operator.cli.migrate.services import disruption_budget, extra_services
 from es_operator.cli.migrate.source import Context, SourceNodes, is_true, node_variables, official_image, without_empty
-from es_operator.observation.takeover import Origin, origin_of
+from es_operator.takeover.observation import Origin, origin_of
 
 
 def find(api: Api, namespace: str, name: str) -> Migration | None:

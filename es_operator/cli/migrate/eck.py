@@ -11,10 +11,10 @@ from es_operator.cli.migrate.eck_nodes import drop_generated
 from es_operator.cli.migrate.settings import as_text, parse_settings, read_setting_variables
 from es_operator.cli.migrate.source import Context, SourceNodes, is_true
 from es_operator.cli.migrate.zones import LABELS_ANNOTATION, convert_node_labels
-from es_operator.objects.settings import HTTP_TLS_SETTING
-from es_operator.observation.settings import flatten_settings
-from es_operator.observation.takeover import ECK_MANAGED_ANNOTATION, ECK_RESOURCE
-from es_operator.rules.takeover_release import unmanage_command
+from es_operator.settings.objects import HTTP_TLS_SETTING
+from es_operator.settings.observation import flatten_settings
+from es_operator.takeover.control import unmanage_command
+from es_operator.takeover.observation import ECK_MANAGED_ANNOTATION, ECK_RESOURCE
 
 _STATE_ANNOTATIONS = (
     ECK_MANAGED_ANNOTATION,

@@ -10,8 +10,8 @@ import yaml
 
 from common.cli.api import Object
 from es_operator.api.security import ElasticsearchRole
+from es_operator.auth.objects import parse_users_file
 from es_operator.cli.migrate.source import Context
-from es_operator.objects.auth import parse_users_file
 
 
 def convert_auth(context: Context, name: str, auth: Object) -> Object:

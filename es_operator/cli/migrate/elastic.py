@@ -15,7 +15,7 @@ from es_operator.cli.migrate.settings import (
     read_settings_file,
 )
 from es_operator.cli.migrate.source import CONFIG, Context, SourceNodes, is_true
-from es_operator.objects.settings import HTTP_TLS_SETTING
+from es_operator.settings.objects import HTTP_TLS_SETTING
 
 _READINESS = {
     "exec": {"command": ["bash", "sh", "-c", re.compile(r".*es_start_file.*", re.DOTALL)]},

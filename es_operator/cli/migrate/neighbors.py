@@ -8,8 +8,8 @@ from common.helm.record import ReleaseRecord, UnreadableRecord, decode_record, n
 from common.kube.errors import Forbidden
 from common.sdk import SECRET, STATEFUL_SET, Resource
 from es_operator.cli.migrate.source import Context, SourceNodes
-from es_operator.observe.takeover_release import AUTOSCALER, parse_autoscaler
-from es_operator.rules.takeover_release import AUTOSCALERS_NOT_CHECKED, autoscaler_problems
+from es_operator.takeover.control import AUTOSCALERS_NOT_CHECKED, autoscaler_problems
+from es_operator.takeover.observe_control import AUTOSCALER, parse_autoscaler
 
 _ECK_AUTOSCALER = Resource(
     "autoscaling.k8s.elastic.co", "v1alpha1", "ElasticsearchAutoscaler", "elasticsearchautoscalers"

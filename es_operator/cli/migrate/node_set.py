@@ -14,7 +14,7 @@ from es_operator.cli.migrate.plugins import convert_installers
 from es_operator.cli.migrate.pod import pod_template
 from es_operator.cli.migrate.pod_checks import check_pod
 from es_operator.cli.migrate.source import HOME, Context, SourceNodes, without_empty
-from es_operator.rules.takeover_release import retain_command
+from es_operator.takeover.control import retain_command
 
 TEMPLATE_HASH = {"common.k8s.elastic.co/template-hash": ANY}
 _DATA_PATHS = (f"{HOME}/data", "/bitnami/elasticsearch/data")

@@ -8,7 +8,7 @@ from common.cli.api import Object
 from common.cli.ledger import ANY, discard, matches, take
 from es_operator.cli.migrate.generated import CONTAINER_DEFAULTS, account
 from es_operator.cli.migrate.source import Context, SourceNodes, without_empty
-from es_operator.objects.names import CONTAINER
+from es_operator.workload.names import CONTAINER
 
 _OPERATOR_VOLUMES = (
     "settings",

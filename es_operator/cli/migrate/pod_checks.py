@@ -9,7 +9,7 @@ from common.cli.api import Object
 from es_operator.cli.migrate.bitnami import is_image_variable
 from es_operator.cli.migrate.settings import setting_of
 from es_operator.cli.migrate.source import CONFIG, HOME, Context, SourceNodes, is_below
-from es_operator.objects.names import RUN_AS_USER
+from es_operator.workload.names import RUN_AS_USER
 
 _OPERATOR_PATHS = re.compile(
     rf"{CONFIG}(/(elasticsearch\.(yml|keystore)|users|users_roles|roles\.yml|tls"

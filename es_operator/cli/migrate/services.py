@@ -11,7 +11,7 @@ from common.sdk import SERVICE
 from common.workload.names import APPLICATION, INSTANCE, MANAGED_BY
 from es_operator.cli.migrate.node_set import TEMPLATE_HASH
 from es_operator.cli.migrate.source import Context, SourceNodes, without_empty
-from es_operator.observation.takeover import ECK_CLUSTER_LABEL
+from es_operator.takeover.observation import ECK_CLUSTER_LABEL
 
 _SERVICE_DEFAULTS = {
     "metadata": {

@@ -12,9 +12,9 @@ from common.cli.ledger import matches
 from es_operator.api.versions import Version, parse_version
 from es_operator.cli.migrate.generated import drop_mounts
 from es_operator.cli.migrate.source import CONFIG, HOME, Context, SourceNodes, is_true
-from es_operator.objects.settings import HTTP_TLS_SETTING, is_reserved_setting
-from es_operator.objects.tls import tls_settings
-from es_operator.observation.settings import flatten_settings
+from es_operator.settings.objects import HTTP_TLS_SETTING, is_reserved_setting
+from es_operator.settings.observation import flatten_settings
+from es_operator.tls.objects import tls_settings
 
 VERIFICATION_SETTING = "xpack.security.transport.ssl.verification_mode"
 _NEWEST_SYNTAX = Version(8, 0, 0)

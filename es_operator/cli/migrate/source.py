@@ -16,8 +16,8 @@ from common.cli.ledger import ANY, Ledger, discard, take
 from common.cli.migration import Migration
 from common.sdk import CONFIG_MAP, SECRET
 from es_operator.api.distribution import DISTRIBUTIONS
-from es_operator.objects.names import CONTAINER
-from es_operator.observation.takeover import Origin
+from es_operator.takeover.observation import Origin
+from es_operator.workload.names import CONTAINER
 
 HOME = DISTRIBUTIONS["elasticsearch"].home
 CONFIG = f"{HOME}/config"

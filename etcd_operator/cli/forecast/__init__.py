@@ -14,34 +14,34 @@ from common.control.verdict import HIBERNATION_REFUSED
 from common.engine.forecast.pause import paused_forecast
 from common.engine.forecast.result import DataLoss, Forecast, Restart
 from common.engine.forecast.wording import HIBERNATION_NOTE, TEMPLATE_CHANGES
-from common.operations.hibernation import hibernation_blocker
+from common.features.backups.recovery.search import BackupSearch
+from common.features.hibernation.operations import hibernation_blocker
 from common.sdk import POD, CustomResource, Reason, Retention, World
-from common.snapshot.recovery.search import BackupSearch
 from common.workload.common_metadata import entries_of
 from etcd_operator.api import coreos_v1beta2_backup
 from etcd_operator.api.hub import spec_of
 from etcd_operator.api.v1_stream import streaming_schedules
+from etcd_operator.auth.observe_watches import with_open_watches
 from etcd_operator.cli.forecast import reported
 from etcd_operator.cli.forecast.first_data import first_data_messages, forecast_decision
 from etcd_operator.cli.forecast.live_import import forecast_import
 from etcd_operator.cli.forecast.resizes import predict_with_resizes
 from etcd_operator.cli.forecast.templates import read_templates
-from etcd_operator.objects.cluster import ClusterObjects
-from etcd_operator.observation.cluster import Observation
-from etcd_operator.observation.evidence import deletion_releases_data, unverified_voters
-from etcd_operator.observation.restore import RESTORE_FROM_FIELD, resolve_source
-from etcd_operator.observation.tls import TlsConfig, TlsObservation
-from etcd_operator.observe.cluster import observe
-from etcd_operator.observe.resources import CLUSTER_KINDS, find_cluster
-from etcd_operator.observe.restore import RESTORE_KINDS, pending_requests, target_cluster_name
-from etcd_operator.observe.watches import with_open_watches
-from etcd_operator.observe.workload import pod_ordinal
-from etcd_operator.rules.membership.bootstrap import await_garbage_collection
-from etcd_operator.rules.rollout.upgrade import target_release
-from etcd_operator.rules.security.tls import ca_operation
-from etcd_operator.rules.state.first_data import awaits_restore, may_start_over
-from etcd_operator.rules.state.gate import base_gate
-from etcd_operator.rules.state.record import next_record
+from etcd_operator.cluster.observation import Observation
+from etcd_operator.cluster.observe import observe
+from etcd_operator.cluster.observe_resources import CLUSTER_KINDS, find_cluster
+from etcd_operator.cluster.record import next_record
+from etcd_operator.membership.bootstrap import await_garbage_collection
+from etcd_operator.membership.evidence import deletion_releases_data, unverified_voters
+from etcd_operator.operations.gate import base_gate
+from etcd_operator.restore.first_data import awaits_restore, may_start_over
+from etcd_operator.restore.observation import RESTORE_FROM_FIELD, resolve_source
+from etcd_operator.restore.observe import RESTORE_KINDS, pending_requests, target_cluster_name
+from etcd_operator.tls.observation import TlsConfig, TlsObservation
+from etcd_operator.tls.rules import ca_operation
+from etcd_operator.upgrade.rules import target_release
+from etcd_operator.workload.objects import ClusterObjects
+from etcd_operator.workload.observe import pod_ordinal
 
 
 async def forecast(edit: Edit) -> Forecast:

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from common.engine.forecast.result import Forecast
-from common.snapshot.lineage.decision import Action
-from common.snapshot.recovery.search import OPTIONAL_RESTORE_NOTE
-from common.snapshot.recovery.search_rules import await_choice, await_search
-from etcd_operator.observation.cluster import Observation
-from etcd_operator.rules.state.first_data import ETCD, awaits_restore, lineage_decides, origin_is_unspecified
+from common.features.backups.lineage.decision import Action
+from common.features.backups.recovery.rules import await_choice, await_search
+from common.features.backups.recovery.search import OPTIONAL_RESTORE_NOTE
+from etcd_operator.cluster.observation import Observation
+from etcd_operator.restore.first_data import ETCD, awaits_restore, lineage_decides, origin_is_unspecified
 
 
 def forecast_decision(observed: Observation) -> Forecast | None:

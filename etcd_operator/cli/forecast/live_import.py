@@ -11,7 +11,7 @@ from common.engine.forecast.result import DataLoss, Forecast, Restart
 from common.sdk import POD, PVC
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.api.versions import parse_version
-from etcd_operator.observation.cluster import Observation
+from etcd_operator.cluster.observation import Observation
 
 _CHECKS = "The operator first checks the source, which this preview cannot reach. The members then join it one by one."
 _CUTOVER = "The cutover removes the source's members from the cluster, and cannot be undone. Their objects stay."

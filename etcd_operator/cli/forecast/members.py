@@ -7,9 +7,9 @@ from collections.abc import Collection, Mapping
 from msgspec.structs import replace
 
 from etcd_operator.api.versions import AUTH_LOG_CHANGED_IN, Version
-from etcd_operator.observation.cluster import MIN_CONNECTED_SECONDS, Observation
-from etcd_operator.observation.members import DataFault, Member, ObservedPod, VolumeState
-from etcd_operator.rules.rollout.restarts import STALL_TIMEOUT_SECONDS
+from etcd_operator.cluster.observation import MIN_CONNECTED_SECONDS, Observation
+from etcd_operator.membership.observation import DataFault, Member, ObservedPod, VolumeState
+from etcd_operator.rollout.restarts import STALL_TIMEOUT_SECONDS
 
 
 def version_of(observed: Observation, pod: ObservedPod) -> Version | None:

@@ -8,14 +8,14 @@ import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.certificates.calls import simulated_ca
-from common.certificates.secret_annotations import ROTATE_CA
+from common.features.certificates.calls import simulated_ca
+from common.features.certificates.secret_annotations import ROTATE_CA
 from etcd_operator.api.v1 import EtcdMember
 from etcd_operator.api.versions import parse_version
-from etcd_operator.observation.cluster import Observation
-from etcd_operator.observation.members import ClusterProtocol, Member
-from etcd_operator.observation.state import pod_of_url
-from etcd_operator.observe.workload import pod_ordinal
+from etcd_operator.cluster.observation import Observation
+from etcd_operator.cluster.state import pod_of_url
+from etcd_operator.membership.observation import ClusterProtocol, Member
+from etcd_operator.workload.observe import pod_ordinal
 
 
 class _LegacyMembers(Struct, frozen=True):

@@ -10,12 +10,12 @@ from common.cli.features.forecast import Edit
 from common.cli.features.resizes import predict_resizes, with_resizes
 from common.engine.forecast.result import Forecast
 from common.engine.forecast.templates import Templates
-from common.operations.resize.observation import Resizes
+from common.features.resize.observation import Resizes
 from etcd_operator.cli.forecast.simulation import predict
 from etcd_operator.cli.forecast.templates import deployed_template
-from etcd_operator.observation.cluster import Observation
-from etcd_operator.observation.resize import RESIZE
-from etcd_operator.observe.resize import used_memory
+from etcd_operator.cluster.observation import Observation
+from etcd_operator.rollout.observe_resize import used_memory
+from etcd_operator.rollout.resize import RESIZE
 
 
 async def predict_with_resizes(edit: Edit, observed: Observation, templates: Templates) -> Forecast:

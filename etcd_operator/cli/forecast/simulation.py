@@ -7,7 +7,6 @@ from typing import override
 
 from msgspec.structs import asdict, replace
 
-from common.certificates.secret_annotations import REMOVE_PREVIOUS_CA
 from common.engine.forecast import wording
 from common.engine.forecast.effects import Effects
 from common.engine.forecast.kubernetes import Kubernetes
@@ -16,22 +15,23 @@ from common.engine.forecast.objects import SimulatedPod, SimulatedPvc, Simulated
 from common.engine.forecast.result import DataLoss, Forecast
 from common.engine.forecast.simulation import Simulation
 from common.engine.forecast.templates import Templates
+from common.features.certificates.secret_annotations import REMOVE_PREVIOUS_CA
 from common.sdk import CONFIG_MAP, POD, Call, Manifest, ObservedPVC, OperationType, Plan, Reason
 from common.workload.volume_spec import VolumeSpec
-from etcd_operator.act.preconditions import CheckedCall, unmet_precondition
 from etcd_operator.analyze import analyze
 from etcd_operator.api.v1 import Defragmentation
 from etcd_operator.cli.forecast import members
 from etcd_operator.cli.forecast.reported import recorded_members
-from etcd_operator.objects.names import DATA_VOLUME
-from etcd_operator.observation.cluster import Observation
-from etcd_operator.observation.learner_guard import without_guard
-from etcd_operator.observation.members import ObservedPod, ObservedPvc
-from etcd_operator.observation.state import INITIAL_CLUSTER, MaintenanceState, decode_record
-from etcd_operator.observation.tls import TlsObservation
-from etcd_operator.observe.workload import observe_stateful_set, pod_ordinal
-from etcd_operator.rules.rollout.upgrade import target_release
-from etcd_operator.rules.state.record import holds_removed_member_data
+from etcd_operator.cluster.observation import Observation
+from etcd_operator.cluster.preconditions import CheckedCall, unmet_precondition
+from etcd_operator.cluster.record import holds_removed_member_data
+from etcd_operator.cluster.state import INITIAL_CLUSTER, MaintenanceState, decode_record
+from etcd_operator.membership.learner_observation import without_guard
+from etcd_operator.membership.observation import ObservedPod, ObservedPvc
+from etcd_operator.tls.observation import TlsObservation
+from etcd_operator.upgrade.rules import target_release
+from etcd_operator.workload.names import DATA_VOLUME
+from etcd_operator.workload.observe import observe_stateful_set, pod_ordinal
 
 MIN_VOTERS_WITHOUT_OUTAGE = 3
 SECOND_ROLLOUT = (

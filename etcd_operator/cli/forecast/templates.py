@@ -7,9 +7,9 @@ import msgspec
 from common.engine.forecast.templates import Template, Templates
 from common.kube.revisions import read_revisions
 from common.sdk import POD, STATEFUL_SET, World
-from etcd_operator.objects.cluster import ClusterObjects
-from etcd_operator.objects.tls import TRUST_ANNOTATION
-from etcd_operator.observation.cluster import Observation
+from etcd_operator.cluster.observation import Observation
+from etcd_operator.tls.objects import TRUST_ANNOTATION
+from etcd_operator.workload.objects import ClusterObjects
 
 
 def deployed_template(baseline: Observation) -> Template | None:

@@ -18,6 +18,7 @@ from common.control.spec import accepted_spec
 from common.control.verdict import HIBERNATION_REFUSED, MAINTENANCE_PENDING
 from common.engine.forecast.pause import paused_forecast
 from common.engine.forecast.result import Forecast
+from common.features.backups.recovery.search import OPTIONAL_RESTORE_NOTE
 from common.kube.lookup import LookupForbidden
 from common.kube.resource import NAMESPACE
 from common.operations.gate import CLOSED_WINDOW
@@ -36,7 +37,6 @@ from common.sdk import (
     Refused,
     World,
 )
-from common.snapshot.recovery.search import OPTIONAL_RESTORE_NOTE
 from prom_operator.api import v1_snapshot
 from prom_operator.cli.forecast.desired import (
     BUILDERS,
@@ -65,14 +65,14 @@ from prom_operator.cli.forecast.pvcs import predict_pvcs
 from prom_operator.cli.unselected import check_unselected as check_unselected
 from prom_operator.config.errors import ResourceRef
 from prom_operator.config.references import Reference
-from prom_operator.controllers.prometheus.observation import Observation
-from prom_operator.controllers.prometheus.rules.initial_restore import data_origin
 from prom_operator.operator import operator as new_operator
+from prom_operator.prometheus.observation import Observation
+from prom_operator.restore.initial_rules import data_origin
 from prom_operator.server.names import RULER, SERVER
-from prom_operator.server.observation.workload import ServerSpec, Workload
-from prom_operator.server.observe.references import ReferenceCache, ReferencedData
-from prom_operator.server.rules.admission import CONFIGURATION_WAITS
-from prom_operator.server.rules.windows import RestartingEdit, restarting_edit
+from prom_operator.server.observation import ServerSpec, Workload
+from prom_operator.server.operations.admission import CONFIGURATION_WAITS
+from prom_operator.server.operations.windows import RestartingEdit, restarting_edit
+from prom_operator.server.selection.observe_references import ReferenceCache, ReferencedData
 
 
 async def prepare(world: World, keys: Iterable[Key]) -> Operator:

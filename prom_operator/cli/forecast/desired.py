@@ -9,21 +9,21 @@ from typing import Any, NamedTuple
 from msgspec.structs import replace
 
 from common.sdk import Manifest, Plan, Refused, SpecFinding
+from prom_operator.alertmanager import files as alertmanager_files
+from prom_operator.alertmanager import pod as alertmanager
+from prom_operator.alertmanager.rules import apply as apply_alertmanager
 from prom_operator.config.errors import Skipped
-from prom_operator.controllers.alertmanager.objects import files as alertmanager_files
-from prom_operator.controllers.alertmanager.objects import pod as alertmanager
-from prom_operator.controllers.alertmanager.rules.apply import apply as apply_alertmanager
-from prom_operator.controllers.prometheus.objects import files as prometheus_files
-from prom_operator.controllers.prometheus.objects import manifests as prometheus
-from prom_operator.controllers.prometheus.rules.apply import apply as apply_prometheus
-from prom_operator.controllers.thanos_ruler.objects import files as ruler_files
-from prom_operator.controllers.thanos_ruler.objects import pod as ruler
-from prom_operator.controllers.thanos_ruler.rules import apply as apply_ruler
+from prom_operator.prometheus import files as prometheus_files
+from prom_operator.prometheus import objects as prometheus
+from prom_operator.prometheus.rules import apply as apply_prometheus
 from prom_operator.server import names
-from prom_operator.server.observation.calls import PatchAdoptedStatefulSet
-from prom_operator.server.observation.size_limit import size_limit
-from prom_operator.server.observation.workload import Workload, requested_bytes
-from prom_operator.server.rules.storage import replaced_pvcs
+from prom_operator.server.calls import PatchAdoptedStatefulSet
+from prom_operator.server.defaults.size_limit import size_limit
+from prom_operator.server.observation import Workload, requested_bytes
+from prom_operator.server.volumes.rules import replaced_pvcs
+from prom_operator.thanos_ruler import files as ruler_files
+from prom_operator.thanos_ruler import pod as ruler
+from prom_operator.thanos_ruler.rules import apply as apply_ruler
 
 
 class Builder(NamedTuple):

@@ -14,13 +14,13 @@ from prom_operator.api.thanos_ruler import ThanosRulerSpec
 from prom_operator.cli.forecast.desired import Desired
 from prom_operator.config.prometheus.retention import BINARY_DEFAULT_RETENTION, DEFAULT_RETENTION
 from prom_operator.config.syntax import duration_ms, size_bytes
-from prom_operator.controllers.prometheus.observation import Observation
+from prom_operator.prometheus.observation import Observation
 from prom_operator.server import names
-from prom_operator.server.observation.workload import Workload, requested_bytes
-from prom_operator.server.rules.budgets import reconcile_budgets
-from prom_operator.server.rules.reports import listed
-from prom_operator.server.rules.storage import replaced_pvcs
-from prom_operator.server.rules.volumes import NEARLY_FULL
+from prom_operator.server.budgets.rules import reconcile_budgets
+from prom_operator.server.conditions import listed
+from prom_operator.server.observation import Workload, requested_bytes
+from prom_operator.server.volumes.rules import replaced_pvcs
+from prom_operator.server.volumes.usage import NEARLY_FULL
 
 
 def configuration_messages(before: Desired | None, after: Desired, *, restarts: bool) -> Iterator[str]:

@@ -22,18 +22,18 @@ from common.sdk import POD, PVC, JsonDict, Manifest, PersistentVolumeClaim, Pod,
 from common.workload.pod_template import as_mapping
 from prom_operator.cli.forecast.desired import Desired, keeps_adopted_pods
 from prom_operator.server import names
-from prom_operator.server.objects.moves import MAX_SHARE
-from prom_operator.server.observation.groups import groups
-from prom_operator.server.observation.shards import Shard, is_on_delete
-from prom_operator.server.observation.workload import Workload, data_volume_name
-from prom_operator.server.rules.admission import scale_down
-from prom_operator.server.rules.full_rollouts import full_stateful_sets, must_keep_pods, rollout_blocker
-from prom_operator.server.rules.last_replica import last_replica_obstacle, lost_node_obstacle
-from prom_operator.server.rules.moves import move_operation, replicas_to_move
-from prom_operator.server.rules.rebalancing import requested_rebalancing
-from prom_operator.server.rules.rollout import has_desired_volume, immutable_changes, rollout_order
-from prom_operator.server.rules.shard_retention import retention_seconds
-from prom_operator.server.rules.storage import PVC_TERMINATING
+from prom_operator.server.full_disks.rollouts import full_stateful_sets, must_keep_pods, rollout_blocker
+from prom_operator.server.observation import Workload, data_volume_name
+from prom_operator.server.operations.admission import scale_down
+from prom_operator.server.rollout.last_replica import last_replica_obstacle, lost_node_obstacle
+from prom_operator.server.rollout.rebalancing import requested_rebalancing
+from prom_operator.server.rollout.rules import has_desired_volume, immutable_changes, rollout_order
+from prom_operator.server.volumes.move_objects import MAX_SHARE
+from prom_operator.server.volumes.moves import move_operation, replicas_to_move
+from prom_operator.server.volumes.rules import PVC_TERMINATING
+from prom_operator.server.workload.groups import groups
+from prom_operator.server.workload.observation import Shard, is_on_delete
+from prom_operator.server.workload.shard_retention import retention_seconds
 
 _CONTENTS = {
     names.SERVER.kind.key: "its samples",

@@ -13,8 +13,8 @@ from common.engine.forecast.simulation import Simulation
 from common.engine.forecast.templates import Templates
 from common.features.volumes.rules import update_pvcs
 from common.sdk import ObservedPVC, Plan
-from prom_operator.server.observation.workload import Workload
-from prom_operator.server.rules.volumes import volumes
+from prom_operator.server.observation import Workload
+from prom_operator.server.volumes.usage import volumes
 
 
 def predict_pvcs(observed: Workload) -> Forecast:

@@ -15,7 +15,7 @@ from prom_operator.cli.monitoring.needs import Need, endpoints_of
 from prom_operator.cli.monitoring.server import MONITORING, Server
 from prom_operator.config.prometheus import kubernetes_sd
 from prom_operator.config.prometheus.job import honor_settings
-from prom_operator.server.observation.selectors import Labels, matches, select_namespaces, selectors_for
+from prom_operator.server.selection.selectors import Labels, matches, select_namespaces, selectors_for
 
 _SELECTOR_PREFIXES = {"PodMonitor": "podMonitor", "ServiceMonitor": "serviceMonitor", "PrometheusRule": "rule"}
 _NAMESPACE_NAME = "kubernetes.io/metadata.name"

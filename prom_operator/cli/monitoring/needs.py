@@ -24,7 +24,7 @@ from prom_operator.api.monitors import (
 )
 from prom_operator.api.rules import PROMETHEUS_RULE_KIND
 from prom_operator.config.prometheus.kubernetes_sd import requested_namespaces
-from prom_operator.server.observation.selectors import matches
+from prom_operator.server.selection.selectors import matches
 
 if TYPE_CHECKING:
     from common.cli.api import Object

@@ -10,8 +10,8 @@ from itertools import combinations, pairwise
 from typing import NamedTuple
 
 from common.control.admission import OperationType as Type
+from common.features.rehearsal.values import NO_BACKUP
 from common.operations import table
-from common.rehearsal.values import NO_BACKUP
 from common.testing.conformance.violations import INVARIANTS
 from tests.chaos.histories.actions import LOSSES
 from tests.chaos.histories.timeline import Edit, Frame, Pod, Status, Volume

@@ -5,7 +5,7 @@ from __future__ import annotations
 import secrets
 
 from deploy.install.waiting import State, eventually
-from prom_operator.server.observation.referral import FULLER_REPLICA
+from prom_operator.backup.referral import FULLER_REPLICA
 from tests.chaos.histories.applications.application import PASSWORD_MANIFEST, Application, Json
 from tests.e2e.recreation.destinations import manifest
 

@@ -3,10 +3,10 @@
 import json
 from functools import partial
 
-from common.certificates.generate import generate_ca, issue_certificate
-from common.certificates.secret_annotations import REMOVE_PREVIOUS_CA, ROTATE_CA
-from common.certificates.spec import Subject
 from common.control.admission import OperationType as Type
+from common.features.certificates.generate import generate_ca, issue_certificate
+from common.features.certificates.secret_annotations import REMOVE_PREVIOUS_CA, ROTATE_CA
+from common.features.certificates.spec import Subject
 from common.kube.resource import NODE, POD, SECRET, STATEFUL_SET
 from common.testing.conformance.actions import members_of
 from common.testing.conformance.user import ANNOTATIONS, UserAction

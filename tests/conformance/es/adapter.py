@@ -12,9 +12,9 @@ from common.testing.conformance.violations import Check
 from common.testing.kubernetes.documents import at, condition_of, name_of
 from common.testing.kubernetes.jobs import outcome_of
 from common.workload.names import INSTANCE
+from es_operator.backup.objects import VERIFICATION_LABEL
 from es_operator.cli import APPLICATION
-from es_operator.objects.backup import VERIFICATION_LABEL
-from es_operator.objects.restore import RESTORE_LABEL
+from es_operator.restore.objects import RESTORE_LABEL
 from tests.conformance.es import jobs
 from tests.conformance.es.actions import KEYS, own_actions
 from tests.conformance.es.nodes import Nodes, connected

@@ -5,7 +5,7 @@ from common.kube.resource import POD, STATEFUL_SET
 from common.testing.conformance.user import UserAction
 from common.testing.kubernetes.documents import at, name_of
 from es_operator.api.versions import parse_version
-from es_operator.observation import calls
+from es_operator.cluster import calls
 from tests.conformance.es.adapter import ElasticsearchAdapter
 from tests.conformance.interruptions import Interruptions
 

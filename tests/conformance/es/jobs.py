@@ -2,16 +2,16 @@
 
 import msgspec
 
-from common.control.condition import timestamp
-from common.snapshot.formats import listing
-from common.snapshot.lineage.model import Ancestry, Fork, encode_ancestry
+from common.features.backups.formats import listing
+from common.features.backups.lineage.model import Ancestry, Fork, encode_ancestry
 from common.testing.conformance.bucket import FakeCatalog
 from common.testing.kubernetes.pods import ProcessExit
+from common.text import timestamp
 from common.workload.names import INSTANCE
-from es_operator.jobs.repository import CONNECT_TIMEOUT_SECONDS
-from es_operator.observation.backup import SnapshotEntry, SnapshotResult
-from es_operator.observation.repositories import ACCESS_ANNOTATION
-from es_operator.observation.restore import RestoreResult
+from es_operator.backup.observation import SnapshotEntry, SnapshotResult
+from es_operator.repositories.jobs.repository import CONNECT_TIMEOUT_SECONDS
+from es_operator.repositories.observation import ACCESS_ANNOTATION
+from es_operator.restore.observation import RestoreResult
 
 NAME = "db"
 TRANSFER_SECONDS = 30.0

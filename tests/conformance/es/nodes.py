@@ -8,12 +8,12 @@ from unittest.mock import patch
 import elastic_transport
 import msgspec
 
-from common.certificates.parse import parse_certificate
-from common.certificates.verify import untrusted_issuer
+from common.features.certificates.parse import parse_certificate
+from common.features.certificates.verify import untrusted_issuer
 from common.kube.resource import CONFIG_MAP, SECRET
 from common.testing.kubernetes.pods import ProcessExit, data_of
 from es_operator.api.versions import image_tag, parse_version
-from es_operator.observe import tls
+from es_operator.tls import observe as tls_observe
 from tests.support.simulation.es.elasticsearch import Elasticsearch
 from tests.support.simulation.es.http_api import Api
 from tests.support.simulation.es.node import parse_settings
@@ -179,7 +179,7 @@ def connected(kubernetes, nodes_of):
         pod = listening_at(address)
         return pod and nodes_of(pod).handshake(pod, port, client_pair)
 
-    with routed_to(send, _NoDelays(0)), patch.object(tls, "served_fingerprint", handshake):
+    with routed_to(send, _NoDelays(0)), patch.object(tls_observe, "served_fingerprint", handshake):
         yield
 
 

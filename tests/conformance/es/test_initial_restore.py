@@ -3,17 +3,17 @@
 import msgspec
 import pytest
 
+from common.features.backups.formats.listing import COMPLETE, PROGRAM, StoredSnapshot
+from common.features.backups.lineage.model import Inventory, decode_ancestry
+from common.features.backups.one_time.restore import SKIP_INITIAL_RESTORE
+from common.features.backups.programs.list_program import search_result
 from common.kube.resource import CONFIG_MAP, CRON_JOB, PVC, STATEFUL_SET
-from common.snapshot.formats.listing import COMPLETE, PROGRAM, StoredSnapshot
-from common.snapshot.lineage.model import Inventory, decode_ancestry
-from common.snapshot.one_time.restore import SKIP_INITIAL_RESTORE
-from common.snapshot.programs.list_program import search_result
 from common.testing.conformance.scenario import open_scenario
 from common.testing.kubernetes.documents import at, condition_of, name_of
 from common.testing.kubernetes.pods import ProcessExit
 from es_operator.api import v1_config, v1_restore
 from es_operator.cli import APPLICATION
-from es_operator.jobs.restore import parser
+from es_operator.restore.jobs.restore import parser
 from tests.conformance.es.adapter import ElasticsearchAdapter
 
 GIB = 1 << 30

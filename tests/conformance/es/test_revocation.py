@@ -10,7 +10,7 @@ from common.testing.conformance.scenario import open_scenario
 from common.testing.kubernetes.documents import condition_of
 from common.testing.kubernetes.pods import data_of
 from es_operator.api import v1_restore
-from es_operator.objects.auth import parse_realm
+from es_operator.auth.objects import parse_realm
 from tests.conformance.es import jobs
 from tests.conformance.es.adapter import ElasticsearchAdapter
 from tests.conformance.es.nodes import Nodes

@@ -17,11 +17,11 @@ from common.testing.conformance.violations import Check
 from common.testing.kubernetes.documents import condition_of, name_of
 from common.testing.kubernetes.pods import data_of
 from etcd_operator.cli import APPLICATION
-from etcd_operator.objects.restore import RESTORE_PART_LABEL
-from etcd_operator.observation.recovery import decode_recovery_state
-from etcd_operator.observation.restore_result import Replay
-from etcd_operator.observation.standby import FOLLOWER_CONTAINER, FollowerReport
-from etcd_operator.observation.state import RECOVERY_KEY
+from etcd_operator.cluster.state import RECOVERY_KEY
+from etcd_operator.restore.objects import RESTORE_PART_LABEL
+from etcd_operator.restore.recovery import decode_recovery_state
+from etcd_operator.restore.result import Replay
+from etcd_operator.standby.observation import FOLLOWER_CONTAINER, FollowerReport
 from tests.conformance.etcd.actions import PLAINTEXT, OwnActions
 from tests.conformance.etcd.jobs import BUCKET, EARLIER_KEY, EARLIER_VALUES, Jobs, selection
 from tests.conformance.etcd.members import NAME, SOURCES, Members, values_of
@@ -74,7 +74,7 @@ class Etcd(ConformanceAdapter):
     def connected(self):
         with (
             MemberNetwork(self.etcd, self.clusters).connected(),
-            patch("etcd_operator.observe.standby.fetch_report", self._report),
+            patch("etcd_operator.standby.observe.fetch_report", self._report),
         ):
             yield
 

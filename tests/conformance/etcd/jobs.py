@@ -2,15 +2,15 @@
 
 import msgspec
 
-from common.control.condition import timestamp
-from common.snapshot.formats import listing
-from common.snapshot.formats.manifest import Manifest, Owner
+from common.features.backups.formats import listing
+from common.features.backups.formats.manifest import Manifest, Owner
 from common.testing.conformance.bucket import FakeCatalog
 from common.testing.kubernetes.pods import ProcessExit
+from common.text import timestamp
 from common.workload.names import INSTANCE
-from etcd_operator.objects.restore import RESTORE_PART_LABEL
-from etcd_operator.observation.backup_result import SnapshotResult, encode_snapshot_result, summarize_manifest
-from etcd_operator.observation.restore_result import RestoreResult, SelectedSnapshot
+from etcd_operator.backup.result import SnapshotResult, encode_snapshot_result, summarize_manifest
+from etcd_operator.restore.objects import RESTORE_PART_LABEL
+from etcd_operator.restore.result import RestoreResult, SelectedSnapshot
 from tests.conformance.etcd.listeners import read_file, secret_file
 from tests.conformance.etcd.members import NAME, SOURCES, values_of
 from tests.support.simulation.etcd.raft import Entry

@@ -7,21 +7,22 @@ from unittest.mock import patch
 import msgspec
 from msgspec.structs import replace
 
-from common.snapshot.backends import open_storage
-from common.snapshot.programs.catalog import Catalog, write_manifest
-from common.snapshot.programs.entrypoint import owner_from, request_from
+from common.features.backups.programs.catalog import Catalog, write_manifest
+from common.features.backups.programs.entrypoint import owner_from, request_from
+from common.storage.backends import open_storage
 from common.testing.kubernetes.pods import ProcessExit
-from etcd_operator.jobs import backup, listing, restore
-from etcd_operator.jobs.lineage import ancestry_of
-from etcd_operator.jobs.stream.store import StreamStore
-from etcd_operator.observation.restore_result import Replay
-from etcd_operator.observation.standby import FollowerReport
+from etcd_operator.backup.jobs import backup, listing
+from etcd_operator.backup.jobs.lineage import ancestry_of
+from etcd_operator.restore.jobs import restore
+from etcd_operator.restore.result import Replay
+from etcd_operator.standby.observation import FollowerReport
+from etcd_operator.stream.jobs.format.store import StreamStore
 from tests.conformance.etcd.adapter import Etcd
 from tests.conformance.etcd.jobs import SELECTION_SECONDS, Jobs, selection
 from tests.support.storages import volume
 
-STORAGE_USERS = ("common.snapshot.programs.list_program", "etcd_operator.jobs.restore")
-CLOCK_USERS = ("common.snapshot.lineage.store", "etcd_operator.jobs.lineage")
+STORAGE_USERS = ("common.features.backups.programs.list_program", "etcd_operator.restore.jobs.restore")
+CLOCK_USERS = ("common.features.backups.lineage.store", "etcd_operator.backup.jobs.lineage")
 
 
 class LineageJobs(Jobs):
@@ -74,7 +75,7 @@ class EtcdWithLineage(Etcd):
                 stack.enter_context(patch(f"{module}.open_storage", lambda *_, **__: self.jobs.storage))
             for module in CLOCK_USERS:
                 stack.enter_context(patch(f"{module}.time", SimpleNamespace(time=self.api.now)))
-            stack.enter_context(patch("etcd_operator.jobs.restore_select.verify_snapshot", self.jobs.verify))
+            stack.enter_context(patch("etcd_operator.restore.jobs.select.verify_snapshot", self.jobs.verify))
             yield
 
     async def _report(self, address, port, *, fresh):

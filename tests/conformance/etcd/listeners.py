@@ -2,7 +2,7 @@
 
 from functools import lru_cache
 
-from common.certificates.parse import parse_chain
+from common.features.certificates.parse import parse_chain
 from common.kube.resource import SECRET
 from common.testing.kubernetes.pods import data_of
 

@@ -5,8 +5,8 @@ from typing import NamedTuple
 
 from common.testing.kubernetes.pods import ProcessExit, environment
 from etcd_operator.api.versions import parse_version
-from etcd_operator.objects.restore_containers import FETCH_CONTAINER
-from etcd_operator.observation.state import INITIAL_CLUSTER, INITIAL_STATE
+from etcd_operator.cluster.state import INITIAL_CLUSTER, INITIAL_STATE
+from etcd_operator.restore.containers import FETCH_CONTAINER
 from tests.conformance.etcd.listeners import Listener
 from tests.support.simulation.etcd.etcd import Etcd, initial_member_id
 from tests.support.simulation.etcd.raft import DataDir, Ensemble, Entry, Peer

@@ -4,7 +4,7 @@ from contextlib import asynccontextmanager, contextmanager
 from unittest.mock import patch
 from zlib import crc32
 
-from common.certificates.handshake_error import Cause, HandshakeError
+from common.features.certificates.handshake_error import Cause, HandshakeError
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.client.cluster import EtcdError
 from etcd_operator.client.responses import MemberStatus
@@ -103,7 +103,7 @@ class MemberNetwork(SourceNetwork):
     def connected(self):
         with (
             super().connected(),
-            patch("common.certificates.handshake.served_fingerprint", self.served_fingerprint),
-            patch("common.certificates.handshake.rejects_certificate", self.rejects_certificate),
+            patch("common.features.certificates.handshake.served_fingerprint", self.served_fingerprint),
+            patch("common.features.certificates.handshake.rejects_certificate", self.rejects_certificate),
         ):
             yield

@@ -5,10 +5,10 @@ from functools import partial
 
 import pytest
 
+from common.features.backups.programs.catalog import HOLD_SECONDS, Catalog
 from common.kube.quantity import to_bytes
 from common.kube.resource import CRON_JOB, JOB, POD, PVC
-from common.snapshot.failure import Failure
-from common.snapshot.programs.catalog import HOLD_SECONDS, Catalog
+from common.storage.failure import Failure
 from common.testing.conformance.scenario import open_scenario
 from common.testing.kubernetes.documents import at, condition_of, name_of
 from common.testing.kubernetes.pods import FakePod

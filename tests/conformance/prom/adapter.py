@@ -5,10 +5,10 @@ from collections import defaultdict
 import yaml
 
 from common.control.admission import OperationType as Type
+from common.features.backups.schedules.observation import SCHEDULE_LABEL
 from common.keys.user_keys import REHEARSAL
 from common.kube.resource import JOB, SECRET
 from common.operations.table import Caveat
-from common.snapshot.schedules.observation import SCHEDULE_LABEL
 from common.testing.conformance.copy_actions import copy_actions
 from common.testing.conformance.rehearsal_actions import rehearsal_actions
 from common.testing.conformance.user import ANNOTATIONS, UserAction

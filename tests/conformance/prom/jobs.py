@@ -1,26 +1,26 @@
-"""Fakes of the programs in prom_operator/jobs. A volume holds a frozen set of samples."""
+"""Fakes of the programs of Prometheus's Jobs. A volume holds a frozen set of samples."""
 
 from urllib.parse import urlsplit
 
 import msgspec
 
-from common.control.condition import epoch
+from common.features.backups.formats.listing import COMPLETE, StoredSnapshot
+from common.features.backups.formats.manifest import Owner
+from common.features.backups.formats.result import BaseResult
+from common.features.backups.lineage.model import Branch, Inventory, decode_ancestry
+from common.features.backups.programs.list_program import search_result
 from common.sdk import timestamp
-from common.snapshot.formats.listing import COMPLETE, StoredSnapshot
-from common.snapshot.formats.manifest import Owner
-from common.snapshot.formats.result import BaseResult
-from common.snapshot.lineage.model import Branch, Inventory, decode_ancestry
-from common.snapshot.programs.list_program import search_result
 from common.testing.kubernetes.pods import ProcessExit
-from prom_operator.controllers.snapshot.observation import FALLBACK, ROLE_LABEL
-from prom_operator.jobs.backup import STARTUP_TIMEOUT_SECONDS
-from prom_operator.server.observation.job_results import (
+from common.text import epoch
+from prom_operator.backup.job_results import (
     RestoredPart,
     RestoreResult,
     RestoreSource,
     SnapshotResult,
     SnapshotSummary,
 )
+from prom_operator.backup.jobs.backup import STARTUP_TIMEOUT_SECONDS
+from prom_operator.backup.observation import FALLBACK, ROLE_LABEL
 
 RETRY_SECONDS = 5.0
 TRANSFER_SECONDS = 30.0

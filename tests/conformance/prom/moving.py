@@ -9,7 +9,7 @@ from common.sdk import BaseResult
 from common.testing.conformance.scenario import open_scenario
 from common.testing.kubernetes.documents import at, condition_of, is_terminating, merged, name_of
 from common.workload.move_record import ANNOTATION as MOVES_ANNOTATION
-from prom_operator.server.observation.moves import RECORD_ANNOTATION
+from prom_operator.server.volumes.move_observation import RECORD_ANNOTATION
 from tests.conformance.interruptions import Interruptions
 from tests.conformance.prom.adapter import Prometheus
 from tests.conformance.prom.jobs import encoded, failure

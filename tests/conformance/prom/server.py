@@ -17,7 +17,7 @@ from common.testing.conformance.violations import Check
 from common.testing.kubernetes.documents import condition_of, name_of
 from prom_operator.cli import APPLICATION
 from prom_operator.operator import operator
-from prom_operator.server.observation.moves import staging_name
+from prom_operator.server.volumes.move_observation import staging_name
 from tests.conformance.prom.jobs import FakeJobs
 
 CLAIM = ("spec", "storage", "volumeClaimTemplate", "spec")
@@ -51,7 +51,7 @@ class Server(ConformanceAdapter):
         return operator()
 
     def connected(self):
-        return patch("prom_operator.server.observe.reloader._get", self.metrics)
+        return patch("prom_operator.server.reloads.observe_reloader._get", self.metrics)
 
     def actions(self):
         standard = super().actions()

@@ -123,7 +123,7 @@ def test_pods_that_the_operator_cannot_reach_are_still_restarted(error, hidden, 
                 raise error
             return await scenario.adapter.metrics(url)
 
-        with patch("prom_operator.server.observe.reloader._get", get):
+        with patch("prom_operator.server.reloads.observe_reloader._get", get):
             scenario.user.edit(OTHER_EDIT)
             assert scenario.wait(seconds, lambda: not pods[1].ready)
         scenario.finish()

@@ -5,8 +5,8 @@ import pytest
 from common.kube.resource import JOB, POD, PVC, STATEFUL_SET
 from common.sdk import Apply, Delete
 from common.testing.kubernetes.documents import at
-from prom_operator.server.observation.calls import RecordMove
-from prom_operator.server.observation.moves import RECORD_ANNOTATION
+from prom_operator.server.calls import RecordMove
+from prom_operator.server.volumes.move_observation import RECORD_ANNOTATION
 from tests.conformance.prom.moving import NEW, OLD, open_server, pod_using, recreate
 
 PVC_NAME = "prometheus-db-db-prometheus-db-0"

@@ -3,11 +3,11 @@ from contextlib import contextmanager
 
 import pytest
 
+from common.features.backups.one_time.restore import SKIP_INITIAL_RESTORE
 from common.kube.quantity import to_bytes
 from common.kube.resource import CONFIG_MAP, CRON_JOB, JOB, POD, PVC, STATEFUL_SET
 from common.operations.table import Caveat
 from common.replicated.origin import DATA_ID, REPLICATED_DATA_ID
-from common.snapshot.one_time.restore import SKIP_INITIAL_RESTORE
 from common.testing.conformance.violations import Check
 from common.testing.kubernetes.pods import ProcessExit
 from tests.conformance.replicated.adapter import running_cluster

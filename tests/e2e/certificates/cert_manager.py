@@ -12,11 +12,11 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
-from common.certificates.generate import generate_ca, issue_certificate
-from common.certificates.handshake import served_fingerprint
-from common.certificates.parse import parse_certificate
-from common.certificates.spec import KeyPair, Subject
-from common.control.condition import timestamp
+from common.features.certificates.generate import generate_ca, issue_certificate
+from common.features.certificates.handshake import served_fingerprint
+from common.features.certificates.parse import parse_certificate
+from common.features.certificates.spec import KeyPair, Subject
+from common.text import timestamp
 from deploy.install.cluster import Cluster
 from deploy.install.images import make_images
 from deploy.install.waiting import State, eventually

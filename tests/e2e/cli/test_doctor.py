@@ -3,7 +3,7 @@
 import base64
 import secrets
 
-from common.snapshot.recovery.search import DISMISS_ANNOTATION
+from common.features.backups.recovery.search import DISMISS_ANNOTATION
 from deploy.install.empty_start import start_empty
 from deploy.install.waiting import State, eventually
 from tests.e2e.restricted import CONTAINER

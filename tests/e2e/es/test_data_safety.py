@@ -2,7 +2,7 @@
 
 from deploy.install.images import make_images
 from deploy.install.waiting import State, eventually
-from es_operator.observation.settings import ALLOCATION_SETTING
+from es_operator.settings.observation import ALLOCATION_SETTING
 from tests.e2e.es.conftest import SETTLED_WITHIN
 from tests.e2e.es.test_extras import await_message
 from tests.e2e.es.test_snapshots import ALL, await_phase

@@ -1,7 +1,7 @@
 """An attribute from a label of the Kubernetes node, on a real node."""
 
 from deploy.install.waiting import State, eventually
-from es_operator.observation.settings import AWARENESS_SETTING
+from es_operator.settings.observation import AWARENESS_SETTING
 
 
 def nodes(label):

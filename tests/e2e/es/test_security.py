@@ -11,11 +11,11 @@ import pytest
 from elasticsearch import ApiError, AuthenticationException, AuthorizationException
 from elasticsearch import Elasticsearch as OfficialClient
 
-from common.certificates import secret_annotations
-from common.certificates.generate import issue_certificate
-from common.certificates.parse import parse_certificate, parse_chain
-from common.certificates.spec import KeyPair, Subject
-from common.certificates.verify import untrusted_issuer
+from common.features.certificates import secret_annotations
+from common.features.certificates.generate import issue_certificate
+from common.features.certificates.parse import parse_certificate, parse_chain
+from common.features.certificates.spec import KeyPair, Subject
+from common.features.certificates.verify import untrusted_issuer
 from deploy.install.operators import Installation
 from deploy.install.waiting import State, eventually
 from tests.e2e.es.conftest import KIND, V1, Search

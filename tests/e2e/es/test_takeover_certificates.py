@@ -7,7 +7,7 @@ from cryptography.hazmat.primitives.asymmetric import rsa
 
 from common.keys import user_keys
 from deploy.install.elastic import Login
-from es_operator.observation.takeover import ECK_CLUSTER_LABEL
+from es_operator.takeover.observation import ECK_CLUSTER_LABEL
 from tests.e2e.es.conftest import KIND, V1, Search
 from tests.support.certificates import YEAR_SECONDS, certificate, secret_data
 from tests.support.es.sources import PASSWORD, secret

@@ -12,7 +12,7 @@ from typing import Any
 from cryptography.hazmat.primitives.asymmetric import rsa
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 
-from common.certificates.spec import KeyPair
+from common.features.certificates.spec import KeyPair
 from deploy.install.cluster import Cluster, pod_is_ready, why_not_ready
 from deploy.install.waiting import State, eventually
 from deploy.local.images.programs import BUSYBOX

@@ -16,8 +16,8 @@ import pytest
 from aetcd import rpc
 from aetcd.rpc import rpc_pb2_grpc
 
-from common.certificates.generate import issue_certificate
-from common.certificates.spec import KeyPair, Subject
+from common.features.certificates.generate import issue_certificate
+from common.features.certificates.spec import KeyPair, Subject
 from deploy.install.waiting import State, eventually
 from tests.e2e.bucket import Bucket
 from tests.e2e.etcd.conftest import Etcd, LocalOperator

@@ -8,8 +8,8 @@ from typing import Any
 
 from deploy.install.cluster import pod_is_ready
 from deploy.install.waiting import State, eventually
-from etcd_operator.observation.stream import STREAM_CONDITION
-from etcd_operator.observation.stream_report import STREAM_PORT
+from etcd_operator.stream.observation import STREAM_CONDITION
+from etcd_operator.stream.report import STREAM_PORT
 from tests.e2e.bucket import Bucket
 from tests.e2e.etcd.conftest import Etcd
 from tests.e2e.etcd.keys import Keys

@@ -9,8 +9,8 @@ from typing import Any
 import pytest
 import urllib3
 
-from common.certificates.generate import generate_ca, issue_certificate
-from common.certificates.spec import Subject
+from common.features.certificates.generate import generate_ca, issue_certificate
+from common.features.certificates.spec import Subject
 from deploy.install.waiting import State, eventually
 from tests.e2e.bucket import Bucket
 from tests.e2e.conftest import Kubectl

@@ -9,7 +9,7 @@ from typing import Any
 import grpc
 import pytest
 
-from common.certificates.spec import KeyPair
+from common.features.certificates.spec import KeyPair
 from deploy.install.waiting import State, eventually
 from tests.e2e.bucket import Bucket
 from tests.e2e.etcd.conftest import Etcd

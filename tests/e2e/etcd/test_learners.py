@@ -4,7 +4,7 @@ import pytest
 
 from deploy.install.images import make_images
 from deploy.install.waiting import State, eventually
-from etcd_operator.observation.learner_guard import GUARD_ANNOTATION, PLAIN_PROBE, SERVING_LABEL
+from etcd_operator.membership.learner_observation import GUARD_ANNOTATION, PLAIN_PROBE, SERVING_LABEL
 
 
 def uids(etcd):

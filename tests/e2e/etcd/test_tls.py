@@ -10,9 +10,9 @@ import grpc
 import pytest
 from aetcd import rpc
 
-from common.certificates.generate import generate_ca, issue_certificate
-from common.certificates.parse import parse_certificate, parse_chain
-from common.certificates.spec import KeyPair, Subject
+from common.features.certificates.generate import generate_ca, issue_certificate
+from common.features.certificates.parse import parse_certificate, parse_chain
+from common.features.certificates.spec import KeyPair, Subject
 from deploy.install.images import make_images
 from deploy.install.waiting import State, eventually
 from tests.e2e.etcd.conftest import V1BETA2, Etcd, LocalOperator

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from etcd_operator.observation.learner_guard import GUARDED_PROBE
+from etcd_operator.membership.learner_observation import GUARDED_PROBE
 from tests.e2e.restricted import restricted
 
 

@@ -3,7 +3,7 @@
 import pytest
 from pyrage import x25519
 
-from common.certificates.secret_annotations import REMOVE_PREVIOUS_CA, ROTATE_CA
+from common.features.certificates.secret_annotations import REMOVE_PREVIOUS_CA, ROTATE_CA
 from common.sdk import killed_after_each_write
 from deploy.install.kubeconfig import ROOT
 from deploy.install.waiting import State, eventually

@@ -7,10 +7,10 @@ from contextlib import contextmanager
 
 import pytest
 
-from common.certificates import secret_annotations
-from common.certificates.generate import generate_ca, issue_certificate
-from common.certificates.parse import parse_certificate
-from common.certificates.spec import Subject
+from common.features.certificates import secret_annotations
+from common.features.certificates.generate import generate_ca, issue_certificate
+from common.features.certificates.parse import parse_certificate
+from common.features.certificates.spec import Subject
 from deploy.install.waiting import State, eventually
 from tests.e2e.es.conftest import Search, _nothing_lost
 from tests.e2e.es.rest_client import PlainWriter

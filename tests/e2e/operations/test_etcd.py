@@ -8,10 +8,10 @@ import grpc
 import pytest
 from aetcd import rpc
 
-from common.certificates import secret_annotations
-from common.certificates.generate import generate_ca, issue_certificate
-from common.certificates.parse import parse_certificate
-from common.certificates.spec import Subject
+from common.features.certificates import secret_annotations
+from common.features.certificates.generate import generate_ca, issue_certificate
+from common.features.certificates.parse import parse_certificate
+from common.features.certificates.spec import Subject
 from deploy.install.waiting import State, eventually
 from tests.e2e.etcd.conftest import CLIENT_PORT, Etcd
 from tests.e2e.installed import Installed

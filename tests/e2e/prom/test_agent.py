@@ -5,8 +5,8 @@ from __future__ import annotations
 import base64
 import time
 
-from common.certificates.generate import generate_ca, issue_certificate
-from common.certificates.spec import Subject
+from common.features.certificates.generate import generate_ca, issue_certificate
+from common.features.certificates.spec import Subject
 from deploy.install.waiting import State, eventually
 from tests.e2e.prom.conftest import Server
 

@@ -4,7 +4,7 @@ import time
 
 import pytest
 
-from common.control.condition import epoch
+from common.text import epoch
 from deploy.install.waiting import State, eventually
 from tests.e2e.prom.conftest import account
 from tests.e2e.recreation.application import SCHEDULE, SCHEDULE_NAME

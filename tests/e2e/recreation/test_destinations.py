@@ -10,10 +10,10 @@ import time
 
 import pytest
 
-from common.snapshot.backends import open_storage
-from common.snapshot.transfer.storage import BucketConfig
+from common.storage.backends import open_storage
+from common.storage.transfer.storage import BucketConfig
 from deploy.install.waiting import State, eventually
-from es_operator.jobs.repository_files import RepositoryFiles
+from es_operator.repositories.jobs.files import RepositoryFiles
 from tests.e2e.cli.conftest import triad, triad_as, workstation
 from tests.e2e.recreation.destinations import ENDPOINT, Container, Volume, azurite_in_cluster
 from tests.e2e.recreation.scenario import await_scheduled_snapshot

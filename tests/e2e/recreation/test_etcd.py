@@ -5,8 +5,8 @@ import time
 import grpc
 from aetcd import rpc
 
-from common.certificates.generate import issue_certificate
-from common.certificates.spec import KeyPair, Subject
+from common.features.certificates.generate import issue_certificate
+from common.features.certificates.spec import KeyPair, Subject
 from deploy.install.waiting import State, eventually
 from tests.e2e.etcd.conftest import CLIENT_PORT, Etcd
 from tests.e2e.etcd.test_tls import read_secret

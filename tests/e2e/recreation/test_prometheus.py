@@ -6,8 +6,8 @@ import time
 import urllib.request
 from urllib.parse import urlencode
 
-from common.certificates.generate import generate_ca, issue_certificate
-from common.certificates.spec import Subject
+from common.features.certificates.generate import generate_ca, issue_certificate
+from common.features.certificates.spec import Subject
 from common.kube.tls import verify_like_kubectl
 from tests.e2e.prom.conftest import GROUP, PORT, Server, account
 from tests.e2e.prom.test_prom import STORAGE

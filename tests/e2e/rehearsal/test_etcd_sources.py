@@ -2,8 +2,8 @@
 
 import time
 
-from common.certificates.generate import generate_ca, issue_certificate
-from common.certificates.spec import Subject
+from common.features.certificates.generate import generate_ca, issue_certificate
+from common.features.certificates.spec import Subject
 from tests.e2e.bucket import AWS_SECRET, ENDPOINT
 from tests.e2e.etcd.conftest import V1, V1BETA2
 from tests.e2e.etcd.test_tls import put_secret

@@ -5,7 +5,7 @@ from contextlib import ExitStack
 
 import pytest
 
-from common.snapshot.transfer.retry import RETRY_VARIABLE
+from common.storage.transfer.retry import RETRY_VARIABLE
 from tests.support.bad_links import assert_snapshot_and_restore_resume
 from tests.support.minio import MinIO
 from tests.support.s3_fixtures import MinIOBucket

@@ -13,9 +13,9 @@ from common.cli.features.status import Facts
 from common.cli.status.detail import Live, describe
 from common.cli.status.explain import explain
 from common.cli.status.overview import overview
-from common.control.condition import timestamp
 from common.kube.config import load_client_config
 from common.resources.crd import build_crds
+from common.text import timestamp
 from postgres_operator.application import POSTGRES
 from tests.integration.cli.test_status import mark_pod, stateful_set
 from tests.support.cli import samples

@@ -9,7 +9,7 @@ import pytest
 import yaml
 
 from common.cli.clusters import all_kinds
-from common.control.condition import epoch
+from common.text import epoch
 from deploy.install.waiting import State, eventually
 from deploy.local.tools import tool
 

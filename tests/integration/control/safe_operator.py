@@ -4,8 +4,13 @@ from dataclasses import replace
 
 from msgspec import Struct
 
-from common.certificates.spec import Subject
 from common.control.key import owner_key
+from common.features.certificates.spec import Subject
+from common.features.users.accounts import observe_accounts
+from common.features.users.api import AllowedNamespace, UserSpec, user_kind
+from common.features.users.application import Connection, IssuedCertificate, UserApplication
+from common.features.users.policy import UserPolicy
+from common.features.users.reconciler import user_reconciler
 from common.kube import informer
 from common.sdk import (
     CONFIG_MAP,
@@ -24,11 +29,6 @@ from common.sdk import (
     owned_object,
     watch_owned,
 )
-from common.users.accounts import observe_accounts
-from common.users.api import AllowedNamespace, UserSpec, user_kind
-from common.users.application import Connection, IssuedCertificate, UserApplication
-from common.users.policy import UserPolicy
-from common.users.reconciler import user_reconciler
 
 NAME = "safe-operator"
 GROUP = "safe.triad.dev"

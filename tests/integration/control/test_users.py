@@ -8,8 +8,8 @@ from contextlib import closing
 import pytest
 from kubernetes.client import ApiException
 
-from common.certificates.generate import generate_ca
-from common.certificates.parse import parse_certificate
+from common.features.certificates.generate import generate_ca
+from common.features.certificates.parse import parse_certificate
 from common.workload.manifests import encode_data, secret_object
 from deploy.install.cluster import Cluster
 from tests.integration.control import safe_operator

@@ -9,16 +9,16 @@ from typing import Any
 
 import pytest
 
-from common.certificates.generate import generate_ca
-from common.snapshot.backends.s3 import Bucket
-from common.snapshot.failure import Failure
-from common.snapshot.formats.manifest import Owner
-from common.snapshot.transfer.storage import BucketConfig
+from common.features.backups.formats.manifest import Owner
+from common.features.certificates.generate import generate_ca
+from common.storage.backends.s3 import Bucket
+from common.storage.failure import Failure
+from common.storage.transfer.storage import BucketConfig
 from es_operator.api.versions import Version
+from es_operator.backup.jobs.backup import SnapshotRequest, take_snapshot
+from es_operator.backup.jobs.ownership import claim_path
 from es_operator.client.snapshots import SnapshotClient
-from es_operator.jobs.backup import SnapshotRequest, take_snapshot
-from es_operator.jobs.ownership import claim_path
-from es_operator.observation.cluster import Observation
+from es_operator.cluster.observation import Observation
 from tests.support.es.observations import new
 from tests.support.es.s3_access import WITH_CA, container, node_pod, scheduled
 from tests.support.es.snapshot_api import Elasticsearch
@@ -97,7 +97,7 @@ def test_a_role_claims_the_path_and_a_job_without_one_goes_on(tmp_path: Path, mo
 
 async def test_retention_keeps_a_locked_snapshot(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """Elasticsearch is a fake here, so the test writes each snapshot's file."""
-    monkeypatch.setattr("es_operator.jobs.repository.POLL_SECONDS", (0.0, 0.0))
+    monkeypatch.setattr("es_operator.repositories.jobs.repository.POLL_SECONDS", (0.0, 0.0))
     es: Any = Elasticsearch("keys")
     client = SnapshotClient(es, Version(8, 19, 0))
     owner = Owner(uid="u-1", cluster_id="c-1")

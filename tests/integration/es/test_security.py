@@ -5,7 +5,7 @@ from __future__ import annotations
 import base64
 from typing import Any
 
-from common.certificates.parse import parse_certificate
+from common.features.certificates.parse import parse_certificate
 from tests.integration.es.conftest import OLD, Clusters
 from tests.support.waiting import eventually
 

@@ -16,8 +16,10 @@ from common.kube.address import ForwardedAddress
 from deploy.install.waiting import State, eventually
 from deploy.local import conda
 from deploy.local.images import elasticsearch, opensearch
+from es_operator.backup.jobs import backup
 from es_operator.client.cluster import connect
-from es_operator.jobs import backup, recovery, repository, restore
+from es_operator.repositories.jobs import repository
+from es_operator.restore.jobs import recovery, restore
 from tests.integration.es_releases.jobs import Cluster
 from tests.support.ports import free_port
 

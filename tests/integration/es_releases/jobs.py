@@ -9,16 +9,17 @@ from contextlib import asynccontextmanager
 
 import pytest
 
-from common.control.condition import timestamp
-from common.snapshot.formats.manifest import Owner
-from common.snapshot.lineage.model import decode_ancestry
-from common.snapshot.transfer.storage import BucketConfig
+from common.features.backups.formats.manifest import Owner
+from common.features.backups.lineage.model import decode_ancestry
+from common.storage.transfer.storage import BucketConfig
+from common.text import timestamp
 from es_operator.api.versions import parse_version
+from es_operator.backup.jobs import backup
 from es_operator.client.definitions import NOUNS, read_definitions
 from es_operator.client.restore_target import read_data_streams, read_inventory
 from es_operator.client.snapshots import SnapshotClient
-from es_operator.jobs import backup, restore
-from es_operator.observation.restore import is_user_index
+from es_operator.restore.jobs import restore
+from es_operator.restore.observation import is_user_index
 
 PREFIX = "search"
 SCHEDULES = {"nightly": [], "hourly": ["orders*"]}

@@ -6,11 +6,11 @@ from functools import partial
 
 import pytest
 
-from common.snapshot.backends import open_storage
-from common.snapshot.failure import Failure
-from common.snapshot.formats.listing import COMPLETE
+from common.features.backups.formats.listing import COMPLETE
+from common.storage.backends import open_storage
+from common.storage.failure import Failure
+from es_operator.backup.jobs.listing import stored_snapshots
 from es_operator.client.restore_target import read_data_streams
-from es_operator.jobs.listing import stored_snapshots
 from tests.integration.es_releases.conftest import RELEASES
 from tests.integration.es_releases.jobs import ONE_SHARD, PREFIX
 

@@ -6,8 +6,8 @@ import pytest
 
 from common.kube.address import ForwardedAddress
 from es_operator.client.cluster import connect
-from es_operator.observe.elasticsearch import observe_elasticsearch
-from es_operator.rules.restrictions import write_restriction
+from es_operator.cluster.observe_elasticsearch import observe_elasticsearch
+from es_operator.settings.restriction_rules import write_restriction
 from tests.integration.es_releases.conftest import HOST, RELEASES, TIMEOUT_SECONDS
 from tests.support.es.config import config_for
 from tests.support.es.config_api import BLOCKS, COMPONENTS, PIPELINES, TEMPLATES

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from common.snapshot.backends import open_storage
+from common.storage.backends import open_storage
 from tests.integration.es_releases.conftest import HOST, TIMEOUT_SECONDS
 from tests.support.es.repository import record_schedule, snapshot_name
 from tests.support.job_programs import Jobs, failed_checks

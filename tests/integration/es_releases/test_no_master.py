@@ -8,8 +8,8 @@ import pytest
 from common.kube.address import ForwardedAddress
 from es_operator.api.versions import parse_version
 from es_operator.client.cluster import connect
-from es_operator.observation.elasticsearch import ClusterState
-from es_operator.observe.elasticsearch import observe_elasticsearch
+from es_operator.cluster.elasticsearch import ClusterState
+from es_operator.cluster.observe_elasticsearch import observe_elasticsearch
 from tests.integration.es_releases.conftest import HOST, RELEASES, Node
 from tests.support.es.observations import new
 

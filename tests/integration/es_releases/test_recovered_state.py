@@ -4,11 +4,11 @@ import asyncio
 
 import pytest
 
-from common.snapshot.failure import Failure
+from common.storage.failure import Failure
+from es_operator.backup.jobs.fingerprint import read_fingerprints
 from es_operator.client.lifecycle import resume_lifecycle
 from es_operator.client.rehearsal import persistent_settings
-from es_operator.jobs.fingerprint import read_fingerprints
-from es_operator.observation.settings import EXCLUDE_SETTING, LIFECYCLE_PAUSED_SETTING
+from es_operator.settings.observation import EXCLUDE_SETTING, LIFECYCLE_PAUSED_SETTING
 from tests.integration.es_releases.conftest import HOST, RELEASES
 from tests.integration.es_releases.jobs import ONE_SHARD
 from tests.support.es.setting_scenarios import put
@@ -119,7 +119,7 @@ async def test_drill_fails_if_an_index_has_less_than_was_recorded(cluster, monke
         return {name: one._replace(**change) for name, one in (await read_fingerprints(snapshots)).items()}
 
     await cluster.write("orders")
-    monkeypatch.setattr("es_operator.jobs.backup.read_fingerprints", overstate)
+    monkeypatch.setattr("es_operator.backup.jobs.backup.read_fingerprints", overstate)
     await cluster.snapshot("nightly")
     await cluster.lose()
     with pytest.raises(Failure, match=f"DataDiffers: Index orders .*{problem}"):

@@ -5,10 +5,10 @@ import os
 
 import pytest
 
-from common.snapshot.failure import Failure
-from common.snapshot.formats.manifest import Owner
-from es_operator.jobs import backup
-from es_operator.jobs.storage_errors import with_remedy
+from common.features.backups.formats.manifest import Owner
+from common.storage.failure import Failure
+from es_operator.backup.jobs import backup
+from es_operator.repositories.jobs.storage_errors import with_remedy
 from tests.integration.es_releases.conftest import RELEASES
 from tests.integration.es_releases.jobs import ONE_SHARD, SCHEDULES
 from tests.support.es.setting_scenarios import READ_ONLY, put

@@ -15,19 +15,19 @@ from common.kube.address import ForwardedAddress
 from common.resources.fields import PasswordSource
 from deploy.local.images.elasticsearch import HERE
 from deploy.local.images.java_plugin import compile_plugin
-from es_operator.act.auth import hash_password
 from es_operator.api.security import Auth, ElasticsearchUser
 from es_operator.api.user_permissions import IndexGrant, Permissions
 from es_operator.api.versions import parse_version
+from es_operator.auth.act import hash_password
+from es_operator.auth.objects import desired_realm, realm_files
+from es_operator.auth.observation import OPERATOR_USER
 from es_operator.client import users
 from es_operator.client.cluster import connect
 from es_operator.client.credentials import Credentials
-from es_operator.controllers.user import check_node
-from es_operator.objects.auth import desired_realm, realm_files
-from es_operator.objects.tls import tls_settings
-from es_operator.objects.users import revision_role, revocations_role, with_accounts, with_key_search, with_revocations
-from es_operator.observation.auth import OPERATOR_USER
-from es_operator.observation.users import Ledger, RealmAccount
+from es_operator.tls.objects import tls_settings
+from es_operator.users.controller import check_node
+from es_operator.users.objects import revision_role, revocations_role, with_accounts, with_key_search, with_revocations
+from es_operator.users.observation import Ledger, RealmAccount
 from tests.integration.es_releases.conftest import HOST, RELEASES, Node
 from tests.support.es.observations import new
 

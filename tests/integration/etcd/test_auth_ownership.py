@@ -17,19 +17,19 @@ from common.control.objects.ownership import write_object
 from common.kube.address import ForwardedAddress
 from common.resources.decode import decode
 from common.sdk import CONFIG_MAP, Plan, RawObject
-from etcd_operator.act import auth as acting
 from etcd_operator.api import v1
+from etcd_operator.auth import act as acting
+from etcd_operator.auth.login import with_passwords
+from etcd_operator.auth.observation import LiveAuth, ManagedAuth, managed_auth_after_restore
+from etcd_operator.auth.observe import observe_auth
+from etcd_operator.auth.rules import sync_auth
 from etcd_operator.client.auth import apply_auth_change, read_auth_state
 from etcd_operator.client.cluster import session
-from etcd_operator.objects.cluster import auth_config_map
-from etcd_operator.objects.names import OPERATOR
-from etcd_operator.observation.auth import LiveAuth, ManagedAuth, managed_auth_after_restore
-from etcd_operator.observation.calls import AddUser
-from etcd_operator.observation.cluster import Observation
-from etcd_operator.observation.login import with_passwords
-from etcd_operator.observe.auth import observe_auth
-from etcd_operator.rules.security.auth import sync_auth
-from etcd_operator.rules.status import build_conditions
+from etcd_operator.cluster.calls import AddUser
+from etcd_operator.cluster.observation import Observation
+from etcd_operator.cluster.status import build_conditions
+from etcd_operator.workload.names import OPERATOR
+from etcd_operator.workload.objects import auth_config_map
 from tests.support.etcd.ensemble import Ensemble
 from tests.support.etcd.observations import KEY, cluster
 from tests.support.etcd.tls import TlsHarness, tls_harness

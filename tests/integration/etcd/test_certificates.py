@@ -10,10 +10,10 @@ import time
 import pytest
 from cryptography.hazmat.primitives.asymmetric import rsa
 
-from common.certificates.generate import cross_sign, generate_ca, issue_certificate
-from common.certificates.handshake import load_key_pair
-from common.certificates.signers import key_pairs
-from common.certificates.spec import KeyPair, Subject
+from common.features.certificates.generate import cross_sign, generate_ca, issue_certificate
+from common.features.certificates.handshake import load_key_pair
+from common.features.certificates.signers import key_pairs
+from common.features.certificates.spec import KeyPair, Subject
 from etcd_operator.client.cluster import session
 from tests.support.certificates import CLIENT, ca, certificate, write_secret
 from tests.support.etcd.tls import DAY, tls_harness

@@ -4,9 +4,9 @@ import asyncio
 
 import pytest
 
-from etcd_operator.act.cluster import add_member, remove_member
 from etcd_operator.client.cluster import UnhealthyClusterError, session
-from etcd_operator.observation.live_import import SourceAddress
+from etcd_operator.cluster.act import add_member, remove_member
+from etcd_operator.live_import.observation import SourceAddress
 from tests.support.etcd.ensemble import Ensemble
 from tests.support.ports import free_port
 from tests.support.versions import ETCD

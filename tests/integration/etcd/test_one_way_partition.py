@@ -6,15 +6,15 @@ import pytest
 from aetcd import rpc
 from msgspec.structs import replace
 
-from etcd_operator.act.preconditions import unmet_precondition
 from etcd_operator.analyze import analyze
+from etcd_operator.auth.login import with_passwords
+from etcd_operator.backup.jobs.source import SnapshotClient, select_member
 from etcd_operator.client.cluster import EtcdError, session
 from etcd_operator.client.login import token_of
 from etcd_operator.client.members import query_cluster
-from etcd_operator.jobs.backup_source import SnapshotClient, select_member
-from etcd_operator.observation import calls
-from etcd_operator.observation.login import with_passwords
-from etcd_operator.observe.cluster import _observe_members
+from etcd_operator.cluster import calls
+from etcd_operator.cluster.observe import _observe_members
+from etcd_operator.cluster.preconditions import unmet_precondition
 from tests.support.etcd.observations import cluster, next_actions
 from tests.support.etcd.partitions import RelayedEnsemble
 from tests.support.versions import ETCD, etcd_releases

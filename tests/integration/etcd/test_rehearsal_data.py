@@ -5,7 +5,7 @@ import asyncio
 import pytest
 
 from etcd_operator.client.cluster import session
-from etcd_operator.observe.rehearsal_data import MemberData, read_member
+from etcd_operator.rehearsal.observe_data import MemberData, read_member
 from tests.support.etcd.ensemble import Ensemble
 from tests.support.versions import etcd_versions
 

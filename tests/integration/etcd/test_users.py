@@ -12,16 +12,16 @@ from msgspec.structs import replace
 from common.control.objects.closed_service import ServiceState
 from common.kube.lookup import Lookup
 from common.sdk import SECRET, Conflict, Plan, Refused
-from etcd_operator.act import auth as acting
 from etcd_operator.analyze import analyze
 from etcd_operator.api import v1_user
+from etcd_operator.auth import act as acting
+from etcd_operator.auth.observe_watches import with_revoked_watches
+from etcd_operator.auth.opening import awaits_revocation
+from etcd_operator.auth.update import MAX_ACCOUNTS_PER_CALL
 from etcd_operator.client.auth import apply_auth_change
 from etcd_operator.client.channel import is_denial
-from etcd_operator.observation.calls import DeleteUser
-from etcd_operator.observe.watches import with_revoked_watches
-from etcd_operator.rules.security.auth_update import MAX_ACCOUNTS_PER_CALL
-from etcd_operator.rules.security.opening import awaits_revocation
-from etcd_operator.rules.status import build_conditions
+from etcd_operator.cluster.calls import DeleteUser
+from etcd_operator.cluster.status import build_conditions
 from tests.support.certificates import write_secret
 from tests.support.etcd.observations import KEY, cluster, new
 from tests.support.etcd.users import POD_UID, database

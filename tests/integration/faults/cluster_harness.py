@@ -15,6 +15,8 @@ from typing import Any, ClassVar, Self
 
 import msgspec
 
+from common.features.backups.recovery import search
+from common.features.backups.schedules.observe import JOB_NAME
 from common.kube.config import ClientConfig
 from common.kube.resource import (
     CONFIG_MAP,
@@ -29,8 +31,6 @@ from common.kube.resource import (
     Resource,
 )
 from common.resources.kind import Kind
-from common.snapshot.recovery import search
-from common.snapshot.schedules.observe import JOB_NAME
 from tests.support.faults.harness import Harness, Outcome
 from tests.support.faults.rules import Rule
 from tests.support.faults.state import FullObject, State, state

@@ -8,8 +8,8 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any, Self
 
+from common.features.backups.schedules.observe import job_image
 from common.kube.config import ClientConfig
-from common.snapshot.schedules.observe import job_image
 from es_operator.api import v1_restore, v1_snapshot
 from es_operator.api.v1 import KIND
 from tests.integration.faults.cluster_harness import ClusterHarness, operator_command, progressing

@@ -11,13 +11,13 @@ from typing import Any
 import grpc
 from aetcd import rpc
 
-from common.snapshot.schedules.observe import job_image
+from common.features.backups.schedules.observe import job_image
 from deploy.local.builds import BUILDS
 from etcd_operator.api import v1_restore, v1_snapshot
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.api.v1 import KIND
 from etcd_operator.client.channel import BASE_CHANNEL_OPTIONS
-from etcd_operator.observation.state import V2_LOG_KEY
+from etcd_operator.cluster.state import V2_LOG_KEY
 from tests.integration.faults.cluster_harness import NAME, ClusterHarness, operator_command, progressing
 from tests.support.faults.state import State
 

@@ -8,7 +8,7 @@ import pytest
 import yaml
 
 from deploy.install.cluster import Cluster
-from es_operator.observation.state import TLS_KEY, TlsConfig, encode_tls_config
+from es_operator.cluster.state import TLS_KEY, TlsConfig, encode_tls_config
 from tests.support.cli import Triad
 from tests.support.es.charts import run_helm
 from tests.support.operator_process import OutsideOperator

@@ -20,7 +20,7 @@ from hypothesis import strategies as st
 from deploy.local.releases import binaries
 from prom_operator.config.references import Reference
 from prom_operator.config.version import parse
-from prom_operator.server.observe.references import ReferencedData
+from prom_operator.server.selection.observe_references import ReferencedData
 from tests.integration.prom import resources
 from tests.integration.prom.mutations import mutated
 from tests.parity.cases import Case

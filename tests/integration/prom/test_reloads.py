@@ -13,14 +13,15 @@ from typing import Any
 import pytest
 import yaml
 
-from common.certificates.generate import generate_ca, issue_certificate
-from common.certificates.spec import Subject
 from common.control.key import Key
 from common.control.plan import Apply, Condition
 from common.control.reconcile.planner import compute_plan
+from common.features.certificates.generate import generate_ca, issue_certificate
+from common.features.certificates.spec import Subject
 from common.kube.resource import POD
 from deploy.install.waiting import TIMEOUT_FACTOR
-from prom_operator.server.observe import reloader, reloads
+from prom_operator.server.reloads import observe as reloads_observe
+from prom_operator.server.reloads import observe_reloader
 from tests.support.ports import free_port
 from tests.support.prom.observations import Cluster, resource
 from tests.support.servers import Process, program
@@ -125,7 +126,7 @@ class Pod:
 @pytest.fixture
 def pod(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Pod]:
     for name in ("MIN", "MAX", "UNDECIDED", "FAILED"):
-        monkeypatch.setattr(reloads, f"{name}_INTERVAL_SECONDS", 0.2)
+        monkeypatch.setattr(reloads_observe, f"{name}_INTERVAL_SECONDS", 0.2)
     made = Pod(tmp_path)
     yield made
     for process in made.processes:
@@ -199,7 +200,7 @@ async def test_web_settings(pod: Pod, web: dict[str, Any], spec: dict[str, Any],
 
 
 async def test_silent_pod_holds_up_no_reconcile(pod: Pod, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(reloader, "TIMEOUT_SECONDS", 3600)
+    monkeypatch.setattr(observe_reloader, "TIMEOUT_SECONDS", 3600)
     with socket.create_server((POD_IP, pod.port)) as listener:
         listener.setblocking(False)
         await pod.create()
@@ -211,7 +212,7 @@ async def test_silent_pod_holds_up_no_reconcile(pod: Pod, monkeypatch: pytest.Mo
 
 
 async def test_silent_pod_is_unreachable(pod: Pod, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(reloader, "TIMEOUT_SECONDS", 0.05)
+    monkeypatch.setattr(observe_reloader, "TIMEOUT_SECONDS", 0.05)
     with socket.create_server((POD_IP, pod.port)):
         await pod.create()
         assert f"no answer on port {pod.port}" in (await pod.next_condition())[1]
@@ -219,7 +220,7 @@ async def test_silent_pod_is_unreachable(pod: Pod, monkeypatch: pytest.MonkeyPat
 
 async def test_checks_end_with_the_last_pod(pod: Pod) -> None:
     await pod.create(listenLocal=True)
-    checks = reloads.ReloadChecks()
+    checks = reloads_observe.ReloadChecks()
     assert checks.observe(pod.key, pod.cluster.world, tls=False)
     assert len(checks) == 1
     pod.cluster.world.store(POD).discard("default", pod.name)
@@ -230,4 +231,4 @@ async def test_checks_end_with_the_last_pod(pod: Pod) -> None:
 
 async def test_pod_that_is_starting_is_not_judged(pod: Pod) -> None:
     await pod.create(ready=False)
-    assert reloads.ReloadChecks().observe(pod.key, pod.cluster.world, tls=False) == ()
+    assert reloads_observe.ReloadChecks().observe(pod.key, pod.cluster.world, tls=False) == ()

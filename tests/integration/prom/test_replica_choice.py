@@ -5,9 +5,9 @@ from contextlib import ExitStack
 
 import pytest
 
-from common.snapshot.programs.entrypoint import retry_failures
+from common.features.backups.programs.entrypoint import retry_failures
+from prom_operator.backup.jobs.replica_choice import read_histories
 from prom_operator.client.replica import PrometheusClient
-from prom_operator.jobs.replica_choice import read_histories
 from tests.integration.prom.loopback import Prometheus
 from tests.support.prom.promtool import create_blocks
 

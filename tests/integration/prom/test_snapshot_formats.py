@@ -15,12 +15,12 @@ from urllib.request import urlopen
 import msgspec
 import pytest
 
-from common.snapshot.backends import open_storage
-from common.snapshot.failure import Failure
-from common.snapshot.programs.entrypoint import retry_failures
+from common.features.backups.programs.entrypoint import retry_failures
+from common.storage.backends import open_storage
+from common.storage.failure import Failure
 from prom_operator.client.replica import PrometheusClient
-from prom_operator.jobs import drill
-from prom_operator.jobs.restore_volume import STAGING_DIR
+from prom_operator.restore.jobs import drill
+from prom_operator.restore.jobs.volume import STAGING_DIR
 from tests.integration.prom.loopback import Prometheus
 from tests.support import storages
 from tests.support.job_programs import ROOT, Jobs, failed_checks

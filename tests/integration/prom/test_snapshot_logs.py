@@ -9,15 +9,15 @@ from urllib.request import urlopen
 
 import pytest
 
+from common.features.backups.formats.manifest import Owner
+from common.features.backups.programs.entrypoint import retry_failures
 from common.sdk import Failure
-from common.snapshot.backends import open_storage
-from common.snapshot.formats.manifest import Owner
-from common.snapshot.programs.entrypoint import retry_failures
+from common.storage.backends import open_storage
 from deploy.install.waiting import State, eventually
+from prom_operator.backup.jobs import backup, capture
+from prom_operator.backup.jobs.listing import all_snapshots
 from prom_operator.client.replica import PrometheusClient
-from prom_operator.jobs import backup, capture
-from prom_operator.jobs.drill import run_drill
-from prom_operator.jobs.listing import all_snapshots
+from prom_operator.restore.jobs.drill import run_drill
 from tests.integration.prom.loopback import Prometheus
 from tests.support import storages
 from tests.support.job_programs import Jobs, failed_checks

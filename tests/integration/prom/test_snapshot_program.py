@@ -14,7 +14,7 @@ from typing import Any
 
 import pytest
 
-from common.snapshot.workloads.arguments import format_args
+from common.features.backups.workloads.arguments import format_args
 from deploy.install.waiting import State, eventually
 from tests.integration.prom.loopback import Prometheus
 from tests.support.minio import KMS_KEY, MinIO

@@ -10,10 +10,10 @@ import pytest
 
 from deploy.local.builds import PROMETHEUS_VERSION
 from deploy.local.releases import OLDEST, binaries
-from prom_operator.controllers.rehearsal.observation import ShardSamples
-from prom_operator.controllers.rehearsal.observe.fingerprint import Server, read_samples
-from prom_operator.controllers.rehearsal.rules import server_error
-from prom_operator.server.observe.reloader import Listener, Unreachable
+from prom_operator.rehearsal.observation import ShardSamples
+from prom_operator.rehearsal.observe_fingerprint import Server, read_samples
+from prom_operator.rehearsal.rules import server_error
+from prom_operator.server.reloads.observe_reloader import Listener, Unreachable
 from tests.support.ports import free_port
 from tests.support.prom.observations import applied, rules
 from tests.support.prom.pod_checks import start_all, stateful_sets

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from common.snapshot.workloads.arguments import format_args
+from common.features.backups.workloads.arguments import format_args
 from tests.support.servers import S3
 from tests.upgrade.release import RELEASES, ROOT, extract
 

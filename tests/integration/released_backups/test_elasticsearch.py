@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from common.control.condition import timestamp
+from common.text import timestamp
 from deploy.local.images.repository_s3 import add_repository_s3
 from tests.integration.es_releases.conftest import HOST, TIMEOUT_SECONDS, Node
 from tests.support.relay import Relay

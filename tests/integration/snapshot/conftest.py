@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from common.snapshot.workloads.arguments import format_args
+from common.features.backups.workloads.arguments import format_args
 from tests.support.s3_fixtures import Store, minio, s3
 from tests.support.servers import Etcd
 from tests.support.storages import azurite, fake_gcs, seaweedfs

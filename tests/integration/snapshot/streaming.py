@@ -13,8 +13,8 @@ import grpc
 import pytest
 from aetcd import rpc
 
-from etcd_operator.jobs.stream.chain import read_revisions
-from etcd_operator.jobs.stream.segment import Revision
+from etcd_operator.stream.jobs.format.chain import read_revisions
+from etcd_operator.stream.jobs.format.segment import Revision
 from tests.support.relay import Relay
 from tests.support.s3_fixtures import Store
 from tests.support.servers import Etcd

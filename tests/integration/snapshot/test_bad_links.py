@@ -2,7 +2,7 @@
 
 import pytest
 
-from common.snapshot.transfer.retry import RETRY_VARIABLE
+from common.storage.transfer.retry import RETRY_VARIABLE
 from tests.support.bad_links import OWNER, assert_snapshot_and_restore_resume
 from tests.support.job_programs import Jobs
 from tests.support.relay import relayed_destination

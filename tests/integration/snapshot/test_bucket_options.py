@@ -10,15 +10,15 @@ from typing import Any
 import msgspec
 import pytest
 
-from common.snapshot.api import Destination
-from common.snapshot.backends.s3 import Bucket
-from common.snapshot.failure import Failure
-from common.snapshot.formats.manifest import Owner
-from common.snapshot.lineage.store import claim_prefix
-from common.snapshot.programs.catalog import hold_snapshot
-from common.snapshot.programs.entrypoint import add_bucket_options, bucket_config_from
-from common.snapshot.transfer.multipart import upload
-from common.snapshot.workloads.arguments import bucket_options, format_args
+from common.features.backups.api import Destination
+from common.features.backups.formats.manifest import Owner
+from common.features.backups.lineage.store import claim_prefix
+from common.features.backups.programs.catalog import hold_snapshot
+from common.features.backups.programs.entrypoint import add_bucket_options, bucket_config_from
+from common.features.backups.workloads.arguments import bucket_options, format_args
+from common.storage.backends.s3 import Bucket
+from common.storage.failure import Failure
+from common.storage.transfer.multipart import upload
 from tests.integration.snapshot.conftest import Snapshots
 from tests.support.minio import DOMAIN, KMS_KEY, MinIO
 from tests.support.s3_fixtures import MinIOBucket, Store, versitygw_only

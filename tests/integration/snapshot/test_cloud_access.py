@@ -20,11 +20,11 @@ from urllib.parse import parse_qs
 import pytest
 from msgspec.structs import replace
 
-from common.snapshot.backends import open_storage, tokens
-from common.snapshot.backends.transport import Request
-from common.snapshot.failure import Failure
-from common.snapshot.transfer.storage import BucketConfig
-from etcd_operator.jobs.stream.store import StreamStore
+from common.storage.backends import open_storage, tokens
+from common.storage.backends.transport import Request
+from common.storage.failure import Failure
+from common.storage.transfer.storage import BucketConfig
+from etcd_operator.stream.jobs.format.store import StreamStore
 from tests.support import certificates
 from tests.support.ports import free_port
 from tests.support.storages import (

@@ -8,10 +8,10 @@ from concurrent.futures import ThreadPoolExecutor
 import msgspec
 import pytest
 
-from common.snapshot.backends import open_storage
-from common.snapshot.failure import Failure
-from common.snapshot.runtime.termination import Terminated, raise_on_sigterm
-from common.snapshot.transfer.multipart import content_md5
+from common.storage.backends import open_storage
+from common.storage.failure import Failure
+from common.storage.runtime.termination import Terminated, raise_on_sigterm
+from common.storage.transfer.multipart import content_md5
 from tests.support.s3_fixtures import MinIOBucket
 from tests.support.storages import s3_destination, volume
 

@@ -10,10 +10,10 @@ from contextlib import ExitStack
 
 import pytest
 
-from common.snapshot.backends import open_storage
-from common.snapshot.programs.copying import Copier
-from common.snapshot.transfer.storage import PART_BYTES
-from etcd_operator.jobs.streamer.merge import merge_segments
+from common.features.backups.programs.copying import Copier
+from common.storage.backends import open_storage
+from common.storage.transfer.storage import PART_BYTES
+from etcd_operator.stream.jobs.streamer.merge import merge_segments
 from tests.integration.snapshot.streaming import Rig
 from tests.support.job_programs import TOKEN, Jobs, failed_checks
 from tests.support.s3_fixtures import versitygw_only

@@ -5,9 +5,9 @@ from contextlib import ExitStack
 
 import pytest
 
-from etcd_operator.jobs import backups
-from etcd_operator.jobs.replay.choose import preview_point
-from etcd_operator.jobs.replay.target import Target
+from etcd_operator.backup.jobs import backups
+from etcd_operator.restore.jobs.replay.choose import preview_point
+from etcd_operator.restore.jobs.replay.target import Target
 from tests.integration.snapshot.test_copies import backed_up, failures, stream
 from tests.support.copies import Copy, flip_byte
 from tests.support.streamer import stream_store

@@ -6,12 +6,12 @@ from contextlib import contextmanager
 import pytest
 from msgspec.structs import replace
 
-from common.snapshot.failure import Failure
-from common.snapshot.programs.catalog import write_manifest
-from common.snapshot.workloads.arguments import format_args
-from etcd_operator.jobs import restore
-from etcd_operator.jobs.restore_drill import compare
-from etcd_operator.jobs.restore_select import read_manifest
+from common.features.backups.programs.catalog import write_manifest
+from common.features.backups.workloads.arguments import format_args
+from common.storage.failure import Failure
+from etcd_operator.restore.jobs import restore
+from etcd_operator.restore.jobs.drill import compare
+from etcd_operator.restore.jobs.select import read_manifest
 from tests.integration.snapshot.conftest import Run
 from tests.integration.snapshot.streaming import rig
 from tests.support.etcd.history import restore_snapshot, running

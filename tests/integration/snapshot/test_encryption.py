@@ -9,12 +9,12 @@ from pathlib import Path
 import msgspec
 import pytest
 
-from common.snapshot.backends import open_storage
-from common.snapshot.failure import Failure
-from common.snapshot.streams.encryption import Keyring, encrypt
+from common.storage.backends import open_storage
+from common.storage.failure import Failure
+from common.storage.streams.encryption import Keyring, encrypt
 from deploy.local.releases import AGE
-from etcd_operator.jobs.stream.chain import ChainBroken
-from etcd_operator.jobs.streamer.merge import merge_segments
+from etcd_operator.stream.jobs.format.chain import ChainBroken
+from etcd_operator.stream.jobs.streamer.merge import merge_segments
 from tests.integration.snapshot.streaming import Rig
 from tests.support.job_programs import ROOT, Jobs
 from tests.support.servers import Etcd

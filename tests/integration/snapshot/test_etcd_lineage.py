@@ -8,16 +8,16 @@ from contextlib import ExitStack
 
 import pytest
 
-from common.control.condition import timestamp
-from common.snapshot.formats.result import decode_result
-from common.snapshot.lineage.decision import Action, Intent, decide
-from common.snapshot.recovery.search import NewestBackup
-from common.snapshot.workloads.arguments import format_args
-from etcd_operator.jobs import listing
-from etcd_operator.jobs.restore_fetch import empty_snapshot
-from etcd_operator.jobs.stream.store import Timeline
-from etcd_operator.observation.stream_report import Promotion
-from etcd_operator.observe.leaderless import read_leaderless
+from common.features.backups.formats.result import decode_result
+from common.features.backups.lineage.decision import Action, Intent, decide
+from common.features.backups.recovery.search import NewestBackup
+from common.features.backups.workloads.arguments import format_args
+from common.text import timestamp
+from etcd_operator.backup.jobs import listing
+from etcd_operator.membership.observe_leaderless import read_leaderless
+from etcd_operator.restore.jobs.fetch import empty_snapshot
+from etcd_operator.stream.jobs.format.store import Timeline
+from etcd_operator.stream.report import Promotion
 from tests.integration.snapshot.test_replay_histories import Restores
 from tests.integration.snapshot.test_standby import Primary
 from tests.support.etcd.history import running

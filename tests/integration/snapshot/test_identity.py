@@ -18,13 +18,13 @@ import boto3
 import pytest
 from botocore.exceptions import ClientError
 
-from common.snapshot.backends import s3 as s3_module
-from common.snapshot.backends.s3 import Bucket
-from common.snapshot.failure import Failure
-from common.snapshot.formats.manifest import Owner
-from common.snapshot.lineage.store import claim_prefix
-from common.snapshot.transfer.multipart import upload
-from common.snapshot.transfer.storage import BucketConfig
+from common.features.backups.formats.manifest import Owner
+from common.features.backups.lineage.store import claim_prefix
+from common.storage.backends import s3 as s3_module
+from common.storage.backends.s3 import Bucket
+from common.storage.failure import Failure
+from common.storage.transfer.multipart import upload
+from common.storage.transfer.storage import BucketConfig
 from deploy.install.waiting import TIMEOUT_FACTOR
 from tests.integration.snapshot.conftest import Snapshots
 from tests.integration.snapshot.test_restore import choose

@@ -6,9 +6,9 @@ import asyncio
 
 import pytest
 
-from etcd_operator.observation.login import with_passwords
-from etcd_operator.observe.import_source import DENIED, SourceClient
-from etcd_operator.observe.member_metrics import read_metrics
+from etcd_operator.auth.login import with_passwords
+from etcd_operator.live_import.observe_source import DENIED, SourceClient
+from etcd_operator.membership.observe_metrics import read_metrics
 from tests.support.etcd.ensemble import Ensemble
 from tests.support.ports import free_port
 from tests.support.servers import Process, program

@@ -6,8 +6,8 @@ import json
 import pytest
 
 from etcd_operator.client.cluster import fetch_statuses
-from etcd_operator.observation.tls import Credentials
-from etcd_operator.observe.leaderless import read_leaderless
+from etcd_operator.membership.observe_leaderless import read_leaderless
+from etcd_operator.tls.observation import Credentials
 from tests.support.certificates import CLIENT, SERVER, ca, certificate, secret_data, write_secret
 from tests.support.etcd.ensemble import Ensemble
 from tests.support.ports import free_port

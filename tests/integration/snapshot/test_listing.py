@@ -7,8 +7,8 @@ import sys
 
 import pytest
 
-from common.snapshot.formats.listing import from_log
-from common.snapshot.workloads.arguments import format_args
+from common.features.backups.formats.listing import from_log
+from common.features.backups.workloads.arguments import format_args
 from tests.integration.snapshot.conftest import ROOT
 from tests.support.s3_fixtures import versitygw_only
 

@@ -11,14 +11,14 @@ from pathlib import Path
 import pytest
 from aetcd import rpc
 
-from common.snapshot.failure import Failure
+from common.storage.failure import Failure
+from etcd_operator.auth.login import PasswordCredentials, with_passwords
+from etcd_operator.backup.jobs.source import SnapshotClient
 from etcd_operator.client.auth import read_auth_status
 from etcd_operator.client.cluster import EtcdError, PermissionDeniedError, session
 from etcd_operator.client.members import ClusterReport, query_cluster
-from etcd_operator.jobs.backup_source import SnapshotClient
-from etcd_operator.observation.login import PasswordCredentials, with_passwords
-from etcd_operator.observation.tls import Credentials
-from etcd_operator.observe.leaderless import read_leaderless
+from etcd_operator.membership.observe_leaderless import read_leaderless
+from etcd_operator.tls.observation import Credentials
 from tests.integration.snapshot.conftest import Run
 from tests.support.certificates import CLIENT, SERVER, ca, certificate, secret_data, write_secret
 from tests.support.etcd.ensemble import Ensemble

@@ -11,7 +11,7 @@ import pytest
 from etcd_operator.client.auth import apply_auth_change, read_auth_state
 from etcd_operator.client.cluster import EtcdError, session
 from etcd_operator.client.members import query_cluster
-from etcd_operator.observation import calls
+from etcd_operator.cluster import calls
 from tests.integration.snapshot.conftest import Run
 from tests.integration.snapshot.streaming import Rig, rig
 from tests.support.etcd.ensemble import Ensemble

@@ -10,8 +10,8 @@ from contextlib import ExitStack
 import msgspec
 import pytest
 
-from common.snapshot.formats.listing import from_log
-from common.snapshot.workloads.arguments import format_args
+from common.features.backups.formats.listing import from_log
+from common.features.backups.workloads.arguments import format_args
 from tests.integration.snapshot.streaming import Rig
 from tests.integration.snapshot.test_copies import backed_up, flip
 from tests.support.etcd.history import restore_snapshot, running

@@ -12,14 +12,14 @@ from pathlib import Path
 import boto3
 import pytest
 
-from common.snapshot.backends.s3 import Bucket
-from common.snapshot.failure import Failure
-from common.snapshot.formats.manifest import Manifest, Owner
-from common.snapshot.lineage.store import claim_prefix
-from common.snapshot.programs.catalog import Catalog, hold_snapshot, prune_and_list, write_manifest
-from common.snapshot.programs.lifecycle import harmful_expiry
-from common.snapshot.transfer.multipart import upload
-from common.snapshot.transfer.storage import BucketConfig
+from common.features.backups.formats.manifest import Manifest, Owner
+from common.features.backups.lineage.store import claim_prefix
+from common.features.backups.programs.catalog import Catalog, hold_snapshot, prune_and_list, write_manifest
+from common.features.backups.programs.lifecycle import harmful_expiry
+from common.storage.backends.s3 import Bucket
+from common.storage.failure import Failure
+from common.storage.transfer.multipart import upload
+from common.storage.transfer.storage import BucketConfig
 from tests.integration.snapshot.conftest import Snapshots
 from tests.integration.snapshot.test_restore import choose
 from tests.support.minio import REGION, MinIO

@@ -7,13 +7,13 @@ from urllib.request import Request, urlopen
 import pytest
 from msgspec.structs import replace
 
-from common.snapshot.backends import open_storage
-from common.snapshot.failure import Failure
-from common.snapshot.formats.manifest import Owner
-from common.snapshot.lineage.store import claim_prefix
-from common.snapshot.transfer.storage import BucketConfig
-from etcd_operator.jobs.replay.timelines import read_timelines
-from etcd_operator.jobs.stream.store import Base, StreamStore, Timeline
+from common.features.backups.formats.manifest import Owner
+from common.features.backups.lineage.store import claim_prefix
+from common.storage.backends import open_storage
+from common.storage.failure import Failure
+from common.storage.transfer.storage import BucketConfig
+from etcd_operator.restore.jobs.replay.timelines import read_timelines
+from etcd_operator.stream.jobs.format.store import Base, StreamStore, Timeline
 from tests.support.job_programs import Jobs, failed_checks
 from tests.support.s3_fixtures import MinIOBucket
 from tests.support.storages import (
@@ -25,7 +25,7 @@ from tests.support.storages import (
     stored_keys,
     volume,
 )
-from tests.unit.common.snapshot.programs.test_catalog_retention import store as store_snapshot
+from tests.unit.common.features.backups.programs.test_catalog_retention import store as store_snapshot
 
 
 def put_blob(config, key, headers, query="", body=b""):

@@ -6,11 +6,11 @@ from contextlib import ExitStack
 
 import pytest
 
-from common.snapshot.backends import open_storage
-from common.snapshot.programs.catalog import hold_snapshot, hold_time
-from common.snapshot.transfer.storage import BucketConfig
+from common.features.backups.programs.catalog import hold_snapshot, hold_time
+from common.storage.backends import open_storage
+from common.storage.transfer.storage import BucketConfig
 from deploy.local.tools import tool
-from etcd_operator.jobs.streamer.merge import merge_segments
+from etcd_operator.stream.jobs.streamer.merge import merge_segments
 from tests.integration.snapshot.streaming import Rig
 from tests.support.job_programs import Jobs
 from tests.support.ports import free_port

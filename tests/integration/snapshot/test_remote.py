@@ -8,11 +8,11 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
 
-from common.snapshot.backends import open_storage, s3, transport
-from common.snapshot.failure import Failure
-from common.snapshot.transfer import retry
-from common.snapshot.transfer.remote import PageQuery
-from common.snapshot.transfer.storage import BucketConfig
+from common.storage.backends import open_storage, s3, transport
+from common.storage.failure import Failure
+from common.storage.transfer import retry
+from common.storage.transfer.remote import PageQuery
+from common.storage.transfer.storage import BucketConfig
 from tests.support.faulty_storage import (
     FaultyStorage,
     GoogleOnMinIO,

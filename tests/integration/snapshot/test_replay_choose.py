@@ -16,24 +16,24 @@ import msgspec
 import pytest
 from aetcd import rpc
 
-from common.control.condition import timestamp
-from common.snapshot.backends.s3 import Bucket
-from common.snapshot.failure import Failure
-from common.snapshot.formats.listing import from_log
-from common.snapshot.formats.manifest import Manifest, Owner
-from common.snapshot.programs.catalog import HOLD_SUFFIX, write_manifest
-from common.snapshot.transfer.storage import BucketConfig
-from common.snapshot.workloads.arguments import format_args
-from etcd_operator.jobs import restore
-from etcd_operator.jobs.replay.database import apply_revisions
-from etcd_operator.jobs.replay.target import format_time
-from etcd_operator.jobs.restore_drill import compare
-from etcd_operator.jobs.restore_fetch import WAL_BYTES, empty_snapshot
-from etcd_operator.jobs.restore_verify import KEYS_PER_LISTING, LocalEtcd
-from etcd_operator.jobs.snapshot_file import read_revision
-from etcd_operator.jobs.stream.segment import Event, Revision, encode_block, next_digest
-from etcd_operator.jobs.stream.store import Base, StreamStore, Timeline
-from etcd_operator.observation.restore_result import SelectedSnapshot
+from common.features.backups.formats.listing import from_log
+from common.features.backups.formats.manifest import Manifest, Owner
+from common.features.backups.programs.catalog import HOLD_SUFFIX, write_manifest
+from common.features.backups.workloads.arguments import format_args
+from common.storage.backends.s3 import Bucket
+from common.storage.failure import Failure
+from common.storage.transfer.storage import BucketConfig
+from common.text import timestamp
+from etcd_operator.backup.jobs.snapshot_file import read_revision
+from etcd_operator.restore.jobs import restore
+from etcd_operator.restore.jobs.drill import compare
+from etcd_operator.restore.jobs.fetch import WAL_BYTES, empty_snapshot
+from etcd_operator.restore.jobs.replay.database import apply_revisions
+from etcd_operator.restore.jobs.replay.target import format_time
+from etcd_operator.restore.jobs.verify import KEYS_PER_LISTING, LocalEtcd
+from etcd_operator.restore.result import SelectedSnapshot
+from etcd_operator.stream.jobs.format.segment import Event, Revision, encode_block, next_digest
+from etcd_operator.stream.jobs.format.store import Base, StreamStore, Timeline
 from tests.integration.snapshot.conftest import ROOT
 from tests.support.etcd.history import restore_snapshot, running
 from tests.support.servers import S3, Etcd

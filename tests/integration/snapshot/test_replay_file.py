@@ -12,9 +12,9 @@ import grpc
 import pytest
 from aetcd import rpc
 
-from etcd_operator.jobs.replay.database import apply_revisions
-from etcd_operator.jobs.snapshot_file import BoltReader
-from etcd_operator.jobs.stream.segment import Event, Revision
+from etcd_operator.backup.jobs.snapshot_file import BoltReader
+from etcd_operator.restore.jobs.replay.database import apply_revisions
+from etcd_operator.stream.jobs.format.segment import Event, Revision
 from tests.support.etcd.history import TIMEOUT_SECONDS, Client, RandomHistory, etcdutl, restore_snapshot, running
 from tests.support.servers import Etcd
 from tests.support.versions import etcd_releases

@@ -20,7 +20,7 @@ from typing import Any
 
 import pytest
 
-from common.snapshot.workloads.arguments import format_args
+from common.features.backups.workloads.arguments import format_args
 from tests.integration.snapshot.conftest import ROOT
 from tests.support.etcd.history import Client, Key, RandomHistory, restore_snapshot, running
 from tests.support.s3_fixtures import Store

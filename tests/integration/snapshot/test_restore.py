@@ -14,10 +14,10 @@ from typing import Any
 import msgspec
 import pytest
 
-from common.snapshot.failure import Failure
-from common.snapshot.programs.catalog import HOLD_SECONDS, HOLD_SUFFIX
-from etcd_operator.jobs.restore_verify import LocalEtcd, verify_revision, verify_single_member
-from etcd_operator.observation.restore_result import SelectedSnapshot
+from common.features.backups.programs.catalog import HOLD_SECONDS, HOLD_SUFFIX
+from common.storage.failure import Failure
+from etcd_operator.restore.jobs.verify import LocalEtcd, verify_revision, verify_single_member
+from etcd_operator.restore.result import SelectedSnapshot
 from tests.integration.snapshot.conftest import ROOT, Snapshots
 from tests.support.etcd.history import RandomHistory, running
 from tests.support.ports import free_port

@@ -10,16 +10,16 @@ import msgspec
 import pytest
 
 from common.cli.features.backup import Place, RestoreRequest, Subject
-from common.snapshot.api import Destination
-from common.snapshot.failure import Failure
-from common.snapshot.formats.listing import from_log
-from common.snapshot.workloads.arguments import format_args
+from common.features.backups.api import Destination
+from common.features.backups.formats.listing import from_log
+from common.features.backups.workloads.arguments import format_args
+from common.storage.failure import Failure
 from etcd_operator.api.v1 import RestoreFrom
 from etcd_operator.cli.backup import BACKUP
-from etcd_operator.jobs import restore
-from etcd_operator.jobs.replay.target import format_time
-from etcd_operator.objects.restore_args import choose_args
-from etcd_operator.observation.restore import resolve_source
+from etcd_operator.restore.arguments import choose_args
+from etcd_operator.restore.jobs import restore
+from etcd_operator.restore.jobs.replay.target import format_time
+from etcd_operator.restore.observation import resolve_source
 from tests.integration.snapshot.conftest import ROOT, Run
 from tests.integration.snapshot.streaming import rig
 from tests.support.etcd.history import restore_snapshot, running

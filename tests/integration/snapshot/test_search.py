@@ -7,7 +7,7 @@ import sys
 
 import pytest
 
-from common.snapshot.workloads.arguments import format_args
+from common.features.backups.workloads.arguments import format_args
 from tests.integration.snapshot.conftest import ROOT
 from tests.integration.snapshot.test_listing import put, store
 from tests.support.s3_fixtures import versitygw_only

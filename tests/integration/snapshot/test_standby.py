@@ -12,11 +12,11 @@ import msgspec
 import pytest
 from aetcd import rpc
 
-from common.snapshot.workloads.arguments import format_args
-from etcd_operator.jobs.standby.local_copy import MIN_GROWTH_BYTES, LocalCopy
-from etcd_operator.observation.standby import FRESH_PATH, FollowerReport
-from etcd_operator.observation.stream_report import Promotion
-from etcd_operator.rules.standby.promotion import common_point
+from common.features.backups.workloads.arguments import format_args
+from etcd_operator.standby.jobs.local_copy import MIN_GROWTH_BYTES, LocalCopy
+from etcd_operator.standby.observation import FRESH_PATH, FollowerReport
+from etcd_operator.standby.promotion import common_point
+from etcd_operator.stream.report import Promotion
 from tests.integration.snapshot.conftest import ROOT
 from tests.integration.snapshot.test_replay_histories import BUMP, Restores
 from tests.support.etcd.history import RandomHistory, etcdutl, running
@@ -171,7 +171,7 @@ def test_compacted_copy_is_promoted_without_the_bucket(primary):
 
 
 def test_copy_is_extended_while_a_compaction_copies_the_later_revisions(primary, monkeypatch):
-    monkeypatch.setattr("etcd_operator.jobs.standby.key_log.SYNC_BYTES", 100)
+    monkeypatch.setattr("etcd_operator.standby.jobs.key_log.SYNC_BYTES", 100)
     primary.stream()
     member = primary.member("a")
     member.reach(primary.write(20))

@@ -6,7 +6,7 @@ from contextlib import ExitStack
 import msgspec
 import pytest
 
-from etcd_operator.observation.stream_report import Promotion
+from etcd_operator.stream.report import Promotion
 from tests.integration.snapshot.test_replay_histories import BUMP
 from tests.integration.snapshot.test_standby import Primary
 from tests.support.etcd.history import running

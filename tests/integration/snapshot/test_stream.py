@@ -8,7 +8,7 @@ import time
 
 from aetcd import rpc
 
-from etcd_operator.jobs.streamer.transfer import BUSY_AFTER_SECONDS
+from etcd_operator.stream.jobs.streamer.transfer import BUSY_AFTER_SECONDS
 from tests.integration.snapshot.streaming import Rig, rig
 from tests.support.certificates import CLIENT, SERVER, ca, certificate, secret_data, write_secret
 from tests.support.etcd.ensemble import Ensemble

@@ -2,8 +2,8 @@
 
 import os
 
-from etcd_operator.jobs.stream.chain import read_revisions
-from etcd_operator.jobs.stream.segment import Event, Revision, encode_block, next_digest
+from etcd_operator.stream.jobs.format.chain import read_revisions
+from etcd_operator.stream.jobs.format.segment import Event, Revision, encode_block, next_digest
 from tests.integration.snapshot.test_stream_store import START, History
 
 

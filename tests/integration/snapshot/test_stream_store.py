@@ -6,15 +6,15 @@ import time
 
 import pytest
 
-from common.control.condition import timestamp
-from common.snapshot.formats.manifest import Manifest, Owner
-from common.snapshot.programs.catalog import hold_snapshot, write_manifest
-from common.snapshot.transfer.storage import BucketConfig
-from etcd_operator.jobs.backup import SnapshotRequest, apply_retention
-from etcd_operator.jobs.stream.chain import ChainBroken, read_revisions
-from etcd_operator.jobs.stream.segment import Event, Revision, encode_block, next_digest
-from etcd_operator.jobs.stream.store import Base, Segment, Timeline
-from etcd_operator.jobs.streamer.merge import merge_segments
+from common.features.backups.formats.manifest import Manifest, Owner
+from common.features.backups.programs.catalog import hold_snapshot, write_manifest
+from common.storage.transfer.storage import BucketConfig
+from common.text import timestamp
+from etcd_operator.backup.jobs.backup import SnapshotRequest, apply_retention
+from etcd_operator.stream.jobs.format.chain import ChainBroken, read_revisions
+from etcd_operator.stream.jobs.format.segment import Event, Revision, encode_block, next_digest
+from etcd_operator.stream.jobs.format.store import Base, Segment, Timeline
+from etcd_operator.stream.jobs.streamer.merge import merge_segments
 from tests.support.minio import MinIO
 from tests.support.s3_fixtures import MinIOBucket, Store, versitygw_only
 from tests.support.streamer import PREFIX, stream_store

@@ -6,12 +6,12 @@ import json
 
 import pytest
 
-from common.snapshot.failure import Failure
-from common.snapshot.formats.manifest import Owner
-from common.snapshot.lineage.store import claim_prefix
-from common.snapshot.transfer.remote import RemoteStorage
-from common.snapshot.workloads.arguments import format_args
-from etcd_operator.jobs.restore import main
+from common.features.backups.formats.manifest import Owner
+from common.features.backups.lineage.store import claim_prefix
+from common.features.backups.workloads.arguments import format_args
+from common.storage.failure import Failure
+from common.storage.transfer.remote import RemoteStorage
+from etcd_operator.restore.jobs.restore import main
 from tests.integration.snapshot.test_bucket_options import client
 
 

@@ -8,12 +8,12 @@ from urllib.parse import quote
 
 import pytest
 
-from common.snapshot.backends import open_storage
-from common.snapshot.failure import Failure
-from common.snapshot.transfer import retry
-from common.snapshot.transfer.multipart import content_md5
-from common.snapshot.transfer.object_lock import Lock
-from common.snapshot.transfer.storage import BucketConfig
+from common.storage.backends import open_storage
+from common.storage.failure import Failure
+from common.storage.transfer import retry
+from common.storage.transfer.multipart import content_md5
+from common.storage.transfer.object_lock import Lock
+from common.storage.transfer.storage import BucketConfig
 from tests.support import certificates
 from tests.support.storages import ScriptedServer, secret_folder, service_account_key
 from tests.support.tls_server import server_context
@@ -101,6 +101,6 @@ def test_a_job_waits_for_the_pod_identity_agent(serve, monkeypatch):
     monkeypatch.delenv("AWS_ACCESS_KEY_ID", raising=False)
     monkeypatch.delenv(retry.RETRY_VARIABLE)
     monkeypatch.setattr(retry, "MAX_DELAY_SECONDS", 0.02)
-    monkeypatch.setattr("common.snapshot.transfer.remote.PROMPT_SECONDS", 0)
+    monkeypatch.setattr("common.storage.transfer.remote.PROMPT_SECONDS", 0)
     monkeypatch.setattr("botocore.utils.ContainerMetadataFetcher.SLEEP_TIME", 0)
     assert open_storage(BucketConfig(bucket="b", endpoint=serve(lambda _: (200, "data")))).read("a") == b"data"

@@ -2,10 +2,10 @@
 
 import pytest
 
+from common.features.backups.one_time.restore import without_nulls
 from common.keys.user_keys import REHEARSAL_CHECK
 from common.kube.resource import JOB
 from common.resources.crd import build_crds
-from common.snapshot.one_time.restore import without_nulls
 from common.workload.manifests import to_unstructured
 from postgres_operator.application import POSTGRES
 from tests.integration.tenancy.chart import EXAMPLE_POLICY, objects
@@ -14,7 +14,7 @@ from tests.integration.tenancy.test_policies import allowed
 from tests.integration.tenancy.users import binding, rbac
 from tests.support.prom.rehearsal import Rehearsed
 from tests.support.waiting import eventually
-from tests.unit.etcd_operator.objects.test_rehearsal import copy_of as etcd_copy
+from tests.unit.etcd_operator.rehearsal.test_objects import copy_of as etcd_copy
 
 CHECK = {"check": {"image": "example.invalid/check"}}
 OPERATORS = {"EtcdCluster": "etcd", "ElasticsearchCluster": "es", "Prometheus": "prom"}

@@ -1,86 +1,86 @@
 - name: An unreadable bucket counts as empty
   edits:
-  - file: common/snapshot/lineage/decision.py
+  - file: common/features/backups/lineage/decision.py
     before: return Decision(action=Action.WAIT, unreadable=unreadable)
     after: return Decision(action=Action.START_EMPTY)
-  caught_by: tests/unit/common/snapshot/lineage/test_decision.py::test_unreadable_destination_is_not_taken_for_an_empty_one
+  caught_by: tests/unit/common/features/backups/lineage/test_decision.py::test_unreadable_destination_is_not_taken_for_an_empty_one
 
 - name: A cluster starts empty although unusable backups exist
   edits:
-  - file: common/snapshot/lineage/decision.py
+  - file: common/features/backups/lineage/decision.py
     before: 'if lineage.backups:'
     after: 'if False:'
-  caught_by: tests/unit/common/snapshot/lineage/test_decision.py::test_successor_with_only_corrupt_backups_is_named
+  caught_by: tests/unit/common/features/backups/lineage/test_decision.py::test_successor_with_only_corrupt_backups_is_named
 
 - name: One of two diverged branches is restored without asking
   edits:
-  - file: common/snapshot/lineage/decision.py
+  - file: common/features/backups/lineage/decision.py
     before: if diverged or promotion is not None else decision
     after: if promotion is not None else decision
-  caught_by: tests/unit/common/snapshot/lineage/test_decision.py::test_user_chooses_between_branches_that_both_have_writes
+  caught_by: tests/unit/common/features/backups/lineage/test_decision.py::test_user_chooses_between_branches_that_both_have_writes
 
 - name: A superseded cluster comes back beside its promoted standby
   edits:
-  - file: common/snapshot/lineage/decision.py
+  - file: common/features/backups/lineage/decision.py
     before: if diverged or promotion is not None else decision
     after: if diverged else decision
-  caught_by: tests/unit/common/snapshot/lineage/test_decision.py::test_superseded_primary_waits_unless_the_user_overrules_the_promotion
+  caught_by: tests/unit/common/features/backups/lineage/test_decision.py::test_superseded_primary_waits_unless_the_user_overrules_the_promotion
 
 - name: A standby is promoted although the branches diverged
   edits:
-  - file: common/snapshot/lineage/decision.py
+  - file: common/features/backups/lineage/decision.py
     before: in_doubt = intent.promote and diverged
     after: in_doubt = False
-  caught_by: tests/unit/common/snapshot/lineage/test_decision.py::test_standby_names_its_own_backup_if_the_primary_has_writes_too[True-Action.WAIT]
+  caught_by: tests/unit/common/features/backups/lineage/test_decision.py::test_standby_names_its_own_backup_if_the_primary_has_writes_too[True-Action.WAIT]
 
 - name: A recovery takes backups that an ancestor stored after the fork
   edits:
-  - file: common/snapshot/lineage/decision.py
+  - file: common/features/backups/lineage/decision.py
     before: return is_own and in_time and
     after: return is_own and
-  caught_by: tests/unit/common/snapshot/lineage/test_decision.py::test_recovery_takes_no_part_that_an_ancestor_stored_after_the_fork
+  caught_by: tests/unit/common/features/backups/lineage/test_decision.py::test_recovery_takes_no_part_that_an_ancestor_stored_after_the_fork
 
 - name: A cluster of another name writes to the prefix
   edits:
-  - file: common/snapshot/lineage/ownership.py
+  - file: common/features/backups/lineage/ownership.py
     before: 'if str(owner) != str(marker):'
     after: 'if False:'
-  caught_by: tests/unit/common/snapshot/lineage/test_store.py::test_copy_or_namesake_with_other_data_changes_nothing[writer0]
+  caught_by: tests/unit/common/features/backups/lineage/test_store.py::test_copy_or_namesake_with_other_data_changes_nothing[writer0]
 
 - name: An unrelated cluster of the same name takes over the prefix
   edits:
-  - file: common/snapshot/lineage/ownership.py
+  - file: common/features/backups/lineage/ownership.py
     before: if is_related and restored >= lineage.restored_at(theirs) else None
     after: if restored >= lineage.restored_at(theirs) else None
-  caught_by: tests/unit/common/snapshot/lineage/test_store.py::test_copy_or_namesake_with_other_data_changes_nothing[writer1]
+  caught_by: tests/unit/common/features/backups/lineage/test_store.py::test_copy_or_namesake_with_other_data_changes_nothing[writer1]
 
 - name: Data that a backup failed to save counts as deleted
   edits:
-  - file: common/snapshot/coverage.py
+  - file: common/features/backups/coverage.py
     before: return in_scope(name, scope) and name not in missing
     after: return in_scope(name, scope)
-  caught_by: tests/unit/common/snapshot/test_coverage.py::test_only_a_backup_that_would_have_an_index_shows_its_deletion
+  caught_by: tests/unit/common/features/backups/test_coverage.py::test_only_a_backup_that_would_have_an_index_shows_its_deletion
 
 - name: Retention deletes the only backup of some data
   edits:
-  - file: common/snapshot/coverage.py
+  - file: common/features/backups/coverage.py
     before: piece.backup.taken > released_until]
     after: False]
-  caught_by: tests/unit/common/snapshot/test_coverage.py::test_annotation_in_the_warning_releases_the_backup
+  caught_by: tests/unit/common/features/backups/test_coverage.py::test_annotation_in_the_warning_releases_the_backup
 
 - name: Retention deletes the newest backup
   edits:
-  - file: common/snapshot/retention.py
+  - file: common/features/backups/retention.py
     before: if index > 0
     after: if index >= 0
-  caught_by: tests/unit/common/snapshot/test_retention.py::test_newest_snapshot_never_expires
+  caught_by: tests/unit/common/features/backups/test_retention.py::test_newest_snapshot_never_expires
 
 - name: Retention deletes one backup more than the spec allows
   edits:
-  - file: common/snapshot/retention.py
+  - file: common/features/backups/retention.py
     before: index >= count)
     after: index >= count - 1)
-  caught_by: tests/unit/common/snapshot/test_retention.py::test_as_many_snapshots_are_kept_as_the_count_allows
+  caught_by: tests/unit/common/features/backups/test_retention.py::test_as_many_snapshots_are_kept_as_the_count_allows
 
 - name: A running Job deletes backups that the spec now retains
   edits:
@@ -91,35 +91,35 @@
 
 - name: The copy of a stopped source loses its history
   edits:
-  - file: common/snapshot/programs/copy_retention.py
+  - file: common/features/backups/programs/copy_retention.py
     before: min(good[0].taken, now))
     after: now)
-  caught_by: tests/unit/common/snapshot/programs/test_copying.py::test_retention_is_per_schedule_and_what_it_expired_is_not_copied_again[limit1]
+  caught_by: tests/unit/common/features/backups/programs/test_copying.py::test_retention_is_per_schedule_and_what_it_expired_is_not_copied_again[limit1]
 
 - name: A copy keeps only empty backups
   edits:
-  - file: common/snapshot/programs/copy_retention.py
+  - file: common/features/backups/programs/copy_retention.py
     before: needed.add(next((one for one in good if not one.empty), good[0]).key)
     after: pass
-  caught_by: tests/unit/common/snapshot/programs/test_copy_retention.py::test_empty_snapshots_do_not_displace_the_last_one_with_data
+  caught_by: tests/unit/common/features/backups/programs/test_copy_retention.py::test_empty_snapshots_do_not_displace_the_last_one_with_data
 
 - name: A backup with a wrong checksum passes as intact
   edits:
-  - file: common/snapshot/programs/verification.py
+  - file: common/features/backups/programs/verification.py
     before: 'if manifest is not None and hashed.sha256 != manifest.sha256:'
     after: 'if False:'
-  caught_by: tests/unit/common/snapshot/programs/test_verification.py::test_a_changed_or_empty_snapshot_cannot_be_read[data-date-ChecksumMismatch]
+  caught_by: tests/unit/common/features/backups/programs/test_verification.py::test_a_changed_or_empty_snapshot_cannot_be_read[data-date-ChecksumMismatch]
 
 - name: An empty file passes as a backup
   edits:
-  - file: common/snapshot/programs/verification.py
+  - file: common/features/backups/programs/verification.py
     before: 'if not hashed.size:'
     after: 'if False:'
-  caught_by: tests/unit/common/snapshot/programs/test_verification.py::test_a_changed_or_empty_snapshot_cannot_be_read[--SnapshotEmpty]
+  caught_by: tests/unit/common/features/backups/programs/test_verification.py::test_a_changed_or_empty_snapshot_cannot_be_read[--SnapshotEmpty]
 
 - name: Backups are stored in plaintext if the Secret lacks its key
   edits:
-  - file: common/snapshot/streams/encryption.py
+  - file: common/storage/streams/encryption.py
     before: 'if not current:'
     after: 'if False:'
-  caught_by: tests/unit/common/snapshot/streams/test_encryption.py::test_a_secret_without_the_current_key_does_not_turn_encryption_off
+  caught_by: tests/unit/common/storage/streams/test_encryption.py::test_a_secret_without_the_current_key_does_not_turn_encryption_off

@@ -59,7 +59,7 @@
 
 - name: Hibernation stops pods that have no PVCs
   edits:
-  - file: common/operations/hibernation.py
+  - file: common/features/hibernation/operations.py
     before: obstacle = (_terminating(pvcs) or obstacle) if persistent else _NO_PVCS
     after: obstacle = _terminating(pvcs) or obstacle
   caught_by: tests/unit/etcd_operator/test_hibernation.py::test_cluster_in_empty_dirs_keeps_running
@@ -125,7 +125,7 @@
   - file: common/control/objects/storage.py
     before: resource_version, "Orphan", successor)
     after: resource_version, "Background", successor)
-  caught_by: tests/unit/etcd_operator/rules/storage/test_pvcs.py::test_stateful_set_is_orphan_deleted_once_all_pvcs_are_expanded
+  caught_by: tests/unit/etcd_operator/volumes/test_pvcs.py::test_stateful_set_is_orphan_deleted_once_all_pvcs_are_expanded
 
 - name: Objects are created in the middle of an import
   edits:
@@ -192,56 +192,56 @@
 
 - name: A rehearsal writes to the volumes of its original
   edits:
-  - file: common/rehearsal/pod_isolation.py
+  - file: common/features/rehearsal/pod_isolation.py
     before: 'if volume.keys() <= _PRIVATE_VOLUME_FIELDS or _is_read_only(volume, spec):'
     after: 'if True:'
-  caught_by: tests/unit/common/rehearsal/test_isolation.py::test_each_change_of_a_pod_is_reported[spec8-harmless8]
+  caught_by: tests/unit/common/features/rehearsal/test_isolation.py::test_each_change_of_a_pod_is_reported[spec8-harmless8]
 
 - name: The end of a rehearsal deletes a foreign PVC
   edits:
-  - file: common/rehearsal/cleanup.py
+  - file: common/features/rehearsal/cleanup.py
     before: return ordinal.isdecimal() and prefix in observed.record.claim_prefixes
     after: return True
   caught_by: tests/conformance/rehearsal/test_interruptions.py::test_cleanup_deletes_an_ownerless_pvc_but_not_the_users_clone
 
 - name: The previous CA is removed while certificates depend on it
   edits:
-  - file: common/certificates/rules.py
+  - file: common/features/certificates/rules.py
     before: kept = set(ca.trusted).difference(due)
     after: kept = set(ca.trusted)
-  caught_by: tests/unit/common/certificates/test_overlap.py::test_rotation_of_an_earlier_release_returns_to_the_previous_ca[3]
+  caught_by: tests/unit/common/features/certificates/test_overlap.py::test_rotation_of_an_earlier_release_returns_to_the_previous_ca[3]
 
 - name: A new CA signs before every pod trusts it
   edits:
-  - file: common/certificates/rules.py
+  - file: common/features/certificates/rules.py
     before: return ca.key_id if context.all_trust or not observed.rotating else ""
     after: return ca.key_id
-  caught_by: tests/unit/common/certificates/test_overlap.py::test_rotation_of_an_earlier_release_returns_to_the_previous_ca[2]
+  caught_by: tests/unit/common/features/certificates/test_overlap.py::test_rotation_of_an_earlier_release_returns_to_the_previous_ca[2]
 
 - name: A certificate with a forged signature is trusted
   edits:
-  - file: common/certificates/verify.py
+  - file: common/features/certificates/verify.py
     before: |-
       except InvalidSignature:
               return False
     after: |-
       except InvalidSignature:
               return True
-  caught_by: tests/unit/common/certificates/test_verify.py::test_untrusted_issuer_is_described[chain0-bundle0-it is self-signed]
+  caught_by: tests/unit/common/features/certificates/test_verify.py::test_untrusted_issuer_is_described[chain0-bundle0-it is self-signed]
 
 - name: Any namespace gets a user of the cluster
   edits:
-  - file: common/users/policy.py
+  - file: common/features/users/policy.py
     before: 'if allowed is None and namespace != cluster.metadata.namespace:'
     after: 'if False:'
-  caught_by: tests/unit/common/users/test_policy.py::test_another_namespace_gets_only_what_the_cluster_allows_it[other-1-NamespaceNotAllowed]
+  caught_by: tests/unit/common/features/users/test_policy.py::test_another_namespace_gets_only_what_the_cluster_allows_it[other-1-NamespaceNotAllowed]
 
 - name: A user gets more permissions than its namespace is allowed
   edits:
-  - file: common/users/policy.py
+  - file: common/features/users/policy.py
     before: 'if allowed is not None and (field := self.excess(user.spec, allowed)):'
     after: 'if field := "":'
-  caught_by: tests/unit/common/users/test_policy.py::test_another_namespace_gets_only_what_the_cluster_allows_it[shop-3-PermissionsNotAllowed]
+  caught_by: tests/unit/common/features/users/test_policy.py::test_another_namespace_gets_only_what_the_cluster_allows_it[shop-3-PermissionsNotAllowed]
 
 - name: A support report shows the values of environment variables
   edits:

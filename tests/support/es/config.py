@@ -7,12 +7,12 @@ import msgspec
 from common.control.key import Key
 from common.control.operator import World
 from common.resources.decode import decode
-from es_operator.act import config as acting
 from es_operator.api.v1_config import KIND
 from es_operator.client.config import ConfigClient
-from es_operator.observe import config as observing
+from es_operator.config import act as acting
+from es_operator.config import observe as observing
+from es_operator.config.rules import analyze
 from es_operator.operator import OPERATOR
-from es_operator.rules.config import analyze
 
 
 class Config:

@@ -6,7 +6,7 @@ import copy
 import yaml
 
 from es_operator.cli.migrate import find
-from es_operator.observation.settings import flatten_settings
+from es_operator.settings.observation import flatten_settings
 from tests.support.es.sources import SOURCES
 
 

@@ -4,8 +4,8 @@ from msgspec.structs import replace
 
 from common.sdk import Apply
 from es_operator.analyze import analyze
-from es_operator.observation.node_labels import NodeLabels
-from es_operator.observation.state import NODE_LABELS_KEY
+from es_operator.cluster.state import NODE_LABELS_KEY
+from es_operator.node_attributes.observation import NodeLabels
 from tests.support.es.observations import replaced, running
 
 ZONE_LABEL = "topology.kubernetes.io/zone"

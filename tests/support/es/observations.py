@@ -16,15 +16,15 @@ from es_operator.api import enterprises_v1, v1
 from es_operator.api.v1 import ElasticsearchClusterSpec
 from es_operator.api.versions import parse_version
 from es_operator.cli.forecast import model
-from es_operator.objects.names import layout_of
-from es_operator.observation.cluster import Observation
-from es_operator.observation.elasticsearch import ClusterState, Health, Node, ShardCopy
-from es_operator.observation.environment import Environment
-from es_operator.observation.settings import EXCLUDE_SETTING, Disk, Exclusions
-from es_operator.observation.state import ClusterRecord, KeystoreState
-from es_operator.observation.workloads import Pod, Workload
-from es_operator.observe.cache import observe_legacy_options
-from es_operator.rules.upgrade import desired_image
+from es_operator.cluster.elasticsearch import ClusterState, Health, Node, ShardCopy
+from es_operator.cluster.environment import Environment
+from es_operator.cluster.observation import Observation
+from es_operator.cluster.observe_cache import observe_legacy_options
+from es_operator.cluster.state import ClusterRecord, KeystoreState
+from es_operator.settings.observation import EXCLUDE_SETTING, Disk, Exclusions
+from es_operator.upgrade.rules import desired_image
+from es_operator.workload.names import layout_of
+from es_operator.workload.observation import Pod, Workload
 
 KEYSTORE = KeystoreState(formats=frozenset({4, 5, 6, 7}))
 """A keystore in every format, without S3 credentials."""

@@ -6,7 +6,7 @@ tests/integration/es_releases/test_recovery.py checks what it assumes against re
 import json
 from collections import defaultdict
 
-from common.snapshot.coverage import in_scope
+from common.features.backups.coverage import in_scope
 from tests.support.es.snapshot_api import DONE, Elasticsearch, error
 
 

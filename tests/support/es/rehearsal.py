@@ -1,15 +1,15 @@
 """Builds the copies of rehearsals, and answers the requests of their clients."""
 
-from common.rehearsal.isolation import Isolation
-from common.snapshot.one_time.restore import without_nulls
+from common.features.backups.one_time.restore import without_nulls
+from common.features.rehearsal.isolation import Isolation
 from common.workload.rehearsal_copy import copy_name
 from es_operator.api.plain_spec import plain_spec
 from es_operator.client.cluster import Client
-from es_operator.observation.rehearsal import Original
-from es_operator.observation.state import TlsConfig
-from es_operator.observation.tls import TlsObservation
-from es_operator.rules.rehearsal.spec import isolate
-from es_operator.rules.validation import validate
+from es_operator.cluster.state import TlsConfig
+from es_operator.cluster.validation import validate
+from es_operator.rehearsal.observation import Original
+from es_operator.rehearsal.spec import isolate
+from es_operator.tls.observation import TlsObservation
 from tests.support.es.observations import new, resource
 
 COPY = copy_name("r-1")

@@ -6,10 +6,10 @@ from typing import Any
 
 import msgspec
 
-from es_operator.objects.workloads import workload_manifest
-from es_operator.observation.cluster import Observation
-from es_operator.observation.repositories import ACCESS_ANNOTATION, RepositoryObservation
-from es_operator.rules.upgrade import target_release
+from es_operator.cluster.observation import Observation
+from es_operator.repositories.observation import ACCESS_ANNOTATION, RepositoryObservation
+from es_operator.upgrade.rules import target_release
+from es_operator.workload.objects import workload_manifest
 from tests.support.es.observations import replaced, spec_of
 
 ROLE = {"roleArn": "arn:aws:iam::111122223333:role/search"}

@@ -17,13 +17,13 @@ from common.kube.objects import Object, RawObject, Secret
 from common.kube.resource import CONFIG_MAP, SECRET
 from common.kube.secrets import SecretCache, read_secret
 from common.resources.kind import CustomResource
-from es_operator.observation.cluster import Observation
-from es_operator.observe.cluster import observe_security
+from es_operator.auth.rules import sync_mounted_secrets, user_steps
+from es_operator.cluster.observation import Observation
+from es_operator.cluster.observe import observe_security
+from es_operator.membership.bootstrap import desired_config_map
 from es_operator.operator import OPERATOR
-from es_operator.rules.auth import sync_mounted_secrets, user_steps
-from es_operator.rules.bootstrap import desired_config_map
-from es_operator.rules.tls import certificate_steps
-from es_operator.rules.upgrade import target_release
+from es_operator.tls.rules import certificate_steps
+from es_operator.upgrade.rules import target_release
 from tests.support.actions import action_name
 from tests.support.es.observations import replaced, resource, running, spec_of
 from tests.support.kube.api_server import ApiServer

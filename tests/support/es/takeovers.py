@@ -3,9 +3,9 @@
 from msgspec.structs import replace
 
 from common.kube.objects import ObjectMeta, OwnerReference
-from es_operator.observation.state import TakeoverRecord
-from es_operator.observation.takeover import ECK_RESOURCE, Source, SourceNode
-from es_operator.rules.takeover_verdict import take_baseline
+from es_operator.cluster.state import TakeoverRecord
+from es_operator.takeover.observation import ECK_RESOURCE, Source, SourceNode
+from es_operator.takeover.verdict import take_baseline
 from tests.support.es.observations import NOW, OLD, node_set, replaced, running, spec_of, with_cluster
 
 NODES = tuple(f"c-es-all-{ordinal}" for ordinal in range(3))

@@ -7,7 +7,7 @@ from common.kube.resource import NAMESPACE
 from common.kube.secrets import read_secret
 from common.resources.decode import decode
 from es_operator.api.v1_user import KIND
-from es_operator.controllers.user import RECONCILER
+from es_operator.users.controller import RECONCILER
 from tests.support.es.observations import spec_of
 from tests.support.es.security import stage
 

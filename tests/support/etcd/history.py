@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 import grpc
 from aetcd import rpc
 
-from etcd_operator.jobs.replay.database import DEFAULT_LEASE_TTL_SECONDS
+from etcd_operator.restore.jobs.replay.database import DEFAULT_LEASE_TTL_SECONDS
 from tests.support.servers import Etcd
 from tests.support.waiting import eventually
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from etcd_operator.api.versions import parse_version
-from etcd_operator.observation.import_workload import SourceWorkload
-from etcd_operator.observation.live_import import ImportState, SourceObservation
-from etcd_operator.observation.members import Member
+from etcd_operator.live_import.observation import ImportState, SourceObservation
+from etcd_operator.live_import.workload import SourceWorkload
+from etcd_operator.membership.observation import Member
 from tests.support.etcd.observations import cluster, new
 
 ENDPOINT = "http://old:2379"

@@ -15,8 +15,9 @@ from etcd_operator.analyze import analyze
 from etcd_operator.api import v1
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.api.versions import Version, parse_version
-from etcd_operator.observation.cluster import Observation
-from etcd_operator.observation.members import (
+from etcd_operator.cluster.observation import Observation
+from etcd_operator.cluster.state import ClusterRecord, MemberVolume
+from etcd_operator.membership.observation import (
     ClusterProtocol,
     Member,
     ObservedPod,
@@ -24,8 +25,7 @@ from etcd_operator.observation.members import (
     ObservedStatefulSet,
     VolumeState,
 )
-from etcd_operator.observation.state import ClusterRecord, MemberVolume
-from etcd_operator.observation.tls import TlsObservation, desired_tls_config
+from etcd_operator.tls.observation import TlsObservation, desired_tls_config
 from tests.support.actions import action_name
 
 KEY = Key(v1.KIND.key, "default", "db")

@@ -3,9 +3,9 @@
 from msgspec.structs import replace
 
 from common.control.admission import OperationType
-from common.operations.hibernation import Hibernation
+from common.features.backups.schedules.observation import ObservedRun
+from common.operations.settings import Hibernation
 from common.operations.window import Window
-from common.snapshot.schedules.observation import ObservedRun
 from etcd_operator.analyze import analyze
 
 NOW = 1000.0

@@ -10,13 +10,13 @@ from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Apply, Plan
 from common.control.reconcile.planner import compute_plan
+from common.features.backups.formats.manifest import Manifest, Owner
+from common.features.backups.schedules.observe import JOB_NAME
 from common.kube.objects import Job, Object, Pod
 from common.kube.resource import JOB, POD, SECRET
 from common.resources.decode import decode
 from common.resources.kind import Kind
-from common.snapshot.formats.manifest import Manifest, Owner
-from common.snapshot.schedules.observe import JOB_NAME
-from etcd_operator.observation.backup_result import SnapshotResult, encode_snapshot_result, summarize_manifest
+from etcd_operator.backup.result import SnapshotResult, encode_snapshot_result, summarize_manifest
 from etcd_operator.operator import OPERATOR
 
 HOURLY = {"name": "hourly", "schedule": "@hourly", "destination": {"bucket": "snaps"}}

@@ -6,11 +6,11 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from common.control.condition import timestamp
-from common.snapshot.workloads.jobs import stream_name
-from etcd_operator.observation.cluster import Observation
-from etcd_operator.observation.stream import ObservedStreamer, ObservedStreams
-from etcd_operator.observation.stream_report import RecoverableWindow, StreamReport
+from common.features.backups.workloads.jobs import stream_name
+from common.text import timestamp
+from etcd_operator.cluster.observation import Observation
+from etcd_operator.stream.observation import ObservedStreamer, ObservedStreams
+from etcd_operator.stream.report import RecoverableWindow, StreamReport
 from tests.support.etcd.observations import cluster
 
 START = 1_795_600_000.0

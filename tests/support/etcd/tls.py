@@ -9,23 +9,23 @@ from typing import Any
 
 import msgspec
 
-from common.certificates.calls import TlsCall
-from common.certificates.issuer import Issuer
 from common.control.operator import World
 from common.control.plan import Step
+from common.features.certificates.calls import TlsCall
+from common.features.certificates.issuer import Issuer
 from common.kube.client import Client
 from common.kube.objects import Object, Secret
 from common.kube.resource import SECRET
 from common.kube.secrets import SecretCache, read_secret
 from common.resources.decode import decode
 from common.resources.kind import CustomResource
-from etcd_operator.act.tls import CERTIFICATES
 from etcd_operator.api import v1
-from etcd_operator.observation.cluster import Observation
-from etcd_operator.observation.tls import TlsConfig, desired_tls_config
-from etcd_operator.observe.tls import observe_tls
+from etcd_operator.cluster.observation import Observation
 from etcd_operator.operator import OPERATOR
-from etcd_operator.rules.security.tls import certificate_steps
+from etcd_operator.tls.act import CERTIFICATES
+from etcd_operator.tls.observation import TlsConfig, desired_tls_config
+from etcd_operator.tls.observe import observe_tls
+from etcd_operator.tls.rules import certificate_steps
 from tests.support.actions import action_name
 from tests.support.etcd.observations import KEY, cluster
 from tests.support.kube.api_server import ApiServer

@@ -15,27 +15,27 @@ from msgspec.structs import replace
 
 from common.control.objects.closed_service import ServiceState
 from common.control.reconcile.bookkeeping import resource_key
+from common.features.users.accounts import observe_accounts
 from common.kube.address import pod_address
 from common.kube.resource import NAMESPACE
 from common.kube.secrets import read_secret
 from common.resources.decode import decode
 from common.sdk import CONFIG_MAP, POD, STATEFUL_SET, Pod, RawObject, StatefulSet
-from common.users.accounts import observe_accounts
-from etcd_operator.act.auth import AuthExecutor
 from etcd_operator.api import v1, v1_user
 from etcd_operator.api.ports import METRICS_PORT
+from etcd_operator.auth.act import AuthExecutor
+from etcd_operator.auth.observe import observe_auth, observe_credentials, root_login
+from etcd_operator.auth.rules import sync_auth
 from etcd_operator.client.channel import BASE_CHANNEL_OPTIONS
 from etcd_operator.client.login import _TOKENS
-from etcd_operator.jobs import restore
-from etcd_operator.jobs.restore_volume import MemberDataDir
-from etcd_operator.objects.names import VERSION_ANNOTATION, object_labels
-from etcd_operator.observation.tls import TLS_ANNOTATION, encode_tls_config
-from etcd_operator.observe.auth import observe_auth, observe_credentials, root_login
 from etcd_operator.operator import OPERATOR
-from etcd_operator.rules.restore.auth import auth_reset, invalidate_passwords
-from etcd_operator.rules.security.auth import sync_auth
-from etcd_operator.rules.security.user_policy import USER_POLICY
-from etcd_operator.rules.security.users import auth_goal
+from etcd_operator.restore.auth import auth_reset, invalidate_passwords
+from etcd_operator.restore.jobs import restore
+from etcd_operator.restore.jobs.volume import MemberDataDir
+from etcd_operator.tls.observation import TLS_ANNOTATION, encode_tls_config
+from etcd_operator.users.policy import USER_POLICY
+from etcd_operator.users.rules import auth_goal
+from etcd_operator.workload.names import VERSION_ANNOTATION, object_labels
 from tests.support.certificates import write_secret
 from tests.support.etcd.observations import KEY
 from tests.support.etcd.tls import tls_harness

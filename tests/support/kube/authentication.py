@@ -9,10 +9,10 @@ from contextlib import asynccontextmanager
 from aiohttp import web
 from aiohttp.test_utils import TestServer
 
-from common.certificates.generate import generate_ca, issue_certificate
-from common.certificates.spec import Subject
 from common.control.operator import World
 from common.control.process.source import ResourceSource, run_kopf
+from common.features.certificates.generate import generate_ca, issue_certificate
+from common.features.certificates.spec import Subject
 from common.kube.config import load_client_config
 from tests.support.kube.api_server import failure
 from tests.support.kube.discovery import Discoverable

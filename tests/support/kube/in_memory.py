@@ -1,11 +1,11 @@
 """The in-memory API server without controllers, for unit tests, and a real Client on it that needs no socket."""
 
-from common.control.condition import epoch
 from common.kube.client import Client
 from common.kube.resource import NAMESPACE
 from common.testing.kubernetes.api import Api
 from common.testing.kubernetes.documents import copied, name_of, namespace_of
 from common.testing.kubernetes.transport import ACCESS, connect
+from common.text import epoch
 
 NOW = epoch("2026-01-01T00:00:00Z")
 

@@ -1,7 +1,7 @@
 """A fake bucket in memory, which can kill its client before or after any write."""
 
-from common.snapshot.failure import OBJECT_MISSING, Failure
-from common.snapshot.transfer.storage import BucketConfig, Storage, StoredObject
+from common.storage.failure import OBJECT_MISSING, Failure
+from common.storage.transfer.storage import BucketConfig, Storage, StoredObject
 
 
 class Killed(BaseException):

@@ -4,7 +4,7 @@ Each keeps `saved`, which is what a recovery must bring back. It follows from th
 any code of the lineage.
 """
 
-from common.snapshot.coverage import WHOLE, Coverage, Part, merge_ranges
+from common.features.backups.coverage import WHOLE, Coverage, Part, merge_ranges
 
 
 class KeyValueStore:

@@ -1,8 +1,8 @@
 """Backups and branch records for examples. A time is an hour of one day."""
 
-from common.snapshot.formats.listing import COMPLETE, StoredSnapshot
-from common.snapshot.formats.manifest import Owner
-from common.snapshot.lineage.model import Ancestry, Branch, Fork, Inventory
+from common.features.backups.formats.listing import COMPLETE, StoredSnapshot
+from common.features.backups.formats.manifest import Owner
+from common.features.backups.lineage.model import Ancestry, Branch, Fork, Inventory
 
 
 def at(hour):

@@ -12,17 +12,17 @@ from dataclasses import dataclass
 
 from msgspec.structs import replace
 
-from common.control.condition import timestamp
-from common.snapshot.failure import PREFIX_TAKEN, Failure
-from common.snapshot.formats.manifest import Owner
-from common.snapshot.lineage.decision import Action, Intent, decide, pieces
-from common.snapshot.lineage.graph import Lineage
-from common.snapshot.lineage.model import Ancestry, Branch
-from common.snapshot.lineage.store import claim_prefix, hand_over_prefix, read_inventory, record_branch
-from common.snapshot.programs.catalog import add_snapshot, index_objects, upload_object
-from common.snapshot.programs.entrypoint import UploadRequest
-from common.snapshot.programs.list_program import described_snapshots, search_result
-from common.snapshot.transfer.storage import BucketConfig
+from common.features.backups.formats.manifest import Owner
+from common.features.backups.lineage.decision import Action, Intent, decide, pieces
+from common.features.backups.lineage.graph import Lineage
+from common.features.backups.lineage.model import Ancestry, Branch
+from common.features.backups.lineage.store import claim_prefix, hand_over_prefix, read_inventory, record_branch
+from common.features.backups.programs.catalog import add_snapshot, index_objects, upload_object
+from common.features.backups.programs.entrypoint import UploadRequest
+from common.features.backups.programs.list_program import described_snapshots, search_result
+from common.storage.failure import PREFIX_TAKEN, Failure
+from common.storage.transfer.storage import BucketConfig
+from common.text import timestamp
 from tests.support.lineage.bucket import Killed, MemoryBucket
 from tests.support.lineage.databases import KeyValueStore
 

@@ -9,11 +9,11 @@ from typing import Any
 from common.control.plan import Apply, Delete, Plan
 from common.kube.resource import STATEFUL_SET
 from common.workload.names import KIND
+from prom_operator.server.calls import PatchAdoptedStatefulSet, ReadReferences, RemoveForeignKeys
 from prom_operator.server.names import MANAGED_BY_LABEL
-from prom_operator.server.observation.calls import PatchAdoptedStatefulSet, ReadReferences, RemoveForeignKeys
-from prom_operator.server.observation.workload import ADOPTION_ANNOTATION, INPUT_HASH
-from prom_operator.server.observe.references import ReferencedData
-from prom_operator.server.observe.views import REFERENCED_SECRET
+from prom_operator.server.observation import ADOPTION_ANNOTATION, INPUT_HASH
+from prom_operator.server.observe_views import REFERENCED_SECRET
+from prom_operator.server.selection.observe_references import ReferencedData
 from tests.support.prom.observations import API, NAMESPACE, Cluster, Manifest, applied
 
 _versions = itertools.count(1000)

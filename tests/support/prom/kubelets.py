@@ -6,7 +6,7 @@ import time
 import uuid
 from typing import Any
 
-from common.control.condition import timestamp
+from common.text import timestamp
 from deploy.install.cluster import Cluster
 
 LABEL = "triad.dev/test-nodes"

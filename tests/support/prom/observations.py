@@ -20,8 +20,8 @@ from common.kube.objects import Object
 from common.resources.decode import decode
 from prom_operator.config.references import ALL_KEYS, Reference, ReferenceKind
 from prom_operator.operator import WATCHES, operator
-from prom_operator.server.observe.references import ReferenceCache, ReferencedData
-from prom_operator.server.observe.views import REFERENCED_CONFIG_MAP, REFERENCED_SECRET
+from prom_operator.server.observe_views import REFERENCED_CONFIG_MAP, REFERENCED_SECRET
+from prom_operator.server.selection.observe_references import ReferenceCache, ReferencedData
 
 NAMESPACE = "default"
 API = "monitoring.coreos.com/v1"

@@ -5,12 +5,12 @@ import json
 from copy import deepcopy
 
 from common.control.key import Key
-from common.rehearsal.isolation import Isolation
+from common.features.rehearsal.isolation import Isolation
 from common.workload.rehearsal_copy import REHEARSAL_UID, copy_name
 from prom_operator.api import v1
-from prom_operator.controllers.rehearsal.objects import isolate
-from prom_operator.controllers.rehearsal.observe.resources import current_spec, find_source
-from prom_operator.server.observation.calls import CreateRestore
+from prom_operator.rehearsal.objects import isolate
+from prom_operator.rehearsal.observe import current_spec, find_source
+from prom_operator.server.calls import CreateRestore
 from tests.support.prom.deployed import STORAGE, actions
 from tests.support.prom.observations import NAMESPACE, Cluster, find_applied, prometheus, resource
 

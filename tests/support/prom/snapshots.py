@@ -5,16 +5,16 @@ import random
 from itertools import count
 from unittest.mock import patch
 
-from common.snapshot.backends import open_storage
-from common.snapshot.formats.manifest import Owner
-from prom_operator.jobs import backup
-from prom_operator.jobs.archive import write_file
-from prom_operator.jobs.restore import RestoreRequest, restore_snapshot
-from prom_operator.jobs.tsdb import block_files, wal_segments, wbl_segments
-from prom_operator.jobs.volume import recognize_volume
-from prom_operator.jobs.wal.records import Sample, encode_floats
-from prom_operator.jobs.wal.segments import new_record, read_records, write_records
-from prom_operator.server.observation.job_results import RestoreSource
+from common.features.backups.formats.manifest import Owner
+from common.storage.backends import open_storage
+from prom_operator.backup.job_results import RestoreSource
+from prom_operator.backup.jobs import backup
+from prom_operator.backup.jobs.archive import write_file
+from prom_operator.backup.jobs.tsdb import block_files, wal_segments, wbl_segments
+from prom_operator.backup.jobs.volume import recognize_volume
+from prom_operator.backup.jobs.wal.records import Sample, encode_floats
+from prom_operator.backup.jobs.wal.segments import new_record, read_records, write_records
+from prom_operator.restore.jobs.restore import RestoreRequest, restore_snapshot
 from tests.support.storages import job_options
 
 START = 1_767_225_600  # 2026-01-01T00:00:00Z

@@ -16,9 +16,9 @@ import msgspec
 
 from common.kube.resource import PVC, SECRET
 from etcd_operator.client.cluster import EtcdError, MemberListEntry, MemberStatus
-from etcd_operator.observation.state import INITIAL_CLUSTER, INITIAL_STATE
-from etcd_operator.observation.tls import TLS_ANNOTATION, Credentials
-from etcd_operator.observe.tls import TlsAccess, observe_tls
+from etcd_operator.cluster.state import INITIAL_CLUSTER, INITIAL_STATE
+from etcd_operator.tls.observation import TLS_ANNOTATION, Credentials
+from etcd_operator.tls.observe import TlsAccess, observe_tls
 from tests.support.simulation.etcd.raft import Process
 from tests.support.simulation.etcd.scenario import ETCD
 from tests.support.simulation.etcd.session import FakeSession, Network
@@ -51,7 +51,7 @@ class TlsWorld(EtcdWorld):
             found = (await observe_tls(*arguments[:-1], offline)).certificates
             return TlsAccess(found, CREDENTIALS if found.config.server else None)
 
-        with super().connected(), patch("etcd_operator.observe.cluster.observe_tls", with_credentials):
+        with super().connected(), patch("etcd_operator.cluster.observe.observe_tls", with_credentials):
             yield
 
     def flags(self, process: Process) -> dict[str, str]:

@@ -1,11 +1,11 @@
 """Builders for the vault operator's resources and caches."""
 
-from common.control.condition import epoch
 from common.control.key import Key
 from common.control.operator import World
 from common.control.reconcile.planner import compute_plan
 from common.control.spec import accepted_spec
 from common.resources.decode import decode
+from common.text import epoch
 from tests.support.vault.operator import OPERATOR
 
 CREATED = "2026-01-01T00:00:00Z"

@@ -10,7 +10,7 @@ from tests.support.purity import PACKAGES
 ROOT = Path(__file__).parents[3]
 KEY = re.compile(r"(?<![\w.-])((?:[a-z]+\.)*triad\.dev)/([A-Za-z0-9](?:[\w-]*\w)?)")
 SUFFIXES = {".py", ".j2", ".yaml", ".tpl", ".json", ".md", ".txt", ".svg", ".sh"}
-ETCD_RECORD = ROOT / "etcd_operator/observation/auth_record.py"
+ETCD_RECORD = ROOT / "etcd_operator/auth/record.py"
 """Its names are a role and keys inside etcd."""
 NOT_KEYS = re.compile(r"(data|example)\.triad\.dev/\w*v1|\w+\.data\.triad\.dev/.*|local\.triad\.dev/.*")
 """API versions, kubectl's names of resources, and the local test cluster."""

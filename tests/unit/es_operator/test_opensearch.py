@@ -7,13 +7,13 @@ from typing import Any
 import pytest
 
 from common.control.plan import Apply, Refused
-from es_operator.act.keystore_file import encode_keystore
 from es_operator.analyze import analyze
 from es_operator.api.v1 import NodeSet
 from es_operator.api.versions import Version, parse_version, upgrade_error
-from es_operator.objects.keystore import keystore_format
-from es_operator.objects.settings import java_options
-from es_operator.observe.upgrade import _is_compatible
+from es_operator.keystore.act_file import encode_keystore
+from es_operator.keystore.objects import keystore_format
+from es_operator.settings.objects import java_options
+from es_operator.upgrade.observe import _is_compatible
 from tests.support.es.observations import new, node_set, spec_of
 
 

@@ -9,10 +9,10 @@ from msgspec.structs import replace
 from common.sdk import CONFIG_MAP, RawObject
 from etcd_operator.analyze import analyze
 from etcd_operator.api import v1, v1_snapshot
-from etcd_operator.observation.recovery import RecoveryState, encode_recovery_state
+from etcd_operator.restore.recovery import RecoveryState, encode_recovery_state
 from tests.support.etcd.observations import cluster
 from tests.support.etcd.resources import CLUSTER, Cluster, made
-from tests.unit.etcd_operator.rules.restore.test_stages import under_way, written_by
+from tests.unit.etcd_operator.restore.test_stages import under_way, written_by
 
 ORIGINAL = cluster("abc").meta.uid
 

@@ -4,8 +4,8 @@ import pytest
 from msgspec.structs import replace
 
 from etcd_operator.analyze import analyze
-from etcd_operator.observation.recovery import ActiveRebuild
-from etcd_operator.observation.tls import TlsObservation, desired_tls_config
+from etcd_operator.restore.recovery import ActiveRebuild
+from etcd_operator.tls.observation import TlsObservation, desired_tls_config
 from tests.support.etcd.imports import importing
 from tests.support.etcd.observations import applied, cluster, new, next_actions, terminating
 from tests.support.etcd.operations import (
@@ -18,8 +18,8 @@ from tests.support.etcd.operations import (
     snapshotting,
 )
 from tests.support.etcd.resources import HOURLY
-from tests.unit.etcd_operator.rules.restore.test_stages import asked, chosen, under_way
-from tests.unit.etcd_operator.rules.storage.test_move import moving
+from tests.unit.etcd_operator.restore.test_stages import asked, chosen, under_way
+from tests.unit.etcd_operator.volumes.test_move import moving
 
 OLD = dict.fromkeys("ab", "3.5.35")
 REBUILD = ActiveRebuild(id="b", stage="Starting", survivor="db-0", member=0x100, volume="claim-a", before=0, lost=())

@@ -13,19 +13,19 @@ from common.helm.keep import PRUNE_PROTECTION
 from common.kube.objects import ObjectMeta, OwnerReference, RawObject, StatefulSet
 from common.kube.resource import CONFIG_MAP
 from common.resources.decode import decode
-from etcd_operator.act.preconditions import unmet_precondition
 from etcd_operator.analyze import analyze
 from etcd_operator.api import coreos_v1beta2_backup, v1, v1_restore
-from etcd_operator.objects.secrets import generated_secret
-from etcd_operator.observation.calls import ConfirmNoEarlierCluster, SetSecretOwner
-from etcd_operator.observation.restore import make_restore_id
-from etcd_operator.observe.restore import pending_requests
-from etcd_operator.observe.workload import observe_stateful_set
-from etcd_operator.rules.state.record import next_record
+from etcd_operator.cluster.calls import ConfirmNoEarlierCluster, SetSecretOwner
+from etcd_operator.cluster.preconditions import unmet_precondition
+from etcd_operator.cluster.record import next_record
+from etcd_operator.restore.observation import make_restore_id
+from etcd_operator.restore.observe import pending_requests
+from etcd_operator.workload.observe import observe_stateful_set
+from etcd_operator.workload.secrets import generated_secret
 from tests.support.etcd.observations import META, applied, cluster, new, reasons
 from tests.support.etcd.resources import CLUSTER, Cluster, kinds, made, success
-from tests.unit.etcd_operator.rules.restore.test_stages import confirmations
-from tests.unit.etcd_operator.rules.restore.test_stages_new_cluster import FROM
+from tests.unit.etcd_operator.restore.test_stages import confirmations
+from tests.unit.etcd_operator.restore.test_stages_new_cluster import FROM
 
 KEY = "default/db/20260105T070000Z-100-h.db"
 JANUARY = {"id": make_restore_id("first-life"), "time": "2026-01-05T08:00:00Z", "source": KEY, "snapshot": 100}

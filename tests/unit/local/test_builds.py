@@ -9,7 +9,7 @@ from deploy.local.builds import BUILDS, Build, build_all
 from deploy.local.images import catalogue
 from deploy.local.progress import PRIOR_SECONDS, Schedule, duration
 from prom_operator.api import alertmanager, thanos, v1
-from prom_operator.server.objects.reloader import RELOADER_IMAGE
+from prom_operator.server.reloads.objects import RELOADER_IMAGE
 
 
 @pytest.fixture

@@ -13,7 +13,7 @@ from common.resources.schema import structural_schema
 from deploy.local.builds import OLDER_PROMETHEUS_OPERATOR, PROMETHEUS_OPERATOR_VERSION
 from prom_operator.api.agent import PrometheusAgentSpec
 from prom_operator.api.v1 import PrometheusSpec, ScrapingSpec
-from prom_operator.server.observation.selectors import SELECTABLE_KINDS
+from prom_operator.server.selection.selectors import SELECTABLE_KINDS
 from tests.parity.cases import cases
 from tests.parity.schemas import KINDS, FieldPath, examples, fields, recorded
 

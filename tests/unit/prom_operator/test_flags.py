@@ -6,15 +6,15 @@ import msgspec
 import pytest
 
 from common.control.commands.cli import build_parser, main
-from common.snapshot.one_time.restore import CreateCluster
+from common.features.backups.one_time.restore import CreateCluster
 from prom_operator.flags import FLAGS, parse_selector
 from prom_operator.operator import OPERATOR
 from prom_operator.scope import why_unmanaged
-from prom_operator.server.observation.selectors import matches
+from prom_operator.server.selection.selectors import matches
 from prom_operator.settings import CONTROLLER_ID
 from tests.support.prom.observations import EVERYTHING, Cluster, applied, prometheus, resource, rules, service_monitor
-from tests.unit.prom_operator.controllers.restore import test_analyze as restores
-from tests.unit.prom_operator.controllers.snapshot.test_analyze import job, snapshot
+from tests.unit.prom_operator.backup.test_analyze import job, snapshot
+from tests.unit.prom_operator.restore import test_analyze as restores
 
 SERVERS = {"Prometheus": {}, "PrometheusAgent": {}, "Alertmanager": {}, "ThanosRuler": {"queryEndpoints": ["q:9090"]}}
 NAMESPACES = {name: {} for name in ("default", "a", "b")}

@@ -6,7 +6,7 @@ from typing import Any
 from common.control.key import Key
 from common.kube.resource import DISRUPTION_BUDGET, NAMESPACE, SERVICE, SERVICE_MONITOR
 from prom_operator.api.v1 import KIND
-from prom_operator.server.observe.views import REFERENCED_SECRET
+from prom_operator.server.observe_views import REFERENCED_SECRET
 from tests.support.prom.observations import Cluster, Manifest, prometheus, service_monitor
 
 TEAMS: dict[str, Any] = {"serviceMonitorSelector": {"matchLabels": {"team": "a"}}}

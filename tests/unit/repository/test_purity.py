@@ -23,12 +23,12 @@ ALLOWED = {
     ("prom_operator.config.certificates", "cryptography.hazmat.primitives.serialization"),
 }
 RULES = (
-    "etcd_operator.rules.membership.scaling",
-    "es_operator.rules.drain",
-    "prom_operator.controllers.prometheus.rules",
-    "prom_operator.controllers.alertmanager.rules.apply",
-    "prom_operator.controllers.thanos_ruler.rules",
-    "prom_operator.controllers.snapshot.analyze",
+    "etcd_operator.membership.scaling",
+    "es_operator.membership.drain",
+    "prom_operator.prometheus.rules",
+    "prom_operator.alertmanager.rules",
+    "prom_operator.thanos_ruler.rules",
+    "prom_operator.backup.analyze",
     "prom_operator.config.alertmanager.routes",
     "common.control.plan",
     "common.replicated.volumes",
@@ -66,11 +66,14 @@ def test_every_workload_and_the_core_are_checked(module):
 
 @pytest.mark.parametrize(("code", "problem"), IMPURITIES.items())
 def test_an_impure_rule_is_found(code, problem):
-    assert [line for line in check({"etcd_operator.rules.new": code}) if problem in line]
+    assert [line for line in check({"etcd_operator.tls.new": code}) if problem in line]
 
 
 def test_only_the_effectful_phases_are_exempt():
-    assert must_be_pure("prom_operator.controllers.new_workload.rules")
+    assert must_be_pure("prom_operator.new_workload.rules")
+    assert must_be_pure("etcd_operator.tls.observation")
+    assert must_be_pure("etcd_operator.tls.actions")
+    assert must_be_pure("etcd_operator.auth.watches")
     assert must_be_pure("es_operator.new_folder.anything")
-    assert not must_be_pure("prom_operator.controllers.alertmanager.observe")
-    assert not must_be_pure("es_operator.act.scaling")
+    assert not must_be_pure("prom_operator.alertmanager.observe")
+    assert not must_be_pure("es_operator.membership.act")

@@ -5,8 +5,8 @@ import asyncio
 import pytest
 
 from common.kube.resource import POD
-from es_operator.observation.settings import AWARENESS_SETTING
-from es_operator.rules import cluster_settings
+from es_operator.settings import rules as settings_rules
+from es_operator.settings.observation import AWARENESS_SETTING
 from tests.support.simulation.es.scenario import ES
 from tests.support.simulation.invariants import InvariantViolation
 from tests.support.simulation.objects import NAME
@@ -46,6 +46,6 @@ def test_awareness_spreads_copies_and_does_not_stall_a_scale_down(seed):
 
 
 def test_the_scale_down_stalls_if_awareness_stays_on(monkeypatch):
-    monkeypatch.setattr(cluster_settings, "_awareness_blocker", lambda *_: "")
+    monkeypatch.setattr(settings_rules, "_awareness_blocker", lambda *_: "")
     with pytest.raises(InvariantViolation, match="does not converge"):
         asyncio.run(remove_the_pod_on_the_other_node(0))

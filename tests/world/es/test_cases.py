@@ -9,8 +9,8 @@ import pytest
 
 from common.kube.resource import POD, PVC, STATEFUL_SET
 from es_operator.api.distribution import DISTRIBUTIONS
-from es_operator.observation.settings import EXCLUDE_SETTING
-from es_operator.rules.status import HEALTH_POLL_SECONDS
+from es_operator.cluster.status import HEALTH_POLL_SECONDS
+from es_operator.settings.observation import EXCLUDE_SETTING
 from tests.support.sampling import sampled
 from tests.support.simulation.checkpoints import restored
 from tests.support.simulation.es.scenario import ES

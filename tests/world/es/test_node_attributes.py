@@ -1,7 +1,7 @@
 """An attribute from a node label is added and removed, with each edit forecast before the operator carries it out."""
 
 from common.kube.resource import NODE
-from es_operator.observation.settings import AWARENESS_SETTING
+from es_operator.settings.observation import AWARENESS_SETTING
 from tests.support.es.node_attributes import ZONE, ZONE_LABEL
 from tests.support.simulation.es.forecast import forecast_since, read
 from tests.world.es.test_cases import converged, edited

@@ -5,12 +5,12 @@ import itertools
 import pytest
 
 from common.kube.resource import POD
-from es_operator.act.node_shutdown import delete_own_record, register_shutdown
-from es_operator.act.preconditions import PreconditionFailed
 from es_operator.client.cluster import connect
-from es_operator.observation.calls import RegisterShutdown
-from es_operator.observation.settings import ALLOCATION_SETTING
-from es_operator.rules.overrides import SKIP_ANNOTATION
+from es_operator.cluster.act_preconditions import PreconditionFailed
+from es_operator.cluster.calls import RegisterShutdown
+from es_operator.node_shutdown.act import delete_own_record, register_shutdown
+from es_operator.rollout.overrides import SKIP_ANNOTATION
+from es_operator.settings.observation import ALLOCATION_SETTING
 from tests.support.simulation.es.scenario import ES
 from tests.support.simulation.es.shutdown_record import Shutdown
 from tests.support.simulation.objects import NAME

@@ -5,10 +5,10 @@ import pytest
 
 from common.kube.errors import Conflict
 from common.kube.resource import CONFIG_MAP, POD, PVC, SECRET, STATEFUL_SET
-from es_operator.act.cluster import act
-from es_operator.objects.names import DRAINED_ANNOTATION, settings_file
-from es_operator.observation.calls import DeleteDrainedClaim, LowerReplicas, ReplaceBrokenPod
-from es_operator.observe.workloads import parse_stateful_set
+from es_operator.cluster.act import act
+from es_operator.cluster.calls import DeleteDrainedClaim, LowerReplicas, ReplaceBrokenPod
+from es_operator.workload.names import DRAINED_ANNOTATION, settings_file
+from es_operator.workload.observe import parse_stateful_set
 from tests.support.simulation import operations
 from tests.support.simulation.es.scenario import ES
 from tests.support.simulation.faults import destroy

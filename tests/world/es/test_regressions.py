@@ -8,7 +8,7 @@ import pytest
 
 from common.kube.resource import CONFIG_MAP, POD, PVC, STATEFUL_SET
 from es_operator.api.distribution import DISTRIBUTIONS
-from es_operator.observation.state import INITIAL_MASTERS_KEY, UUID_KEY
+from es_operator.cluster.state import INITIAL_MASTERS_KEY, UUID_KEY
 from tests.support.simulation import operations
 from tests.support.simulation.es.scenario import ES
 from tests.support.simulation.es.world import EsWorld, node_set

@@ -9,8 +9,8 @@ from common.kube.resource import POD
 from common.workload import names
 from es_operator.api import v1
 from es_operator.client.cluster import MAX_ENDPOINTS
-from es_operator.observation.settings import ALLOCATION_SETTING
 from es_operator.operator import OPERATOR
+from es_operator.settings.observation import ALLOCATION_SETTING
 from tests.support.simulation.checkpoints import copy_of
 from tests.support.simulation.objects import NAME
 from tests.world.es.test_cases import converged, edited, run_reconciles

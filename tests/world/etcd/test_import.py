@@ -9,7 +9,7 @@ from unittest.mock import patch
 import pytest
 
 from common.kube.resource import PVC
-from etcd_operator.rules.live_import import checks, start
+from etcd_operator.live_import import checks, start
 from tests.support.sampling import sampled
 from tests.support.simulation.etcd.import_scenario import IMPORT, phase, stage
 from tests.support.simulation.etcd.import_world import ImportWorld
@@ -79,7 +79,7 @@ async def test_second_import_that_started_at_the_same_time_blocks_the_cutover_bu
     with world.connected():
         await converge(IMPORT, world)
         world.request(cutover=True)
-        with patch("etcd_operator.observe.live_import.find_manager", return_value="other/db"):
+        with patch("etcd_operator.live_import.observe.find_manager", return_value="other/db"):
             for _ in range(20):
                 await world.reconcile()
             assert phase(world) == "Joining"

@@ -10,7 +10,7 @@ from typing import NamedTuple
 from common.cli.features.values import mappings, value
 from common.cli.preview.coverage import Cause, group_and_kind
 from common.cli.preview.unknown.syntax import STAND_IN, Variables, fits, is_encrypted
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 from common.kube.resource import CONFIG_MAP, SECRET, Resource
 from common.manifests.document import Document
 from common.workload.mounts import NOT_READ

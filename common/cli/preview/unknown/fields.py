@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 from common.cli.features.values import value
 from common.cli.preview.coverage import flux_owner
 from common.cli.preview.unknown.syntax import Variables, is_encrypted, may_be_literal
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 from common.resources.validate import FieldPath
 
 

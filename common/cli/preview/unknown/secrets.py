@@ -15,10 +15,10 @@ from common.cli.preview.references import LiveClusters, references
 from common.cli.preview.unknown.contents import Provided
 from common.cli.preview.unknown.syntax import STAND_IN, fits
 from common.cli.session import Session
-from common.control.outcome import format_names
 from common.kube.errors import Forbidden
 from common.manifests.document import Document
 from common.resources.validate import format_path
+from common.text import format_names
 from common.workload.mounts import NOT_READ, Mount
 
 _PEM_SUFFIXES = (".crt", ".key", ".pem")

@@ -10,7 +10,7 @@ from typing import Any
 
 from common.cli.features.values import value
 from common.cli.preview.unknown.syntax import STAND_IN, Variables, is_encrypted
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 from common.manifests.document import Document, Finding, Position
 from common.manifests.scalars import resolve
 from common.resources.fields import describe_pattern

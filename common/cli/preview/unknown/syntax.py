@@ -12,7 +12,7 @@ from fnmatch import fnmatchcase
 
 from common.cli.features.values import value
 from common.cli.preview.coverage import FLUX_GROUP
-from common.kube.json_types import JsonDict
+from common.json_types import JsonDict
 from common.resources.validate import FieldPath
 from common.workload.mounts import walk
 

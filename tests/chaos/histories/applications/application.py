@@ -9,9 +9,9 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from common.certificates.secret_annotations import REMOVE_PREVIOUS_CA, ROTATE_CA
-from common.control.condition import epoch
+from common.features.certificates.secret_annotations import REMOVE_PREVIOUS_CA, ROTATE_CA
 from common.kube.quantity import to_bytes, to_millis
+from common.text import epoch
 from deploy.install.cluster import pod_is_ready
 from deploy.local.images.programs import BUSYBOX
 from tests.chaos.histories.actions import SCHEDULES, SITES, Desired

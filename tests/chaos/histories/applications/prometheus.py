@@ -12,8 +12,8 @@ from typing import Any
 
 import aiohttp
 
-from common.certificates.generate import generate_ca, issue_certificate
-from common.certificates.spec import Subject
+from common.features.certificates.generate import generate_ca, issue_certificate
+from common.features.certificates.spec import Subject
 from deploy.install.cluster import pod_is_ready
 from tests.chaos.histories.actions import Desired
 from tests.chaos.histories.applications.application import (

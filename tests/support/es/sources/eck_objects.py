@@ -5,7 +5,7 @@ from functools import cache
 
 from cryptography.hazmat.primitives.asymmetric import rsa
 
-from es_operator.act.auth import hash_password
+from es_operator.auth.act import hash_password
 from tests.support.certificates import CLIENT, SERVER, YEAR_SECONDS, ca, certificate, secret_data
 from tests.support.es.sources.objects import (
     ECK_LABEL,

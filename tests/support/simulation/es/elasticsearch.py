@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from es_operator.api.versions import Version
-from es_operator.observation.settings import ALLOCATION_SETTING, AWARENESS_SETTING, EXCLUDE_SETTING
+from es_operator.settings.observation import ALLOCATION_SETTING, AWARENESS_SETTING, EXCLUDE_SETTING
 from tests.support.simulation.es.node import Disk, Node, startup_error
 from tests.support.simulation.es.shards import ALL, Allocator, Shard
 from tests.support.simulation.es.shutdown_record import Shutdown

@@ -6,8 +6,8 @@ from collections.abc import Callable
 
 from common.kube.resource import CONFIG_MAP, DISRUPTION_BUDGET, POD, PVC, SERVICE, STATEFUL_SET
 from es_operator.api.distribution import DISTRIBUTIONS
-from es_operator.objects.names import CLUSTER_RECORD_ANNOTATION
-from es_operator.observation.settings import ALLOCATION_SETTING
+from es_operator.settings.observation import ALLOCATION_SETTING
+from es_operator.workload.names import CLUSTER_RECORD_ANNOTATION
 from tests.support.simulation import operations
 from tests.support.simulation.es.node import Node
 from tests.support.simulation.es.routine import (

@@ -18,7 +18,7 @@ from common.resources.decode import decode
 from common.resources.kind import CustomResource
 from es_operator.api import v1
 from es_operator.api.versions import Version
-from es_operator.objects.names import DRAINED_ANNOTATION
+from es_operator.workload.names import DRAINED_ANNOTATION
 from tests.support.simulation import invariants
 from tests.support.simulation.cluster import Kubernetes
 from tests.support.simulation.es.elasticsearch import Elasticsearch

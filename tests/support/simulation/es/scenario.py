@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from common.kube.resource import POD, PVC, STATEFUL_SET
 from es_operator.api.versions import parse_version
-from es_operator.objects.names import DRAINED_ANNOTATION
+from es_operator.workload.names import DRAINED_ANNOTATION
 from tests.support.simulation.es.faults import FAULTS, MID_RECONCILE_FAULTS, clear_faults
 from tests.support.simulation.es.routine import move_divergence, unfinished_volumes
 from tests.support.simulation.es.user import follow_status

@@ -10,7 +10,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from es_operator.observation.settings import ALLOCATION_SETTING
+from es_operator.settings.observation import ALLOCATION_SETTING
 from tests.support.simulation.es.elasticsearch import Elasticsearch
 from tests.support.simulation.es.shards import ALL, PRIMARIES, Shard
 from tests.support.simulation.es.shutdown_record import Shutdown

@@ -1,7 +1,7 @@
 """The invariant that the status agrees with the world."""
 
 from common.kube.resource import POD, PVC
-from es_operator.objects.names import DRAINED_ANNOTATION
+from es_operator.workload.names import DRAINED_ANNOTATION
 from tests.support.simulation.es.http_api import Api
 from tests.support.simulation.invariants import InvariantViolation
 

@@ -14,7 +14,7 @@ from common.testing.kubernetes.pods import FakePod, ProcessExit, data_of
 from es_operator.api import v1
 from es_operator.api.versions import Version, image_tag, parse_version
 from es_operator.client.cluster import RequestFailed
-from es_operator.observation.state import UUID_KEY
+from es_operator.cluster.state import UUID_KEY
 from es_operator.operator import OPERATOR
 from tests.support.simulation.es.elasticsearch import Elasticsearch
 from tests.support.simulation.es.invariants import EsChecker

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 
 from etcd_operator.client.cluster import EtcdError
-from etcd_operator.observation.members import CORRUPT, NOSPACE, Alarm
+from etcd_operator.membership.observation import CORRUPT, NOSPACE, Alarm
 from tests.support.simulation.etcd.raft import DataDir, Process
 
 QUOTA = 2 << 30

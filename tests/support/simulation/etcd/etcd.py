@@ -10,7 +10,7 @@ from dataclasses import dataclass, field, replace
 
 from etcd_operator.api.versions import Version
 from etcd_operator.client.cluster import EtcdError, MemberListEntry, MemberStatus, UnhealthyClusterError
-from etcd_operator.observation.state import INITIAL_CLUSTER, INITIAL_STATE
+from etcd_operator.cluster.state import INITIAL_CLUSTER, INITIAL_STATE
 from tests.support.simulation.etcd.alarms import IN_USE, Alarms
 from tests.support.simulation.etcd.cluster_version import STORAGE_VERSION_SINCE, startup_error, update_versions
 from tests.support.simulation.etcd.raft import (

@@ -10,8 +10,8 @@ from common.kube.resource import POD
 from common.testing.kubernetes.api import NAMESPACE
 from common.testing.kubernetes.pods import ProcessExit
 from etcd_operator.client.cluster import EtcdError
-from etcd_operator.observation.state import INITIAL_CLUSTER, INITIAL_STATE
-from etcd_operator.observe.member_metrics import MemberMetrics
+from etcd_operator.cluster.state import INITIAL_CLUSTER, INITIAL_STATE
+from etcd_operator.membership.observe_metrics import MemberMetrics
 from tests.support.simulation.etcd.etcd import ENTRIES
 from tests.support.simulation.etcd.invariants import EtcdChecker
 from tests.support.simulation.etcd.jobs import Jobs
@@ -87,7 +87,7 @@ class SourceNetwork(Network):
     """Whether the source's Service has stopped selecting its pods."""
 
     async def resolve(self, name):
-        """Replace etcd_operator.observe.import_source.resolve."""
+        """Replace etcd_operator.live_import.observe_source.resolve."""
         pods = [pod for pod in self._kubernetes.pods_of(SOURCE) if pod.status.pod_ip]
         if name == f"{SOURCE}.{NAMESPACE}.svc":
             ready = [pod.status.pod_ip for pod in pods if pod.ready and not self.service_moved]
@@ -95,7 +95,7 @@ class SourceNetwork(Network):
         return [pod.status.pod_ip for pod in pods if name == f"{pod.metadata.name}.{SOURCE}.{NAMESPACE}.svc"]
 
     async def read_metrics(self, address, *_):
-        """Replace etcd_operator.observe.member_metrics.read_metrics."""
+        """Replace etcd_operator.membership.observe_metrics.read_metrics."""
         process = self.process(address)
         if process is None:
             return None
@@ -114,9 +114,9 @@ class SourceNetwork(Network):
     def connected(self) -> Iterator[None]:
         with (
             super().connected(),
-            patch("etcd_operator.observe.live_import.read_metrics", self.read_metrics),
-            patch("etcd_operator.observe.live_import.fails_health_check", self.fails_health_check),
-            patch("etcd_operator.observe.import_source.resolve", self.resolve),
+            patch("etcd_operator.live_import.observe.read_metrics", self.read_metrics),
+            patch("etcd_operator.live_import.observe.fails_health_check", self.fails_health_check),
+            patch("etcd_operator.live_import.observe_source.resolve", self.resolve),
         ):
             yield
 
@@ -143,7 +143,7 @@ class ImportWorld(EtcdWorld):
     @contextmanager
     def connected(self):
         """The pods have loopback addresses, which the operator refuses from a real source."""
-        with super().connected(), patch("etcd_operator.observe.import_source.may_dial", lambda *_, **__: True):
+        with super().connected(), patch("etcd_operator.live_import.observe_source.may_dial", lambda *_, **__: True):
             yield
 
     def request(self, **changes):

@@ -11,9 +11,9 @@ from common.control.plan import Plan
 from common.kube.objects import PersistentVolumeClaim, Pod
 from common.kube.resource import CONFIG_MAP, POD, PVC, STATEFUL_SET, Resource
 from etcd_operator.api.versions import MOVE_LEADER_SINCE, Version
-from etcd_operator.observation import calls
-from etcd_operator.observation.state import ClusterRecord, decode_record
-from etcd_operator.rules.membership.scaling import MAX_LAG_ENTRIES
+from etcd_operator.cluster import calls
+from etcd_operator.cluster.state import ClusterRecord, decode_record
+from etcd_operator.membership.scaling import MAX_LAG_ENTRIES
 from tests.support.simulation import invariants
 from tests.support.simulation.cluster import Kubernetes
 from tests.support.simulation.etcd.etcd import ENTRIES, HEALTH_INTERVAL, Etcd, initial_member_id

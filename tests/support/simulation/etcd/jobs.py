@@ -8,7 +8,7 @@ from __future__ import annotations
 from common.kube.resource import POD
 from common.testing.kubernetes.pods import FakePod, ProcessExit, Program
 from common.testing.kubernetes.volumes import claims_of
-from etcd_operator.objects.restore import RESTORE_PART_LABEL
+from etcd_operator.restore.objects import RESTORE_PART_LABEL
 from tests.support.simulation.etcd.etcd import Etcd
 from tests.support.simulation.etcd.invariants import EtcdChecker
 from tests.support.simulation.etcd.raft import DataDir, Entry

@@ -5,7 +5,7 @@ from __future__ import annotations
 from common.kube.quantity import to_bytes
 from common.kube.resource import POD, PVC, STATEFUL_SET
 from etcd_operator.api.versions import Version, parse_version
-from etcd_operator.objects.names import VERSION_ANNOTATION
+from etcd_operator.workload.names import VERSION_ANNOTATION
 from tests.support.simulation.etcd.faults import FAULTS, MID_RECONCILE_FAULTS, clear_faults, follow_status
 from tests.support.simulation.etcd.invariants import is_sound
 from tests.support.simulation.etcd.raft import voters

@@ -15,7 +15,7 @@ from common.kube.errors import ApiError
 from common.kube.resource import POD
 from etcd_operator.client import cluster as etcd_client
 from etcd_operator.client.cluster import EtcdError, MemberStatus
-from etcd_operator.observation.members import Alarm
+from etcd_operator.membership.observation import Alarm
 from tests.support.simulation.cluster import Kubernetes
 from tests.support.simulation.etcd import alarms, cluster_version
 from tests.support.simulation.etcd.etcd import Etcd
@@ -143,7 +143,7 @@ class Network:
         return replace(etcd.status(process, address), cut_off=cut_off)
 
     async def read_leaderless(self, address: str, *_: Any) -> tuple[MemberStatus, Any] | None:
-        """Replace etcd_operator.observe.leaderless.read_leaderless."""
+        """Replace etcd_operator.membership.observe_leaderless.read_leaderless."""
         process = self.process(address)
         if process is None or process.leader or not process.data.commit:
             return None
@@ -173,7 +173,7 @@ class Network:
         for module, name in places:
             setattr(module, name, new[name])
         try:
-            with patch("etcd_operator.observe.leaderless.read_leaderless", self.read_leaderless):
+            with patch("etcd_operator.membership.observe_leaderless.read_leaderless", self.read_leaderless):
                 yield
         finally:
             for module, name in places:

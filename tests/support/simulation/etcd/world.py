@@ -11,8 +11,8 @@ from common.testing.kubernetes.api import NAMESPACE
 from common.testing.kubernetes.pods import FakePod, ProcessExit, Program
 from etcd_operator.api import v1
 from etcd_operator.api.versions import Version, parse_version
-from etcd_operator.objects.names import VERSION_ANNOTATION
 from etcd_operator.operator import OPERATOR
+from etcd_operator.workload.names import VERSION_ANNOTATION
 from tests.support.simulation.cluster import Node
 from tests.support.simulation.etcd.etcd import Etcd
 from tests.support.simulation.etcd.invariants import EtcdChecker, is_sound

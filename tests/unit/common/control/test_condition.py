@@ -1,5 +1,6 @@
-from common.control.condition import changed_conditions, merge_conditions, timestamp
+from common.control.condition import changed_conditions, merge_conditions
 from common.control.plan import Condition
+from common.text import timestamp
 
 NOON = 1_700_000_000.0
 READY = Condition("Available", "True", "Ready", "3 of 3 members are ready")

@@ -6,13 +6,13 @@ import pytest
 from common.control.metadata.manifests import Labeler, built_hash
 from common.control.metadata.sources import requested_entries
 from common.control.operator import World
+from common.features.users.api import UserSpec
 from common.keys import user_keys
 from common.kube.compare import APPLIED_HASH, with_applied_hash
 from common.kube.objects import Job
 from common.kube.resource import CERTIFICATE, JOB, POD_MONITOR, SERVICE, Resource
 from common.resources.decode import decode, decode_spec
 from common.resources.kind import Kind
-from common.users.api import UserSpec
 from common.workload.manifests import owned_object
 from common.workload.monitor_labels import VARIABLE, configured_monitor_labels
 from etcd_operator.api.v1 import KIND as ETCD

@@ -9,12 +9,12 @@ from common.control.outcome import wait
 from common.control.plan import Apply, Condition, Event, Plan, Refused, Step
 from common.engine.application import Application, Cluster, State
 from common.engine.pipeline import plan_cluster
+from common.features.backups.schedules.observation import ObservedSnapshots
+from common.features.hibernation.operations import hibernation_operation
 from common.features.volumes.observation import Volumes
 from common.operations.gate import Gate
-from common.operations.hibernation import Hibernation, hibernation_operation
-from common.operations.settings import Operations
+from common.operations.settings import Hibernation, Operations
 from common.operations.window import Window, defer
-from common.snapshot.schedules.observation import ObservedSnapshots
 from tests.support.declared_backups import CRON_JOB, declared_backups
 
 INVALID = Refused.at("InvalidSpec", "spec.size", "must be at least 1")

@@ -10,7 +10,7 @@ from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from urllib3.exceptions import HTTPError
 
-from common.certificates.spec import KeyPair
+from common.features.certificates.spec import KeyPair
 from common.kube.client import Client
 from common.kube.config import ClientConfig
 from common.kube.errors import Unreachable

@@ -7,8 +7,8 @@ import zlib
 import msgspec
 import pytest
 
+from common.features.backups.lineage.summary import MAX_UNPACKED_BYTES, unpack
 from common.limits.compression import decompress
-from common.snapshot.lineage.summary import MAX_UNPACKED_BYTES, unpack
 from prom_operator.config.published import MAX_CONFIG_BYTES, published_text
 
 

@@ -9,7 +9,7 @@ from aiohttp.test_utils import RawTestServer
 
 from common.limits.errors import ResponseTooLarge
 from etcd_operator.client.http import fails_health_check
-from prom_operator.server.observe import reloader
+from prom_operator.server.reloads import observe_reloader
 
 HOST = "127.0.0.1"
 
@@ -34,7 +34,7 @@ async def test_compressed_response_is_not_decompressed_beyond_the_limit():
 
 
 async def test_oversized_metrics_are_not_read_in_part(monkeypatch):
-    monkeypatch.setattr(reloader, "TIMEOUT_SECONDS", 600)
-    async with serving(body=bytes(reloader.MAX_RESPONSE_BYTES + 1)) as server:
-        with pytest.raises(reloader.Unreachable, match="exceeds the limit"):
-            await reloader.read_metrics(HOST, reloader.Listener(server.port, tls=False))
+    monkeypatch.setattr(observe_reloader, "TIMEOUT_SECONDS", 600)
+    async with serving(body=bytes(observe_reloader.MAX_RESPONSE_BYTES + 1)) as server:
+        with pytest.raises(observe_reloader.Unreachable, match="exceeds the limit"):
+            await observe_reloader.read_metrics(HOST, observe_reloader.Listener(server.port, tls=False))

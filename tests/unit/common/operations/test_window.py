@@ -2,9 +2,9 @@
 
 import pytest
 
-from common.control.condition import epoch, timestamp
 from common.control.plan import Condition, Plan
 from common.operations.window import Window, report_window, window_at
+from common.text import epoch, timestamp
 from common.workload.maintenance_window import MaintenanceWindow
 
 SATURDAY = MaintenanceWindow(schedule="0 2 * * sat", duration="4h", time_zone="Europe/Berlin")

@@ -3,11 +3,11 @@ import dataclasses
 import pytest
 from msgspec.structs import replace
 
+from common.features.backups.api import Destination
+from common.features.backups.schedules.observation import ObservedJob
 from common.replicated.api import RestoreSource, SnapshotInfo
 from common.replicated.observation import BOOTSTRAP, REMOVED_PVC, RESTORED, JobResult, RecordState
 from common.sdk import Apply, ClusterSpec, ClusterStatus, Delete, Storage, observe_example, plan_example
-from common.snapshot.api import Destination
-from common.snapshot.schedules.observation import ObservedJob
 from common.workload.maintenance_window import MaintenanceWindow
 from tests.support.sample_application import CACHE
 

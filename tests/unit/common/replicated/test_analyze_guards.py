@@ -5,12 +5,12 @@ import dataclasses
 import pytest
 from msgspec.structs import replace
 
-from common.certificates.calls import IssueCertificates
-from common.certificates.secret_annotations import ROTATE_CA
+from common.features.backups.schedules.observation import ObservedRun, ObservedSnapshots
+from common.features.certificates.calls import IssueCertificates
+from common.features.certificates.secret_annotations import ROTATE_CA
 from common.replicated import volume_record
 from common.replicated.observation import BOOTSTRAP
 from common.sdk import Refused, Storage, plan_example
-from common.snapshot.schedules.observation import ObservedRun, ObservedSnapshots
 from tests.support.sample_application import CACHE
 from tests.unit.common.replicated.test_analyze import (
     CLOSED,

@@ -9,10 +9,10 @@ import pytest
 from common.replicated import job_context, jobs
 from common.resources.decode import decode
 from common.sdk import Backups, Credential, Failure
-from common.snapshot.backends import open_storage
-from common.snapshot.transfer.storage import BucketConfig
+from common.storage.backends import open_storage
+from common.storage.transfer.storage import BucketConfig
 from tests.support.sample_application import CACHE
-from tests.unit.common.snapshot.programs.test_catalog_retention import store
+from tests.unit.common.features.backups.programs.test_catalog_retention import store
 
 
 @pytest.fixture

@@ -1,5 +1,5 @@
+from common.features.backups.one_time.restore import CreateCluster
 from common.sdk import Apply, build_operator, plan_manifests
-from common.snapshot.one_time.restore import CreateCluster
 from tests.support.planning import resource
 from tests.support.sample_application import CACHE
 

@@ -1,7 +1,7 @@
 import pytest
 
+from common.features.backups.one_time.restore import CREATED_BY_RESTORE
 from common.kube.objects import ObjectMeta
-from common.snapshot.one_time.restore import CREATED_BY_RESTORE
 from common.workload.copies import COPY_OF, is_copy
 from common.workload.rehearsal_copy import REHEARSAL_UID, copy_name
 

@@ -3,8 +3,8 @@
 import msgspec
 import pytest
 
-from common.control.condition import epoch
 from common.kube.objects import CronJob, Pod, StatefulSet
+from common.text import epoch
 from common.workload.shortage import cron_job_lacks_job, stateful_set_lacks_pods
 
 

@@ -1,8 +1,8 @@
 import pytest
 
 from common.cli.features.backup import Place, RestoreRequest, Subject
-from common.snapshot.api import Destination
-from common.snapshot.formats.listing import COMPLETE, StoredSnapshot
+from common.features.backups.api import Destination
+from common.features.backups.formats.listing import COMPLETE, StoredSnapshot
 from es_operator.cli import APPLICATION
 from es_operator.cli.backup import BACKUP
 from tests.support.es.observations import spec_of

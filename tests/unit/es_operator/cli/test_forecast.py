@@ -8,9 +8,9 @@ from es_operator.cli.forecast import predict
 from es_operator.cli.forecast.model import joined_node
 from es_operator.cli.forecast.start import Start
 from es_operator.cli.forecast.templates import desired_templates
-from es_operator.observation.environment import AuxiliaryObject
-from es_operator.observation.upgrade import UpgradeObservation
-from es_operator.observation.workloads import Pvc
+from es_operator.cluster.environment import AuxiliaryObject
+from es_operator.upgrade.observation import UpgradeObservation
+from es_operator.workload.observation import Pvc
 from tests.support.es.observations import (
     UUID,
     asks_for,

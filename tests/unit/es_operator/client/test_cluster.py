@@ -15,8 +15,8 @@ from es_operator.api.versions import Version
 from es_operator.client import cluster as module
 from es_operator.client.cluster import Client, ClusterMetadata, RequestFailed, Unreachable, connect
 from es_operator.client.transport import StickyNodeSelector
-from es_operator.observation.elasticsearch import CLOSED, ClusterState, Health, Node, ShardCopy
-from es_operator.observe.elasticsearch import observe_elasticsearch
+from es_operator.cluster.elasticsearch import CLOSED, ClusterState, Health, Node, ShardCopy
+from es_operator.cluster.observe_elasticsearch import observe_elasticsearch
 from tests.support.es.observations import running
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from common.certificates.handshake_error import Cause
+from common.features.certificates.handshake_error import Cause
 from common.kube.address import pod_address
 from es_operator.client.cluster import Unreachable, connect
 from tests.support.tls_server import tls_server

@@ -12,8 +12,8 @@ import pytest
 from aiohttp import web
 from aiohttp.test_utils import TestServer
 
-from common.certificates.generate import generate_ca, issue_certificate
-from common.certificates.spec import KeyPair, Subject
+from common.features.certificates.generate import generate_ca, issue_certificate
+from common.features.certificates.spec import KeyPair, Subject
 from es_operator.client import cluster as module
 from es_operator.client.cluster import Unauthorized, Unreachable, connect
 from es_operator.client.credentials import Credentials

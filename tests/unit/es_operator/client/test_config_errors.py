@@ -1,7 +1,7 @@
 """The line that says why a cluster rejected an item. The slice `es-releases` has the errors of real nodes."""
 
 from es_operator.client.config_errors import describe_error
-from es_operator.observation.config import MAX_ERROR_LENGTH
+from es_operator.config.observation import MAX_ERROR_LENGTH
 
 
 def test_cause_without_a_reason_does_not_hide_the_one_before_it():

@@ -6,8 +6,8 @@ import pytest
 
 from es_operator.client.cluster import Client, RequestFailed
 from es_operator.client.node_shutdown import shutdown_records
-from es_operator.observation.elasticsearch import Node
-from tests.unit.es_operator.observe.test_upgrade import Server
+from es_operator.cluster.elasticsearch import Node
+from tests.unit.es_operator.upgrade.test_observe import Server
 
 WITHOUT_MODULE = {"_nodes": {"total": 0, "successful": 0, "failed": 0}, "cluster_name": "shop", "nodes": {}}
 """The response of a real node without x-pack-shutdown."""

@@ -12,7 +12,7 @@ from common.limits.memory import memory_account
 from common.sdk import ResponseTooLarge
 from es_operator.client import cluster
 from es_operator.client.transport import MAX_RESPONSE_BYTES
-from es_operator.observe.elasticsearch import observe_elasticsearch
+from es_operator.cluster.observe_elasticsearch import observe_elasticsearch
 from tests.support.es.observations import running
 
 

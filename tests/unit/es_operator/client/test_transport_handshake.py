@@ -5,16 +5,16 @@ from __future__ import annotations
 import pytest
 from msgspec.structs import replace
 
-from common.certificates.handshake_error import Cause, HandshakeError
-from common.certificates.spec import KeyPair
+from common.features.certificates.handshake_error import Cause, HandshakeError
+from common.features.certificates.spec import KeyPair
 from common.kube.address import pod_address
 from es_operator.analyze import analyze
 from es_operator.client import cluster as module
 from es_operator.client.cluster import Unreachable, connect
 from es_operator.client.credentials import Credentials
-from es_operator.observation.state import TlsConfig
-from es_operator.observation.tls import TlsObservation
-from es_operator.observe.tls import with_handshake_errors
+from es_operator.cluster.state import TlsConfig
+from es_operator.tls.observation import TlsObservation
+from es_operator.tls.observe import with_handshake_errors
 from tests.support.certificates import ca, certificate
 from tests.support.es.observations import replaced, running, spec_of
 from tests.support.ports import free_port

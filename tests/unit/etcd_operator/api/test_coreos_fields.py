@@ -6,8 +6,8 @@ import pytest
 
 from common.resources.decode import decode_spec
 from etcd_operator.api import coreos_v1beta1, coreos_v1beta2, coreos_v1beta2_backup, coreos_v1beta2_restore, v1
-from etcd_operator.observation.restore import resolve_legacy_source
 from etcd_operator.operator import OPERATOR
+from etcd_operator.restore.observation import resolve_legacy_source
 from tests.support.legacy_plans import Planned
 
 V1BETA1 = coreos_v1beta1.KIND

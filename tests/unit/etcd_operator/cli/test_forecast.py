@@ -17,8 +17,8 @@ from common.kube.resource import CONFIG_MAP, POD, PVC, STATEFUL_SET
 from common.resources.decode import decode
 from etcd_operator.api import coreos_v1beta1, coreos_v1beta2, coreos_v1beta2_backup, v1, v1_restore
 from etcd_operator.cli.forecast import forecast
-from etcd_operator.observation.live_import import ImportState, encode_import_state
-from etcd_operator.observation.state import IMPORT_KEY
+from etcd_operator.cluster.state import IMPORT_KEY
+from etcd_operator.live_import.observation import ImportState, encode_import_state
 from etcd_operator.operator import OPERATOR
 
 PODS = ("db-0", "db-1", "db-2")

@@ -13,8 +13,8 @@ import grpc
 import pytest
 from aetcd import rpc
 
+from etcd_operator.backup.jobs.source import SnapshotClient
 from etcd_operator.client.cluster import EtcdError, session
-from etcd_operator.jobs.backup_source import SnapshotClient
 
 SETTINGS = bytes.fromhex("000000 04 00 00000000")
 GOAWAY = bytes.fromhex("000008 07 00 00000000 7fffffff 00000000")

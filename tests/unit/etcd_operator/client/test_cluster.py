@@ -11,13 +11,13 @@ import pytest
 from aetcd import rpc
 from aetcd.rpc import rpc_pb2_grpc
 
-from common.certificates.generate import generate_ca, issue_certificate
-from common.certificates.spec import Subject
+from common.features.certificates.generate import generate_ca, issue_certificate
+from common.features.certificates.spec import Subject
 from common.kube.address import pod_address
 from etcd_operator.client.cluster import UnhealthyClusterError, fetch_statuses, session
 from etcd_operator.client.members import query_cluster
-from etcd_operator.observation.members import Alarm, ClusterProtocol
-from etcd_operator.observation.tls import Credentials
+from etcd_operator.membership.observation import Alarm, ClusterProtocol
+from etcd_operator.tls.observation import Credentials
 
 
 class Maintenance(rpc_pb2_grpc.MaintenanceServicer):

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from common.certificates.handshake_error import Cause, HandshakeError
-from common.certificates.spec import KeyPair
+from common.features.certificates.handshake_error import Cause, HandshakeError
+from common.features.certificates.spec import KeyPair
 from etcd_operator.client.members import query_cluster
-from etcd_operator.observation.tls import Credentials
+from etcd_operator.tls.observation import Credentials
 from tests.support.certificates import CLIENT, ca, certificate
 from tests.support.ports import free_port
 from tests.support.tls_server import tls_server

@@ -1,7 +1,7 @@
 import pytest
 
+from common.features.backups.one_time.restore import CREATED_BY_RESTORE
 from common.resources.decode import decode
-from common.snapshot.one_time.restore import CREATED_BY_RESTORE
 from common.workload.copies import COPY_OF
 from prom_operator.api.v1 import KIND
 

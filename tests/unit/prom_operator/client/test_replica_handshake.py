@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from common.snapshot.failure import Failure
+from common.storage.failure import Failure
 from prom_operator.client.replica import PrometheusClient
 from tests.support.certificates import ca, certificate
 from tests.support.tls_server import tls_server

@@ -6,8 +6,8 @@ import pytest
 
 from common.control.spec import accepted_spec
 from common.kube.resource import SERVICE_MONITOR
-from prom_operator.server.observation.calls import PatchAdoptedStatefulSet, ReadReferences
-from prom_operator.server.observation.workload import ADOPTION_ANNOTATION, INPUT_HASH
+from prom_operator.server.calls import PatchAdoptedStatefulSet, ReadReferences
+from prom_operator.server.observation import ADOPTION_ANNOTATION, INPUT_HASH
 from tests.support.prom.deployed import SPECS, STORAGE, Deployed, actions, condition
 from tests.support.prom.observations import (
     NO_SAFE_DEFAULTS,

@@ -7,12 +7,12 @@ from msgspec.structs import replace
 
 from common.control.reconcile.live_checks import LiveChecks
 from common.sdk import Conflict, Delete, Step
-from prom_operator.server.observation import calls
-from prom_operator.server.observation.writes import MetricsEndpoint
+from prom_operator.server import calls
+from prom_operator.server.full_disks.observation import MetricsEndpoint
 from tests.support.kube.in_memory import client_of, new_api
 from tests.support.prom.deployed import Deployed
-from tests.unit.prom_operator.server.rules.test_rebalancing import MOVE, placed
-from tests.unit.prom_operator.server.rules.test_wal_repair import HEALTHY, RESUMED, measured, writes_of
+from tests.unit.prom_operator.server.full_disks.test_wal_repair import HEALTHY, RESUMED, measured, writes_of
+from tests.unit.prom_operator.server.rollout.test_rebalancing import MOVE, placed
 
 POD = "prometheus-x-1"
 

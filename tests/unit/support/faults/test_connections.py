@@ -9,8 +9,8 @@ from pathlib import Path
 
 import pytest
 
-from common.certificates.generate import generate_ca, issue_certificate
-from common.certificates.spec import Subject
+from common.features.certificates.generate import generate_ca, issue_certificate
+from common.features.certificates.spec import Subject
 from tests.support import connections
 
 

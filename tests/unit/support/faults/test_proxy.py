@@ -15,7 +15,7 @@ from contextlib import asynccontextmanager
 import aiohttp
 import pytest
 
-from common.certificates.generate import generate_ca
+from common.features.certificates.generate import generate_ca
 from common.kube import informer as informer_module
 from common.kube import transport
 from common.kube.client import Client

@@ -1,6 +1,6 @@
 from common.cli import terminal
 from common.cli.backup.catalog import snapshot_table, window_table
-from common.snapshot.formats.listing import COMPLETE, PARTIAL, RecoverableWindow, StoredSnapshot
+from common.features.backups.formats.listing import COMPLETE, PARTIAL, RecoverableWindow, StoredSnapshot
 
 
 def test_the_newest_snapshot_is_last_and_names_stay_text():

@@ -10,10 +10,10 @@ from common.cli.backup.flags import DestinationFlags
 from common.cli.backup.transfers import Transfer
 from common.cli.errors import CommandError
 from common.cli.features.backup import Place
-from common.snapshot.api import Destination
-from common.snapshot.coverage import Coverage, Part
-from common.snapshot.formats.listing import COMPLETE, Listing, RecoveryPoint, StoredSnapshot
-from common.snapshot.lineage.model import ROOT_CA_DIRECTORY
+from common.features.backups.api import Destination
+from common.features.backups.coverage import Coverage, Part
+from common.features.backups.formats.listing import COMPLETE, Listing, RecoveryPoint, StoredSnapshot
+from common.features.backups.lineage.model import ROOT_CA_DIRECTORY
 from common.workload.job_defaults import JobDefaults
 from tests.unit.common.cli.backup.test_target import EXAMPLES, etcd, live
 

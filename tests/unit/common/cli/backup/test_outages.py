@@ -6,11 +6,11 @@ from unittest.mock import Mock
 import pytest
 
 from common.cli.backup import bucket, run
+from common.features.backups.api import Destination
+from common.features.backups.formats.listing import to_log
+from common.features.backups.formats.report import Report
 from common.kube.errors import ApiError, Forbidden, Unreachable
 from common.kube.resource import JOB
-from common.snapshot.api import Destination
-from common.snapshot.formats.listing import to_log
-from common.snapshot.formats.report import Report
 from common.workload.job_defaults import JobDefaults
 
 METADATA = {"metadata": {"namespace": "default", "name": "db-copy", "uid": "1"}}

@@ -5,7 +5,7 @@ from common.cli.backup.flags import DestinationFlags
 from common.cli.backup.places import choose_place
 from common.cli.errors import CommandError
 from common.cli.features.backup import Place, Subject
-from common.snapshot.api import Destination
+from common.features.backups.api import Destination
 
 ETCD = applications()[0]
 DB = Subject(ETCD, ETCD.clusters[0], "team", "db")

@@ -2,7 +2,7 @@ import pytest
 
 from common.cli.backup.point_in_time import parse_target
 from common.cli.errors import USAGE, CommandError
-from common.snapshot.one_time.target import RecoveryTarget
+from common.features.backups.one_time.target import RecoveryTarget
 
 NOW = 86400.5
 

@@ -12,10 +12,10 @@ from common.cli.clusters import all_kinds
 from common.cli.errors import CommandError
 from common.cli.features.backup import Place
 from common.cli.features.cluster import Cluster
+from common.features.backups.api import Destination
 from common.manifests.check import check
 from common.manifests.document import Document, Position
 from common.manifests.read import read_manifests
-from common.snapshot.api import Destination
 from common.workload.job_defaults import JobDefaults
 
 DEPLOY = Path(__file__).parents[5] / "deploy"

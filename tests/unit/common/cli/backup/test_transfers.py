@@ -8,7 +8,7 @@ import pytest
 
 from common.cli.backup import transfers
 from common.cli.errors import CommandError
-from common.snapshot.formats.report import Report
+from common.features.backups.formats.report import Report
 
 SNAPSHOT = b"snapshot"
 

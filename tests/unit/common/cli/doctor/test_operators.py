@@ -7,7 +7,7 @@ import pytest
 from common.cli.doctor.operators import Installation, check_kinds, judge_installation, judge_statuses, judge_version
 from common.cli.features.cluster import Cluster
 from common.cli.status.causes import Events, pod_causes
-from common.control.condition import epoch
+from common.text import epoch
 from etcd_operator.cli import APPLICATION
 from prom_operator.cli import APPLICATION as PROMETHEUS
 

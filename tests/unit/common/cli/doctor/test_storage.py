@@ -3,7 +3,7 @@
 import pytest
 
 from common.cli.doctor.storage import DEFAULT_ANNOTATIONS, default_class, judge_claims, judge_class
-from common.control.condition import epoch
+from common.text import epoch
 
 NOON = "2026-01-01T12:00:00Z"
 

@@ -2,8 +2,8 @@ from dataclasses import replace
 
 from msgspec import structs
 
-from common.certificates.secret_annotations import ROTATE_CA
 from common.cli.registered.forecast import predict
+from common.features.certificates.secret_annotations import ROTATE_CA
 from common.sdk import ClusterSpec, Condition, Operation, OperationType, Plan, Storage, observe_example, wait
 from postgres_operator.api import Facts, PostgresSpec
 from postgres_operator.application import POSTGRES

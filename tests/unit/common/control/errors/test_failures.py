@@ -7,7 +7,7 @@ import pytest
 from common.control.errors.failures import Failure, failure_of, summarize, with_failures
 from common.control.plan import Condition, Plan
 from common.kube.errors import error_from_response
-from prom_operator.server.rules.status import PODS_KEPT
+from prom_operator.server.status import PODS_KEPT
 
 DENIED = Failure("Forbidden", "Cannot write Service db: exceeded quota", "Raise it.", denied=True)
 MESSAGE = "Cannot write Service db: exceeded quota. Raise it."

@@ -10,7 +10,7 @@ from common.control.reconcile.selinux import with_shared_level
 from common.kube.compare import APPLIED_HASH, with_applied_hash
 from common.kube.lookup import Lookup
 from common.kube.objects import ObjectMeta
-from etcd_operator.objects.restore import cleanup_job
+from etcd_operator.restore.objects import cleanup_job
 from tests.support.etcd.observations import cluster
 from tests.support.prom.observations import applied
 from tests.support.prom.operations import accepted, request_snapshot

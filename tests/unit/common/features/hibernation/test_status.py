@@ -1,6 +1,6 @@
 from common.control.combine import combine
 from common.features.hibernation.status import report_missing_pvcs, report_stopped
-from common.operations.hibernation import Hibernation
+from common.operations.settings import Hibernation
 from tests.support.readiness import cases
 
 

@@ -7,7 +7,7 @@ from es_operator.cli.forecast import predict
 from es_operator.cli.forecast.start import Start
 from es_operator.cli.forecast.takeover import with_stop
 from es_operator.cli.forecast.templates import desired_templates
-from es_operator.observation.takeover import Source
+from es_operator.takeover.observation import Source
 from tests.support.es.observations import asks_for, health, node_set, replaced, with_cluster
 from tests.support.es.takeovers import NODES, down, reporting, takeover_spec, taking_over
 

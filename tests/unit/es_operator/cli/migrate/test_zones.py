@@ -7,7 +7,7 @@ import pytest
 import yaml
 
 from es_operator.cli.migrate.zones import LABELS_ANNOTATION
-from es_operator.observation.settings import AWARENESS_SETTING
+from es_operator.settings.observation import AWARENESS_SETTING
 from tests.support.es.migration import migrate, node_container
 from tests.support.es.node_attributes import ZONE, ZONE_LABEL
 

@@ -3,17 +3,17 @@
 import msgspec
 from msgspec.structs import replace
 
-from common.certificates.observation import ObservedCA, ObservedCertificate
-from common.certificates.secret_annotations import REMOVE_PREVIOUS_CA, ROTATE_CA
 from common.engine.forecast.result import Forecast
 from common.engine.forecast.templates import Templates
+from common.features.certificates.observation import ObservedCA, ObservedCertificate
+from common.features.certificates.secret_annotations import REMOVE_PREVIOUS_CA, ROTATE_CA
 from common.features.volumes.observation import StorageClasses
+from etcd_operator.auth.observation import AuthObservation, LiveAuth, ManagedAuth
 from etcd_operator.cli.forecast.simulation import predict
 from etcd_operator.cli.forecast.templates import deployed_template
-from etcd_operator.objects.tls import desired_certificates
-from etcd_operator.observation.auth import AuthObservation, LiveAuth, ManagedAuth
-from etcd_operator.observation.members import NOSPACE, Alarm
-from etcd_operator.observation.tls import TlsObservation, desired_tls_config
+from etcd_operator.membership.observation import NOSPACE, Alarm
+from etcd_operator.tls.objects import desired_certificates
+from etcd_operator.tls.observation import TlsObservation, desired_tls_config
 from tests.support.etcd.observations import KEY, cluster, spec, terminating
 
 DEBUG = {"logLevel": "debug"}

@@ -2,8 +2,8 @@
 
 import pytest
 
+from prom_operator.alertmanager import files
 from prom_operator.config.alertmanager.generate import BaseConfig
-from prom_operator.controllers.alertmanager.objects import files
 from tests.support.prom.alertmanager import BASE_CONFIG, cluster, config_text, planned
 
 TYPO = BASE_CONFIG + "  webhook_configs: [{url: 'http://hooks/hunter2', send_resolve: true}]\n"

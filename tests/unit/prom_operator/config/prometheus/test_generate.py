@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from common.control.plan import Delete
-from prom_operator.server.observation.calls import CreateConfiguration
+from prom_operator.server.calls import CreateConfiguration
 from tests.support.prom.observations import (
     EVERYTHING,
     Cluster,

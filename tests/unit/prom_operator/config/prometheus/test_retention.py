@@ -18,7 +18,7 @@ from tests.support.prom.observations import (
     prometheus,
     refusal,
 )
-from tests.unit.prom_operator.server.rules.test_rollout import Running, sets
+from tests.unit.prom_operator.server.rollout.test_rules import Running, sets
 
 NEW = "v3.14.0"
 OLD = "v3.5.0"

@@ -24,7 +24,7 @@ from tests.support.prom.observations import (
     refusal,
     skipped_message,
 )
-from tests.unit.prom_operator.server.rules.test_rollout import Running
+from tests.unit.prom_operator.server.rollout.test_rules import Running
 
 PARTS = [f"prometheus-p-part-{n}-of-2" for n in range(3)]
 

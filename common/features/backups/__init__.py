@@ -1,0 +1,1 @@
+"""Snapshots and restores: schedules, Jobs, retention, and their status."""

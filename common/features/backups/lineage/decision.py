@@ -1,0 +1,291 @@
+"""Decides where a cluster without data gets it. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from enum import Enum
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from common.features.backups.coverage import Piece, assemble
+from common.features.backups.formats.listing import COMPLETE, LATEST, PARTIAL, StoredSnapshot, newest_first, select
+from common.features.backups.lineage.graph import Cluster, Descent, Lineage
+from common.features.backups.lineage.model import Ancestry, Branch, Inventory
+from common.text import epoch, timestamp
+
+MAX_CLOCK_SKEW_SECONDS = 60
+
+
+class Action(Enum):
+    """What the cluster does."""
+
+    START_EMPTY = "StartEmpty"
+    RESTORE = "Restore"
+    FOLLOW = "Follow"
+    WAIT = "Wait"
+
+
+class Intent(Struct, frozen=True, kw_only=True):
+    """What the spec and the annotations ask for."""
+
+    follows: str = ""
+    """The destination that a standby follows."""
+    promote: bool = False
+    chosen: str = ""
+    """An ID of the cluster whose backups the user has chosen, as `Source.choice` gives it."""
+    is_running: bool = False
+    """Whether the descendants of the chosen cluster are only copies, as when that cluster itself asks."""
+    ignored_promotion: str = ""
+    """The time of a promotion that the user overrules."""
+
+
+class Source(Struct, frozen=True, kw_only=True):
+    """The backups of one cluster under one prefix."""
+
+    destination: str
+    newest: StoredSnapshot
+    """The newest that is known to apply. Its `prefix` is that of all."""
+    ids: Cluster
+    until: str = ""
+    """Later backups of an ancestor are not part of the data."""
+    tested: str = ""
+    """When a cluster that may be only a test of this one was last restored."""
+
+    @property
+    def choice(self) -> str:
+        """The ID with which a user chooses it.
+
+        An ID that stays in Git leads to its newest descendant. With a time, it passes over those that exist now.
+        """
+        id_ = self.newest.owner_uid or self.newest.cluster_id or "unknown"
+        return f"{id_}@{self.tested}" if self.tested else id_
+
+    def includes(self, backup: StoredSnapshot) -> bool:
+        """Whether a backup in the same destination is one of these."""
+        ids = {backup.owner_uid, backup.cluster_id} - {""}
+        is_own = bool(ids & self.ids) if self.ids else not ids
+        in_time = not self.until or epoch(backup.time) <= epoch(self.until)
+        return is_own and in_time and backup.prefix == self.newest.prefix and not backup.safety
+
+
+class Decision(Struct, frozen=True, kw_only=True):
+    """The answer. If it is to wait, the sources are those that a user's explicit restore would take."""
+
+    action: Action
+    sources: tuple[Source, ...] = ()
+    """The backups of the selected cluster and then of its ancestors, newest first."""
+    ancestry: Ancestry | None = None
+    """That of a cluster that is restored from the sources. Its time is that of the decision."""
+    left_out: tuple[Source, ...] = ()
+    """The other clusters whose data the selected one does not have."""
+    promotion: Branch | None = None
+    """The promotion that has superseded the selected cluster."""
+    unreadable: tuple[str, ...] = ()
+
+
+def decide(intent: Intent, destinations: Mapping[str, Inventory | None], now: str = "") -> Decision:
+    """Return what a cluster without data does. A destination that was not read is None, and never counts as empty.
+
+    Among equally new backups, the earlier destination wins.
+    """
+    if unreadable := tuple(name for name, inventory in destinations.items() if inventory is None):
+        return Decision(action=Action.WAIT, unreadable=unreadable)
+    read = {name: inventory for name, inventory in destinations.items() if inventory is not None}
+    lineage = Lineage(*read.values())
+    tips = _tips(lineage, lineage.backups)
+    intent = _with_plain_choice(lineage, intent, tips)
+    selected = _select(lineage, intent, tips, read)
+    if selected is None:
+        unusable = tuple(_newest_source(lineage, tip, read) for tip in tips)
+        if intent.follows and not (unusable and intent.promote):
+            return Decision(action=Action.FOLLOW, left_out=unusable)
+        if lineage.backups:
+            return Decision(action=Action.WAIT, left_out=unusable)
+        return _without_backups(lineage, intent)
+
+    head = _loaded_by_standby(lineage, selected, read[intent.follows]) if intent.follows else selected
+    others = [tip for tip in tips if tip != head and _has_data(lineage, tip)]
+    originals = [
+        one for one in lineage.possible_originals(head, lineage.cluster(intent.chosen)) if _has_data(lineage, one)
+    ]
+    left_out = [_newest_source(lineage, other, read) for other in others]
+    left_out += (
+        replace(_newest_source(lineage, original, read), tested=_last_restore_from(lineage, original, tips))
+        for original in originals
+        if original not in others
+    )
+    sources = tuple(_line(lineage, head, read))
+    promotion = lineage.superseding(head)
+    if promotion is not None and promotion.ancestry.time == intent.ignored_promotion:
+        promotion = None
+    newest = next(backup for backup in lineage.backups_of(head) if not backup.safety)
+    ancestry = lineage.ancestry_from(replace(sources[0].newest, time=newest.time), now)
+    decision = Decision(
+        action=Action.RESTORE,
+        sources=sources,
+        ancestry=replace(ancestry, confirmed=bool(lineage.possible_originals(head)) and not originals),
+        left_out=tuple(left_out),
+        promotion=promotion,
+    )
+    has_rival = head != selected or any(_overlaps(lineage, head, other) for other in others)
+    diverged = (has_rival and intent.chosen not in head) or bool(originals)
+    if any(source.destination == intent.follows and source.ids == head for source in sources):
+        # Following changes nothing, but a promotion cannot be undone.
+        in_doubt = intent.promote and diverged
+        return replace(decision, action=Action.WAIT if in_doubt else Action.FOLLOW, promotion=None)
+    return replace(decision, action=Action.WAIT) if diverged or promotion is not None else decision
+
+
+def latest(inventory: Inventory, own_id: str = "", now: str = "") -> Decision:
+    """Return the decision for a restore, drill or listing that asks one destination for its latest backup.
+
+    A cluster that has backups with data there gets its own. The caller asked explicitly, so it uses the sources even if
+    the action is to wait, and reports what is left out.
+    """
+    lineage = Lineage(inventory)
+    own = _usable(lineage.backups_of(lineage.cluster(own_id))) if own_id else None
+    intent = Intent(chosen=own_id, is_running=True) if own is not None and not own.empty else Intent()
+    return decide(intent, {"-": inventory}, now)
+
+
+def pieces(sources: Sequence[Source], backups: Sequence[StoredSnapshot]) -> list[Piece[StoredSnapshot]]:
+    """Return what a recovery takes from each backup. A partial one counts for the parts that it has in full."""
+    usable = (b for b in backups if b.state == COMPLETE or (b.state == PARTIAL and b.coverage is not None))
+    return assemble(newest_first(b for b in usable if any(source.includes(b) for source in sources)))
+
+
+def _has_data(lineage: Lineage, cluster: Cluster) -> bool:
+    return not all(backup.empty for backup in lineage.backups_of(cluster))
+
+
+def _with_plain_choice(lineage: Lineage, intent: Intent, tips: Sequence[Cluster]) -> Intent:
+    """The time in a choice counts only until the next recovery has stored a backup."""
+    chosen, _, tested = intent.chosen.partition("@")
+    is_current = bool(tested) and tested == _last_restore_from(lineage, lineage.cluster(chosen), tips)
+    return replace(intent, chosen=chosen, is_running=intent.is_running or is_current)
+
+
+def _last_restore_from(lineage: Lineage, cluster: Cluster, tips: Sequence[Cluster]) -> str:
+    heirs = (tip for tip in tips if cluster in lineage.ancestors(tip))
+    return timestamp(max(map(lineage.restored_at, heirs), default=0.0))
+
+
+def _without_backups(lineage: Lineage, intent: Intent) -> Decision:
+    """A lifecycle rule can delete the backups of a superseded cluster, whose standby still takes the writes."""
+    promotion = next((branch for branch in lineage.branches if branch.ancestry.promoted), None)
+    ignored = {intent.ignored_promotion, *(branch.ignored_promotion for branch in lineage.branches)}
+    if promotion is None or promotion.ancestry.time in ignored:
+        return Decision(action=Action.START_EMPTY)
+    return Decision(action=Action.WAIT, promotion=promotion)
+
+
+def _tips(lineage: Lineage, backups: Sequence[StoredSnapshot]) -> list[Cluster]:
+    """Return the clusters with backups that no descendant has replaced, the most recently active first."""
+    writers = dict.fromkeys(backup.writer for backup in newest_first(backups) if not backup.safety)
+    clusters = list(dict.fromkeys(map(lineage.cluster_of, writers)))
+    replaced = {
+        ancestor
+        for cluster in clusters
+        if _usable(lineage.backups_of(cluster)) is not None
+        for ancestor, descent in lineage.ancestors(cluster).items()
+        if _replaces(lineage, cluster, ancestor, descent)
+    }
+    return [cluster for cluster in clusters if cluster not in replaced] or clusters[:1]
+
+
+def _replaces(lineage: Lineage, cluster: Cluster, ancestor: Cluster, descent: Descent) -> bool:
+    """Whether a cluster has a backup with an ancestor's data, and the ancestor has taken no writes since."""
+    own = lineage.backups_of(cluster)
+    theirs = lineage.backups_of(ancestor)
+    if not theirs:
+        return True
+    if own[0].taken < theirs[0].taken and own[0].taken < descent.time:
+        return False  # it was restored in place, and lost before its next backup
+    if own[0].taken < descent.time and ancestor not in lineage.ancestors(
+        cluster, own[0].taken + MAX_CLOCK_SKEW_SECONDS
+    ):
+        return False  # likewise, and its backups have unrelated data
+    if not descent.time and all(backup.empty for backup in own):
+        return False  # an owner marker also names a successor that gave up its restore
+    # Without a promotion, an ancestor that still stores backups is the original, and this is a copy.
+    was_promoted = lineage.last_promotion(cluster) > lineage.last_promotion(ancestor)
+    is_idle = was_promoted and bool(descent.fork.revision) and theirs[0].revision == descent.fork.revision
+    return is_idle or theirs[0].taken <= max(descent.time or own[-1].taken, epoch(descent.fork.until))
+
+
+def _select(lineage: Lineage, intent: Intent, tips: Sequence[Cluster], read: Mapping[str, Inventory]) -> Cluster | None:
+    """Return the cluster whose data is wanted, or None if no backup is usable."""
+    chosen = lineage.cluster(intent.chosen)
+    if chosen and _usable(lineage.backups_of(chosen)) is not None:
+        # The choice may stay in Git. After the next loss, it must not bring back the same old data.
+        heirs = [tip for tip in tips if chosen in lineage.ancestors(tip)]
+        return chosen if intent.is_running or chosen in tips else _newest(lineage, heirs) or chosen
+    if not intent.follows:
+        return _newest(lineage, tips)
+    followed = _newest(lineage, _tips(lineage, read[intent.follows].backups))
+    if followed is None:
+        promoted = [tip for tip in tips if lineage.last_promotion(tip) and lineage.superseding(tip) is None]
+        return _newest(lineage, promoted)
+    heirs = [tip for tip in tips if followed in lineage.ancestors(tip)]
+    if followed not in tips:
+        return _newest(lineage, heirs) or followed
+    return followed if lineage.superseding(followed) is None else _newest(lineage, [followed, *heirs])
+
+
+def _loaded_by_standby(lineage: Lineage, selected: Cluster, followed: Inventory) -> Cluster:
+    """The members of a standby load the newest continuous backup, even if another cluster there is wanted."""
+    stream = next((backup for backup in newest_first(followed.backups) if backup.timeline), None)
+    is_there = any(lineage.cluster_of(backup.writer) == selected for backup in followed.backups)
+    return lineage.cluster_of(stream.writer) if stream is not None and is_there else selected
+
+
+def _newest(lineage: Lineage, clusters: Sequence[Cluster]) -> Cluster | None:
+    best = newest_first(filter(None, (_usable(lineage.backups_of(cluster)) for cluster in clusters)))
+    backup = min(best, key=lambda one: one.empty, default=None)
+    return None if backup is None else lineage.cluster_of(backup.writer)
+
+
+def _overlaps(lineage: Lineage, head: Cluster, other: Cluster) -> bool:
+    """Whether another cluster still stored backups after this one had started."""
+    theirs = _usable(lineage.backups_of(other))
+    started = lineage.restored_at(head) or lineage.backups_of(head)[-1].taken
+    return theirs is not None and (theirs.taken > started or head in lineage.ancestors(other))
+
+
+def _line(lineage: Lineage, head: Cluster, read: Mapping[str, Inventory]) -> Iterator[Source]:
+    yield from _sources(lineage, head, "", read)
+    for ancestor, descent in lineage.ancestors(head).items():
+        yield from _sources(lineage, ancestor, descent.fork.until, read)
+
+
+def _sources(lineage: Lineage, cluster: Cluster, until: str, read: Mapping[str, Inventory]) -> list[Source]:
+    sources = []
+    for name, inventory in read.items():
+        own = [backup for backup in inventory.backups if lineage.cluster_of(backup.writer) == cluster]
+        applying = [backup for backup in own if not until or backup.taken <= epoch(until)]
+        for prefix in dict.fromkeys(backup.prefix for backup in applying):
+            if newest := _usable([backup for backup in applying if backup.prefix == prefix]):
+                sources.append(Source(destination=name, newest=newest, ids=cluster, until=until))
+    by_time = sorted(sources, key=lambda source: (not source.newest.empty, source.newest.taken), reverse=True)
+    return sorted(by_time, key=lambda source: _revisions_ahead(source.newest, by_time[0].newest), reverse=True)
+
+
+def _revisions_ahead(backup: StoredSnapshot, newest: StoredSnapshot) -> int:
+    """Different nodes record the times, so the revision decides between backups of about the same time."""
+    if backup.cluster_id != newest.cluster_id or newest.taken - backup.taken > MAX_CLOCK_SKEW_SECONDS:
+        return 0
+    return max(0, (backup.revision or 0) - (newest.revision or 0))
+
+
+def _newest_source(lineage: Lineage, cluster: Cluster, read: Mapping[str, Inventory]) -> Source:
+    backups = lineage.backups_of(cluster)
+    newest = _usable(backups) or backups[0]
+    name = next(name for name, inventory in read.items() if newest in inventory.backups)
+    return Source(destination=name, newest=newest, ids=cluster)
+
+
+def _usable(backups: Sequence[StoredSnapshot]) -> StoredSnapshot | None:
+    """Return the latest backup, or else the newest partial one: one red index can make all of them partial."""
+    partial = newest_first(backup for backup in backups if backup.state == PARTIAL and not backup.safety)
+    return select(backups, LATEST) or next(iter(partial), None)

@@ -1,0 +1,41 @@
+"""The annotations with which a user settles a conflict in a lineage, and the messages that name them. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from common.features.backups.lineage.decision import Source
+from common.features.backups.lineage.model import Branch
+from common.keys import user_keys
+from common.text import format_names
+
+CHOICE_ANNOTATION = user_keys.RECOVER_BRANCH
+IGNORE_PROMOTION = user_keys.IGNORE_PROMOTION
+SUPERSEDED = "Superseded"
+
+
+def describe(source: Source, url: str = "") -> str:
+    """Name the backups of one cluster."""
+    newest = source.newest
+    details = [newest.owner[:100], url, f"up to {newest.time}"]
+    if source.tested:
+        details.append("the original, if the later branch was a test in another Kubernetes cluster")
+    return f"branch {source.choice} ({', '.join(filter(None, details))})"
+
+
+def diverged(options: Sequence[str]) -> str:
+    """Ask the user to choose among described branches."""
+    return (
+        f"The backups have no single newest state: {format_names(options, 3)}. "
+        f"To choose the data, set the annotation {CHOICE_ANNOTATION} to the ID of a branch."
+    )
+
+
+def superseded_backup(promotion: Branch) -> str:
+    """Explain why a lost cluster is not recovered."""
+    time = promotion.ancestry.time
+    return (
+        f"Standby {str(promotion.owner)[:100]} was promoted at {time}, and this cluster's backups lack its writes. "
+        "Make this cluster a standby of that one. To restore the backups anyway, so that both can take writes, "
+        f"set the annotation {IGNORE_PROMOTION}={time}"
+    )

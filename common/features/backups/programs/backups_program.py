@@ -1,0 +1,249 @@
+"""The `backups` command, which scheduled copies and `triad backups verify`, `copy` and `download` run in a Job."""
+
+from __future__ import annotations
+
+import argparse
+import hashlib
+import hmac
+import os
+import socket
+import sys
+import time
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import suppress
+from typing import NamedTuple
+
+import msgspec
+
+from common.features.backups.formats.listing import LATEST, StoredSnapshot, select, to_log
+from common.features.backups.formats.report import (
+    CHECKS_SKIPPED,
+    DOWNLOAD_PORT,
+    FRAME_HEADER_BYTES,
+    PROGRAM,
+    Check,
+    CopyResult,
+    Report,
+)
+from common.features.backups.formats.result import BaseResult, shorten
+from common.features.backups.programs.cleanup import abort_uploads
+from common.features.backups.programs.copy_retention import CopyRetention
+from common.features.backups.programs.copying import LONGEST_RUN_SECONDS, Copier
+from common.features.backups.programs.entrypoint import (
+    MAX_MESSAGE_LENGTH,
+    add_bucket_options,
+    add_termination_log_option,
+    request_from,
+    run_restore_job,
+)
+from common.features.backups.programs.list_program import ListRequest
+from common.features.backups.programs.verification import check_manifests, check_snapshots, checked_contents
+from common.storage.backends import open_storage
+from common.storage.failure import PERMANENT_REASONS, STORAGE_FULL, Failure
+from common.storage.transfer.storage import BucketConfig, HashingStream, Storage
+from common.text import epoch
+
+SNAPSHOT_MISSING = "SnapshotMissing"
+DOWNLOAD_INTERRUPTED = "DownloadInterrupted"
+COPY_INCOMPLETE = "CopyIncomplete"
+CLIENT_SECONDS = 300.0
+"""How long a download waits for the `triad` command to connect, or to take more data."""
+_TOKEN_BYTES = 32
+
+
+def verify_folder(
+    storage: Storage, request: ListRequest, snapshots: Sequence[StoredSnapshot], whole: bool, folder: str = ""
+) -> Iterator[Check]:
+    """Check each snapshot against its manifest. `folder` is how their keys start after the prefix."""
+    yield from check_snapshots(storage, snapshots)
+    if whole:
+        yield from check_manifests(storage, storage.list_(f"{request.prefix}/{folder}"), snapshots)
+
+
+class BackupFormat(NamedTuple):
+    """What an application knows about its backups. The defaults suit snapshots that are one object each."""
+
+    list_: Callable[[Storage, ListRequest], Sequence[StoredSnapshot]]
+    verify: Callable[[Storage, ListRequest, Sequence[StoredSnapshot], bool], Iterable[Check]] = verify_folder
+    """Checks these snapshots and what belongs to them. With the flag, they are all that the prefix has."""
+    copy: Callable[[Copier, Sequence[StoredSnapshot]], Iterable[Check]] = Copier.snapshots
+    """Copies and verifies what the target lacks, and applies its retention."""
+    contents: Callable[[Storage, StoredSnapshot], Iterable[bytes]] = lambda at, one: checked_contents(at, one.key)
+    """Yields the file that the application's own tool reads. Raises Failure unless it is intact.
+
+    If the snapshot has a timeline, the file includes that up to the snapshot's `revision`.
+    """
+    collect: Callable[[Storage, str], str] = lambda storage, prefix: ""
+    """Deletes the shared objects that no snapshot of a copy needs after its retention, and returns a warning."""
+
+
+def _parser(operator: str) -> argparse.ArgumentParser:
+    """Return the parser for the options that common/cli/backup/transfers.py and copies/objects.py pass."""
+    command = argparse.ArgumentParser(prog=f"{operator} {PROGRAM}", description="Verify, copy or download backups.")
+    add = command.add_argument
+    add("--action", required=True, choices=("verify", "copy", "download"), help="what to do")
+    add_bucket_options(command)
+    add("--prefix", default="", help="key prefix of the cluster")
+    add("--select", default="", metavar="SNAPSHOT", help="verify or download only this snapshot, or the latest")
+    add("--timeline", default="", metavar="ID", help="download the snapshot with this continuous backup replayed on it")
+    add("--to-revision", type=int, metavar="N", help="with --timeline, the last revision to replay")
+    add("--owner-uid", default="", help="UID of the cluster, if it exists")
+    add("--target", default="", metavar="JSON", help="the destination of a copy")
+    add("--target-prefix", default="", help="key prefix of a copy")
+    add("--scheduled", action="store_true", help="report a copy in the JSON result, and fail if a check fails")
+    add("--keep", dest="count", type=int, help="maximum number of each schedule's snapshots in the copy")
+    add("--max-age", type=float, metavar="SECONDS", help="delete a copy's snapshots this much older than its newest")
+    add(
+        "--released-until",
+        type=epoch,
+        default=0.0,
+        metavar="TIME",
+        help="let irreplaceable snapshots expire until then",
+    )
+    add("--token-sha256", default="", metavar="DIGEST", help="digest of the token that a download's client must send")
+    add("--port", type=int, default=DOWNLOAD_PORT, help="loopback port of a download (default: %(default)s)")
+    add_termination_log_option(command)
+    return command
+
+
+def run_backups_program(operator: str, backups: BackupFormat, arguments: Sequence[str]) -> int:
+    """Write the report to stdout and a failure to the termination message, and return the exit code."""
+    options = _parser(operator).parse_args(arguments)
+
+    def work() -> BaseResult:
+        request = request_from(ListRequest, options)
+        storage = open_apart(request.place)
+        snapshots = backups.list_(storage, request)
+        if options.action == "copy" and options.scheduled:
+            return _scheduled_copy(backups, _copier(storage, request, options), snapshots, options)
+        if options.action == "verify":
+            report = Report(checks=tuple(backups.verify(storage, request, snapshots, not request.select)))
+        elif options.action == "copy" and snapshots:
+            report = _copy(backups, _copier(storage, request, options), snapshots)
+        else:
+            report = _download(backups, storage, select(snapshots, request.select or LATEST), snapshots, options)
+        if not report.checks:
+            requested = f"snapshot {request.select}" if request.select not in ("", LATEST) else "snapshots"
+            raise Failure(SNAPSHOT_MISSING, f"Found no {requested} in {storage.name}/{request.prefix}")
+        sys.stdout.buffer.write(to_log(report))
+        sys.stdout.flush()
+        return BaseResult()
+
+    return run_restore_job(work, PERMANENT_REASONS, options.termination_log)
+
+
+def open_apart(config: BucketConfig) -> Storage:
+    """Open a destination, and undo the variables with which S3's client finds its Secret, as a copy has two."""
+    environment = dict(os.environ)
+    try:
+        return open_storage(config)
+    finally:
+        for name in os.environ.keys() - environment.keys():
+            del os.environ[name]
+        os.environ.update(environment)
+
+
+def _target(options: argparse.Namespace) -> BucketConfig:
+    config = msgspec.json.decode(options.target, type=BucketConfig)
+    return msgspec.structs.replace(config, encryption_keys=options.encryption_keys)
+
+
+def _copier(source: Storage, request: ListRequest, options: argparse.Namespace) -> Copier:
+    retention = request_from(CopyRetention, options)
+    return Copier(source, request.prefix, open_apart(_target(options)), options.target_prefix, retention)
+
+
+def _copy(
+    backups: BackupFormat, copier: Copier, snapshots: Sequence[StoredSnapshot], *, scheduled: bool = False
+) -> Report:
+    copier.claim(scheduled=scheduled)
+    try:
+        checks = list(backups.copy(copier, snapshots))
+    except Failure as failed:
+        if failed.reason == STORAGE_FULL:
+            _collect(backups, copier)
+        raise
+    finally:
+        copier.stopped = True
+    if all(check.result != "Failed" for check in checks):
+        copier.marker.set_verified()
+    _collect(backups, copier)
+    return Report(checks=(*copier.passed, *checks), copied=copier.copied, present=copier.present, size=copier.size)
+
+
+def _collect(backups: BackupFormat, copier: Copier) -> None:
+    abort_uploads(copier.target, f"{copier.target_prefix}/", time.time() - LONGEST_RUN_SECONDS)
+    with copier.cleaning_up():
+        if copier.retention.is_limited and (warning := backups.collect(copier.target, copier.target_prefix)):
+            copier.warnings.append(warning)
+
+
+def _scheduled_copy(
+    backups: BackupFormat, copier: Copier, snapshots: Sequence[StoredSnapshot], options: argparse.Namespace
+) -> CopyResult:
+    """A source without snapshots is new if the copy has none either. Otherwise it has lost them."""
+    checks = _copy(backups, copier, snapshots, scheduled=True).checks if snapshots else ()
+    if failed := [check for check in checks if check.result == "Failed"]:
+        raise Failure(COPY_INCOMPLETE, f"{len(failed)} of {len(checks)} checks failed. {_describe(failed)}")
+    copies = backups.list_(copier.target, ListRequest(place=_target(options), prefix=copier.target_prefix))
+    if copies and not snapshots:
+        problem = f"{copier.source.name}/{copier.prefix} no longer has snapshots"
+        raise Failure(SNAPSHOT_MISSING, f"{problem}. The copy keeps its {len(copies)}; take a snapshot")
+    warnings = list(copier.warnings)
+    if skipped := [check for check in checks if check.result == "Skipped"]:
+        warnings.insert(0, f"{CHECKS_SKIPPED}: {_describe(skipped)}")
+    newest = select(copies, LATEST)
+    return CopyResult(newest=newest.time if newest else "", warning=shorten("; ".join(warnings), MAX_MESSAGE_LENGTH))
+
+
+def _describe(checks: Iterable[Check]) -> str:
+    return "; ".join(f"{check.name}: {check.message}" for check in checks)
+
+
+def _download(
+    backups: BackupFormat,
+    storage: Storage,
+    chosen: StoredSnapshot | None,
+    snapshots: Sequence[StoredSnapshot],
+    options: argparse.Namespace,
+) -> Report:
+    if chosen is None:
+        return Report()
+    desired = chosen
+    details = f"taken at {chosen.time}"
+    if options.timeline:
+        desired = msgspec.structs.replace(chosen, timeline=options.timeline, revision=options.to_revision)
+        details += f", with timeline {options.timeline} up to revision {options.to_revision}"
+    sent = HashingStream(backups.contents(storage, desired))
+    with _await_client(options.port, options.token_sha256) as client:
+        for frame in _frames(sent):
+            try:
+                client.sendall(frame)
+            except OSError as error:
+                raise Failure(DOWNLOAD_INTERRUPTED, f"The connection ended after {sent.size} bytes: {error}") from None
+        with suppress(OSError):
+            client.recv(1)  # a port forward can drop data that is still in transit when the pod ends
+    others = (Check(one.name, "Skipped", "Another shard; download it too") for one in snapshots if one != chosen)
+    return Report(checks=(Check(chosen.name, "OK", details), *others), size=sent.size, sha256=sent.sha256)
+
+
+def _frames(chunks: Iterable[bytes]) -> Iterator[bytes]:
+    yield from (len(chunk).to_bytes(FRAME_HEADER_BYTES, "big") + chunk for chunk in chunks if chunk)
+    yield bytes(FRAME_HEADER_BYTES)
+
+
+def _await_client(port: int, token_sha256: str) -> socket.socket:
+    """Return the first connection that sends the token. Others may also forward ports, but not read the backup."""
+    with socket.create_server(("127.0.0.1", port)) as listener:
+        listener.settimeout(CLIENT_SECONDS)
+        while True:
+            try:
+                client = listener.accept()[0]
+            except TimeoutError:
+                raise Failure(DOWNLOAD_INTERRUPTED, "The triad command did not connect") from None
+            client.settimeout(10)
+            with suppress(OSError), client.makefile("rb") as received:
+                if hmac.compare_digest(hashlib.sha256(received.read(_TOKEN_BYTES)).hexdigest(), token_sha256):
+                    client.settimeout(CLIENT_SECONDS)
+                    return client
+            client.close()

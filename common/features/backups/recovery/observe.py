@@ -1,0 +1,144 @@
+"""Reads the state of the search for earlier backups from the caches."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from msgspec.structs import replace
+
+from common.control.key import Key
+from common.control.objects import inventory
+from common.control.operator import World
+from common.control.plan import Condition
+from common.features.backups.api import CopySchedule, SnapshotSchedule
+from common.features.backups.formats.result import decode_result
+from common.features.backups.one_time.restore import CREATED_BY_RESTORE
+from common.features.backups.recovery.search import (
+    APPLICATION,
+    CONDITION,
+    BackupSearch,
+    Location,
+    NewestBackup,
+    SearchJob,
+)
+from common.features.backups.schedules.copy_names import COPY_SUFFIX
+from common.features.backups.schedules.observe import job_image, job_start_error, termination_result
+from common.features.backups.schedules.observed_copies import CopyPod
+from common.features.backups.workloads.arguments import key_prefix
+from common.keys import core_keys
+from common.kube.objects import Job, Pod
+from common.kube.resource import JOB, POD, PVC, STATEFUL_SET
+from common.resources.kind import CustomResource
+from common.text import epoch
+from common.workload import names
+from common.workload.manifests import has_previous_owner, owner_reference
+
+RECENT_SECONDS = 3600.0
+"""A schedule may be added, or the first reconcile be interrupted, for this long after the resource was created."""
+GRACE_SECONDS = 30.0
+"""How long a pod may lag behind its Job in the cache, or take to be scheduled."""
+
+
+def observe_search(key: Key, resource: CustomResource, world: World, locations: Iterable[Location]) -> BackupSearch:
+    """Observe the search of these locations. Without a cluster, no search starts on its own."""
+    meta = resource.metadata
+    by_job: dict[str, Location] = {}
+    for location in locations:
+        by_job.setdefault(location.job_name(meta), location)
+    own = (job for job in world.owned(key, JOB) if job.metadata.labels.get(names.APPLICATION) == APPLICATION)
+    young = not resource.status or world.now - epoch(meta.creation_timestamp) < RECENT_SECONDS
+    return BackupSearch(
+        key=key,
+        meta=meta,
+        owner=owner_reference(resource.kind.resource, meta),
+        image=job_image(),
+        now=world.now,
+        locations=by_job,
+        jobs={job.metadata.name: _observe_job(job, by_job.get(job.metadata.name), world) for job in own},
+        reported=_reported(resource),
+        recent=young and not world.offline,
+        previewed=(world.offline or world.is_preview) and not resource.status,
+        inherits_data=CREATED_BY_RESTORE in meta.annotations or _has_earlier_objects(key, resource, world),
+    )
+
+
+def schedule_locations(key: Key, schedules: Iterable[SnapshotSchedule], pod: CopyPod) -> Iterator[Location]:
+    """Yield the locations of the schedules in a cluster's own spec, and then those of their copies."""
+    copies: list[Location] = []
+    for schedule in schedules:
+        prefix = key_prefix(schedule.destination, key.namespace, key.name)
+        location = Location(schedule.name, schedule.destination, prefix, pod.labels, pod.pod_template, pod.settings)
+        yield location
+        if schedule.copy is not None:
+            copies.append(copy_location(key, location, schedule.copy))
+    yield from copies
+
+
+def copy_location(key: Key, original: Location, copy: CopySchedule) -> Location:
+    """Return the location of a schedule's second copy."""
+    return replace(
+        original,
+        schedule=original.schedule + COPY_SUFFIX,
+        destination=copy.readable(original.destination),
+        prefix=key_prefix(copy.destination, key.namespace, key.name),
+        role="copy",
+    )
+
+
+def _has_earlier_objects(key: Key, resource: CustomResource, world: World) -> bool:
+    """Whether a PVC or StatefulSet is older than the resource, or arrived while its import was awaited."""
+    meta = resource.metadata
+    cutoff = epoch(meta.creation_timestamp)
+    if inventory.was_imported(resource):
+        cutoff += inventory.IMPORT_TIMEOUT_SECONDS
+    return any(
+        epoch(found.creation_timestamp) < cutoff and not (found.deletion_timestamp or has_previous_owner(found, meta))
+        for found in (one.metadata for kind in (PVC, STATEFUL_SET) for one in world.owned(key, kind))
+    )
+
+
+def _reported(resource: CustomResource) -> Condition | None:
+    found = resource.condition(CONDITION)
+    return Condition(CONDITION, found["status"], found.get("reason", ""), found.get("message", "")) if found else None
+
+
+def _observe_job(job: Job, location: Location | None, world: World) -> SearchJob:
+    dismissed_before = core_keys.DISMISSED_BEFORE in job.metadata.annotations
+    return replace(_observe_outcome(job, location, world), dismissed_before=dismissed_before)
+
+
+def _observe_outcome(job: Job, location: Location | None, world: World) -> SearchJob:
+    meta = job.metadata
+    end = job.end
+    pods = _pods(job, location, world) if location is not None else []
+    if end is None:
+        late = world.now - epoch(meta.creation_timestamp) > GRACE_SECONDS
+        return SearchJob(uid=meta.uid, problem=_start_problem(job, location, pods) if late else "")
+    ended = epoch(end.last_transition_time or meta.creation_timestamp)
+    result = termination_result(pods, lambda message: decode_result(message, NewestBackup))
+    if result is not None and result.reason:
+        return SearchJob(uid=meta.uid, ended=ended, problem=f"{result.reason}: {result.message}")
+    if end.type != "Complete":
+        return SearchJob(uid=meta.uid, ended=ended, problem=f"Job {meta.name} failed: {end.reason}: {end.message}")
+    if result is None and world.now - ended > GRACE_SECONDS:
+        return SearchJob(uid=meta.uid, ended=ended, problem=f"The result of Job {meta.name} was lost")
+    return SearchJob(uid=meta.uid, ended=ended, result=result)
+
+
+def _pods(job: Job, location: Location, world: World) -> list[Pod]:
+    """Return the pods of this Job, and not those of an earlier attempt with the same name."""
+    labels = location.pod_labels
+    meta = job.metadata
+    pods: list[Pod] = world.owned(Key(labels[names.KIND], meta.namespace, labels[names.INSTANCE]), POD)
+    return [pod for pod in pods if any(owner.uid == meta.uid for owner in pod.metadata.owner_references)]
+
+
+def _start_problem(job: Job, location: Location | None, pods: list[Pod]) -> str:
+    """The kubelet reports a missing Secret only in an event."""
+    name = job.metadata.name
+    secret = " and ".join(location.destination.secret_names if location is not None else ())
+    if error := job_start_error(job, pods):
+        return f"Job {name} cannot start: {error}"
+    if secret and pods and all(pod.status.phase == "Pending" for pod in pods):
+        return f"The pod of Job {name} has not started. Check that Secret {secret} exists."
+    return ""

@@ -1,0 +1,284 @@
+"""Searches the destinations of a new cluster's schedules for the backups of an earlier cluster. Pure.
+
+A GitOps tool applies the same manifest after a namespace is lost, and the empty replacement would look healthy. So a
+cluster without data waits for the search. If that finds backups, an optional restore takes them, and any other cluster
+waits for the user's choice. A cluster that has already started only reports what the search finds.
+
+The condition is the only state: while it is missing or Unknown, the search has not finished.
+"""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Mapping
+from functools import cached_property
+from typing import Literal
+
+import msgspec
+from msgspec import Struct
+
+from common.control.key import Key
+from common.control.plan import Condition
+from common.features.backups.api import Destination
+from common.features.backups.formats.listing import COMPLETE, PROGRAM, StoredSnapshot, newest_first
+from common.features.backups.formats.result import BaseResult
+from common.features.backups.job_settings import JobSettings
+from common.features.backups.lineage import messages
+from common.features.backups.lineage.decision import Action, Decision, Intent, Source, decide
+from common.features.backups.lineage.model import Ancestry, Inventory
+from common.features.backups.lineage.summary import unpack
+from common.features.backups.one_time.restore import skips_initial_restore
+from common.features.backups.workloads.arguments import bucket_options, format_args, s3_mounts, without_empty
+from common.features.backups.workloads.jobs import JobTemplate, job_name
+from common.json_types import JsonMapping
+from common.keys import user_keys
+from common.kube.objects import ObjectMeta
+from common.text import timestamp
+
+CONDITION = "EarlierBackupsIgnored"
+IGNORED_METRIC = "earlier_backups_ignored"
+DISMISS_ANNOTATION = user_keys.IGNORE_EARLIER_BACKUPS
+APPLICATION = "backup-search"
+"""The label of the Jobs. Their pods have the labels of a snapshot Job's, so that the same NetworkPolicies apply."""
+SEARCHING = "SearchingBackups"
+SEARCH_FAILED = "BackupSearchFailed"
+SELECTED = "BackupSelected"
+DIVERGED = "BackupsDiverged"
+PROMOTED = "StandbyPromoted"
+LEFT_OUT = "BackupsLeftOut"
+BACKUPS_EXIST = "EarlierBackupsExist"
+OPTIONAL_RESTORE_NOTE = "It starts from the newest backup of its schedules, or empty if they have none."
+DEADLINE_SECONDS = 600.0
+RETRY_SECONDS = 300.0
+AWAITED_RETRY_SECONDS = 30.0
+_LATER_FIELDS = ("azure", "gcs", "volume", "clientEncryption")
+"""Unless they are set, the names of the Jobs stay those of the release before them."""
+
+Origin = Literal["empty", "optional", "unspecified", "data", "undecided"]
+"""Where a cluster's data comes from: nowhere, an optional restore that has not finished, or a restore or import.
+It is unspecified while a new cluster that asks for no restore may not start empty. While it is undecided, or the
+cluster is paused, the search does not advance.
+"""
+
+
+class NewestBackup(BaseResult, frozen=True, omit_defaults=True, rename="camel", kw_only=True):
+    """The result of a search Job. Without a time, the location has no backups."""
+
+    time: str = ""
+    name: str = ""
+    """The newest snapshot, as `triad restore --from` takes it; empty if a continuous backup is newer."""
+    prefix: str = ""
+    timeline: str = ""
+    """The newest timeline, if there is a continuous backup."""
+    summary: str = ""
+    """The packed inventory of the location."""
+    omitted_until: str = ""
+    """The time up to which backups did not fit in the summary."""
+
+    @classmethod
+    def of(cls, source: Source, inventory: Inventory) -> NewestBackup:
+        """Return the newest backup of a source."""
+        timelines = (b.timeline for b in newest_first(inventory.backups) if b.timeline and source.includes(b))
+        newest = source.newest
+        return cls(time=newest.time, name=newest.name, prefix=newest.prefix, timeline=next(timelines, ""))
+
+    @property
+    def inventory(self) -> Inventory | None:
+        """What the location holds. A Job of release 0.2.0 reports only its newest backup."""
+        if self.summary:
+            return unpack(self.summary)
+        only = StoredSnapshot(
+            name=self.name, prefix=self.prefix, time=self.time, state=COMPLETE, timeline=self.timeline
+        )
+        return Inventory(backups=(only,) if self.time else ())
+
+
+class Location(Struct, frozen=True):
+    """Where a schedule stores its snapshots, and how its Jobs run."""
+
+    schedule: str
+    destination: Destination
+    prefix: str
+    pod_labels: Mapping[str, str]
+    pod_template: JsonMapping
+    settings: JobSettings
+    role: Literal["schedule", "copy", "followed"] = "schedule"
+    """The cluster takes over only the prefix of a schedule. A standby has the backup that it follows as a location."""
+
+    @property
+    def url(self) -> str:
+        """The location, for messages."""
+        return self.destination.url(self.prefix)
+
+    def job_name(self, cluster: ObjectMeta) -> str:
+        """Return the name of the search Job. Schedules that share a location share the Job."""
+        fields = {n: v for n, v in msgspec.to_builtins(self.destination).items() if v or n not in _LATER_FIELDS}
+        digest = hashlib.sha256(msgspec.json.encode([cluster.uid, fields, self.prefix])).hexdigest()
+        return job_name(cluster.name, f"search-{digest[:8]}")
+
+
+class SearchJob(Struct, frozen=True, kw_only=True):
+    """An observed search Job."""
+
+    uid: str
+    ended: float = 0.0
+    """Seconds since the epoch; 0 while it runs."""
+    problem: str = ""
+    """Why it failed, or why its pod does not start."""
+    result: NewestBackup | None = None
+    """Set only if it succeeded."""
+    dismissed_before: bool = False
+
+
+class Found(Struct, frozen=True):
+    """The backups of one cluster in one location."""
+
+    location: Location
+    backup: NewestBackup
+    source: Source | None = None
+
+
+class BackupSearch(Struct, frozen=True, kw_only=True, dict=True):
+    """The observed state of the search. The default is that of a resource that is never searched for."""
+
+    key: Key = Key("", "", "")
+    meta: ObjectMeta = ObjectMeta(name="")
+    owner: Mapping[str, object] = {}
+    """The owner reference of the Jobs."""
+    image: str = ""
+    now: float = 0.0
+    locations: Mapping[str, Location] = {}
+    jobs: Mapping[str, SearchJob] = {}
+    """Like `locations`, by the name of the Job."""
+    reported: Condition | None = None
+    recent: bool = False
+    """Whether the resource is new enough for a search to start. Older ones predate the search or their schedules."""
+    previewed: bool = False
+    """Whether the resource is only a manifest. Its plan shows what happens if the search finds nothing."""
+    inherits_data: bool = False
+    """Whether a restore created the resource, or it has objects that were retained or imported."""
+    promote: bool = False
+    """Whether a standby is to be promoted."""
+    ancestry: Ancestry | None = None
+    """Where a restore got the cluster's data, if that is known."""
+
+    @property
+    def followed(self) -> str:
+        """The name of the location that a standby follows, or an empty string."""
+        return next((name for name, location in self.locations.items() if location.role == "followed"), "")
+
+    @cached_property
+    def inventories(self) -> dict[str, Inventory | None]:
+        """What each location holds, or None until it has been read."""
+        read = {name: job.result.inventory for name, job in self.jobs.items() if job.result is not None}
+        return {name: read.get(name) for name in self.locations}
+
+    @cached_property
+    def decision(self) -> Decision:
+        """What a cluster without data does. The time of its ancestry is when the search ended."""
+        if not self.locations:
+            return Decision(action=Action.WAIT)
+        intent = Intent(
+            follows=self.followed,
+            promote=self.promote,
+            chosen=self.meta.annotations.get(messages.CHOICE_ANNOTATION, ""),
+            ignored_promotion=self.meta.annotations.get(messages.IGNORE_PROMOTION, ""),
+        )
+        ended = max((job.ended for name, job in self.jobs.items() if name in self.locations), default=0.0)
+        return decide(intent, self.inventories, timestamp(ended))
+
+    def found(self, source: Source) -> Found:
+        """Return a source of the decision with its location."""
+        inventory = self.inventories[source.destination] or Inventory()
+        return Found(self.locations[source.destination], NewestBackup.of(source, inventory), source)
+
+    @property
+    def results(self) -> list[Found] | None:
+        """The sources of the recovery, newest first, or None while the cluster has to wait."""
+        if self.decision.action is Action.WAIT:
+            return None
+        return [self.found(source) for source in self.decision.sources]
+
+    @property
+    def newest(self) -> Found | None:
+        """The first of the results."""
+        return next(iter(self.results or ()), None)
+
+    @property
+    def found_nothing(self) -> bool:
+        """Whether every location was read, none has a backup, and there is nothing to follow."""
+        return self.decision.action is Action.START_EMPTY
+
+    @property
+    def dismissed(self) -> bool:
+        """Whether the user does not need the backups that the cluster lacks."""
+        return self.meta.annotations.get(DISMISS_ANNOTATION) == "true"
+
+    @property
+    def allows_empty_start(self) -> bool:
+        """Whether a cluster that has no data and asks for no restore may start.
+
+        A dismissal that came with the manifest may have stayed in Git since an earlier loss, so it does not count.
+        """
+        jobs = (job for name, job in self.jobs.items() if name in self.locations)
+        is_answered = self.dismissed and any(not job.dismissed_before for job in jobs)
+        has_no_backups = not self.locations or self.found_nothing or self.previewed
+        return has_no_backups or skips_initial_restore(self.meta) or is_answered
+
+    @property
+    def notes(self) -> tuple[str, ...]:
+        """What `triad plan` says about a manifest that asks for no restore."""
+        if not self.previewed or not self.locations or self.inherits_data:
+            return ()
+        return ("It starts once a Job has found no earlier backups. If there are some, it waits for you to choose.",)
+
+    @property
+    def awaits_choice(self) -> bool:
+        """Whether the status asks the user to choose between a restore and an empty start."""
+        return self.reported is not None and (self.reported.status, self.reported.reason) == ("Unknown", BACKUPS_EXIST)
+
+    @property
+    def concluded(self) -> bool:
+        """Whether the status already says how the cluster started."""
+        unfinished = (SEARCHING, SEARCH_FAILED, SELECTED, DIVERGED, PROMOTED)
+        return self.reported is not None and self.reported.reason not in unfinished and not self.awaits_choice
+
+
+class Application(Struct, frozen=True, kw_only=True):
+    """What differs between the applications."""
+
+    package: str
+    reference: str
+    """The kind as the `triad` command takes it, such as `etcd`."""
+    restores_in_place: bool = True
+    takes_over_prefix: bool = True
+    """Whether a cluster that waits for the search continues to write where its predecessor did."""
+    restore_request: str = "spec.restoreFrom.optional to true"
+    """What the user sets to get an optional restore."""
+
+
+def listing_template(
+    at: Location,
+    package: str,
+    namespace: str,
+    image: str,
+    query: Mapping[str, object],
+    timeout: float,
+    program: str = PROGRAM,
+) -> JobTemplate:
+    """Return the template of a Job that reads a location, without an owner."""
+    to = at.destination
+    options = {**bucket_options(to), "path-style": to.path_style, "prefix": at.prefix, **query}
+    return JobTemplate(
+        program=program,
+        namespace=namespace,
+        labels=at.pod_labels,
+        owner={},
+        image=image,
+        arguments=[package, program, *format_args(without_empty(options))],
+        secrets=s3_mounts(to),
+        longest=timeout,
+        pod_template=at.pod_template,
+        settings=at.settings,
+        location=to,
+    )

@@ -1,0 +1,1 @@
+"""Moves a member off a node whose loss would be an outage."""

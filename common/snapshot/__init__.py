@@ -1,1 +1,0 @@
-"""Snapshots and restores: schedules, Jobs, storage, retention, and their status."""

@@ -1,0 +1,1 @@
+"""Object storage, archives and encryption. This package imports nothing of Kubernetes."""

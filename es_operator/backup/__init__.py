@@ -1,0 +1,1 @@
+"""Snapshots: schedules and ElasticsearchSnapshot resources."""

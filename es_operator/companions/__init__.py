@@ -1,0 +1,1 @@
+"""Kibana, Cerebro and the exporter."""

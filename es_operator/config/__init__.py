@@ -1,0 +1,1 @@
+"""ElasticsearchConfig resources: the templates, policies and other items in a cluster."""

@@ -1,0 +1,1 @@
+"""The keystore, with the secure settings and the keys of repositories."""

@@ -1,0 +1,1 @@
+"""Bootstrapping a cluster, and adding, draining, replacing and removing nodes."""

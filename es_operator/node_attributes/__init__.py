@@ -1,0 +1,1 @@
+"""Node attributes from the labels of Kubernetes nodes."""

@@ -1,1 +1,0 @@
-"""Pure builders of the Kubernetes objects that a cluster owns."""

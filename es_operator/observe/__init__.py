@@ -1,1 +1,0 @@
-"""The observe phase: reads the informer caches and Elasticsearch, and writes nothing."""

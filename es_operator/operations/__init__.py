@@ -1,0 +1,1 @@
+"""The operations of a cluster, and the gate that admits them."""

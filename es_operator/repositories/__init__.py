@@ -1,0 +1,1 @@
+"""What nodes and Jobs need in order to reach a snapshot repository."""

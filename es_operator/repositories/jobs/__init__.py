@@ -1,0 +1,1 @@
+"""How Jobs register a repository, and read and copy its files."""

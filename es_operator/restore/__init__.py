@@ -1,0 +1,1 @@
+"""Restores, the recovery of a new cluster, and drills."""

@@ -1,0 +1,1 @@
+"""The program that restores snapshots and runs drills, without access to Kubernetes."""

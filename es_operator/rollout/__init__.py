@@ -1,0 +1,1 @@
+"""Restarting, resizing and stopping nodes."""

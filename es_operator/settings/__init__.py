@@ -1,0 +1,1 @@
+"""elasticsearch.yml, the dynamic cluster settings, and the blocks and filters among them."""

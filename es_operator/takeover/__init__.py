@@ -1,0 +1,1 @@
+"""Taking over a running cluster from ECK or a Helm release."""

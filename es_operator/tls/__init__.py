@@ -1,0 +1,1 @@
+"""Certificates, their renewal, and the rotation of the CA."""

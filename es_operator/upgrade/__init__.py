@@ -1,0 +1,1 @@
+"""Upgrades, and the checks that precede them."""

@@ -1,0 +1,1 @@
+"""ElasticsearchUser resources: their accounts, permissions and Secrets, and their revocation."""

@@ -1,0 +1,1 @@
+"""The nodes' volumes: their StorageClasses, free space, expansion and moves."""

@@ -1,0 +1,1 @@
+"""The node groups with their StatefulSets, pods, Services and ConfigMap."""

@@ -1,0 +1,25 @@
+"""The templates, object metadata and pod selector that all builders share."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from common.workload import names
+from common.workload.manifests import object_metadata, owner_reference
+from common.workload.templates import Templates
+from es_operator.cluster.observation import Observation
+from es_operator.workload.names import APPLICATION, cluster_labels
+
+TEMPLATES = Templates("es_operator.workload")
+
+
+def metadata(observed: Observation, name: str, annotations: Mapping[str, str] | None = None) -> dict[str, object]:
+    """The metadata of an owned object."""
+    labels = cluster_labels(observed.key, observed.layout)
+    owner = owner_reference(observed.resource, observed.meta)
+    return object_metadata(observed.key.namespace, name, labels, owner, dict(annotations) if annotations else None)
+
+
+def selector(observed: Observation, **more: str) -> dict[str, str]:
+    """Labels that select pods of this cluster."""
+    return {**names.selector(APPLICATION, observed.key.kind, observed.key.name), **more}

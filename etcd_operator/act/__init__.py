@@ -1,1 +1,0 @@
-"""Effects: executes the calls of a plan after checking their preconditions."""

@@ -1,0 +1,1 @@
+"""Snapshots: schedules, EtcdSnapshot and EtcdBackup resources."""

@@ -1,1 +1,0 @@
-"""Controllers for the snapshot, backup and restore resources."""

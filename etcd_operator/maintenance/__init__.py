@@ -1,0 +1,1 @@
+"""The space in the database: the quota, alarms, compaction and defragmentation."""

@@ -1,1 +1,0 @@
-"""Pure builders for the Kubernetes objects that a cluster owns."""

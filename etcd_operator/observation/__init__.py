@@ -1,1 +1,0 @@
-"""Observed state, calls and persisted state. This package holds data only."""

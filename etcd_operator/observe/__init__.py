@@ -1,1 +1,0 @@
-"""Reads the caches and queries etcd to build an Observation."""

@@ -1,0 +1,1 @@
+"""Recognizing a permanent loss of quorum, and recovering from it."""

@@ -1,0 +1,47 @@
+"""Keeps a restore or rebuild from bringing back access that was revoked."""
+
+from __future__ import annotations
+
+from msgspec.structs import replace
+
+from common.features.users.identity import is_generated
+from common.sdk import Apply, Step
+from etcd_operator.auth.login import certificate_is_root
+from etcd_operator.auth.observation import ROOT, managed_auth_after_restore
+from etcd_operator.auth.rules import auth_blocker, sync_auth
+from etcd_operator.cluster.observation import Observation
+from etcd_operator.restore.auth_reset import AuthReset
+from etcd_operator.users.rules import auth_goal
+from etcd_operator.workload.objects import auth_config_map
+
+
+def auth_reset(observed: Observation) -> AuthReset | None:
+    """Return what the members change in the restored data, or None if the operator does not manage its access.
+
+    An operator that logs in with a password needs the one in the data, and may not know it.
+    """
+    goal = auth_goal(observed)
+    managed = observed.auth.managed
+    if auth_blocker(observed) or not (goal.enabled or goal.stays_enabled(managed)):
+        return None
+    created = sorted(name for name in managed.users | managed.former if name != ROOT and not is_generated(name))
+    reset = AuthReset(enable=certificate_is_root(observed.tls), unrecorded=tuple(created))
+    if goal.auth is None:
+        return replace(reset, keep=tuple(sorted(managed.users.intersection(created) | {ROOT})))
+    if not certificate_is_root(observed.tls):
+        return replace(reset, keep=tuple(sorted(goal.declared.users)))
+    return reset
+
+
+def is_recreating_users(observed: Observation) -> bool:
+    """Whether the operator is still applying users and roles to the restored data."""
+    plan = sync_auth(observed)
+    return plan is not None and bool(plan.steps or observed.auth.deferred or observed.auth.error)
+
+
+def invalidate_passwords(observed: Observation, message: str) -> tuple[Step, ...]:
+    """Mark all passwords as outdated, because the data may predate the current values in the Secrets."""
+    if not observed.auth.managed.passwords:
+        return ()
+    written = auth_config_map(observed.key, observed.owner, managed_auth_after_restore(observed.auth.managed), "")
+    return (Step(Apply(written), message, alone=True, quiet=True),)

@@ -1,0 +1,118 @@
+"""The `choose` and `drill` steps, which select the data through the lineage."""
+
+from __future__ import annotations
+
+import argparse
+import logging
+from datetime import datetime
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from common.features.backups.lineage.store import hand_over_prefix
+from common.features.backups.programs.catalog import Catalog, hold_snapshot
+from common.features.backups.programs.entrypoint import owner_from
+from common.sdk import Failure
+from common.storage.failure import PERMANENT_REASONS
+from common.storage.transfer.storage import Storage
+from common.text import epoch
+from etcd_operator.backup.jobs.lineage import OtherBranches, ancestry_of, other_branches
+from etcd_operator.restore.jobs.replay.target import Target, target_from
+from etcd_operator.restore.jobs.replay.timelines import may_be_ahead_of_snapshots
+from etcd_operator.restore.jobs.select import (
+    SnapshotQuery,
+    read_manifest,
+    select_snapshot,
+    with_warning,
+)
+from etcd_operator.restore.result import SelectedSnapshot
+from etcd_operator.stream.jobs.format.store import StreamStore
+
+log = logging.getLogger(__name__)
+
+
+class _Request(NamedTuple):
+    query: SnapshotQuery
+    target: Target | None
+    warning: str
+    is_default: bool
+    """Whether nothing was named, so that the most recent data is wanted."""
+
+
+def choose(bucket: Storage, options: argparse.Namespace) -> SelectedSnapshot:
+    """Select and verify the data of a restore, and protect it from retention. Raises Failure."""
+    request = _request(bucket, options)
+    if request.target is None:
+        selected = select_snapshot(bucket, request.query)
+    else:
+        from etcd_operator.restore.jobs.replay.choose import select_point  # only a replay needs to load gRPC
+
+        best_effort = options.best_effort or request.is_default
+        selected = select_point(bucket, request.query, request.target, best_effort=best_effort)
+    if request.is_default or options.best_effort:
+        selected = with_warning(selected, _truncated_warning(bucket, options.prefix, selected))
+    if not options.read_only and not hold_snapshot(bucket, selected.key):
+        selected = replace(selected, hold_failed=True)
+    store = StreamStore(bucket, selected.key.rpartition("/")[0])
+    selected = _with_ancestry(store, selected)
+    if options.owner_uid:
+        hand_over_prefix(bucket, store.prefix, owner_from(options))
+    return with_warning(selected, request.warning)
+
+
+def choose_for_drill(bucket: Storage, options: argparse.Namespace) -> SelectedSnapshot:
+    """Select the data that a restore of the latest backup would. Raises Failure, also for damage that it would skip."""
+    from etcd_operator.restore.jobs.replay.choose import select_for_drill
+
+    request = _request(bucket, options)
+    if request.target is None:
+        return select_snapshot(bucket, request.query)
+    return select_for_drill(bucket, request.query, request.target)
+
+
+def _truncated_warning(bucket: Storage, prefix: str, selected: SelectedSnapshot) -> str:
+    newest = next(Catalog.directly_under(bucket, prefix).corrupt(), None)
+    if newest is None or newest.taken <= epoch(selected.restored_time):
+        return ""
+    return f"Skipped the newer snapshot {newest.key}, which does not have its recorded size"
+
+
+def _request(bucket: Storage, options: argparse.Namespace) -> _Request:
+    """A key, time, revision or timeline means what it names, whichever cluster wrote it."""
+    target = target_from(options, options.key)
+    names_snapshot = options.key or options.before or options.before_revision is not None
+    names_point = target is not None and (target.timeline or not target.latest)
+    others = OtherBranches()
+    store = StreamStore(bucket, options.prefix)
+    if not names_snapshot and not names_point:
+        others = other_branches(store, options.backups_of)
+    is_default = not names_snapshot and target is None
+    if is_default and may_be_ahead_of_snapshots(store, others.excluded):
+        target = Target()
+    query = SnapshotQuery(
+        prefix=options.prefix,
+        key=options.key,
+        before=datetime.fromisoformat(options.before).timestamp() if options.before else None,
+        before_revision=options.before_revision,
+        version=options.etcd_version,
+        excluded=others.excluded,
+    )
+    return _Request(query, target and replace(target, excluded=others.excluded), others.warning, is_default)
+
+
+def _with_ancestry(store: StreamStore, selected: SelectedSnapshot) -> SelectedSnapshot:
+    manifest = read_manifest(store.bucket, selected.key)
+    if manifest is None:
+        return selected
+    until = selected.replay.time if selected.replay is not None else ""
+    revision = selected.restored_revision
+    try:
+        return replace(selected, ancestry=ancestry_of(store, manifest, until, revision))
+    except Failure as failure:
+        if failure.reason not in PERMANENT_REASONS:
+            raise
+        # Credentials that can read only the named snapshot are enough to restore it.
+        log.warning("Cannot read the lineage", extra={"error": failure.message})
+        parent = ancestry_of(store, manifest, until, revision, parent_only=True)
+        warning = f"Cannot read the lineage ({failure.reason}), so earlier restores and promotions are not recorded"
+        return with_warning(replace(selected, ancestry=parent), warning)

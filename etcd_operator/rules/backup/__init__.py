@@ -1,1 +1,0 @@
-"""Snapshot schedules, drills and continuous backups."""

@@ -1,1 +1,0 @@
-"""Restoring a backup, and recovering from a loss of quorum."""

@@ -1,1 +1,0 @@
-"""Certificates, users and roles, and the Secrets that hold them."""

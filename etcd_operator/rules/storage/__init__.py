@@ -1,1 +1,0 @@
-"""Expanding and replacing volumes, and reclaiming space in the database."""

@@ -1,0 +1,1 @@
+"""Clusters that follow the continuous backup of another, and their promotion."""

@@ -1,0 +1,1 @@
+"""Certificates, the rotation of the CA, and turning TLS on."""

@@ -1,0 +1,1 @@
+"""EtcdUser resources: their accounts, permissions and Secrets."""

@@ -1,0 +1,1 @@
+"""The size of the members' volumes, their expansion and their moves."""

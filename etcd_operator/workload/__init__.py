@@ -1,0 +1,1 @@
+"""The StatefulSet with its pods, Services and Secrets, and etcd's flags."""

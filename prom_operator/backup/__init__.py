@@ -1,0 +1,1 @@
+"""PrometheusSnapshot resources, with their schedules and drills."""

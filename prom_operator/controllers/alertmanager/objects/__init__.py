@@ -1,1 +1,0 @@
-"""Builders of the objects that an Alertmanager owns."""

@@ -1,1 +1,0 @@
-"""The controller for Prometheus and PrometheusAgent."""

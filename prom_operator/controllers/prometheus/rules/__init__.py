@@ -1,1 +1,0 @@
-"""The rules for a Prometheus or PrometheusAgent."""

@@ -1,1 +1,0 @@
-"""What Prometheus supplies for the rehearsal of an edit."""

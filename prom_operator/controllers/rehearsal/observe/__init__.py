@@ -1,1 +1,0 @@
-"""Observes the original and the copy of a rehearsal."""

@@ -1,1 +1,0 @@
-"""Programs that run in Job pods. They do not use the Kubernetes API."""

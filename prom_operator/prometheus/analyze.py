@@ -1,0 +1,34 @@
+"""Turn the observed state of a Prometheus into a plan."""
+
+from __future__ import annotations
+
+from common.control.combine import combine
+from common.engine.application import Outcome
+from common.features.backups.recovery.rules import report_search
+from common.sdk import Plan
+from prom_operator.prometheus.observation import Observation
+from prom_operator.prometheus.rules import apply, prometheus_status, refuse_invalid
+from prom_operator.prometheus.sidecar_secrets import first_secrets_annotation
+from prom_operator.restore.initial_rules import (
+    PROMETHEUS,
+    await_initial_restore,
+    data_origin,
+    reported_search,
+)
+from prom_operator.server.analyze import ServerKind, analyze_workload
+
+
+def analyze(observed: Observation) -> Plan:
+    """Return the plan for one Prometheus or PrometheusAgent."""
+    return analyze_workload(observed, ServerKind(refuse_invalid, _apply, prometheus_status, _findings))
+
+
+def _findings(observed: Observation, outcome: Outcome) -> Plan:
+    if not outcome.is_accepted:
+        return report_search(reported_search(observed), PROMETHEUS, "undecided")
+    search = report_search(reported_search(observed), PROMETHEUS, data_origin(observed))
+    return combine(search, Plan(annotations=first_secrets_annotation(observed)))
+
+
+def _apply(observed: Observation) -> Plan:
+    return await_initial_restore(observed, apply(observed))

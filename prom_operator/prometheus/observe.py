@@ -1,0 +1,210 @@
+"""Observe a Prometheus from the caches: what it selects, what it references, and what runs."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from msgspec.structs import replace
+
+from common.control.reporting.one_shot import is_tool_managed
+from common.control.spec.accepted_spec import spec_before_edit
+from common.features.backups.one_time.restore import CREATED_BY_RESTORE, initial_restore_name
+from common.features.backups.recovery.observe import copy_location, observe_search
+from common.features.backups.recovery.search import BackupSearch, Location
+from common.features.backups.workloads.arguments import key_prefix
+from common.keys import prom_keys
+from common.sdk import POD, PVC, SECRET, CustomResource, Key, Object, ObjectMeta, Resource, World
+from common.text import epoch
+from common.workload import names as common_names
+from common.workload.copies import original_of
+from common.workload.pvc import observe_pvc
+from common.workload.rehearsal_copy import is_rehearsal_copy
+from prom_operator.api import v1, v1_restore, v1_snapshot
+from prom_operator.api.agent import PrometheusAgentSpec, as_server
+from prom_operator.api.v1 import CommonSpec, PrometheusSpec
+from prom_operator.config.prometheus.fragment import Monitor
+from prom_operator.config.prometheus.unsupported import unsupported_fields
+from prom_operator.config.references import Reference, references_in
+from prom_operator.prometheus.observation import CopySource, InitialRestore, Observation
+from prom_operator.prometheus.observe_zones import is_outside, pods_have_zones
+from prom_operator.prometheus.replica import Replica, volume_blocker
+from prom_operator.prometheus.sidecar import secret_references
+from prom_operator.prometheus.topology import ZONE_LABEL, node_selector, zones
+from prom_operator.restore.restored_volumes import STATE_ANNOTATION, UNFINISHED
+from prom_operator.server.defaults.settings import prometheus_defaults
+from prom_operator.server.names import BY_KIND, COPY, OPERATOR, RESTORED_COPY, SNAPSHOT_APPLICATION, PrometheusNames
+from prom_operator.server.observe import observe_workload, secret_data
+from prom_operator.server.observe_views import MONITOR_VIEWS, PrometheusRuleView, find_referenced
+from prom_operator.server.selection.observe import Selection, reported_bindings
+from prom_operator.server.selection.observe_references import ReferenceCache
+from prom_operator.server.selection.selectors import is_config_unmanaged
+from prom_operator.settings import settings_of
+
+
+async def observe(key: Key, resource: CustomResource, world: World, cache: ReferenceCache) -> Observation:
+    """Observe one Prometheus or PrometheusAgent."""
+    names = _names(key, resource.metadata)
+    desired = resource.hub.spec
+    spec: PrometheusSpec = as_server(desired) if isinstance(desired, PrometheusAgentSpec) else desired
+    spec = prometheus_defaults(spec, settings_of(world))
+    selection = Selection(key, spec, world)
+    monitors = selection.decoded(selection.matching(*MONITOR_VIEWS))
+    rule_sets = selection.decoded(selection.matching(PrometheusRuleView))
+    observed = Observation(
+        key=key,
+        meta=resource.metadata,
+        names=names,
+        spec=spec,
+        mode=(desired.mode or "") if isinstance(desired, PrometheusAgentSpec) else "",
+        monitors=monitors,
+        rule_sets=rule_sets,
+        unreadable=tuple(selection.unreadable),
+        bindings=reported_bindings(key, world, cache),
+        configured=find_referenced("Secret", key.namespace, names.config_secret(key.name), world) is not None,
+        generated=secret_data(key.namespace, names.config_secret(key.name), world),
+        sidecars=_namespace_has_sidecar(key, world),
+        pods_have_zones=await pods_have_zones(spec, world),
+        backup_search=_observe_backup_search(key, resource, world),
+        tool_managed=is_tool_managed(resource),
+        initial_restore=_observe_initial_restore(key, resource.metadata, world),
+        copy_source=_observe_copy_source(key, resource.metadata, world) if names is COPY else None,
+    )
+    if observed.version is not None and (omitted := unsupported_fields(spec, observed.version)):
+        observed = replace(observed, ignored_fields=omitted)
+    observed = await observe_workload(observed, resource, world, cache, _references(key, spec, monitors))
+    if zones(spec) and (before := spec_before_edit(resource)) is not None and zones(before) != zones(spec):
+        return replace(observed, misplaced_pvcs=await _misplaced_pvcs(observed, world))
+    return observed
+
+
+async def _misplaced_pvcs(observed: Observation, world: World) -> dict[str, str]:
+    found = {}
+    for shard, stateful_set in enumerate(observed.stateful_sets):
+        zone = node_selector(observed.spec, shard)[ZONE_LABEL]
+        for pvc in world.owned(observed.key, PVC):
+            is_own = pvc.metadata.name.rpartition("-")[0] == observed.pvc_name(stateful_set)
+            if is_own and await is_outside(pvc, {ZONE_LABEL: zone}, world):
+                found[pvc.metadata.name] = zone
+    return found
+
+
+def _names(key: Key, meta: ObjectMeta) -> PrometheusNames:
+    if key.kind == v1.KIND.key and is_rehearsal_copy(meta):
+        return COPY
+    return RESTORED_COPY if key.kind == v1.KIND.key and original_of(meta) else BY_KIND[key.kind]
+
+
+def _references(key: Key, spec: PrometheusSpec, monitors: Iterable[Monitor]) -> frozenset[Reference]:
+    own = (
+        spec.scrape_classes,
+        spec.api_server_config,
+        spec.alerting,
+        spec.remote_write,
+        spec.remote_read,
+        spec.additional_scrape_configs,
+        spec.additional_alert_relabel_configs,
+        spec.additional_alert_manager_configs,
+        spec.tracing_config,
+        spec.web,
+    )
+    references = frozenset((*references_in(own, key.namespace), *secret_references(spec, key.namespace)))
+    return references.union(*(monitor.references for monitor in monitors))
+
+
+def _namespace_has_sidecar(key: Key, world: World) -> bool:
+    """A resource without a status has no earlier spec that could be in effect."""
+    siblings = world.custom[key.kind].unsorted(key.namespace)
+    names = [item.metadata.name for item in siblings if item.status or getattr(item.spec, "thanos", None)]
+    return any(_has_sidecar(found) for name in names if (found := world.resource(key._replace(name=name))))
+
+
+def _has_sidecar(item: CustomResource) -> bool:
+    return getattr(item.spec, "thanos", None) is not None and item.metadata.deletion_timestamp is None
+
+
+def stateful_objects(key: Key, world: World) -> Iterator[tuple[Resource, Object]]:
+    """Yield the PVCs of a resource, and its configuration Secret if the user manages it."""
+    for pvc in world.owned(key, PVC):
+        yield PVC, pvc
+    resource = world.resource(key)
+    if settings_of(world).always_generate_config:
+        return
+    if resource is not None and isinstance(resource.spec, CommonSpec) and is_config_unmanaged(resource.spec):
+        secret = world.store(SECRET).get(key.namespace, BY_KIND[key.kind].config_secret(key.name))
+        if secret is not None:
+            yield SECRET, secret
+
+
+def _observe_backup_search(key: Key, resource: CustomResource, world: World) -> BackupSearch:
+    """The schedules of a Prometheus are the PrometheusSnapshots that name it."""
+    if key.kind != v1.KIND.key:
+        return BackupSearch()
+    return observe_search(key, resource, world, _locations(key, resource.spec, world))
+
+
+def _locations(key: Key, spec: v1.PrometheusSpec, world: World) -> Iterator[Location]:
+    copies = []
+    for snapshot in world.custom[v1_snapshot.KIND.key].of(key.namespace):
+        name = snapshot.metadata.name
+        schedule = snapshot.spec
+        if schedule is None or schedule.schedule is None or schedule.prometheus_name != key.name:
+            continue
+        if volume_blocker(key.name, spec) is None:
+            labels = common_names.labels(OPERATOR, SNAPSHOT_APPLICATION, v1_snapshot.KIND.key, name[:63])
+            prefix = key_prefix(schedule.destination, key.namespace, key.name)
+            pod = Replica(key.name, spec, assigned_uids=world.assigns_uids).pod_template
+            location = Location(name, schedule.destination, prefix, labels, pod, schedule.jobs)
+            yield location
+            if schedule.copy is not None:
+                copies.append(copy_location(key, location, schedule.copy))
+    yield from copies
+
+
+def _observe_copy_source(key: Key, meta: ObjectMeta, world: World) -> CopySource | None:
+    name = meta.annotations.get(prom_keys.REHEARSAL_SNAPSHOT, "")
+    snapshot = world.custom[v1_snapshot.KIND.key].get(key.namespace, name)
+    if snapshot is None or snapshot.spec is None:
+        return None
+    pvcs = world.owned(key._replace(name=snapshot.spec.prometheus_name), PVC)
+    size = max((observe_pvc(pvc).least for pvc in pvcs), default=0)
+    return CopySource(snapshot_name=name, jobs=snapshot.spec.jobs, volume_bytes=size)
+
+
+def _observe_initial_restore(key: Key, meta: ObjectMeta, world: World) -> InitialRestore:
+    restore_key = Key(v1_restore.KIND.key, key.namespace, initial_restore_name(meta))
+    restore = world.custom[restore_key.kind].get(key.namespace, restore_key.name)
+    status = {} if restore is None else {"phase": "Pending", **restore.status}
+    pvcs = tuple(pvc.metadata for pvc in world.owned(key, PVC) if pvc.metadata.deletion_timestamp is None)
+    creator_uid = meta.annotations.get(CREATED_BY_RESTORE, "")
+    restores = world.runs(v1_restore.KIND, key.namespace, key.name) if creator_uid else ()
+    creator = next((one for one in restores if one.metadata.uid == creator_uid), None)
+    parts = () if creator is None else creator.status.get("parts") or ()
+    return InitialRestore(
+        phase=status.get("phase", ""),
+        message=status.get("message", ""),
+        other_pvcs=_has_used_pvcs(pvcs, meta),
+        pvcs=pvcs,
+        writing=any(pod.status.phase not in ("Succeeded", "Failed") for pod in world.owned(restore_key, POD)),
+        left_out=tuple(status.get("leftOut") or ()),
+        created_server=any(_was_filled_by(pvc, creator_uid, creator) for pvc in pvcs),
+        ancestry=status.get("ancestry") or ("" if creator is None else creator.status.get("ancestry", "")),
+        oldest_sample=min((epoch(part["samplesFrom"]) for part in parts if part.get("samplesFrom")), default=None),
+    )
+
+
+def _was_filled_by(pvc: ObjectMeta, uid: str, restore: CustomResource | None) -> bool:
+    """A restore also fills the PVCs that an earlier attempt has created."""
+    is_older = restore is not None and pvc.creation_timestamp <= restore.metadata.creation_timestamp
+    return is_older or pvc.annotations.get(CREATED_BY_RESTORE) == uid
+
+
+def _has_used_pvcs(pvcs: Sequence[ObjectMeta], server: ObjectMeta) -> bool:
+    """The PVCs of an unfinished restore do not count. They are marked one at a time before the first pod starts."""
+    unfinished = any(pvc.annotations.get(STATE_ANNOTATION) == UNFINISHED for pvc in pvcs)
+
+    def is_used(pvc: ObjectMeta) -> bool:
+        if STATE_ANNOTATION in pvc.annotations:
+            return not unfinished
+        return CREATED_BY_RESTORE not in pvc.annotations or pvc.creation_timestamp < server.creation_timestamp
+
+    return any(map(is_used, pvcs))

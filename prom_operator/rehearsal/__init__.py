@@ -1,0 +1,1 @@
+"""The copy of a rehearsal: its spec, its configuration, and the comparison of its data."""

@@ -1,0 +1,1 @@
+"""PrometheusRestore resources, and the recovery of a new Prometheus."""

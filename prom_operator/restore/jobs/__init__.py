@@ -1,0 +1,1 @@
+"""The programs that restore snapshots and run drills, without access to Kubernetes."""

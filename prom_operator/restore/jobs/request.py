@@ -1,0 +1,37 @@
+"""The inputs of a restore Job."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from msgspec import Struct
+
+from common.features.backups.lineage.model import Ancestry
+from common.storage.transfer.storage import BucketConfig
+from prom_operator.backup.job_results import RestoreSource
+
+
+class RestoreRequest(Struct, frozen=True, kw_only=True):
+    """What to restore to one volume."""
+
+    data: Path
+    place: BucketConfig
+    prefix: str
+    """The prefix that all shards share."""
+    shard: int = 0
+    shards: int = 1
+    """The shard count of the new Prometheus."""
+    key: str = ""
+    """The snapshot to restore; by default the newest complete one."""
+    schedule: str = ""
+    """Restricts the selection to this schedule."""
+    before: str = ""
+    sources: tuple[RestoreSource, ...] = ()
+    """Unless a key is given, these replace `place` and `prefix`, and their snapshots are combined."""
+    owner_uid: str = ""
+    retention: float = 0.0
+    """That of the new server in seconds; 0 if it has no time limit."""
+    ancestry: Ancestry | None = None
+    restore_id: str = ""
+    replace: bool = False
+    hold: bool = True

@@ -1,0 +1,1 @@
+"""The PodDisruptionBudget of each shard."""

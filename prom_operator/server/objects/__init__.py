@@ -1,1 +1,0 @@
-"""Object builders that all kinds of servers share."""

@@ -1,1 +1,0 @@
-"""Observed state, calls and Job results: data only."""

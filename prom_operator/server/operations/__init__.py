@@ -1,0 +1,1 @@
+"""The operations of a server, and the gate that admits them."""

@@ -1,0 +1,1 @@
+"""Getting a new configuration to running pods, and what they need for it."""

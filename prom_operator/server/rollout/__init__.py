@@ -1,0 +1,1 @@
+"""Restarting and stopping replicas, and keeping those of earlier operators running."""

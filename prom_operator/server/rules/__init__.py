@@ -1,1 +1,0 @@
-"""Pure rules that apply to all kinds of servers."""

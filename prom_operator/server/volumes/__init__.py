@@ -1,0 +1,1 @@
+"""The replicas' volumes: their expansion and moves, and the Jobs that mount them."""

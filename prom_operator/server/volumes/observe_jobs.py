@@ -1,0 +1,33 @@
+"""Observe the Jobs that mount a server's data volumes."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+
+from common.control.stranded.pods import stranded_pod_problem
+from common.features.backups.schedules.observe import JOB_NAME, job_image, observe_job
+from common.sdk import JOB, POD, BaseResult, Key, Pod, World
+from common.text import epoch
+from common.workload import names
+from prom_operator.server.volumes.job_observation import KIND_LABEL, VolumeJob, VolumeJobs
+
+
+def observe_jobs(key: Key, world: World, application: str, *, with_pods: bool) -> VolumeJobs:
+    """Observe the Jobs of a server that have this application label. Finding their pods takes a scan of all pods."""
+    pods: dict[str, list[Pod]] = defaultdict(list)
+    for pod in world.store(POD).all() if with_pods else ():
+        labels = pod.metadata.labels
+        owner = Key(labels.get(KIND_LABEL, ""), pod.metadata.namespace, labels.get(names.INSTANCE, ""))
+        if owner == key and labels.get(names.APPLICATION) == application:
+            pods[labels.get(JOB_NAME, "")].append(pod)
+    jobs = (
+        VolumeJob(
+            job.metadata.uid,
+            observe_job(job, pods.get(job.metadata.name, ()), BaseResult),
+            epoch(job.end and job.end.last_transition_time),
+        )
+        for job in world.owned(key, JOB)
+        if job.metadata.labels.get(names.APPLICATION) == application
+    )
+    stranded = stranded_pod_problem((pod for own in pods.values() for pod in own), world.now)
+    return VolumeJobs(jobs=tuple(jobs), with_pods=frozenset(pods), stranded_pod=stranded, image=job_image())

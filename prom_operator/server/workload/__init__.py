@@ -1,0 +1,1 @@
+"""The shards of a server, with their StatefulSets, pods and web configuration."""

@@ -1,0 +1,94 @@
+"""A server in the workload model: one group for each shard."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Sequence
+
+from common.operations.api import MAX_SIZE_ANNOTATION
+from common.sdk import Manifest
+from common.workload.group import Group, GroupMember, VolumeFields
+from common.workload.manifests import json_digest
+from common.workload.memoize import once_per_observation
+from common.workload.move_record import recorded_moves
+from common.workload.volume_spec import VolumeSpec
+from prom_operator.server.observation import Workload
+
+CLAIM_SPEC_FIELD = "spec.storage.volumeClaimTemplate.spec"
+_FIELDS = VolumeFields(
+    size=f"{CLAIM_SPEC_FIELD}.resources.requests.storage",
+    storage_class=f"{CLAIM_SPEC_FIELD}.storageClassName",
+    max_size=f"the annotation {MAX_SIZE_ANNOTATION}",
+)
+
+
+@once_per_observation
+def groups(observed: Workload) -> Sequence[Group]:
+    """Declare the workload to the shared features.
+
+    An edit is the difference to the last accepted spec, because a webhook may have changed the StatefulSet.
+    """
+    desired = observed.pvc_template
+    members = _members(observed)
+    if desired is None:
+        return [Group(name=name, count=observed.spec.replicas, members=own) for name, own in members.items()]
+    accepted = observed.accepted_pvc_template
+    if accepted is None or accepted["metadata"]["name"] != desired["metadata"]["name"]:
+        accepted = desired
+    recorded = recorded_moves(observed.meta.annotations)
+    digest = json_digest(desired)
+    volume = VolumeSpec.if_valid(desired["spec"])
+    previous = VolumeSpec.if_valid(accepted["spec"])
+    return [
+        Group(
+            name=name,
+            count=observed.spec.replicas,
+            members=own,
+            volume=volume,
+            max_size=observed.operations.max_size,
+            fields=_FIELDS,
+            template=_deployed_volume(observed, name, digest, accepted),
+            movable=True,
+            previous=previous,
+            recorded_move=recorded.get(name),
+            edited=accepted != desired,
+        )
+        for name, own in members.items()
+    ]
+
+
+def _members(observed: Workload) -> dict[str, tuple[GroupMember, ...]]:
+    """Return the members by StatefulSet. A removed replica counts while it has a PVC, which it gets back later."""
+    pvcs = {pvc.name: pvc for pvc in (*observed.owned_claims, *observed.claims)}
+    ordinals: dict[str, set[int]] = defaultdict(set)
+    for stem, _, ordinal in (name.rpartition("-") for name in pvcs):
+        if ordinal.isdecimal():
+            ordinals[stem].add(int(ordinal))
+    running = {pod.name: pod.uid for pod in observed.pods}
+    uids = {f"{shard.name}-{pod.ordinal}": pod.uid for shard in observed.shards for pod in shard.pods} | running
+
+    def member(name: str, ordinal: int) -> GroupMember:
+        pod = f"{name}-{ordinal}"
+        pvc = pvcs.get(observed.pvc_name(pod))
+        return GroupMember(ordinal=ordinal, pod=pod, pod_uid=uids.get(pod, ""), pod_started=pod in running, pvc=pvc)
+
+    desired = range(observed.spec.replicas)
+    return {
+        name: tuple(member(name, ordinal) for ordinal in sorted(ordinals[observed.pvc_name(name)].union(desired)))
+        for name in observed.stateful_sets
+    }
+
+
+def _deployed_volume(observed: Workload, name: str, desired_digest: str, accepted: Manifest) -> VolumeSpec | None:
+    """A StatefulSet creates PVCs from its old template until it is recreated. Return None in the middle of that.
+
+    Stopping a replica deletes the StatefulSet too. Its new PVC must not move again if a policy has changed the class.
+    """
+    shard = observed.shard_named(name)
+    if shard is None:
+        move = observed.move
+        has_stopped_replica = move is not None and move.record.stateful_set == name and move.record.attempt > 0
+        return VolumeSpec.if_valid(accepted["spec"]) if has_stopped_replica else None
+    is_current = shard.pvc_digest in ("", desired_digest)
+    template = accepted if is_current else next(iter(shard.claim_templates), accepted)
+    return VolumeSpec.if_valid(template["spec"])

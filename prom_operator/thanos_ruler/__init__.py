@@ -1,0 +1,1 @@
+"""ThanosRuler resources."""

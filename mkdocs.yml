@@ -210,6 +210,7 @@ nav:
   - Develop:
       - Contribute: repository/CONTRIBUTING.md
       - Architecture: development/architecture.md
+      - Code map: development/code-map.md
       - Design decisions: development/decisions.md
       - Test and release: development/testing.md
       - Random histories: development/histories.md

@@ -20,7 +20,13 @@ from common.control.objects.preexisting import Releaser
 from common.control.operator import Operator, World
 from common.control.plan import Apply, Call, Manifest, Plan, Step
 from common.control.reconcile.bookkeeping import Bookkeeper, same_input
-from common.control.reconcile.executor import Executor, needed_steps, restarts_pod, step_batches
+from common.control.reconcile.executor import (
+    Executor,
+    independent_pvc_changes,
+    needed_steps,
+    restarts_pod,
+    step_batches,
+)
 from common.control.reconcile.planner import compute_plan
 from common.control.reconcile.pod_admission import PodAdmission
 from common.control.reconcile.queue import WorkQueue
@@ -292,16 +298,18 @@ class Controller:
     ) -> tuple[bool, bool]:
         """Execute the steps, and return whether objects were applied and whether the application was called.
 
-        `slot` is released before the first call outside a lane, which may take minutes. If the API server rejects an
-        Apply, the remediation steps still run before the error is raised.
+        `slot` is released before the first call outside a lane, which may take minutes. A failure skips the remaining
+        steps, except for independent changes to PVCs. If the API server rejects an Apply, remediation runs too.
         """
         applied = False
         unreported = list[Step]()
         refused = None
+        failure: Exception | None = None
         workload_changed = False
         try:
             for group in step_batches(steps):
-                if refused is not None and not all(step.healing for step in group):
+                is_skipped = failure is not None or (refused is not None and not all(step.healing for step in group))
+                if is_skipped and group[0] not in independent_pvc_changes(steps):
                     continue
                 if workload_changed and any(map(restarts_pod, group)):
                     break  # the new template may need no restart, as after a revert
@@ -315,18 +323,20 @@ class Controller:
                 try:
                     with memory_account(key.namespace):
                         executed = await self._executor.execute(key, group)
-                except (Forbidden, Invalid, NameTaken) as error:
-                    if not applies or group[0].alone or group[0].lane:
-                        raise
-                    refused = error
+                except Exception as error:
+                    is_rejection = isinstance(error, Forbidden | Invalid | NameTaken)
+                    if is_rejection and applies and not (group[0].alone or group[0].lane):
+                        refused = error
+                    else:
+                        failure = failure or error
                     continue
                 unreported += executed
                 workload_changed = workload_changed or any(map(_applies_stateful_set, executed))
                 applied = applied or any(isinstance(step.action, Apply) for step in executed)
         finally:
             self._record_steps(key, resource, unreported)
-        if refused is not None:
-            raise refused
+        if (cause := failure or refused) is not None:
+            raise cause
         return applied, any(isinstance(s.action, Call) for s in steps)
 
     def _on_result(self, key: Key, step: Step, error: Exception | None) -> None:

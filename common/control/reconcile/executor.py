@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Sequence
-from itertools import groupby
+from itertools import groupby, takewhile
 
 from common.control.admission import OperationType
 from common.control.key import Key
@@ -74,6 +74,15 @@ def restarts_pod(step: Step) -> bool:
     """Whether a step belongs to a rollout. It is planned again if its plan has changed a StatefulSet before it."""
     is_restart = step.admission is not None and step.admission.operation.type is OperationType.RESTART
     return is_restart and not isinstance(step.action, Apply)
+
+
+def independent_pvc_changes(steps: Iterable[Step]) -> list[Step]:
+    """Return the changes to PVCs that run even after a failure, because a full volume may be its cause.
+
+    Those after an Apply that is `alone` wait for it: it may be the record that keeps an expansion from being repeated.
+    """
+    before_records = takewhile(lambda step: not (isinstance(step.action, Apply) and step.alone), steps)
+    return [step for step in before_records if isinstance(step.action, ChangeClaim)]
 
 
 class Executor:

@@ -3,9 +3,10 @@
 import pytest
 
 from common.control.key import Key
+from common.control.objects.storage import GrowClaim
 from common.control.operator import World
-from common.control.plan import Delete, Step
-from common.control.reconcile.executor import Executor
+from common.control.plan import Apply, Delete, Step
+from common.control.reconcile.executor import Executor, independent_pvc_changes
 from common.kube.errors import Conflict, Forbidden, Invalid
 from common.kube.resource import STATEFUL_SET
 from common.testing.kubernetes.documents import is_terminating
@@ -83,3 +84,10 @@ async def test_an_error_specific_to_the_dry_run_does_not_prevent_the_deletion(er
     api.policies.append(reject)
     await recreate(api)
     assert is_deleted(api)
+
+
+@pytest.mark.parametrize("is_record", [False, True])
+def test_an_expansion_depends_only_on_a_record_that_precedes_it(is_record):
+    expansion = Step(GrowClaim("data-db-0", "uid", "2Gi"), "Expanding")
+    steps = [Step(Apply(stateful_set("db")), "Applying", alone=is_record), expansion]
+    assert independent_pvc_changes(steps) == ([] if is_record else [expansion])

@@ -67,13 +67,13 @@ def _backups(app: Application, outcome: Outcome, rejection: Refused | None) -> P
 
 
 def _stopped(app: Application, outcome: Outcome, plan: Plan) -> Plan:
-    """A stopped cluster has no other metrics, so that no alert fires for an outage or for old snapshots."""
+    """A stopped cluster has no other metrics or reasons, so that no alert fires for an outage or for old snapshots."""
     hibernation = app.cluster.operations.hibernation
     if outcome.is_halted:
         hibernation = Hibernation(requested=True, stopped=True)  # nothing starts the pods
     stopped = report_stopped(hibernation, app.cluster.pods, plan.conditions)
-    quiet = replace(plan, metrics={}, unready_pods=())
-    return combine(Plan(reasons=stopped.reasons), quiet, stopped, report_missing_pvcs(app.missing_pvcs()))
+    quiet = replace(plan, reasons=(), metrics={}, unready_pods=())
+    return combine(quiet, stopped, report_missing_pvcs(app.missing_pvcs()))
 
 
 def _features(app: Application, outcome: Outcome) -> Plan:

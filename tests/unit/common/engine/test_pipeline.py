@@ -6,7 +6,7 @@ from msgspec.structs import replace
 from common.control.admission import Operation, OperationType
 from common.control.key import Key
 from common.control.outcome import wait
-from common.control.plan import Apply, Condition, Event, Plan, Refused, Step
+from common.control.plan import Apply, Condition, Event, Plan, Reason, Refused, Step
 from common.engine.application import Application, Cluster, State
 from common.engine.pipeline import plan_cluster
 from common.features.backups.schedules.observation import ObservedSnapshots
@@ -154,6 +154,13 @@ def test_a_hibernated_cluster_raises_no_alert():
     plan = plan_cluster(Database(hibernation=Hibernation(requested=True, stopped=True), pods=()))
     assert set(plan.metrics) == {"cluster_hibernated"}
     assert set(reasons(plan).values()) == {"Hibernated"}
+
+
+@pytest.mark.parametrize(("paused", "expected"), [(False, []), (True, ["Paused"])])
+def test_a_hibernated_cluster_is_not_reported_as_waiting_for_its_members(paused, expected):
+    database = Database(paused=paused, hibernation=Hibernation(requested=True, stopped=True), pods=())
+    database.explain = lambda outcome: [Reason("WaitingForMembers", "db-0 has no pod")]
+    assert [reason.code for reason in plan_cluster(database).reasons] == expected
 
 
 @pytest.mark.parametrize(("may_resume", "replicas"), [(True, 3), (False, 0)])

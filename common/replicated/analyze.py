@@ -188,6 +188,8 @@ class Replicated(Application):
     def health(self, outcome: Outcome) -> Plan[ClusterStatus] | None:
         if outcome.state is State.REJECTED:
             return None
+        if outcome.rejection is not None:
+            raise outcome.rejection  # even during a pause, because the application's hooks rely on a valid spec
         return status.health(self.app, replace(self._unvalidated, gate=outcome.gate), outcome)
 
     @override

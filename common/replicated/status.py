@@ -83,16 +83,13 @@ def health(app: ReplicatedApplication, observed: ClusterObservation, outcome: Ou
         terminating_pvcs_condition(member.pvc.name for member in at_risk if member.pvc),
         moves.unmoved_condition(observed),
     )
-    return Plan(
-        conditions=tuple(filter(None, conditions)),
-        status=_status(app, observed, is_valid=outcome.rejection is None),
-    )
+    return Plan(conditions=tuple(filter(None, conditions)), status=_status(app, observed))
 
 
-def _status(app: ReplicatedApplication, observed: ClusterObservation, *, is_valid: bool) -> ClusterStatus:
+def _status(app: ReplicatedApplication, observed: ClusterObservation) -> ClusterStatus:
     last = observed.snapshots.last
     expires = observed.certificates.expires
-    own = app.status(observed) if app.status is not None and is_valid else ClusterStatus()
+    own = ClusterStatus() if app.status is None else app.status(observed)
     if (restored := origin.recorded(observed)) is not None and not app.redefines_status("restored_from"):
         own = replace(own, restored_from=restored.snapshot)
     return replace(

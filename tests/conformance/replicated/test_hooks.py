@@ -89,3 +89,20 @@ def test_a_failed_probe_keeps_its_text_although_the_pod_is_not_ready(monkeypatch
         scenario.user.submit()
         scenario.hold()
         assert "does not answer: version 1.0 rejects ***" in scenario.adapter.condition("Ready")["message"]
+
+
+def test_the_hooks_get_no_invalid_spec_while_the_cluster_is_paused():
+    def validate(spec):
+        if spec.version == "1.9":
+            raise sdk.Refused("InvalidSpec", "There is no member 9")
+
+    def leader(observed):
+        return observed.members[int(observed.spec.version[-1])].name
+
+    with running_cluster(validate=validate, leader=leader) as scenario:
+        scenario.request("pause")
+        scenario.user.set("version", "1.9", plan=False)
+        scenario.hold()
+        assert scenario.adapter.condition("Accepted")["reason"] == "InvalidSpec"
+        assert scenario.adapter.condition("Progressing")["reason"] == "Paused"
+        assert scenario.user.cluster["status"]["leader"] == "db-0"

@@ -43,6 +43,7 @@ from common.replicated.volume_record import groups
 from common.resources.kind import CustomResource
 from common.workload.manifests import has_previous_owner
 from common.workload.payload import stored_data
+from common.workload.pod import start_error
 from common.workload.pvc import observe_pvc
 from common.workload.registry import image_tag
 
@@ -129,7 +130,7 @@ def _members(app: ReplicatedApplication, key: Key, world: World) -> dict[int, Me
         pod = pods.get(name)
         pvc = pvcs.get(f"data-{name}")
         if pod is not None:
-            failure = "" if pod.ready else snapshots.pod_start_error([pod])
+            failure = "" if pod.ready else start_error(pod)
             problem = "" if pod.ready else f"is not ready. {failure}".rstrip(". ")
             version = next((image_tag(c.image) for c in pod.spec.containers if c.name == app.name), "")
             members[ordinal] = Member(

@@ -14,9 +14,10 @@ from common.features.volumes.observation import StorageClasses
 from common.kube.quantity import to_bytes
 from common.replicated import objects
 from common.replicated.observation import ClusterObservation, Member, RecordState
-from common.workload.group import Group, GroupMember
+from common.workload.group import Group, group_members
 from common.workload.manifests import decode_or
 from common.workload.move_record import Move
+from common.workload.pod import ObservedPod
 from common.workload.pvc import ObservedPVC
 
 KEY = "TRIAD_VOLUMES"
@@ -60,22 +61,23 @@ def groups(observed: ClusterObservation) -> Sequence[Group]:
 
 def member_group(observed: ClusterObservation) -> Group:
     """Return the group of all members."""
-    members = [
-        GroupMember(ordinal=ordinal, pod=member.name, pod_uid=member.pod.uid if member.pod else "", pvc=member.pvc)
-        for ordinal, member in enumerate(observed.members)
-    ]
     count = desired_size(observed)
-    members += (GroupMember(ordinal=n, pod=f"{observed.key.name}-{n}") for n in range(len(members), count))
+    pods = (
+        ObservedPod(ordinal=ordinal, name=member.name, uid=member.pod.uid, started=member.ready)
+        for ordinal, member in enumerate(observed.members)
+        if member.pod is not None
+    )
+    pvcs = {member.name: member.pvc for member in observed.members}
     template = objects.template_volume(observed)
     return Group(
         name=observed.key.name,
         count=count,
-        members=tuple(members),
+        members=group_members(observed.key.name, range(max(count, len(pvcs))), pods, pvcs.get),
         volume=objects.desired_volume(observed),
         max_size=to_bytes(observed.spec.storage.max_size or 0),
         template=template,
         movable=True,
-        previous=objects.last_volume(observed) if any(member.pvc for member in members) else template,
+        previous=objects.last_volume(observed) if any(member.pvc for member in observed.members) else template,
         recorded_move=recorded(observed).move,
         edited=spec_before_edit(observed.resource) is not None,
     )

@@ -7,9 +7,12 @@ Prometheus one for each shard.
 
 from __future__ import annotations
 
+from collections.abc import Callable, Iterable
+
 from msgspec import Struct
 
 from common.workload.move_record import Move
+from common.workload.pod import ObservedPod
 from common.workload.pvc import ObservedPVC
 from common.workload.volume_spec import VolumeSpec
 
@@ -18,18 +21,21 @@ class GroupMember(Struct, frozen=True, kw_only=True):
     """One ordinal of a StatefulSet."""
 
     ordinal: int
-    pod: str
+    name: str
     """The name of its pod, whether or not that exists."""
-    pod_uid: str = ""
-    """Empty if it has no pod."""
-    pod_started: bool = False
-    """Whether the application is known to have started in that pod."""
+    pod: ObservedPod | None = None
     pvc: ObservedPVC | None = None
 
-    @property
-    def has_pod(self) -> bool:
-        """Whether its pod exists."""
-        return bool(self.pod_uid)
+
+def group_members(
+    stateful_set: str, ordinals: Iterable[int], pods: Iterable[ObservedPod], pvc_of: Callable[[str], ObservedPVC | None]
+) -> tuple[GroupMember, ...]:
+    """Return the members with these ordinals. `pvc_of` finds a PVC by the name of its pod."""
+    by_name = {pod.name: pod for pod in pods}
+    names = {n: f"{stateful_set}-{n}" for n in sorted(ordinals)}
+    return tuple(
+        GroupMember(ordinal=n, name=name, pod=by_name.get(name), pvc=pvc_of(name)) for n, name in names.items()
+    )
 
 
 class VolumeFields(Struct, frozen=True, kw_only=True):
@@ -72,7 +78,7 @@ class Group(Struct, frozen=True, kw_only=True):
     @property
     def active_pvcs(self) -> list[ObservedPVC]:
         """The PVCs of the members that are desired or still have a pod."""
-        return [m.pvc for m in self.members if m.pvc is not None and (m.ordinal < self.count or m.has_pod)]
+        return [m.pvc for m in self.members if m.pvc is not None and (m.ordinal < self.count or m.pod)]
 
     @property
     def lacks_volumes(self) -> bool:

@@ -36,7 +36,7 @@ async def _enable_allocation(key: Key, world: World) -> None:
     if resource is None or resource.spec is None:
         return
     observed = observe_cached(key, resource, world)
-    addresses = [pod.ip for pod in observed.pods if pod.ready]
+    addresses = [pod.address for pod in observed.pods if pod.ready]
     if not addresses or not _may_be_restarting(resource, observed):
         return
     async with connect(addresses, await current_credentials(key, resource, world)) as client:

@@ -242,7 +242,7 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
     @cached_property
     def joined(self) -> frozenset[str]:
         """The nodes that have joined from their current pod. The master briefly lists a deleted pod's node too."""
-        addresses = {p.name: p.ip for p in self.pods}
+        addresses = {p.name: p.address for p in self.pods}
         nodes = self.cluster.nodes if self.cluster else ()
         return frozenset(n.name for n in nodes if not n.ip or addresses.get(n.name) == n.ip)
 

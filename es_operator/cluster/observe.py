@@ -126,7 +126,7 @@ def ready_addresses(observed: Observation, world: World) -> list[str]:
 
 
 def _address(observed: Observation, pod: Pod, world: World) -> str:
-    return pod_address(world.route, observed.key.namespace, pod.name, pod.ip)
+    return pod_address(world.route, observed.key.namespace, pod.name, pod.address)
 
 
 def _uses_s3(observed: Observation) -> bool:

@@ -96,7 +96,7 @@ def _with_defaults(
         old = merge_pod_template(generated, spec.pod_template)
         if recorded.get(TEMPLATE_HASH_ANNOTATION, "") in ("", json_digest(old)):
             return old, {**annotations, TEMPLATE_HASH_ANNOTATION: json_digest(old)}
-    families = ("::" if ":" in pod.ip else "0.0.0.0" for pod in observed.pods if pod.ip)  # noqa: S104 - inside the pod
+    families = ("::" if ":" in pod.address else "0.0.0.0" for pod in observed.pods if pod.address)  # noqa: S104 - inside the pod
     host = next(families, recorded.get(HOST_ANNOTATION, "0.0.0.0"))  # noqa: S104
     if spec.service.requests_ipv6:
         host = "::"  # unlike Go and Java, Node.js accepts only IPv4 on 0.0.0.0

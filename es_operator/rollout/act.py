@@ -18,7 +18,7 @@ from es_operator.node_shutdown.readiness import missing_restart_record, restart_
 from es_operator.rollout.hibernation import pvcs_lost_by_stopping
 from es_operator.rollout.predicates import restart_blockers
 from es_operator.rollout.restarts import restart_batch
-from es_operator.workload.observation import Pod as ObservedPod
+from es_operator.workload.observation import Pod as NodePod
 from es_operator.workload.observe import parse_pod
 
 
@@ -42,7 +42,7 @@ async def restart_node(client: Client, kubernetes: Kubernetes, key: Key, world: 
             await _delete_pod(kubernetes, key, world, pod.name, pod.uid)
 
 
-def _is_prepared(observed: Observation, pod: ObservedPod) -> bool:
+def _is_prepared(observed: Observation, pod: NodePod) -> bool:
     return missing_restart_record(observed, pod) is None and restart_not_prepared(observed, pod) is None
 
 

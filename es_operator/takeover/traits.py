@@ -93,7 +93,7 @@ def _without_implied_tiers(roles: set[str]) -> set[str]:
 
 def _follows_pod(observed: Observation, pod: Pod, before: NodeTraits, name: str, value: str) -> bool:
     """Whether an attribute has changed because it describes the pod or its Kubernetes node."""
-    if value in (pod.ip, pod.uid):
+    if value in (pod.address, pod.uid):
         return True
     group = observed.layout.group(pod.group)
     if group is None or pod.node_name == before.host:

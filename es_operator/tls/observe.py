@@ -94,7 +94,7 @@ def with_handshake_errors(observed: Observation, errors: Mapping[str, HandshakeE
     """Add the failed handshakes, which are keyed by address."""
     if not errors:
         return observed
-    by_pod = {pod.name: errors[pod.ip] for pod in observed.pods if pod.ip in errors}
+    by_pod = {pod.name: errors[pod.address] for pod in observed.pods if pod.address in errors}
     return replace(observed, tls=replace(observed.tls, handshake_errors=by_pod))
 
 

@@ -37,9 +37,7 @@ def kept_settings(observed: Observation, group: NodeGroup, version: Version) -> 
 
 def _needs_repair(observed: Observation, group: NodeGroup) -> bool:
     """Whether a pod of the group crashes, or one of another group does in a rollout that this one has yet to finish."""
-    crashing = [
-        pod for pod in observed.pods if pod.failure_reason.startswith("CrashLoopBackOff") and not pod.out_of_space
-    ]
+    crashing = [pod for pod in observed.pods if pod.crash_looping and not pod.out_of_space]
     return bool(crashing) and any(pod.group == group.name for pod in (*crashing, *observed.stale_pods))
 
 

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from msgspec.structs import replace
 
 from common.kube.quantity import QuantityError, to_bytes
-from common.workload.group import Group, GroupMember, VolumeFields
+from common.workload.group import Group, VolumeFields, group_members
 from common.workload.memoize import once_per_observation
 from common.workload.volume_spec import VolumeSpec, new_pvc_spec
 from es_operator.cluster.observation import Observation
@@ -32,10 +32,11 @@ def member_group(observed: Observation, group: NodeGroup) -> Group:
     template = None if existing is None or existing.terminating else existing.volume
     may_start_move = existing is not None and (existing.created_for is not None or observed.edited)
     volume, max_size = _desired_volume(observed, group)
+    pvcs = {pvc.node: pvc for pvc in observed.claims if pvc.group == group.name}
     return Group(
         name=group.name,
         count=group.count,
-        members=_members(observed, group),
+        members=group_members(group.name, range(len(group.nodes)), observed.pods, pvcs.get),
         volume=volume,
         max_size=max_size,
         fields=_fields(observed, group),
@@ -45,18 +46,6 @@ def member_group(observed: Observation, group: NodeGroup) -> Group:
         recorded_move=observed.moves.get(group.name),
         edited=observed.has_unaccepted_edit,
     )
-
-
-def _members(observed: Observation, group: NodeGroup) -> tuple[GroupMember, ...]:
-    pods = {pod.name: pod for pod in observed.pods if pod.group == group.name}
-    pvcs = {pvc.node: pvc for pvc in observed.claims if pvc.group == group.name}
-    members = []
-    for ordinal, node in enumerate(group.nodes):
-        pod = pods.get(node)
-        uid = "" if pod is None else pod.uid
-        started = pod is not None and pod.started
-        members.append(GroupMember(ordinal=ordinal, pod=node, pod_uid=uid, pod_started=started, pvc=pvcs.get(node)))
-    return tuple(members)
 
 
 def _desired_volume(observed: Observation, group: NodeGroup) -> tuple[VolumeSpec | None, int]:

@@ -8,6 +8,7 @@ from msgspec import Struct, field
 
 from common.kube.quantity import to_bytes
 from common.sdk import ObservedPVC
+from common.workload.pod import ObservedPod
 from common.workload.volume_refresh import VolumeRefresh
 from common.workload.volume_spec import VolumeSpec
 from es_operator.api.versions import Version
@@ -72,28 +73,14 @@ class Workload(Struct, frozen=True):
         return f"{self.name}-{ordinal}"
 
 
-class Pod(Struct, frozen=True):
-    """A pod of the cluster. Times are in seconds since the epoch."""
+class Pod(ObservedPod, frozen=True, kw_only=True):
+    """A pod of the cluster."""
 
-    name: str
-    uid: str
     group: str
-    revision: str
-    ready: bool
-    ip: str = ""
-    started: bool = True
-    """Whether Elasticsearch has ever started in it, however briefly."""
-    terminating: bool = False
-    termination_deadline: float = 0.0
-    """When its termination grace period expires; 0 unless it is terminating."""
-    node_name: str = ""
-    failure_reason: str = ""
-    """Why it is not running, such as Unschedulable or CrashLoopBackOff; empty if it is running or starting."""
     config: str = ""
     """The hash of the settings that it was created with."""
     exit_error: str = ""
     """The error with which Elasticsearch last exited; empty once the pod is ready."""
-    created: float = 0.0
     ready_since: float = 0.0
     """The last transition of its Ready condition, in either direction."""
     version: Version | None = None  # from the image tag, if that is a version
@@ -105,8 +92,6 @@ class Pod(Struct, frozen=True):
     """The annotation that says what it has for S3."""
     master: bool = False
     """Whether it was created with the master role."""
-    out_of_space: bool = False
-    """Whether Elasticsearch last exited on a full volume, and is not ready again."""
     adopted: bool = False
     """Whether the source of a takeover created it."""
     init_error: str = ""
@@ -117,11 +102,6 @@ class Pod(Struct, frozen=True):
     """Whether the kubelet has restarted Elasticsearch in it."""
     keystore_suffix: str = ""
     """The suffix of the keystore file that it mounts."""
-
-    @property
-    def ordinal(self) -> int:
-        """The pod's StatefulSet ordinal."""
-        return int(self.name.rpartition("-")[2])
 
 
 class Pvc(ObservedPVC, frozen=True, kw_only=True):

@@ -5,15 +5,15 @@ from __future__ import annotations
 import re
 
 import msgspec
-from msgspec.structs import replace
+from msgspec.structs import asdict, replace
 
 from common.control.objects.pvc_protection import template_annotations
 from common.keys import core_keys, es_keys
 from common.kube import objects as kube
 from common.text import epoch
 from common.workload import volume_refresh
-from common.workload.full_volumes import exited_on_full_volume
 from common.workload.payload import TemplateMeta, WorkloadSpec, decode_spec
+from common.workload.pod import observe_pod
 from common.workload.volume_spec import created_for
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.versions import Version, image_tag, parse_version
@@ -30,12 +30,6 @@ from es_operator.workload.objects import (
 )
 from es_operator.workload.observation import Pod, Workload
 
-FAILURE_REASONS = frozenset({
-    "CrashLoopBackOff", "ImagePullBackOff", "ErrImagePull", "ErrImageNeverPull", "InvalidImageName",
-    "CreateContainerConfigError", "CreateContainerError", "RunContainerError",
-})  # fmt: skip
-"""Container waiting reasons that do not resolve by themselves."""
-START_FAILURE_REASONS = ("StartError", "ContainerCannotRun")
 CONFIG_ANNOTATION = es_keys.CONFIG_HASH
 # The kubelet keeps the last 2048 bytes of the log. The cause is inside a stack trace, which from 8.0 on is part of a
 # truncated JSON line.
@@ -175,32 +169,23 @@ def parse_pod(found: kube.Pod) -> Pod:
     """Convert a pod."""
     meta = found.metadata
     adopted = ADOPTED_ANNOTATION in meta.annotations
+    pod = observe_pod(found, CONTAINER)
+    failed_phase = "the pod is in phase Failed" if found.status.phase == "Failed" else ""
     return Pod(
-        name=meta.name,
-        uid=meta.uid,
+        **asdict(replace(pod, started=pod.started or adopted, failure_reason=pod.failure_reason or failed_phase)),
         group=meta.labels.get(GROUP_LABEL, ""),
-        revision=found.revision,
-        ready=found.ready,
-        ip=found.status.pod_ip,
-        started=adopted or _has_run(found),
         config=meta.annotations.get(CONFIG_ANNOTATION, ""),
         version=parse_version(image_tag(_image(found.spec))),
-        terminating=meta.deletion_timestamp is not None,
-        termination_deadline=epoch(meta.deletion_timestamp or ""),
-        node_name=found.spec.node_name,
-        failure_reason=_failure_reason(found),
-        exit_error="" if found.ready else _exit_error(found),
-        created=epoch(meta.creation_timestamp),
+        exit_error="" if pod.ready else _exit_error(found),
         ready_since=epoch(next((c.last_transition_time for c in found.status.conditions if c.type == "Ready"), "")),
         refresh=volume_refresh.parse_refresh(meta.annotations.get(FILES_ANNOTATION, "")),
         old_defaults=DEFAULTS_ANNOTATION not in meta.annotations and not adopted,
         adopted=adopted,
         restarted=found.container(CONTAINER).restart_count > 0,
         resizing=core_keys.RESIZE in meta.annotations,
-        init_error="" if found.ready else _init_error(found),
+        init_error="" if pod.ready else _init_error(found),
         s3_access=meta.annotations.get(ACCESS_ANNOTATION, ""),
         master=meta.labels.get(MASTER_LABEL) == "true",
-        out_of_space=not found.ready and exited_on_full_volume(found, CONTAINER),
         keystore_suffix=keystore_suffix(meta.annotations.get(es_keys.SECURE_SETTINGS, "")),
     )
 
@@ -221,31 +206,6 @@ def _init_error(found: kube.Pod) -> str:
 def _termination_message(status: kube.ContainerStatus | None) -> str:
     ended = status.last_exit if status is not None else None
     return ended.message if ended is not None and ended.exit_code else ""
-
-
-def _has_run(found: kube.Pod) -> bool:
-    """Whether Elasticsearch ever started in the pod.
-
-    A container that could not be created also has a terminated state. After a reboot, only the restart count may
-    remain.
-    """
-    status = found.container(CONTAINER)
-    if (ended := status.last_exit) is None:
-        return status.state.running is not None or status.restart_count > 0
-    return status.state.running is not None or ended.reason not in START_FAILURE_REASONS
-
-
-def _failure_reason(found: kube.Pod) -> str:
-    """Return a one-line reason why the pod is not running."""
-    if condition := found.condition("PodScheduled", "False"):
-        return f"{condition.reason}: {condition.message}"[:300]
-    for status in (*found.status.init_container_statuses, *found.status.container_statuses):
-        waiting = status.state.waiting
-        if waiting is not None and waiting.reason in FAILURE_REASONS:
-            ended = status.last_state.terminated
-            exit_code = f" (exit code {ended.exit_code})" if ended is not None and ended.exit_code else ""
-            return f"{waiting.reason}{exit_code}: {waiting.message}"[:300]
-    return f"the pod is in phase {found.status.phase}" if found.status.phase == "Failed" else ""
 
 
 def parse_exit_error(log: str) -> str:

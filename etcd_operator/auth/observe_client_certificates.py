@@ -10,7 +10,7 @@ from common.kube.lookup import Lookup
 from common.sdk import POD, ObjectMeta
 from etcd_operator.auth.login import certificate_is_root
 from etcd_operator.cluster.observation import Observation
-from etcd_operator.membership.observation import ObservedPod
+from etcd_operator.membership.observation import MemberPod
 from etcd_operator.workload.names import CONTAINER
 
 _FLAG = "--client-cert-auth"
@@ -40,7 +40,7 @@ async def with_certificate_checks(observed: Observation, lookup: Lookup | None) 
     return replace(observed, pods=tuple([await _checked(pod, observed.key.namespace, lookup) for pod in observed.pods]))
 
 
-async def _checked(pod: ObservedPod, namespace: str, lookup: Lookup) -> ObservedPod:
+async def _checked(pod: MemberPod, namespace: str, lookup: Lookup) -> MemberPod:
     try:
         found = await lookup.live(POD, namespace, pod.name, _Pod)
     except Forbidden:

@@ -27,7 +27,7 @@ from etcd_operator.membership.observation import (
     Alarm,
     ClusterProtocol,
     Member,
-    ObservedPod,
+    MemberPod,
     ObservedPvc,
     ObservedStatefulSet,
 )
@@ -69,7 +69,7 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
     record: ClusterRecord | None = None
     """The contents of the members ConfigMap; None if it does not exist."""
     client_service: ServiceState = ServiceState.MISSING
-    pods: tuple[ObservedPod, ...] = ()
+    pods: tuple[MemberPod, ...] = ()
     claims: tuple[ObservedPvc, ...] = ()
     members: tuple[Member, ...] = ()
     """The member list, read through the leader; empty without a quorum."""
@@ -298,7 +298,7 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
         """Return the member that runs in a pod."""
         return next((m for m in self.members if m.pod == pod), None)
 
-    def pod(self, name: str) -> ObservedPod | None:
+    def pod(self, name: str) -> MemberPod | None:
         """Return the pod with this name."""
         return next((p for p in self.pods if p.name == name), None)
 
@@ -308,7 +308,7 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
 
     def volume_uid(self, pod: str) -> str:
         """Return the UID of a pod's PVC, or of the pod if it is ephemeral; empty if there is none."""
-        holder: ObservedPod | ObservedPvc | None = self.pod(pod) if self.ephemeral else self.pvc_of(pod)
+        holder: MemberPod | ObservedPvc | None = self.pod(pod) if self.ephemeral else self.pvc_of(pod)
         return holder.uid if holder is not None else ""
 
     @property

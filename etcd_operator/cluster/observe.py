@@ -78,7 +78,7 @@ from etcd_operator.users.policy import USER_POLICY
 from etcd_operator.volumes.observe import find_stranded_pods
 from etcd_operator.workload.groups import groups
 from etcd_operator.workload.names import APPLICATION, DATA_VOLUME
-from etcd_operator.workload.observe import observe_pod, observe_pvc, observe_stateful_set, pod_ordinal
+from etcd_operator.workload.observe import observe_member_pod, observe_pvc, observe_stateful_set, pod_ordinal
 from etcd_operator.workload.secrets import pod_template_secrets, snapshot_secrets
 
 POD_MONITOR_CRD = f"{POD_MONITOR.plural}.{POD_MONITOR.group}"
@@ -166,7 +166,7 @@ def observe_objects(key: Key, resource: CustomResource, world: World, objects: O
     stateful_set = observe_stateful_set(objects.stateful_set)
     record = state.decode_record(stored_data(objects.members)) if objects.members is not None else None
     members = [p for p in objects.pods if pod_ordinal(key.name, p.metadata.name) >= 0]
-    pods = tuple(observe_pod(p, stateful_set, world.now) for p in members)
+    pods = tuple(observe_member_pod(p, stateful_set, world.now) for p in members)
     overdue = sum(pod.overdue for pod in pods)
     before: EtcdClusterSpec | None = accepted_spec.spec_before_edit(resource) if resource.kind is v1.KIND else None
     observed = Observation(

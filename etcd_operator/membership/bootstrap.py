@@ -6,7 +6,7 @@ from common.control.objects.closed_service import ServiceState
 from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
 from common.sdk import Delete, Plan, wait
 from etcd_operator.cluster.observation import Observation
-from etcd_operator.membership.observation import ObservedPod
+from etcd_operator.membership.observation import MemberPod
 
 
 def await_garbage_collection(observed: Observation) -> Plan | None:
@@ -45,6 +45,6 @@ def _failed_first_start(observed: Observation) -> Plan | None:
     )
 
 
-def delete_pod(observed: Observation, pod: ObservedPod) -> Delete:
+def delete_pod(observed: Observation, pod: MemberPod) -> Delete:
     """Delete a pod, unless it has changed since it was observed."""
     return Delete("v1", "Pod", observed.key.namespace, pod.name, pod.uid, pod.resource_version or None)

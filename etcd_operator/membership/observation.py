@@ -7,6 +7,7 @@ from enum import Enum
 from msgspec import Struct
 
 from common.sdk import JsonDict, ObservedPVC
+from common.workload.pod import ObservedPod
 from etcd_operator.api.versions import MinorVersion, Version
 from etcd_operator.membership.learner_observation import LearnerGuard
 from etcd_operator.restore.history import DataHistory
@@ -108,33 +109,19 @@ class Member(Struct, frozen=True, kw_only=True):
         return not self.alive and self.pod_seconds >= UNRESPONSIVE_TIMEOUT_SECONDS
 
 
-class ObservedPod(Struct, frozen=True, kw_only=True):
+class MemberPod(ObservedPod, frozen=True, kw_only=True):
     """A pod of the StatefulSet."""
 
-    name: str
-    ordinal: int
-    uid: str
-    ready: bool = False
     outdated: bool = False
     """True if the pod was created from an earlier template, or must restart for another reason."""
-    terminating: bool = False
     overdue: bool = False
     """True if the pod is stuck in Terminating because its node is dead."""
-    failure_reason: str = ""
-    """Why the pod is not running, as Kubernetes reports it."""
-    crash_looping: bool = False
-    """True if that is because the kubelet waits before it restarts a container that has exited."""
-    address: str = ""
-    resource_version: str = ""
-    """The precondition for a deletion that is based on this observation."""
     sign: DataFault = DataFault.NONE
     """The data or volume fault that the crash-looping member reports."""
     found_no_data: bool = False
     """The last exit of its member reported an empty volume. The member may have joined and written data since."""
     lost_initial_data: bool = False
     """True if etcd refuses to bootstrap this member a second time."""
-    found_no_space: bool = False
-    """The last exit of its member reported a full volume."""
     cleanup_succeeded: bool = False
     """True if its init container has deleted the data from before a restore."""
     needs: MinorVersion | None = None
@@ -162,7 +149,7 @@ class ObservedPod(Struct, frozen=True, kw_only=True):
     @property
     def volume_is_full(self) -> bool:
         """Whether its member exited on a full volume and has not recovered."""
-        return self.sign is DataFault.FULL or (self.found_no_space and not self.ready)
+        return self.sign is DataFault.FULL or (self.out_of_space and not self.ready)
 
 
 class ObservedPvc(ObservedPVC, frozen=True, kw_only=True):
@@ -204,7 +191,7 @@ class ObservedStatefulSet(Struct, frozen=True, kw_only=True):
     trust: str = ""
     """Identifies the CAs that its pod template trusts."""
     settled: bool = True
-    """True if its controller has observed the current template, so that `ObservedPod.outdated` is reliable."""
+    """True if its controller has observed the current template, so that `MemberPod.outdated` is reliable."""
     restore_resources: dict[str, object] = {}
     restore_security: dict[str, object] = {}
     """The securityContext of its restore init containers, if it has any."""

@@ -11,7 +11,7 @@ from etcd_operator.cluster.calls import ConfirmClaimsNotDeleted
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.membership.bootstrap import delete_pod
 from etcd_operator.membership.evidence import deletion_releases_data
-from etcd_operator.membership.observation import ObservedPod
+from etcd_operator.membership.observation import MemberPod
 
 
 def restart_stuck_pods(observed: Observation) -> Plan | None:
@@ -32,14 +32,14 @@ def restart_stuck_pods(observed: Observation) -> Plan | None:
     return replace(plan, steps=(confirm, *plan.steps))
 
 
-def stuck_pods(observed: Observation) -> dict[ObservedPod, str]:
+def stuck_pods(observed: Observation) -> dict[MemberPod, str]:
     """Return the pods that only a restart can repair, with the reason for each."""
     outdated = (pod for pod in observed.pods if pod.outdated and not pod.terminating)
     reasons = {pod: repair_reason(_state(observed, pod)) for pod in outdated}
     return {pod: why for pod, why in reasons.items() if why and not observed.resizes.blocker_of(pod.name)}
 
 
-def _state(observed: Observation, pod: ObservedPod) -> PodState:
+def _state(observed: Observation, pod: MemberPod) -> PodState:
     has_data = observed.bootstrapped and not observed.recovery_state.restored_but_not_serving
     return PodState(
         failure=_failure(observed, pod),
@@ -48,14 +48,14 @@ def _state(observed: Observation, pod: ObservedPod) -> PodState:
     )
 
 
-def _failure(observed: Observation, pod: ObservedPod) -> str:
+def _failure(observed: Observation, pod: MemberPod) -> str:
     """With a quorum, `restarts.replace_stuck_pods` replaces the pods that cannot start, one at a time."""
     if _rejects_current_ca(observed, pod):
         return "it does not trust the CA of the current certificates, and etcd loads CAs only at startup"
     return "it cannot start from its outdated template" if pod.failure_reason and not observed.has_quorum else ""
 
 
-def _rejects_current_ca(observed: Observation, pod: ObservedPod) -> bool:
+def _rejects_current_ca(observed: Observation, pod: MemberPod) -> bool:
     """A member that only serves an untrusted certificate has yet to get the new files, and still has its clients."""
     if pod.trust in ("", observed.tls.trust):
         return False

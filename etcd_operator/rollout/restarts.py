@@ -18,7 +18,7 @@ from etcd_operator.membership.member_changes import (
     changes_version,
     rollout_operation,
 )
-from etcd_operator.membership.observation import NOSPACE, Member, ObservedPod
+from etcd_operator.membership.observation import NOSPACE, Member, MemberPod
 from etcd_operator.membership.scaling import is_caught_up, transfer_leadership, was_added
 from etcd_operator.operations.gate import admits, with_admission
 from etcd_operator.tls.rules import ca_operation
@@ -109,7 +109,7 @@ def rolling_restart(observed: Observation) -> Plan | None:
     return with_admission(observed, operation, _restart(observed, pod, member))
 
 
-def is_down(observed: Observation, pod: ObservedPod, member: Member) -> bool:
+def is_down(observed: Observation, pod: MemberPod, member: Member) -> bool:
     """Whether a member is down or denies the operator access. A ready pod may only be unreachable from here."""
     denies_access = pod.name in observed.denying or pod.name in observed.handshake_errors
     return not member.alive and (not pod.ready or denies_access)
@@ -145,7 +145,7 @@ def _needs_raised_quota(observed: Observation) -> bool:
     return quota.follows_volume(observed.spec) and any(observed.now - m.pod_seconds < last for m in outdated)
 
 
-def _is_pinned(observed: Observation, pod: ObservedPod) -> bool:
+def _is_pinned(observed: Observation, pod: MemberPod) -> bool:
     """Whether this pod of a voter is all that keeps a needed PVC from being deleted."""
     member = observed.member_of(pod.name)
     return member is not None and not member.learner and holds_last_copy(observed, pod.name)
@@ -156,7 +156,7 @@ def _can_spare(observed: Observation, member: Member) -> bool:
     return observed.has_quorum_without(member) if observed.ephemeral else observed.tolerates_restart_of(member)
 
 
-def _restart(observed: Observation, pod: ObservedPod, member: Member, *, down: bool = False) -> Plan:
+def _restart(observed: Observation, pod: MemberPod, member: Member, *, down: bool = False) -> Plan:
     code = _reason_code(observed)
     message = _restart_message(observed, pod, member)
     if not observed.ephemeral:
@@ -181,7 +181,7 @@ def _reason_code(observed: Observation) -> str:
     return "Downgrading" if any(v > deployed for v in observed.versions()) else "Upgrading"
 
 
-def _restart_message(observed: Observation, pod: ObservedPod, member: Member) -> str:
+def _restart_message(observed: Observation, pod: MemberPod, member: Member) -> str:
     deployed = observed.deployed_version
     if deployed is None or member.version in (None, deployed):
         if _enables_tls(observed):
@@ -193,7 +193,7 @@ def _restart_message(observed: Observation, pod: ObservedPod, member: Member) ->
     return f"Updating {pod.name} from {member.version} to {deployed} (member {done + 1} of {len(observed.members)})"
 
 
-def _is_stalled(observed: Observation, pod: ObservedPod) -> bool:
+def _is_stalled(observed: Observation, pod: MemberPod) -> bool:
     member = observed.member_of(pod.name)
     if member is None or (member.alive and pod.ready):
         return False
@@ -204,7 +204,7 @@ def _is_stalled(observed: Observation, pod: ObservedPod) -> bool:
     )
 
 
-def _report_stall(observed: Observation, pod: ObservedPod) -> Plan:
+def _report_stall(observed: Observation, pod: MemberPod) -> Plan:
     """Report the pod that stalls the rollout, the kubelet's error, and how to continue."""
     deployed = observed.stateful_set
     if not changes_version(observed) or deployed is None:

@@ -8,12 +8,12 @@ from collections.abc import Mapping
 import msgspec
 
 from common.features.backups.schedules.observation import SCHEDULE_LABEL
-from common.features.backups.schedules.observe import pod_start_error
 from common.kube.objects import Deployment
 from common.kube.resource import DEPLOYMENT
 from common.sdk import POD, JsonMapping, Key, Pod, ResponseTooLarge, World
 from common.text import epoch
 from common.workload.names import APPLICATION
+from common.workload.pod import start_error
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.api.v1_stream import ContinuousBackupStatus
 from etcd_operator.stream.objects import STREAM_APPLICATION
@@ -45,14 +45,14 @@ async def _observe_streamer(key: Key, deployment: Deployment, world: World) -> O
     pods = (pod for pod in world.owned(key, POD) if _is_streamer_of(pod, schedule))
     pod = max(pods, key=lambda pod: pod.metadata.creation_timestamp, default=None)
     rejected = (c.message for c in deployment.status.conditions if (c.type, c.status) == ("ReplicaFailure", "True"))
-    start_error = next(rejected, "")[:300] or pod_start_error([pod] if pod is not None else [])
+    failure = next(rejected, "")[:300] or ("" if pod is None else start_error(pod))
     report = None
     # `triad plan` has a route, and predicts nothing from a report.
-    if pod is not None and pod.ready and not start_error and not world.offline and world.route is None:
+    if pod is not None and pod.ready and not failure and not world.offline and world.route is None:
         report = await _POLLER.report(pod.metadata.uid, pod.status.pod_ip)
     if isinstance(report, ResponseTooLarge):
         return ObservedStreamer(name=meta.name, uid=meta.uid, schedule=schedule, size_error=str(report))
-    return ObservedStreamer(name=meta.name, uid=meta.uid, schedule=schedule, start_error=start_error, report=report)
+    return ObservedStreamer(name=meta.name, uid=meta.uid, schedule=schedule, start_error=failure, report=report)
 
 
 def _is_streamer_of(pod: Pod, schedule: str) -> bool:

@@ -30,7 +30,7 @@ from etcd_operator.users.objects import user_certificate_name, user_subject
 from etcd_operator.users.observation import EtcdAccount, enforcement_problem, issues_user_certificates
 from etcd_operator.users.policy import USER_POLICY
 from etcd_operator.workload.names import OPERATOR
-from etcd_operator.workload.observe import observe_pod, observe_stateful_set, pod_ordinal
+from etcd_operator.workload.observe import observe_stateful_set, pod_ordinal
 
 
 class _Cluster(Struct, frozen=True):
@@ -125,7 +125,7 @@ async def _ask_any_member[T](
 ) -> T:
     failure = EtcdError("no member is ready")
     for pod in world.owned(key, POD):
-        if pod_ordinal(key.name, pod.metadata.name) < 0 or not observe_pod(pod, None, world.now).ready:
+        if pod_ordinal(key.name, pod.metadata.name) < 0 or not pod.ready:
             continue
         address = pod_address(world.route, key.namespace, pod.metadata.name, pod.status.pod_ip)
         try:

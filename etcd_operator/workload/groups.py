@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from msgspec.structs import replace
 
 from common.kube.quantity import to_bytes
-from common.workload.group import Group, GroupMember, VolumeFields
+from common.workload.group import Group, VolumeFields, group_members
 from common.workload.memoize import once_per_observation
 from common.workload.move_record import recorded_moves
 from common.workload.volume_spec import VolumeSpec
@@ -25,10 +25,11 @@ def groups(observed: Observation) -> Sequence[Group]:
 def member_group(observed: Observation) -> Group:
     """Return the group of all members."""
     volume = None if observed.ephemeral else _volume(observed.spec.storage)
+    ordinals = {*range(observed.spec.size), *(p.ordinal for p in observed.pods), *(c.ordinal for c in observed.claims)}
     return Group(
         name=observed.key.name,
         count=observed.spec.size,
-        members=_members(observed),
+        members=group_members(observed.key.name, ordinals, observed.pods, observed.pvc_of),
         volume=volume,
         max_size=to_bytes(observed.spec.storage.max_size or 0),
         fields=_fields(observed),
@@ -38,18 +39,6 @@ def member_group(observed: Observation) -> Group:
         recorded_move=recorded_moves(observed.meta.annotations).get(observed.key.name),
         edited=observed.storage_before_edit is not None,
     )
-
-
-def _members(observed: Observation) -> tuple[GroupMember, ...]:
-    ordinals = {pod.ordinal for pod in observed.pods} | {pvc.ordinal for pvc in observed.claims}
-    members = []
-    for ordinal in sorted(ordinals.union(range(observed.spec.size))):
-        name = observed.pod_name(ordinal)
-        pod = observed.pod(name)
-        members.append(
-            GroupMember(ordinal=ordinal, pod=name, pod_uid=pod.uid if pod else "", pvc=observed.pvc_of(name))
-        )
-    return tuple(members)
 
 
 def _volume(storage: v1.Storage) -> VolumeSpec | None:

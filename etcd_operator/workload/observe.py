@@ -5,21 +5,21 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 
-import msgspec
+from msgspec.structs import asdict, replace
 
 from common.control.objects.pvc_protection import template_annotations
 from common.features.resize.observation import RESIZED
 from common.kube.objects import HIBERNATED_REPLICAS
 from common.sdk import JsonDict, JsonMapping, PersistentVolumeClaim, Pod, StatefulSet
 from common.text import epoch
-from common.workload.full_volumes import exited_on_full_volume
 from common.workload.manifests import decode_or_none
 from common.workload.payload import decode_spec
+from common.workload.pod import observe_pod
 from common.workload.pvc import observe_pvc as volume_claim
 from etcd_operator.api.versions import parse_version
 from etcd_operator.cluster.state import parse_count
 from etcd_operator.membership.learner_observation import SERVING_LABEL, LearnerGuard, decode_guard, unguarded_digest
-from etcd_operator.membership.observation import ObservedPod, ObservedPvc, ObservedStatefulSet
+from etcd_operator.membership.observation import MemberPod, ObservedPvc, ObservedStatefulSet
 from etcd_operator.restore.containers import cleanup_succeeded, operator_container
 from etcd_operator.restore.history import HISTORY_ANNOTATION, decode_history
 from etcd_operator.standby.observation import FOLLOWER_CONTAINER
@@ -36,7 +36,6 @@ from etcd_operator.workload.names import (
 )
 from etcd_operator.workload.observe_pods import (
     data_fault,
-    is_crash_looping,
     is_stuck_terminating,
     last_start_found_no_data,
     lost_initial_data,
@@ -95,31 +94,22 @@ def _cluster_token(containers: Iterable[JsonMapping]) -> str:
     return next((value for flag, _, value in flags if flag == "--initial-cluster-token"), "")
 
 
-def observe_pod(pod: Pod, stateful_set: ObservedStatefulSet | None, now: float) -> ObservedPod:
+def observe_member_pod(pod: Pod, stateful_set: ObservedStatefulSet | None, now: float) -> MemberPod:
     """Describe a member pod."""
     current = stateful_set if stateful_set is not None and stateful_set.settled else None
     predates_guard = stateful_set is not None and _predates_guard(pod, stateful_set)
-    return ObservedPod(
-        name=pod.metadata.name,
-        ordinal=int(pod.metadata.name.rpartition("-")[2]),
-        uid=pod.metadata.uid,
-        ready=pod.ready,
+    return MemberPod(
+        **asdict(replace(observe_pod(pod, CONTAINER), failure_reason=pod_problem(pod, now))),
         unready_seconds=unready_seconds(pod, now),
         outdated=current is not None and pod.revision != current.revision and not predates_guard,
         guard=decode_guard(pod.metadata.annotations),
         predates_guard=predates_guard,
         tolerates_defragmentation=TOLERANT_PROBE_ANNOTATION in pod.metadata.annotations,
         serves_clients=pod.metadata.labels.get(SERVING_LABEL) == "true",
-        terminating=pod.metadata.deletion_timestamp is not None,
-        failure_reason=pod_problem(pod, now),
-        crash_looping=is_crash_looping(pod, now),
         overdue=is_stuck_terminating(pod, now),
-        address=pod.status.pod_ip,
-        resource_version=pod.metadata.resource_version,
         sign=data_fault(pod),
         found_no_data=last_start_found_no_data(pod),
         lost_initial_data=lost_initial_data(pod),
-        found_no_space=exited_on_full_volume(pod, "etcd"),
         cleanup_succeeded=cleanup_succeeded(pod),
         needs=required_minor(pod),
         trust=pod.metadata.annotations.get(TRUST_ANNOTATION, ""),
@@ -150,7 +140,7 @@ def observe_pvc(cluster: str, pvc: PersistentVolumeClaim) -> ObservedPvc:
     """Describe a member PVC."""
     pod = pvc.metadata.name.removeprefix(f"{DATA_VOLUME}-")
     return ObservedPvc(
-        **msgspec.structs.asdict(volume_claim(pvc)),
+        **asdict(volume_claim(pvc)),
         pod=pod,
         ordinal=pod_ordinal(cluster, pod),
         peers_by_tls=pvc.metadata.annotations.get(TLS_ANNOTATION) == PVC_PEER_TLS,

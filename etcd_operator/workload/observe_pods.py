@@ -16,11 +16,10 @@ from common.sdk import ContainerState, Pod
 from common.text import epoch
 from common.workload.full_volumes import OUT_OF_SPACE
 from common.workload.manifests import decode_or_none
+from common.workload.pod import MAX_REASON_LENGTH, failing_container, start_error
 from etcd_operator.api.versions import MinorVersion
 from etcd_operator.membership.observation import CONTAINER_CREATION_TIMEOUT_SECONDS, DataFault
 
-_STARTING_REASONS = frozenset({"ContainerCreating", "PodInitializing"})
-_MAX_MESSAGE_LENGTH = 300
 MIN_RESTARTS = 2
 """The number of restarts after which a crashing member is not expected to recover by itself."""
 PANIC_EXIT_CODE = 2
@@ -43,29 +42,22 @@ _BBOLT_CHECK_FRAME = re.compile(r"go\.etcd\.io/bbolt\S*\.(?:freepages|recursivel
 
 
 def pod_problem(pod: Pod, now: float) -> str:
-    """Return why a pod is not running, or an empty string."""
+    """Return why a pod is not running, in etcd's own words if it has exited; empty if it is running or starting."""
     if is_stuck_terminating(pod, now):
         return f"it is {describe_stranded(pod.spec.node_name)}"
-    for container in (*pod.status.init_container_statuses, *pod.status.container_statuses):
-        waiting = container.state.waiting
-        if waiting is not None and waiting.reason not in _STARTING_REASONS:
-            last = _termination_reason(container.last_state.terminated)
-            return ": ".join(part for part in (waiting.reason, last or waiting.message) if part)[:_MAX_MESSAGE_LENGTH]
-        creating = waiting is not None and waiting.reason == "ContainerCreating"
-        if creating and _seconds_since_scheduled(pod, now) >= CONTAINER_CREATION_TIMEOUT_SECONDS:
-            command = f"kubectl -n {pod.metadata.namespace} describe pod {pod.metadata.name}"
-            return f"its container is stuck in ContainerCreating; see {command}"
-    if condition := pod.condition("PodScheduled", "False"):
-        return f"{condition.reason}: {condition.message}"[:_MAX_MESSAGE_LENGTH]
-    return ""
+    container = failing_container(pod)
+    if container and container.state.waiting and (last := _termination_reason(container.last_state.terminated)):
+        return f"{container.state.waiting.reason}: {last}"[:MAX_REASON_LENGTH]
+    return start_error(pod) or _stuck_creation(pod, now)
 
 
-def is_crash_looping(pod: Pod, now: float) -> bool:
-    """Whether the problem of the pod is that a container keeps exiting."""
+def _stuck_creation(pod: Pod, now: float) -> str:
     containers = (*pod.status.init_container_statuses, *pod.status.container_statuses)
-    reasons = (container.state.waiting.reason for container in containers if container.state.waiting is not None)
-    first = next((reason for reason in reasons if reason not in _STARTING_REASONS), "")
-    return first == "CrashLoopBackOff" and not is_stuck_terminating(pod, now)
+    is_creating = any(c.state.waiting and c.state.waiting.reason == "ContainerCreating" for c in containers)
+    if not is_creating or _seconds_since_scheduled(pod, now) < CONTAINER_CREATION_TIMEOUT_SECONDS:
+        return ""
+    command = f"kubectl -n {pod.metadata.namespace} describe pod {pod.metadata.name}"
+    return f"its container is stuck in ContainerCreating; see {command}"
 
 
 def unready_seconds(pod: Pod, now: float) -> float:

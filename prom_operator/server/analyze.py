@@ -82,14 +82,13 @@ class Server[Observed: Workload](Application):
     rebalancing_setting = f"the annotation {REBALANCING_ANNOTATION}"
 
     def __init__(self, observed: Observed, kind: ServerKind[Observed]) -> None:
-        controlled = (f"{shard.name}-{pod.ordinal}" for shard in observed.shards for pod in shard.pods)
         super().__init__(
             Cluster(
                 key=observed.key,
                 now=observed.now,
                 paused=observed.spec.paused,
                 operations=observed.operations,
-                pods=sorted({*controlled, *(pod.name for pod in observed.pods)}),
+                pods=sorted(pod.name for pod in observed.all_pods),
                 is_complete=is_settled(observed),
                 imbalance=observed.imbalance,
             )

@@ -30,7 +30,6 @@ from common.sdk import (
 )
 from common.workload.pod_template import as_mapping
 from common.workload.registry import Registry
-from common.workload.volume_refresh import VolumeRefresh
 from prom_operator.api.alertmanager import AlertmanagerSpec, AlertmanagerWeb
 from prom_operator.api.safe_defaults import SafeDefaults
 from prom_operator.api.thanos_ruler import RulerWeb, ThanosRulerSpec
@@ -53,7 +52,7 @@ from prom_operator.server.operations.observation import (
 from prom_operator.server.reloads.observation import PodReload
 from prom_operator.server.volumes.job_observation import VolumeJobs
 from prom_operator.server.volumes.move_observation import ReplicaMove
-from prom_operator.server.workload.observation import Shard, is_on_delete
+from prom_operator.server.workload.observation import ServerPod, Shard, is_on_delete
 from prom_operator.server.workload.owned import GoverningService, OwnedFile
 
 INPUT_HASH = "prometheus-operator-input-hash"
@@ -70,17 +69,6 @@ MAX_WARM_UP_SECONDS = 300
 
 ServerSpec = CommonSpec | AlertmanagerSpec | ThanosRulerSpec
 WebSpec = Web | AlertmanagerWeb | RulerWeb
-
-
-class RunningPod(Struct, frozen=True, kw_only=True):
-    """A pod in the Running phase, whose mounted files the kubelet refreshes."""
-
-    name: str
-    uid: str
-    ready: bool = False
-    last_refresh: VolumeRefresh = VolumeRefresh()
-    """The last volume refresh that was requested for the pod."""
-    reloader_image: str = ""
 
 
 class RunningVersion(Struct, frozen=True):
@@ -115,7 +103,8 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     unreadable: tuple[tuple[ResourceRef, ConfigError], ...] = ()
     """Selected resources whose spec does not match their schema."""
     shards: tuple[Shard, ...] = ()
-    pods: tuple[RunningPod, ...] = ()
+    pods: tuple[ServerPod, ...] = ()
+    """Those in the Running phase that are not terminating, even if no StatefulSet controls them."""
     pod_versions: frozenset[RunningVersion] = frozenset()
     """The versions of all pods, in any phase."""
     claims: tuple[ObservedPVC, ...] = ()
@@ -169,6 +158,12 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     """The status has never reported a pod as ready."""
     refused: bool = False
     """`spec` cannot be applied. Only the rules can tell, so they set this."""
+
+    @cached_property
+    def all_pods(self) -> list[ServerPod]:
+        """The pods that run, or that a StatefulSet controls."""
+        controlled = (pod for shard in self.shards for pod in shard.pods)
+        return list({pod.name: pod for pod in (*controlled, *self.pods)}.values())
 
     @property
     def selected(self) -> tuple[Selected, ...]:
@@ -347,7 +342,7 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
 
     def awaits_adoption(self, shard: Shard) -> bool:
         """Whether a recreated StatefulSet has yet to adopt its pods, so that it is unknown which are outdated."""
-        return not shard.pods and any(pod.name.rpartition("-")[0] == shard.name for pod in self.pods)
+        return not shard.pods and any(pod.stateful_set == shard.name for pod in self.pods)
 
 
 def pod_version(labels: Mapping[str, str]) -> str:

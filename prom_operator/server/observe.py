@@ -20,11 +20,9 @@ from common.sdk import (
     Condition,
     CustomResource,
     Key,
-    Pod,
     World,
 )
 from common.text import epoch
-from common.workload import volume_refresh
 from common.workload.assigned_uids import uses_assigned_uids
 from common.workload.copies import is_copy
 from common.workload.mounts import NOT_READ
@@ -36,9 +34,9 @@ from prom_operator.server import names, observation
 from prom_operator.server.defaults.versions import DATA_VERSION_ANNOTATION
 from prom_operator.server.earlier_formats import has_status_of_0_1_0
 from prom_operator.server.observation import Workload
-from prom_operator.server.observe_views import find_referenced
+from prom_operator.server.observe_views import PodView, find_referenced
 from prom_operator.server.selection.observe_references import ReferenceCache, value_in_file
-from prom_operator.server.workload.observe import observe_shards
+from prom_operator.server.workload.observe import observe_server_pod, observe_shards
 from prom_operator.server.workload.owned import GoverningService, OwnedFile
 
 Observe = Callable[[Key, CustomResource, World], Awaitable[observation.Workload]]
@@ -70,6 +68,9 @@ async def observe_workload[Observed: Workload](
     two_specs = resource.submitted is not None or accepted_spec.fallback(resource) is not None
     known, unread = resolve_references(key, references, world, cache, keep_previous=two_specs)
     shards = tuple(observe_shards(key, world))
+    controlled = {pod.name: pod for shard in shards for pod in shard.pods}
+    running = running_pods(key, world)
+    pods = (controlled.get(pod.metadata.name) or observe_server_pod(key, pod, world.now) for pod in running)
     mounted = {file for shard in shards if shard.adoption is not None for file in shard.adoption.mounts}
     labels = (pod.metadata.labels for pod in world.owned(key, POD))
     namespace = world.store(NAMESPACE).get("", key.namespace)
@@ -83,7 +84,7 @@ async def observe_workload[Observed: Workload](
         values=known,
         unread=unread,
         shards=shards,
-        pods=tuple(map(_observe_pod, running_pods(key, world))),
+        pods=tuple(pods),
         pod_versions=frozenset(
             observation.RunningVersion(observation.pod_version(own), KIND not in own) for own in labels
         ),
@@ -148,19 +149,10 @@ def resolve_references(
     return known, tuple(unread)
 
 
-def running_pods(key: Key, world: World) -> list[Pod]:
+def running_pods(key: Key, world: World) -> list[PodView]:
     """Return the pods of a resource that run and are not terminating."""
-    pods: list[Pod] = world.owned(key, POD)
+    pods: list[PodView] = world.owned(key, POD)
     return [pod for pod in pods if pod.status.phase == "Running" and pod.metadata.deletion_timestamp is None]
-
-
-def _observe_pod(pod: Pod) -> observation.RunningPod:
-    meta = pod.metadata
-    refresh = volume_refresh.parse_refresh(meta.annotations.get(names.CONFIG_ANNOTATION, ""))
-    image = next((item.image for item in pod.spec.containers if item.name == "config-reloader"), "")
-    return observation.RunningPod(
-        name=meta.name, uid=meta.uid, ready=pod.ready, last_refresh=refresh, reloader_image=image
-    )
 
 
 def _with_pvcs[Observed: Workload](observed: Observed, world: World) -> Observed:

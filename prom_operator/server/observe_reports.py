@@ -8,8 +8,7 @@ import msgspec
 from msgspec.structs import replace
 
 from common.control.spec import accepted_spec
-from common.sdk import POD, CustomResource, Key, Kind, World
-from common.workload.full_volumes import exited_on_full_volume
+from common.sdk import CustomResource, Key, Kind, World
 from common.workload.rehearsal_copy import is_rehearsal_copy
 from prom_operator.api.ignored import ignored_fields
 from prom_operator.server.budgets.observe import observe_budgets
@@ -36,9 +35,7 @@ def with_reports(observe: Observe) -> Observe:
         always = _ignored_fields(accepted_spec.json_in_effect(resource), resource.kind)
         explained = {text.partition(" (")[0] for text in observed.ignored_fields}
         tls = observed.spec.web is not None and observed.spec.web.tls_config is not None
-        server = observed.names.container
-        unready = (pod for pod in world.owned(key, POD) if not pod.ready)
-        out_of_space = tuple(pod.metadata.name for pod in unready if exited_on_full_volume(pod, server))
+        out_of_space = tuple(pod.name for pod in observed.all_pods if pod.out_of_space)
         pod_writes = writes.observe(observed, world, tls=tls)
         measured = bool(out_of_space) or any(item.has_failed for item in pod_writes or ())
         return replace(

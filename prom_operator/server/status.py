@@ -36,7 +36,7 @@ def shard_counts(observed: Workload, number: int) -> dict[str, int]:
         has_default = observed.min_ready_seconds and observed.spec.min_ready_seconds is None
         available_ = max(live.available, sum(pod.ready for pod in live.pods) if has_default else 0)
     else:  # the pods keep running while their StatefulSet is recreated
-        pods = [pod for pod in observed.pods if pod.name.rpartition("-")[0] == observed.stateful_sets[number]]
+        pods = [pod for pod in observed.pods if pod.stateful_set == observed.stateful_sets[number]]
         replicas = len(pods)
         updated = 0
         available_ = sum(pod.ready for pod in pods)

@@ -23,7 +23,7 @@ def group(*sizes, size=8, max_size=0, storage_class="slow", name="db", pvc=None,
             waits=not capacity,
             **{"storage_class": "slow", **(pvc or {})},
         )
-        members.append(GroupMember(ordinal=ordinal, pod=pod, pvc=claim))
+        members.append(GroupMember(ordinal=ordinal, name=pod, pvc=claim))
     return Group(
         name=name,
         members=tuple(members),

@@ -25,7 +25,7 @@ from common.features.backups.formats.listing import PROGRAM, Listing, from_log
 from common.features.backups.formats.result import BaseResult
 from common.features.backups.one_time.target import RecoveryTarget
 from common.features.backups.recovery.search import Location, listing_template
-from common.features.backups.schedules.observe import JOB_NAME, pod_start_error, read_result
+from common.features.backups.schedules.observe import JOB_NAME, read_result
 from common.features.backups.workloads.jobs import build_job, job_name
 from common.kube.errors import ApiError, Forbidden
 from common.kube.objects import Job, ObjectMeta, Pod
@@ -34,6 +34,7 @@ from common.workload.assigned_uids import uses_assigned_uids
 from common.workload.common_metadata import with_defaults
 from common.workload.job_defaults import JobDefaults
 from common.workload.names import MANAGED_BY
+from common.workload.pod import start_error
 
 DEFAULT_TIMEOUT_SECONDS = 300.0
 MANAGER = "triad-cli"
@@ -217,7 +218,7 @@ class BucketJob:
                 self._limit = self._timeout if "running" in self._state(pod) else self._limit
                 if reached(self._state(pod)):
                     return pod
-            problem = pod_start_error([_typed(pod, Pod) for pod in pods]) or problem
+            problem = next(filter(None, (start_error(_typed(pod, Pod)) for pod in pods)), problem)
             if pull_error := _pull_error(pods):
                 remedy = "Give the operator's image with --image, and check the namespace's pull secrets."
                 raise BucketError(

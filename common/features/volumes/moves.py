@@ -138,8 +138,8 @@ def replace_unbound_pvc(namespace: str, member: GroupMember) -> Plan | None:
     if pvc is None or not pvc.waits or pvc.terminating:
         return None
     deletions = [Delete(PVC.api_version, PVC.kind, namespace, pvc.name, pvc.uid, pvc.resource_version)]
-    if member.has_pod and not member.pod_started:
-        deletions.append(Delete(POD.api_version, POD.kind, namespace, member.pod, member.pod_uid))
+    if member.pod is not None and not member.pod.started:
+        deletions.append(Delete(POD.api_version, POD.kind, namespace, member.name, member.pod.uid))
     return proceed(MOVING_VOLUMES, f"Replacing PVC {pvc.name}, which never got a volume", *deletions)
 
 

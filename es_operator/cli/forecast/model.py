@@ -28,7 +28,7 @@ def joined_node(observed: Observation, pod: Pod) -> Node:
     roles = "".join(sorted(ROLE_LETTERS[role] for role in names))
     fallback = workload.version if workload is not None else observed.version
     version = observed.template_version(pod) or pod.version or fallback
-    return Node(pod.name, pod.name, roles, version=str(version), ip=pod.ip)
+    return Node(pod.name, pod.name, roles, version=str(version), ip=pod.address)
 
 
 def without_transients(observed: Observation) -> Observation:

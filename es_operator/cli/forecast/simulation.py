@@ -135,9 +135,14 @@ class SimulatedElasticsearch(Simulation[Observation, Pvc]):
             return replace(known, revision=revision, resizing=resizing, terminating=simulated.terminating)
         workload = self.observed.workload(simulated.stateful_set)
         assert workload is not None  # noqa: S101 - it has just created the pod
-        name = simulated.name
         return Pod(
-            name, simulated.uid, workload.name, revision, False, version=workload.version, master=workload.master
+            ordinal=simulated.ordinal,
+            name=simulated.name,
+            uid=simulated.uid,
+            group=workload.name,
+            revision=revision,
+            version=workload.version,
+            master=workload.master,
         )
 
     @override

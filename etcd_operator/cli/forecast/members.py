@@ -8,11 +8,11 @@ from msgspec.structs import replace
 
 from etcd_operator.api.versions import AUTH_LOG_CHANGED_IN, Version
 from etcd_operator.cluster.observation import MIN_CONNECTED_SECONDS, Observation
-from etcd_operator.membership.observation import DataFault, Member, ObservedPod, VolumeState
+from etcd_operator.membership.observation import DataFault, Member, MemberPod, VolumeState
 from etcd_operator.rollout.restarts import STALL_TIMEOUT_SECONDS
 
 
-def version_of(observed: Observation, pod: ObservedPod) -> Version | None:
+def version_of(observed: Observation, pod: MemberPod) -> Version | None:
     """Return the version that a pod runs. For a member that does not respond, this is inferred from the others."""
     member = observed.member_of(pod.name)
     release = observed.template_release

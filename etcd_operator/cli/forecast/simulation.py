@@ -27,7 +27,7 @@ from etcd_operator.cluster.preconditions import CheckedCall, unmet_precondition
 from etcd_operator.cluster.record import holds_removed_member_data
 from etcd_operator.cluster.state import INITIAL_CLUSTER, MaintenanceState, decode_record
 from etcd_operator.membership.learner_observation import without_guard
-from etcd_operator.membership.observation import ObservedPod, ObservedPvc
+from etcd_operator.membership.observation import MemberPod, ObservedPvc
 from etcd_operator.tls.observation import TlsObservation
 from etcd_operator.upgrade.rules import target_release
 from etcd_operator.workload.names import DATA_VOLUME
@@ -116,14 +116,14 @@ class SimulatedEtcd(Simulation[Observation, ObservedPvc]):
             claims=tuple(pvc.observed for pvc in self.kubernetes.pvcs.values()),
         )
 
-    def _observe_pod(self, simulated: SimulatedPod) -> ObservedPod:
+    def _observe_pod(self, simulated: SimulatedPod) -> MemberPod:
         pod = self.observed.pod(simulated.name)
         stateful_set = self.observed.stateful_set
         if pod is not None and pod.uid == simulated.uid:
             outdated = simulated.outdated or pod.restarts_for_watches
             return replace(pod, outdated=outdated, terminating=simulated.terminating, overdue=simulated.stuck)
         assert stateful_set is not None  # noqa: S101 - it has just created the pod
-        return ObservedPod(
+        return MemberPod(
             name=simulated.name,
             ordinal=simulated.ordinal,
             uid=simulated.uid,

@@ -13,7 +13,7 @@ def record_data_versions(observed: Workload) -> Plan:
     """Annotate the PVCs of the pods that are ready with the desired version."""
     version = image_tag(observed.spec.version or "")
     shards = (s for s in observed.active_shards if s.generation_observed and parse(s.version) == observed.version)
-    pods = (f"{shard.name}-{pod.ordinal}" for shard in shards for pod in shard.pods if pod.ready and not pod.outdated)
+    pods = (pod.name for shard in shards for pod in shard.pods if pod.ready and not pod.outdated)
     in_use = set(map(observed.pvc_name, pods))
     steps = (
         Step(

@@ -45,7 +45,7 @@ def confirm_replicas(observed: Workload, stateful_set: str) -> list[Step]:
     """
     own = (writes for writes in observed.writes or () if writes.pod.rpartition("-")[0] == stateful_set)
     failures = known_failures(writes for writes in own if writes.pod not in observed.pods_needing_room)
-    ready = tuple(pod.name for pod in observed.pods if pod.ready and pod.name.rpartition("-")[0] == stateful_set)
+    ready = tuple(pod.name for pod in observed.pods if pod.ready and pod.stateful_set == stateful_set)
     why = f"Checking that the pods of {stateful_set} respond, and that no volume has filled up"
     return [Step(ConfirmReplicas(failures, responding=ready), why, quiet=True)] if failures or len(ready) > 1 else []
 

@@ -22,7 +22,7 @@ from prom_operator.server.names import BY_KIND
 from prom_operator.server.observation import Workload
 from prom_operator.server.operations.observation import WAL_REPAIR
 from prom_operator.server.volumes.job_observation import VolumeJob
-from prom_operator.server.workload.observation import Shard, ShardPod, is_on_delete
+from prom_operator.server.workload.observation import ServerPod, Shard, is_on_delete
 
 MEASUREMENT_VALID_SECONDS = 45.0
 
@@ -32,7 +32,7 @@ def repair_wals(observed: Workload) -> Plan:
     steps = list(_run_jobs(observed))
     for shard in observed.shards:
         for pod in sorted(shard.pods, reverse=True):
-            name = f"{shard.name}-{pod.ordinal}"
+            name = pod.name
             if name in repairable_pods(observed) and not restart_blocker(observed, name):
                 steps += _restart(observed, shard, pod)
                 break
@@ -82,12 +82,12 @@ def _turn_blocker(observed: Workload, name: str) -> str:
         return "it would get a new template, and spec.updateStrategy is OnDelete"
     if _is_exclusive(observed):
         return "no Job can measure the free space of a ReadWriteOncePod volume"
-    ready = {f"{shard.name}-{other.ordinal}" for other in shard.pods if other.ready}
+    ready = {other.name for other in shard.pods if other.ready}
     return next((f"{other} is not ready" for other in _other_pods(shard, pod) if other not in ready), "")
 
 
-def _restart(observed: Workload, shard: Shard, pod: ShardPod) -> Iterator[Step]:
-    name = f"{shard.name}-{pod.ordinal}"
+def _restart(observed: Workload, shard: Shard, pod: ServerPod) -> Iterator[Step]:
+    name = pod.name
     failures = known_failures(writes for writes in observed.writes or () if writes.pod == name)
     others = _other_pods(shard, pod)
     confirm = ConfirmReplicas(failures, others, responding=(*others, name))
@@ -152,11 +152,11 @@ def _pvc(observed: Workload, pod: str) -> ObservedPVC | None:
     return next((pvc for pvc in observed.owned_claims if pvc.name == observed.pvc_name(pod)), None)
 
 
-def _find_pod(observed: Workload, name: str) -> tuple[Shard, ShardPod] | None:
-    return next(((s, pod) for s in observed.shards for pod in s.pods if f"{s.name}-{pod.ordinal}" == name), None)
+def _find_pod(observed: Workload, name: str) -> tuple[Shard, ServerPod] | None:
+    return next(((s, pod) for s in observed.shards for pod in s.pods if pod.name == name), None)
 
 
-def _other_pods(shard: Shard, pod: ShardPod) -> tuple[str, ...]:
+def _other_pods(shard: Shard, pod: ServerPod) -> tuple[str, ...]:
     """Return the replicas that must be ready while this one restarts. A pod that is down needs none."""
     others = (ordinal for ordinal in range(shard.desired) if ordinal != pod.ordinal)
     return tuple(f"{shard.name}-{ordinal}" for ordinal in others) if pod.ready else ()

@@ -61,7 +61,7 @@ def _recreations(observed: Workload) -> Iterator[Operation]:
     """A new StatefulSet adopts the running pods, and replaces or removes those that do not match it."""
     if observed.spec.paused or observed.move is not None:
         return
-    orphaned = {pod.name.rpartition("-")[0] for pod in observed.pods} - {shard.name for shard in observed.shards}
+    orphaned = {pod.stateful_set for pod in observed.pods} - {shard.name for shard in observed.shards}
     for name in sorted(orphaned.intersection(observed.stateful_sets)):
         yield shard_rollout(name, OperationType.RESTART)
 
@@ -78,7 +78,7 @@ def _unobserved_writes(observed: Workload) -> Iterator[Operation]:
 def _scaling(observed: Workload) -> Iterator[Operation]:
     if shrinking_shards(observed) and observed.gate.find(OperationType.SCALE_DOWN) is None:
         yield scale_down(observed)
-    existing = {shard.name for shard in observed.shards} | {pod.name.rpartition("-")[0] for pod in observed.pods}
+    existing = {shard.name for shard in observed.shards} | {pod.stateful_set for pod in observed.pods}
     new_shards = existing and observed.move is None and not existing.issuperset(observed.stateful_sets)
     if new_shards or any((s.resumed_replicas or s.desired) < observed.spec.replicas for s in observed.active_shards):
         yield Operation(OperationType.SCALE_UP, "the start of more replicas or shards")

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import asyncio
 import logging
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Sequence
 
 from common.sdk import STATEFUL_SET, Key, Pod, World
 from prom_operator.server.observe import running_pods
@@ -96,7 +96,7 @@ class _Checker:
             log.warning("Cannot check the reloads", extra={"key": str(self._key)}, exc_info=error)
         self._check_within(check_interval(self._histories.values(), self._loop.time() - self._changed_at))
 
-    async def _check_all(self, pods: list[Pod]) -> None:
+    async def _check_all(self, pods: Sequence[Pod]) -> None:
         slots = asyncio.Semaphore(MAX_CONCURRENT_CHECKS)
         checked = await asyncio.gather(*(self._check(pod, slots) for pod in pods))
         before = self.results()

@@ -16,7 +16,7 @@ def reload_obstacle(observed: Workload, stateful_set: str) -> str:
     for pod in observed.pods:
         outcome = outcomes.get(pod.name, Outcome.PENDING)
         has_failed = outcome in FAILED_OUTCOMES or (outcome is Outcome.PENDING and reported)
-        if has_failed and pod.ready and pod.name.rpartition("-")[0] == stateful_set:
+        if has_failed and pod.ready and pod.stateful_set == stateful_set:
             return (
                 f"a configuration that {pod.name} can load (see {RELOADED}; if only a restart helps, delete that pod)"
             )

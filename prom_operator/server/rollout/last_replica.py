@@ -47,7 +47,7 @@ def lost_node_obstacle(shard: Shard, replicas: int = 0) -> str:
     """
     live = [pod.ordinal for pod in shard.pods if pod.ready]
     remaining = (pod for pod in sorted(shard.pods) if pod.ordinal < (replicas or shard.desired))
-    lost = [f"{shard.name}-{pod.ordinal}" for pod in remaining if pod.node_lost]
+    lost = [pod.name for pod in remaining if pod.node_lost]
     if not lost or not live or min(live) < replicas:
         return ""
     return f"pod {format_names(lost)}, whose node does not respond. Start that node, or remove it from the cluster"

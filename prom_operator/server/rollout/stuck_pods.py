@@ -11,7 +11,7 @@ from common.sdk import POD, Delete, Plan, Reason, Step
 from prom_operator.server.calls import ResumeRollout
 from prom_operator.server.full_disks.rollouts import full_stateful_sets
 from prom_operator.server.observation import Workload
-from prom_operator.server.workload.observation import Shard, ShardPod, is_on_delete
+from prom_operator.server.workload.observation import ServerPod, Shard, is_on_delete
 
 REPLACING_STUCK_POD = "ReplacingStuckPod"
 
@@ -25,7 +25,7 @@ def replace_stuck_pods(observed: Workload) -> Plan:
         pod = _pod_to_replace(observed, shard)
         if shard.number >= observed.shard_count or shard.name in full or pod is None:
             continue
-        name = f"{shard.name}-{pod.ordinal}"
+        name = pod.name
         why = f"Deleting pod {name}: it has an outdated template and is not ready, which blocks the rollout"
         reasons.append(Reason(REPLACING_STUCK_POD, why))
         if not shard.pinned and "rollingUpdate" not in shard.update_strategy and pod.ordinal < shard.previous:
@@ -38,11 +38,11 @@ def replace_stuck_pods(observed: Workload) -> Plan:
     return Plan(tuple(steps), reasons=tuple(reasons))
 
 
-def _pod_to_replace(observed: Workload, shard: Shard) -> ShardPod | None:
+def _pod_to_replace(observed: Workload, shard: Shard) -> ServerPod | None:
     return _down_pod(observed, shard) if observed.holds_rollout(shard) else _stuck_pod(shard)
 
 
-def _down_pod(observed: Workload, shard: Shard) -> ShardPod | None:
+def _down_pod(observed: Workload, shard: Shard) -> ServerPod | None:
     """Return a pod for which a held rollout waits, and which the new template may repair."""
     if shard.deleting or shard.adoption is not None or not shard.generation_observed or observed.hibernates:
         return None
@@ -52,7 +52,7 @@ def _down_pod(observed: Workload, shard: Shard) -> ShardPod | None:
     )
 
 
-def _stuck_pod(shard: Shard) -> ShardPod | None:
+def _stuck_pod(shard: Shard) -> ServerPod | None:
     """Return the first pod that the controller waits for, if it is outdated and the new template has not failed."""
     if shard.deleting or shard.adoption is not None or is_on_delete(shard.update_strategy):
         return None

@@ -55,7 +55,7 @@ from prom_operator.server.volumes.move_observation import MoveRecord, Phase, Rep
 from prom_operator.server.volumes.rules import replaced_pvcs
 from prom_operator.server.volumes.static_volumes import static_volume_problem
 from prom_operator.server.workload.groups import groups
-from prom_operator.server.workload.observation import ShardPod
+from prom_operator.server.workload.observation import ServerPod
 
 MOVE_FAILED = "VolumeMoveFailed"
 BLOCKED_MOVE_REASONS = (MOVE_FAILED, DATA_DOES_NOT_FIT, STORAGE_CLASS_MISSING)
@@ -80,7 +80,7 @@ def refuse_interrupting_move(observed: Workload) -> None:
         field = "spec.storage"
     elif name not in observed.stateful_sets:
         controlled = any(shard.name == name for shard in observed.shards)
-        orphans = not controlled and any(other.name.rpartition("-")[0] == name for other in observed.pods)
+        orphans = not controlled and any(other.stateful_set == name for other in observed.pods)
         field = "spec.shards" if move.stops_pod or orphans else ""
     if field:
         message = f"{field}: the edit takes effect once the data of {pod} is on its new volume"
@@ -136,7 +136,7 @@ def _start(observed: Workload, gate: Gate) -> Plan | None:
         return wait(code, problem.message, CLASS_POLL_SECONDS)
     for pod, pvc in replicas_to_move(observed)[:1]:
         if pvc.waits:
-            member = next(member for group in groups(observed) for member in group.members if member.pod == pod)
+            member = next(member for group in groups(observed) for member in group.members if member.name == pod)
             return _await_stateful_set(observed, pod) or replace_unbound_pvc(observed.meta.namespace, member)
         if (waiting := _await_turn(gate, move_operation(observed, pod))) is not None:
             return waiting
@@ -330,8 +330,8 @@ def _is_failing(observed: Workload, pod: str) -> bool:
     return pod in observed.pods_needing_room or (found is not None and found.failing)
 
 
-def _shard_pod(observed: Workload, pod: str) -> ShardPod | None:
-    return next((found for s in observed.shards for found in s.pods if f"{s.name}-{found.ordinal}" == pod), None)
+def _shard_pod(observed: Workload, pod: str) -> ServerPod | None:
+    return next((found for s in observed.shards for found in s.pods if found.name == pod), None)
 
 
 def _record(move: ReplicaMove, phase: Phase, why: str, *checks: Action) -> Plan:

@@ -16,7 +16,7 @@ from prom_operator.server.operations.admission import waiting_reason
 from prom_operator.server.operations.observation import started_rollouts
 from prom_operator.server.rollout.last_replica import lost_node_obstacle
 from prom_operator.server.rollout.resumes import resumed_rollout
-from prom_operator.server.workload.observation import Shard, ShardPod
+from prom_operator.server.workload.observation import ServerPod, Shard
 
 CHANGING_VOLUMES = "ChangingVolumes"
 
@@ -48,8 +48,8 @@ def replace_pods_without_pvcs(observed: Workload) -> Plan | None:
     return None
 
 
-def _replace(observed: Workload, shard: Shard, pod: ShardPod) -> Plan:
-    name = f"{shard.name}-{pod.ordinal}"
+def _replace(observed: Workload, shard: Shard, pod: ServerPod) -> Plan:
+    name = pod.name
     why = f"Restarting pod {name} on PVC {observed.pvc_name(name)}"
     if pod.stopping:
         return Plan(reasons=(Reason(CHANGING_VOLUMES, why),))
@@ -61,13 +61,13 @@ def _replace(observed: Workload, shard: Shard, pod: ShardPod) -> Plan:
     operation = resumed_rollout(observed, shard) or next(started_rollouts([shard]))
     if (blocker := observed.gate.blocker(operation)) is not None:
         return Plan(reasons=(waiting_reason(operation, blocker),))
-    peers = tuple(f"{shard.name}-{other.ordinal}" for other in sorted(shard.pods) if other.ready and other != pod)
+    peers = tuple(other.name for other in sorted(shard.pods) if other.ready and other != pod)
     check = Step(ConfirmReplicas((), peers), f"Checking that the other replicas of {shard.name} are ready", quiet=True)
     delete = Step(Delete(POD.api_version, POD.kind, observed.meta.namespace, name, pod.uid), why)
     return Plan((check, *admitted_steps([delete], observed.key, operation)), reasons=(Reason(CHANGING_VOLUMES, why),))
 
 
-def _awaited_pods(shard: Shard, pod: ShardPod) -> list[str]:
+def _awaited_pods(shard: Shard, pod: ServerPod) -> list[str]:
     """Return the pods that must be available first. One with a higher ordinal cannot be recreated before this one."""
     ready = {other.ordinal for other in shard.pods if other.ready}
     starting = {other.ordinal for other in shard.pods if other.starting and pod.ready}

@@ -129,7 +129,7 @@ def stateful_set_of(step: Step) -> str:
 def _may_stop_pods(observed: Workload, name: str, step: Step) -> bool:
     shard = observed.shard_named(name)
     if shard is None:  # a new StatefulSet adopts orphaned pods, and may replace them
-        return any(pod.name.rpartition("-")[0] == name for pod in observed.pods)
+        return any(pod.stateful_set == name for pod in observed.pods)
     match step.action:
         case Apply(object=manifest):
             template = manifest["metadata"]["annotations"][TEMPLATE_ANNOTATION]
@@ -145,7 +145,7 @@ def _pvc_names(observed: Workload, name: str) -> tuple[str, ...]:
     """Return the names of the PVCs that the pods of a StatefulSet use."""
     shard = observed.shard_named(name)
     templates = shard.claim_templates if shard is not None else [observed.pvc_template] if observed.pvc_template else []
-    pods = {pod.name for pod in observed.pods if pod.name.rpartition("-")[0] == name}
+    pods = {pod.name for pod in observed.pods if pod.stateful_set == name}
     if shard is not None:
         pods.update(f"{name}-{ordinal}" for ordinal in range(shard.replicas))
     return tuple(f"{template['metadata']['name']}-{pod}" for template in templates for pod in sorted(pods))

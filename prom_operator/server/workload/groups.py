@@ -6,8 +6,8 @@ from collections import defaultdict
 from collections.abc import Sequence
 
 from common.operations.api import MAX_SIZE_ANNOTATION
-from common.sdk import Manifest
-from common.workload.group import Group, GroupMember, VolumeFields
+from common.sdk import Manifest, ObservedPVC
+from common.workload.group import Group, GroupMember, VolumeFields, group_members
 from common.workload.manifests import json_digest
 from common.workload.memoize import once_per_observation
 from common.workload.move_record import recorded_moves
@@ -64,17 +64,13 @@ def _members(observed: Workload) -> dict[str, tuple[GroupMember, ...]]:
     for stem, _, ordinal in (name.rpartition("-") for name in pvcs):
         if ordinal.isdecimal():
             ordinals[stem].add(int(ordinal))
-    running = {pod.name: pod.uid for pod in observed.pods}
-    uids = {f"{shard.name}-{pod.ordinal}": pod.uid for shard in observed.shards for pod in shard.pods} | running
-
-    def member(name: str, ordinal: int) -> GroupMember:
-        pod = f"{name}-{ordinal}"
-        pvc = pvcs.get(observed.pvc_name(pod))
-        return GroupMember(ordinal=ordinal, pod=pod, pod_uid=uids.get(pod, ""), pod_started=pod in running, pvc=pvc)
-
     desired = range(observed.spec.replicas)
+
+    def pvc_of(pod: str) -> ObservedPVC | None:
+        return pvcs.get(observed.pvc_name(pod))
+
     return {
-        name: tuple(member(name, ordinal) for ordinal in sorted(ordinals[observed.pvc_name(name)].union(desired)))
+        name: group_members(name, ordinals[observed.pvc_name(name)].union(desired), observed.all_pods, pvc_of)
         for name in observed.stateful_sets
     }
 

@@ -5,17 +5,14 @@ from __future__ import annotations
 from msgspec import Struct
 
 from common.sdk import JsonMapping, Manifest
+from common.workload.pod import ObservedPod
+from common.workload.volume_refresh import VolumeRefresh
 
 
-class ShardPod(Struct, frozen=True, kw_only=True, order=True):
-    """A pod that a StatefulSet controls, in any phase."""
+class ServerPod(ObservedPod, frozen=True, kw_only=True):
+    """A pod of a server."""
 
-    ordinal: int
-    uid: str
-    resource_version: str
-    ready: bool
-    terminating: bool
-    outdated: bool
+    outdated: bool = False
     """It does not have the StatefulSet's template."""
     failing: bool = False
     """It cannot be scheduled, or a container cannot start."""
@@ -28,6 +25,9 @@ class ShardPod(Struct, frozen=True, kw_only=True, order=True):
     version: str = ""
     lacks_pvc: bool = False
     """It does not mount the PVC that a claim template of the StatefulSet names."""
+    last_refresh: VolumeRefresh = VolumeRefresh()
+    """The last volume refresh that was requested for the pod."""
+    reloader_image: str = ""
 
 
 class PodVariant(Struct, frozen=True):
@@ -53,7 +53,8 @@ class Shard(Struct, frozen=True, kw_only=True):
     available: int = 0
     previous: int = 0
     """During a rollout, the number of pods that have the template of the last finished one."""
-    pods: tuple[ShardPod, ...] = ()
+    pods: tuple[ServerPod, ...] = ()
+    """Those that it controls, in any phase."""
     generation_observed: bool = True
     claim_templates: tuple[Manifest, ...] = ()
     service_name: str = ""
@@ -108,7 +109,7 @@ class Shard(Struct, frozen=True, kw_only=True):
         return is_on_delete(self.update_strategy) or self.partition > 0
 
     @property
-    def pods_without_pvc(self) -> list[ShardPod]:
+    def pods_without_pvc(self) -> list[ServerPod]:
         """The desired pods that still have a previous data volume. Only the operator can replace them."""
         return [pod for pod in self.pods if pod.outdated and pod.lacks_pvc and pod.ordinal < self.desired]
 

@@ -6,7 +6,8 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import cast
 
-from common.features.backups.schedules.observe import pod_start_error
+from msgspec.structs import asdict, replace
+
 from common.kube.objects import HIBERNATED_REPLICAS
 from common.sdk import (
     POD,
@@ -17,16 +18,17 @@ from common.sdk import (
     StatefulSet,
     World,
 )
-from common.text import epoch
 from common.workload.names import KIND
 from common.workload.payload import decode_spec
+from common.workload.pod import observe_pod
+from common.workload.volume_refresh import parse_refresh
 from prom_operator.config.prometheus.retention import retention_flags
 from prom_operator.config.references import ReferenceKind, reloader_variables
 from prom_operator.server import names
 from prom_operator.server.observation import ADOPTION_ANNOTATION, INPUT_HASH, pod_version
 from prom_operator.server.observe_views import PodView, find_referenced
 from prom_operator.server.reloads.pod_inputs import mounted_objects
-from prom_operator.server.workload.observation import AdoptedTemplate, Shard, ShardPod
+from prom_operator.server.workload.observation import AdoptedTemplate, ServerPod, Shard
 
 START_TIMEOUT_SECONDS = 1800.0
 """Twice what the default startup probe of Prometheus allows."""
@@ -58,6 +60,10 @@ def observe_shards(key: Key, world: World) -> Iterator[Shard]:
         own_pods = pods[item.metadata.uid]
         missing = _missing_mounts(template, own_pods, world)
         claims = tuple(spec.get("volumeClaimTemplates") or ())
+        observed_pods = (
+            observe_server_pod(key, pod, world.now, claims, status.update_revision, unmountable=bool(missing))
+            for pod in own_pods
+        )
         yield Shard(
             number=int(number),
             name=item.metadata.name,
@@ -69,7 +75,7 @@ def observe_shards(key: Key, world: World) -> Iterator[Shard]:
             updated=status.updated_replicas,
             available=status.available_replicas,
             previous=status.current_replicas if status.current_revision != status.update_revision else 0,
-            pods=tuple(_shard_pods(own_pods, claims, status.update_revision, world.now, unmountable=bool(missing))),
+            pods=tuple(pod for pod in observed_pods if pod.ordinal >= 0),
             generation_observed=status.observed_generation >= item.metadata.generation,
             claim_templates=claims,
             service_name=spec.get("serviceName", ""),
@@ -119,30 +125,31 @@ def _is_unreachable(pod: Pod) -> bool:
     return pod.condition("Ready", "False") is not None and pod.condition("ContainersReady", "True") is not None
 
 
-def _shard_pods(
-    pods: Iterable[PodView], claims: Sequence[JsonDict], revision: str, now: float, *, unmountable: bool
-) -> Iterator[ShardPod]:
-    for pod in pods:
-        meta = pod.metadata
-        if (ordinal := meta.name.rpartition("-")[2]).isdecimal():
-            age = now - (epoch(meta.creation_timestamp) or now)
-            stuck = pod.status.phase == "Pending" and (unmountable or age > PENDING_TIMEOUT_SECONDS)
-            new = now < epoch(meta.creation_timestamp) + SCHEDULING_SECONDS
-            scheduling = new and pod.condition("PodScheduled", "False") is not None
-            failing = stuck or (bool(pod_start_error([pod])) and not scheduling)
-            terminating = meta.deletion_timestamp is not None
-            stopping = terminating and now < epoch(meta.deletion_timestamp) + STOP_MARGIN_SECONDS
-            yield ShardPod(
-                ordinal=int(ordinal),
-                uid=meta.uid,
-                resource_version=meta.resource_version,
-                ready=pod.ready,
-                terminating=terminating,
-                outdated=bool(revision) and pod.revision != revision,
-                failing=failing,
-                starting=not (pod.ready or failing or terminating) and age < START_TIMEOUT_SECONDS,
-                stopping=stopping,
-                node_lost=_is_unreachable(pod) or (terminating and not stopping),
-                version=pod_version(meta.labels),
-                lacks_pvc=any(f"{claim['metadata']['name']}-{meta.name}" not in pod.pvcs for claim in claims),
-            )
+def observe_server_pod(
+    key: Key,
+    found: PodView,
+    now: float,
+    claims: Sequence[JsonDict] = (),
+    revision: str = "",
+    *,
+    unmountable: bool = False,
+) -> ServerPod:
+    """Describe a pod. The arguments with defaults describe the StatefulSet that controls it, if there is one."""
+    pod = observe_pod(found, names.ALL_SERVERS[key.kind].container)
+    age = now - (pod.created or now)
+    stuck = found.status.phase == "Pending" and (unmountable or age > PENDING_TIMEOUT_SECONDS)
+    scheduling = now < pod.created + SCHEDULING_SECONDS and found.condition("PodScheduled", "False") is not None
+    failing = stuck or (bool(pod.failure_reason) and not scheduling)
+    stopping = pod.terminating and now < pod.termination_deadline + STOP_MARGIN_SECONDS
+    return ServerPod(
+        **asdict(replace(pod, started=pod.started or found.status.phase == "Running")),
+        outdated=bool(revision) and pod.revision != revision,
+        failing=failing,
+        starting=not (pod.ready or failing or pod.terminating) and age < START_TIMEOUT_SECONDS,
+        stopping=stopping,
+        node_lost=_is_unreachable(found) or (pod.terminating and not stopping),
+        version=pod_version(found.metadata.labels),
+        lacks_pvc=any(f"{claim['metadata']['name']}-{pod.name}" not in found.pvcs for claim in claims),
+        last_refresh=parse_refresh(found.metadata.annotations.get(names.CONFIG_ANNOTATION, "")),
+        reloader_image=next((item.image for item in found.spec.containers if item.name == "config-reloader"), ""),
+    )

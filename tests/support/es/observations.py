@@ -76,8 +76,10 @@ def new(spec: dict[str, Any] | None = None, kind: str = "v1", name: str = "c", *
 
 def pod(name: str, group: str, **more: Any) -> Pod:
     """A pod that has been ready for a minute."""
-    usual = {"revision": NEW, "ready": True, "ip": "10.0.0.1", "created": NOW - 3600, "ready_since": NOW - 60}
-    return Pod(name, f"uid-{name}", group, **{**usual, **more})
+    usual = {"revision": NEW, "ready": True, "address": "10.0.0.1", "created": NOW - 3600, "ready_since": NOW - 60}
+    suffix = name.rpartition("-")[2]
+    ordinal = int(suffix) if suffix.isdecimal() else -1
+    return Pod(ordinal=ordinal, name=name, uid=f"uid-{name}", group=group, **{**usual, **more})
 
 
 def running(spec: dict[str, Any] | None = None, kind: str = "v1", **more: Any) -> Observation:

@@ -20,7 +20,7 @@ from etcd_operator.cluster.state import ClusterRecord, MemberVolume
 from etcd_operator.membership.observation import (
     ClusterProtocol,
     Member,
-    ObservedPod,
+    MemberPod,
     ObservedPvc,
     ObservedStatefulSet,
     VolumeState,
@@ -120,13 +120,12 @@ def cluster(
         ),
         record=ClusterRecord(tuple((_listed(m, unlisted), m.url) for m in observed), True, 7, volumes),
         pods=tuple(
-            ObservedPod(
+            MemberPod(
                 name=_pod(m),
                 ordinal=_ordinal(m),
                 uid=f"pod-{m}",
                 outdated=m in outdated,
                 failure_reason=(complaints or {}).get(m, ""),
-                crash_looping=(complaints or {}).get(m, "").startswith("CrashLoopBackOff"),
                 found_no_data=m in lost,
                 address=f"10.0.0.{_ordinal(m)}",
                 ready=m not in unready + down + lost + silent + unstarted + dirty,

@@ -41,6 +41,7 @@ from common.resources.kind import CustomResource, Kind
 from common.text import epoch
 from common.workload import names
 from common.workload.payload import decode_spec
+from common.workload.pod import start_error
 from common.workload.registry import DEFAULT_OPERATOR_IMAGE, IMAGE_VARIABLE
 
 RESULT_LOST = "ResultLost"
@@ -263,7 +264,6 @@ def _reported_failures(resource: CustomResource) -> frozenset[str]:
 
 
 JOB_NAME = "batch.kubernetes.io/job-name"
-_STARTING = frozenset({"ContainerCreating", "PodInitializing"})
 
 
 def jobs_with_pods(key: Key, world: World, application: str) -> Iterator[tuple[Job, list[Pod]]]:
@@ -320,20 +320,7 @@ def job_start_error(job: Job, pods: Sequence[Pod]) -> str:
             "FailedCreate: its pod was rejected, for example for its ServiceAccount, user ID or a quota; "
             f"see kubectl -n {job.metadata.namespace} describe job {job.metadata.name}"
         )
-    return pod_start_error(pods)
-
-
-def pod_start_error(pods: Sequence[Pod]) -> str:
-    """Return why a pod does not start, according to the kubelet or the scheduler."""
-    for pod in pods:
-        for container in (*pod.status.init_container_statuses, *pod.status.container_statuses):
-            waiting = container.state.waiting
-            if waiting is not None and waiting.reason not in _STARTING:
-                return f"{waiting.reason}: {waiting.message}"[:300]
-        for condition in pod.status.conditions:
-            if condition.type == "PodScheduled" and condition.status == "False":
-                return f"{condition.reason}: {condition.message}"[:300]
-    return ""
+    return next(filter(None, map(start_error, pods)), "")
 
 
 def job_image() -> str:

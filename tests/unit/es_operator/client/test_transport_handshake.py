@@ -82,11 +82,11 @@ async def test_failover_does_not_hide_a_handshake_error(monkeypatch):
 def test_status_names_the_pod_and_the_secret(responds, types):
     observed = running(spec_of(), "v1")
     tls = TlsObservation(config=TlsConfig(secured=True, http="mine"))
-    pod = replace(observed.pods[0], ip="10.0.0.7")
+    pod = replace(observed.pods[0], address="10.0.0.7")
     observed = replaced(
         observed, tls=tls, pods=(pod, *observed.pods[1:]), cluster=observed.cluster if responds else None
     )
-    observed = with_handshake_errors(observed, {pod.ip: HandshakeError(Cause.EXPIRED, "it has expired")})
+    observed = with_handshake_errors(observed, {pod.address: HandshakeError(Cause.EXPIRED, "it has expired")})
     found = [c for c in analyze(observed).conditions if c.reason == "HandshakeFailed"]
     assert {c.type for c in found} == types
     for condition in found:

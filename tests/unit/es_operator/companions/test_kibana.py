@@ -142,7 +142,7 @@ def test_plain_http_keeps_the_password():
 def test_kibana_listens_on_the_address_family_of_the_nodes_even_while_they_are_down():
     observed = running(spec_of(kibana={}))
     assert environment(built(observed))["SERVER_HOST"] == "0.0.0.0"
-    objects = built(replaced(observed, pods=(pod("c-es-all-0", "c-es-all", ip="fd00::1"),)))
+    objects = built(replaced(observed, pods=(pod("c-es-all-0", "c-es-all", address="fd00::1"),)))
     assert environment(objects)["SERVER_HOST"] == "::"
     assert (
         environment(built(replaced(deployed(observed, objects[f"Deployment/{NAME}"]), pods=())))["SERVER_HOST"] == "::"

@@ -146,7 +146,7 @@ def test_node_counts_as_back_only_from_its_new_pod() -> None:
         observed, nodes=tuple(msgspec.structs.replace(n, ip="10.0.0.1") for n in observed.cluster.nodes)
     )
     assert next_calls(listed)
-    new = pod("c-es-all-2", "c-es-all", ip="10.0.0.9", created=NOW - 3)
+    new = pod("c-es-all-2", "c-es-all", address="10.0.0.9", created=NOW - 3)
     assert waits_for(replaced(listed, pods=(*observed.pods[:2], new))) == "NodesStart"
 
 

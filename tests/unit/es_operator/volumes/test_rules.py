@@ -166,7 +166,7 @@ def test_volume_is_deleted_only_with_a_drained_node() -> None:
     unwanted = msgspec.structs.replace(other, deletes_pvcs_when_scaled=True)
     assert [c.workload for c in _kept(replaced(lowered, workloads=(live, unwanted)))] == ["c-es-other"]
 
-    last = msgspec.structs.replace(observed.pods[0], name="c-es-all-2")
+    last = msgspec.structs.replace(observed.pods[0], name="c-es-all-2", ordinal=2)
     claim = Pvc(name="data-c-es-all-2", uid="c", group="c-es-all", node="c-es-all-2", of_pod=True)
     assert _kept(replaced(lowered, pods=(*observed.pods, last))) == []
     assert _kept(replaced(lowered, claims=(claim,))) == []

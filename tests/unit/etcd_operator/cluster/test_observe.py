@@ -24,7 +24,7 @@ from etcd_operator.cluster.observe import _observe_members, observe, observe_liv
 from etcd_operator.cluster.state import ClusterRecord, MemberVolume, encode_record
 from etcd_operator.operator import OPERATOR
 from etcd_operator.watches import affected
-from etcd_operator.workload.observe_pods import is_crash_looping
+from etcd_operator.workload.observe import observe_member_pod
 from tests.support.etcd.observations import KEY, cluster, next_actions
 from tests.support.etcd.resources import Cluster
 from tests.support.kube.in_memory import api_with, client_of
@@ -286,4 +286,4 @@ class TestRecreatedResource:
 def test_crash_loop_is_read_from_the_waiting_reason(reason: str, expected: bool) -> None:
     status = {"containerStatuses": [{"name": "etcd", "state": {"waiting": {"reason": reason}}}]}
     pod = msgspec.convert({"metadata": {"name": "db-0"}, "status": status}, Pod)
-    assert is_crash_looping(pod, 0.0) is expected
+    assert observe_member_pod(pod, None, 0.0).crash_looping is expected

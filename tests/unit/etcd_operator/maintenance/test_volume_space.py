@@ -5,7 +5,7 @@ from msgspec.structs import replace
 
 from common.kube.objects import ContainerState, ContainerStates, ContainerStatus, ObjectMeta, Pod, PodStatus
 from etcd_operator.analyze import analyze
-from etcd_operator.workload.observe import observe_pod
+from etcd_operator.workload.observe import observe_member_pod
 from tests.support.etcd.observations import cluster, next_actions, non_apply_steps
 
 MIB = 1 << 20
@@ -28,7 +28,9 @@ def full(observed, *names, running=False):
     last = ContainerStates(terminated=ContainerState(message=NO_SPACE, exit_code=1))
     state = ContainerStates(running=ContainerState()) if running else ContainerStates(waiting=ContainerState())
     status = PodStatus(container_statuses=(ContainerStatus("etcd", restart_count=3, state=state, last_state=last),))
-    crashed = {name: observe_pod(Pod(metadata=ObjectMeta(name=name), status=status), None, 0.0) for name in names}
+    crashed = {
+        name: observe_member_pod(Pod(metadata=ObjectMeta(name=name), status=status), None, 0.0) for name in names
+    }
     return replace(observed, pods=tuple(crashed.get(pod.name, pod) for pod in observed.pods))
 
 

@@ -8,7 +8,7 @@ import pytest
 from common.control.plan import Apply
 from etcd_operator.analyze import NO_PODS_REQUEUE_SECONDS, analyze
 from etcd_operator.cluster.state import ClusterRecord, decode_record
-from etcd_operator.membership.observation import ObservedPod, ObservedPvc
+from etcd_operator.membership.observation import MemberPod, ObservedPvc
 from tests.support.etcd.observations import applied, cluster, new, next_actions, reasons
 
 ALL = "db-0=http://db-0.db.default.svc:2380,db-1=http://db-1.db.default.svc:2380,db-2=http://db-2.db.default.svc:2380"
@@ -35,7 +35,7 @@ def test_all_members_start_at_once_with_the_same_list() -> None:
 
 def test_initial_member_list_stays_until_the_cluster_is_formed() -> None:
     first = decode_record(applied(new(size=3), "ConfigMap")["data"])
-    observed = msgspec.structs.replace(new(size=5), record=first, pods=(ObservedPod(name="db-0", ordinal=0, uid="p"),))
+    observed = msgspec.structs.replace(new(size=5), record=first, pods=(MemberPod(name="db-0", ordinal=0, uid="p"),))
     assert applied(observed, "ConfigMap")["data"]["ETCD_INITIAL_CLUSTER"] == ALL
     assert applied(observed, "StatefulSet")["spec"]["replicas"] == 3
     assert reasons(observed) == ["Creating"]
@@ -94,8 +94,8 @@ def test_unreadable_config_map_is_decoded_conservatively() -> None:
 
 
 def test_stuck_pod_with_an_outdated_template_is_recreated() -> None:
-    stuck = ObservedPod(name="db-0", ordinal=0, uid="p", outdated=True, failure_reason="ImagePullBackOff")
-    fine = ObservedPod(name="db-1", ordinal=1, uid="q", outdated=True)
+    stuck = MemberPod(name="db-0", ordinal=0, uid="p", outdated=True, failure_reason="ImagePullBackOff")
+    fine = MemberPod(name="db-1", ordinal=1, uid="q", outdated=True)
     observed = msgspec.structs.replace(
         new(), record=decode_record(applied(new(), "ConfigMap")["data"]), pods=(stuck, fine)
     )

@@ -8,7 +8,7 @@ from common.control.plan import Apply, Refused
 from common.kube.objects import StatefulSet
 from etcd_operator.analyze import analyze
 from etcd_operator.cluster.state import ClusterRecord, decode_record
-from etcd_operator.membership.observation import ObservedPod
+from etcd_operator.membership.observation import MemberPod
 from etcd_operator.restore.recovery import FinishedRecovery, RecoveryState
 from etcd_operator.restore.result import Replay, SelectedSnapshot
 from etcd_operator.standby.observation import FollowerReport
@@ -137,7 +137,7 @@ def test_promotion_restores_all_members_from_their_copies():
     promoted = replace(observed, record=record, followers={})
     assert containers(promoted) == ["restore-fetch", "restore", "restore-swap", "etcd"]
     assert next_actions(promoted) == []  # until the StatefulSet has that template
-    pods = (replace(promoted.pods[0], outdated=True), ObservedPod(name="db-1", ordinal=1, uid="new"))
+    pods = (replace(promoted.pods[0], outdated=True), MemberPod(name="db-1", ordinal=1, uid="new"))
     assert next_actions(replace(promoted, pods=pods)) == ["Delete Pod db-0"]
 
 

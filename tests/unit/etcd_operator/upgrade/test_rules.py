@@ -379,7 +379,7 @@ def test_cluster_version_is_recorded_for_outages() -> None:
 def test_a_crash_loop_is_recognized_in_any_wording() -> None:
     observed = cluster("abc", unstarted="c", outdated="ab", ephemeral=True, **STUCK)
     *others, last = observed.pods
-    crashing = msgspec.structs.replace(last, failure_reason="it keeps exiting", crash_looping=True)
+    crashing = msgspec.structs.replace(last, failure_reason="CrashLoopBackOff: it keeps exiting")
     assert reasons(msgspec.structs.replace(observed, pods=(*others, crashing))) == ["Upgrading"]
 
 

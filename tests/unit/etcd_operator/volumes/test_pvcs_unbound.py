@@ -16,7 +16,7 @@ from etcd_operator.cluster.calls import ConfirmNoVolume
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.cluster.preconditions import unmet_precondition
 from etcd_operator.cluster.state import MemberVolume, decode_record
-from etcd_operator.membership.observation import ObservedPod, ObservedPvc, ObservedStatefulSet
+from etcd_operator.membership.observation import MemberPod, ObservedPvc, ObservedStatefulSet
 from etcd_operator.workload.objects import pvc_spec
 from tests.support.etcd.observations import applied, cluster, new, next_actions, non_apply_steps, spec
 
@@ -41,7 +41,7 @@ def waiting(storage: dict[str, Any], **first: Any) -> Observation:
         spec=spec(storage=storage),
         stateful_set=made,
         record=decode_record(applied(before, "ConfigMap")["data"]),
-        pods=tuple(ObservedPod(name=f"db-{i}", ordinal=i, uid=f"p{i}", resource_version="5") for i in numbers),
+        pods=tuple(MemberPod(name=f"db-{i}", ordinal=i, uid=f"p{i}", resource_version="5") for i in numbers),
         claims=tuple(
             ObservedPvc(
                 name=f"data-db-{i}", pod=f"db-{i}", ordinal=i, uid=f"c{i}", resource_version="7", waits=True,

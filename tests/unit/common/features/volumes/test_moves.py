@@ -23,7 +23,7 @@ def pvc(uid, storage_class="standard", size=8, requested=None):
 
 
 def next_move(recorded, template, desired, pvcs):
-    members = tuple(GroupMember(ordinal=n, pod=f"db-{n}", pvc=one) for n, one in enumerate(pvcs))
+    members = tuple(GroupMember(ordinal=n, name=f"db-{n}", pvc=one) for n, one in enumerate(pvcs))
     group = Group(name="db", count=len(members), members=members, volume=desired, movable=True)
     return planned_move(replace(group, template=template, previous=template, recorded_move=recorded))
 

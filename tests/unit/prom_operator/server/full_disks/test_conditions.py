@@ -10,7 +10,7 @@ from common.control.plan import Condition
 from prom_operator.api.v1 import KIND
 from prom_operator.prometheus.analyze import analyze
 from prom_operator.server.full_disks.observation import PodWrites, WriteCounters
-from prom_operator.server.observation import RunningPod
+from prom_operator.server.workload.observation import ServerPod
 from tests.support.prom.observations import Cluster, prometheus
 from tests.unit.prom_operator.server.rollout.test_stuck_pods import deleted, rolling
 
@@ -29,7 +29,7 @@ def after(*readings):
 def plan(cluster, **fields):
     key = Key(KIND.key, "default", "p")
     observed = asyncio.run(cluster.operator.observe(key, cluster.world.resource(key), cluster.world))
-    return analyze(replace(observed, **{"pods": (RunningPod(name=POD, uid="1", ready=True),), **fields}))
+    return analyze(replace(observed, **{"pods": (ServerPod(ordinal=0, name=POD, uid="1", ready=True),), **fields}))
 
 
 def conditions(**fields):

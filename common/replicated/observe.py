@@ -176,7 +176,9 @@ async def observe(
         _search=observe_search(key, resource, world, schedule_locations(key, resource.spec.snapshots, pod)),
         missing_classes=classes.missing,
     )
-    resizes = await observe_resizes(resize_application(app), workloads, world, partial(used_memory, app, observed))
+    resizes = await observe_resizes(
+        resize_application(app), workloads, world, partial(used_memory, app, observed, world)
+    )
     return with_problems(app, replace(observed, _resizes=resizes))
 
 

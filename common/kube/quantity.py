@@ -52,9 +52,9 @@ def to_bytes(quantity: int | str) -> int:
 
 def format_bytes(size: int) -> str:
     """Return a number of bytes as a quantity, in the largest unit from megabytes up that keeps it exact."""
-    exact = [unit for unit, factor in _SUFFIX.items() if _SUFFIX["M"] <= factor <= size and size % factor == 0]
+    exact = [unit for unit, factor in _SUFFIX.items() if _SUFFIX["M"] <= factor <= size and size % int(factor) == 0]
     unit = max(exact, key=_SUFFIX.__getitem__, default=None)
-    return str(size) if unit is None else f"{size // _SUFFIX[unit]}{unit}"
+    return str(size) if unit is None else f"{size // int(_SUFFIX[unit])}{unit}"
 
 
 def to_millis(quantity: int | str) -> int:

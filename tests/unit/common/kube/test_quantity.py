@@ -38,3 +38,7 @@ def test_decimal_and_binary_suffixes_differ() -> None:
 @pytest.mark.parametrize("quantity", ["0", "1024", "1536Mi", "16Gi", "10G", "2Ti", "1000001"])
 def test_bytes_are_formatted_in_the_largest_exact_unit(quantity):
     assert format_bytes(to_bytes(quantity)) == quantity
+
+
+def test_a_size_beyond_the_precision_of_decimals_is_formatted():
+    assert format_bytes(to_bytes("1e999")).endswith("Ei")

@@ -176,9 +176,7 @@ async def observe(
         _search=observe_search(key, resource, world, schedule_locations(key, resource.spec.snapshots, pod)),
         missing_classes=classes.missing,
     )
-    resizes = await observe_resizes(
-        resize_application(app), workloads, world, partial(used_memory, app, observed, world)
-    )
+    resizes = await observe_resizes(resize_application(app), workloads, world, partial(used_memory, app, observed))
     return with_problems(app, replace(observed, _resizes=resizes))
 
 
@@ -190,7 +188,7 @@ def _workloads(key: Key, world: World) -> Workloads:
     return Workloads(stateful_sets, pods, current)
 
 
-async def used_memory(app: ReplicatedApplication, observed: ClusterObservation, world: World, name: str) -> int:
+async def used_memory(app: ReplicatedApplication, observed: ClusterObservation, name: str) -> int:
     """Return the bytes that a member's probe has reported; 0 if it has not."""
     facts = observed.member(name).facts
     return 0 if facts is None or app.used_memory is None else app.used_memory(facts)

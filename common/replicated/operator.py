@@ -92,7 +92,7 @@ def build_operator[AppSpecT: ClusterSpec, FactsT](application: ReplicatedApplica
         declared,
         certificates=CertificateDriver(secrets=partial(_secrets, app), observe=partial(_observe_certificates, app)),
         resize=resize_application(app),
-        used_memory=partial(used_memory, app),
+        used_memory=lambda observed, world, name: used_memory(app, observed, name),
         upgrades=_upgrade_policy(app),
     )
 

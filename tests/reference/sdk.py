@@ -11,7 +11,8 @@ from tests.support.signatures import defined_name, parse
 def page():
     yield "# SDK"
     yield "The names of `common.sdk`. [Write an operator](../sdk/README.md) explains how they fit together."
-    *groups, supporting = (ROOT / "common/sdk/__init__.pyi").read_text().split("# isort: split\n")
+    imports = (ROOT / "common/sdk/__init__.py").read_text().rpartition('"""')[2].lstrip()
+    *groups, supporting = imports.split("# isort: split\n")
     for group in groups:
         yield heading(group)
         values = []
@@ -34,7 +35,7 @@ def heading(group):
 
 
 def exports(group):
-    """Return the node and the docstring of each name that a part of the stub imports."""
+    """Return the node and the docstring of each name that a group of lines imports."""
     imported = re.findall(r"from (\S+) import (\w+)", group)
     return {name: dict(definitions(parse(module)))[name] for module, name in imported}
 

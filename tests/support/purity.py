@@ -7,7 +7,7 @@ Imports are compared with an allowlist, so a new client library fails the check 
 import ast
 from functools import cache
 
-from common import sdk
+from tests.support.sdk import EXPORTS
 
 PACKAGES = ("common", "etcd_operator", "es_operator", "prom_operator")
 WIRING = {
@@ -91,8 +91,8 @@ def _imported(node, module, modules):
     if isinstance(node, ast.Import):
         names = [alias.name for alias in node.names]
     elif isinstance(node, ast.ImportFrom):
-        if node.module == "common.sdk":  # it imports each name on first use
-            return [name for alias in node.names for name in _imported(_from_home(alias), module, modules)]
+        if node.module in EXPORTS:  # it imports each name on first use
+            return [name for lazy in _lazy_imports(node) for name in _imported(lazy, module, modules)]
         base = "." * node.level + (node.module or "")
         names = [base, *(name for alias in node.names if (name := f"{base}.{alias.name}") in modules)]
     else:
@@ -102,8 +102,10 @@ def _imported(node, module, modules):
     return [name for name in dict.fromkeys(names + parents) if name != module]
 
 
-def _from_home(alias):
-    return ast.ImportFrom(sdk._MODULES[alias.name], [alias], 0)
+def _lazy_imports(node):
+    for alias in node.names:
+        home, name = EXPORTS[node.module][alias.name]
+        yield ast.ImportFrom(home, [ast.alias(name)], 0)
 
 
 def _impurity(node):

@@ -30,7 +30,7 @@ def find_definition(module, name):
         if defined_name(node) == first:
             return module, node
     for node in ast.walk(parse(module)):
-        if isinstance(node, ast.ImportFrom) and node.module.startswith("common"):
+        if isinstance(node, ast.ImportFrom) and node.module.startswith("common") and node.module != module:
             for alias in node.names:
                 if (alias.asname or alias.name) == first:
                     found = find_definition(node.module, alias.name)

@@ -9,6 +9,7 @@ import pytest
 
 from common import sdk
 from tests.support.purity import read_modules
+from tests.support.sdk import EXPORTS
 from tests.support.signatures import exposed_types
 
 ROOT = Path(__file__).parents[3]
@@ -41,13 +42,13 @@ def imports(source):
 
 
 def test_all_names_resolve():
-    assert sdk.__all__
-    assert all(getattr(sdk, name) is not None for name in sdk.__all__)
+    assert "Plan" in EXPORTS["common.sdk"]
+    assert all(getattr(sdk, name) is not None for name in EXPORTS["common.sdk"])
     assert not hasattr(sdk, "Controller")
 
 
 def test_every_type_in_a_public_signature_can_be_imported():
-    exported = {(module, name) for name, module in sdk._MODULES.items()}
+    exported = set(EXPORTS["common.sdk"].values())
     exposed = {found for pair in exported for found in exposed_types(*pair)}
     assert exposed - exported == NOT_EXPORTED
 
@@ -64,7 +65,7 @@ def test_every_type_in_a_public_signature_can_be_imported():
     ],
 )
 def test_signatures_are_searched_for_types(name, exposed):
-    assert exposed in {found for _, found in exposed_types(sdk._MODULES[name], name)}
+    assert exposed in {found for _, found in exposed_types(*EXPORTS["common.sdk"][name])}
 
 
 def test_a_rule_that_imports_it_does_not_load_the_client():
@@ -79,9 +80,8 @@ def test_the_examples_import_nothing_else_from_triad():
 
 def test_the_operators_import_its_names_from_it():
     modules = {name: text for name, text in read_modules(ROOT).items() if not name.startswith("common")}
-    direct = [
-        (name, pair) for name, text in modules.items() for pair in imports(text) if sdk._MODULES.get(pair[1]) == pair[0]
-    ]
+    homes = set(EXPORTS["common.sdk"].values())
+    direct = [(name, pair) for name, text in modules.items() for pair in imports(text) if pair in homes]
     assert direct == []
 
 

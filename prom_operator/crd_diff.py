@@ -13,9 +13,9 @@ import yaml
 from common.control.commands.plan_command import print_error, write_output
 from common.kube.resource import CRD
 from common.resources.decode import format_validation_error
-from common.resources.drift import CrdSpec, Difference, differences
 from common.sdk import Refused
 from common.workload.yaml_loader import Loader
+from prom_operator.api.drift import CrdSpec, Difference, differences
 from prom_operator.api.ignored import SHAPES
 from prom_operator.api.v1 import PROMETHEUS
 from prom_operator.api.values import values_of

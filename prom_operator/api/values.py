@@ -5,7 +5,7 @@ Our types declare most enums as strings, so that a new value affects only the re
 
 from __future__ import annotations
 
-from common.resources.drift import Values
+from prom_operator.api.drift import Values
 
 _PROTOCOLS = "PrometheusProto OpenMetricsText0.0.1 OpenMetricsText1.0.0 PrometheusText0.0.4 PrometheusText1.0.0"
 _KUBERNETES_ROLES = "Pod Endpoints Ingress Service Node EndpointSlice"

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import re
 
-from common.cli.ledger import ANY
 from common.workload import names
 from es_operator.cli.migrate.generated import drop_container, drop_mounts, drop_probes, drop_volume
+from es_operator.cli.migrate.ledger import ANY
 from es_operator.cli.migrate.plugins import is_installable
 from es_operator.cli.migrate.security import read_password, secret_key_at
 from es_operator.cli.migrate.settings import VERIFICATION_SETTING, read_settings_file

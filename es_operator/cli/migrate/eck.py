@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from common.cli.api import Object
 from common.cli.errors import CommandError
-from common.cli.ledger import ANY, discard, take
 from common.sdk import SERVICE
 from es_operator.cli.migrate.eck_auth import convert_auth
 from es_operator.cli.migrate.eck_nodes import drop_generated
+from es_operator.cli.migrate.ledger import ANY, discard, take
 from es_operator.cli.migrate.settings import as_text, parse_settings, read_setting_variables
 from es_operator.cli.migrate.source import Context, SourceNodes, is_true
 from es_operator.cli.migrate.zones import LABELS_ANNOTATION, convert_node_labels

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import re
 
-from common.cli.ledger import ANY, discard, matches
 from es_operator.cli.migrate.generated import account, drop_container, drop_mounts, drop_probes, drop_volume
+from es_operator.cli.migrate.ledger import ANY, discard, matches
 from es_operator.cli.migrate.settings import discard_settings
 from es_operator.cli.migrate.source import CONFIG, HOME, PLUGINS, Context, SourceNodes
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import re
 
-from common.cli.ledger import ANY, discard
 from es_operator.cli.migrate.generated import drop_container, drop_probes, drop_volume
+from es_operator.cli.migrate.ledger import ANY, discard
 from es_operator.cli.migrate.security import read_password, secret_key_at
 from es_operator.cli.migrate.settings import (
     VERIFICATION_SETTING,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection
 
 from common.cli.api import Object
-from common.cli.ledger import ANY, discard
+from es_operator.cli.migrate.ledger import ANY, discard
 from es_operator.cli.migrate.source import CONFIG, HOME, PLUGINS, Context, SourceNodes
 
 CONTAINER_DEFAULTS = {"terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File"}

@@ -5,11 +5,11 @@ from __future__ import annotations
 import re
 
 from common.cli.api import Object
-from common.cli.ledger import ANY, discard, take
 from common.kube.quantity import to_bytes
 from common.sdk import PVC
 from es_operator.cli.migrate import settings
 from es_operator.cli.migrate.generated import drop_mounts
+from es_operator.cli.migrate.ledger import ANY, discard, take
 from es_operator.cli.migrate.plugins import convert_installers
 from es_operator.cli.migrate.pod import pod_template
 from es_operator.cli.migrate.pod_checks import check_pod

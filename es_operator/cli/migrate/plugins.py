@@ -6,8 +6,8 @@ import re
 import shlex
 
 from common.cli.api import Object
-from common.cli.ledger import ANY
 from es_operator.cli.migrate.generated import drop_container, drop_mounts
+from es_operator.cli.migrate.ledger import ANY
 from es_operator.cli.migrate.source import CONFIG, HOME, PLUGINS, Context, SourceNodes
 
 _TOOL = re.compile(rf"((\./|{HOME}/)?bin/)?elasticsearch-plugin")

@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 
 from common.cli.api import Object
-from common.cli.ledger import ANY, discard, matches, take
 from es_operator.cli.migrate.generated import CONTAINER_DEFAULTS, account
+from es_operator.cli.migrate.ledger import ANY, discard, matches, take
 from es_operator.cli.migrate.source import Context, SourceNodes, without_empty
 from es_operator.workload.names import CONTAINER
 

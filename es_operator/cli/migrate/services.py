@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from common.cli.api import Object
-from common.cli.ledger import ANY, discard, take
 from common.kube.resource import DISRUPTION_BUDGET
 from common.sdk import SERVICE
 from common.workload.names import APPLICATION, INSTANCE, MANAGED_BY
+from es_operator.cli.migrate.ledger import ANY, discard, take
 from es_operator.cli.migrate.node_set import TEMPLATE_HASH
 from es_operator.cli.migrate.source import Context, SourceNodes, without_empty
 from es_operator.takeover.observation import ECK_CLUSTER_LABEL

@@ -8,9 +8,9 @@ import re
 import yaml
 
 from common.cli.api import Object
-from common.cli.ledger import matches
 from es_operator.api.versions import Version, parse_version
 from es_operator.cli.migrate.generated import drop_mounts
+from es_operator.cli.migrate.ledger import matches
 from es_operator.cli.migrate.source import CONFIG, HOME, Context, SourceNodes, is_true
 from es_operator.settings.objects import HTTP_TLS_SETTING, is_reserved_setting
 from es_operator.settings.observation import flatten_settings

@@ -12,10 +12,10 @@ import posixpath
 from dataclasses import dataclass, field
 
 from common.cli.api import Api, Object
-from common.cli.ledger import ANY, Ledger, discard, take
 from common.cli.migration import Migration
 from common.sdk import CONFIG_MAP, SECRET
 from es_operator.api.distribution import DISTRIBUTIONS
+from es_operator.cli.migrate.ledger import ANY, Ledger, discard, take
 from es_operator.takeover.observation import Origin
 from es_operator.workload.names import CONTAINER
 

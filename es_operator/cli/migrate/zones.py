@@ -10,8 +10,8 @@ import re
 from collections.abc import Iterator
 
 from common.cli.api import Object
-from common.cli.ledger import ANY, discard
 from es_operator.api.node_attributes import ATTRIBUTE_NAME, EXPOSED_LABEL, OTHER_LABEL_ADVICE
+from es_operator.cli.migrate.ledger import ANY, discard
 from es_operator.cli.migrate.settings import setting_of
 from es_operator.cli.migrate.source import Context, SourceNodes
 

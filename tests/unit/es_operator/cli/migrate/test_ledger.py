@@ -2,7 +2,7 @@
 
 import re
 
-from common.cli.ledger import ANY, Ledger, discard, take
+from es_operator.cli.migrate.ledger import ANY, Ledger, discard, take
 
 
 def test_only_fields_with_a_known_value_are_consumed():

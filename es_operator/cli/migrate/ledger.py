@@ -11,7 +11,7 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-from common.json_types import JsonDict, JsonMapping
+from common.sdk import JsonDict, JsonMapping
 
 ANY = object()
 """Matches every value."""

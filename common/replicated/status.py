@@ -80,7 +80,7 @@ def health(app: ReplicatedApplication, observed: ClusterObservation, outcome: Ou
             "Degraded", "True" if unhealthy else "False", "MembersUnhealthy" if unhealthy else "Healthy", unhealthy
         ),
         progress,
-        terminating_pvcs_condition(member.pvc.name for member in at_risk if member.pvc),
+        terminating_pvcs_condition((m.pvc.name for m in at_risk if m.pvc), can_snapshot=app.backups is not None),
         moves.unmoved_condition(observed),
     )
     return Plan(conditions=tuple(filter(None, conditions)), status=_status(app, observed))

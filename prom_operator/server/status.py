@@ -87,7 +87,7 @@ def available_condition(observed: Workload) -> Condition:
 
 def at_risk_conditions(observed: Workload) -> tuple[Condition, ...]:
     """Return the AtRisk condition: True while a PVC is being deleted or a WAL is damaged, and False afterwards."""
-    condition = terminating_pvcs_condition(observed.terminating_claims) or damaged_wal(observed)
+    condition = terminating_pvcs_condition(observed.terminating_claims, can_snapshot=False) or damaged_wal(observed)
     if condition is not None:
         return (condition,)
     reported = any(c.type == "AtRisk" for c in observed.reported)

@@ -24,18 +24,24 @@ def template_annotations(live: StatefulSet | None) -> dict[str, str]:
     return dict(templates[0].get("metadata", {}).get("annotations") or {})
 
 
-def terminating_pvcs_condition(names: Iterable[str]) -> Condition | None:
-    """Return the AtRisk condition for PVCs that are being deleted while pods use them, or None if there are none."""
+def terminating_pvcs_condition(names: Iterable[str], *, can_snapshot: bool = True) -> Condition | None:
+    """Return the AtRisk condition for PVCs that are being deleted while pods use them, or None if there are none.
+
+    `can_snapshot` is False if there are no snapshots, or if their Job mounts the PVC, which no new pod can do now.
+    """
     pvcs = ", ".join(sorted(names))
     if not pvcs:
         return None
-    return Condition(
-        "AtRisk",
-        "True",
-        "PVCTerminating",
-        f"PVC {pvcs} is being deleted, and its data can be lost as soon as its pod stops. To keep the data: "
-        "(1) take a snapshot; (2) set persistentVolumeReclaimPolicy: Retain on its PersistentVolume; "
-        "(3) set spec.paused, delete the StatefulSet with --cascade=orphan, and delete the pod; "
-        "(4) when the PVC is gone, remove spec.claimRef.uid from the PersistentVolume; "
-        "(5) unset spec.paused. The new PVC binds to the same volume.",
+    steps = (
+        "set persistentVolumeReclaimPolicy: Retain on its PersistentVolume",
+        *(["take a snapshot"] if can_snapshot else []),
+        "set spec.paused, delete the StatefulSet with --cascade=orphan, and delete the pod",
+        "when the PVC is gone, remove spec.claimRef.uid from the PersistentVolume",
+        "unset spec.paused",
     )
+    remedy = "; ".join(f"({number}) {step}" for number, step in enumerate(steps, start=1))
+    message = (
+        f"PVC {pvcs} is being deleted, and its data can be lost as soon as its pod stops. To keep the data: {remedy}. "
+        "The new PVC binds to the same volume."
+    )
+    return Condition("AtRisk", "True", "PVCTerminating", message)

@@ -38,6 +38,7 @@ def test_stateful_set_with_a_terminating_pvc_is_not_changed(kind, edit):
     at_risk = condition(plan, "AtRisk")
     assert (at_risk.status, at_risk.reason) == ("True", "PVCTerminating")
     assert pvc in at_risk.message
+    assert "snapshot" not in at_risk.message, "its Job cannot mount the PVC"
     assert condition(plan, "Reconciled").status == "Unknown"
 
 

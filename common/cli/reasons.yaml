@@ -48,6 +48,7 @@
     VolumesAsAsked: Set to `False` when a volume cannot be expanded or moved as requested.
     StorageClassExists: Set to `False` while a member has no volume, and the StorageClass in the spec does not exist.
     VolumesHaveRoom: Set to `False` when a nearly full volume cannot [grow](../volume-growth.md) any further.
+    MaxSizeInEffect: Set to `False` when the maximum size of the volumes is less than their size.
     VolumesReachable: Set to `False` while the local volume of a member is on a node that has been down for five minutes,
       or was deleted.
     AnnotationsValid: Set to `False` when a [label or annotation](annotations.md) is unknown, misplaced or invalid.
@@ -170,6 +171,8 @@
     ClusterHibernated: The snapshot or restore waits, because its cluster is hibernated. | Run `triad resume {cluster}`.
     MaxSizeReached: A nearly full volume has its maximum size, or its StorageClass does not allow expansion. | Raise the
       maximum, delete data, or move to another class.
+    MaxSizeBelowSize: The maximum size of the volumes is less than their size, so they do not [grow](../volume-growth.md). |
+      Raise the maximum, or remove it.
     MovingVolumes: The data is being moved to volumes of another StorageClass or a smaller size.
     DataDoesNotFit: The data needs more than the new volume size, so it is not moved. | Raise the size, delete data, or
       revert the edit.

@@ -9,18 +9,20 @@ from common.control.verdict import failing
 from common.features.volumes import expansion, moves
 from common.features.volumes.expansion import Volume
 from common.features.volumes.observation import Volumes
+from common.kube.quantity import format_bytes
 from common.text import format_names
 
 VOLUMES_AS_ASKED = "VolumesAsAsked"
 VOLUMES_HAVE_ROOM = "VolumesHaveRoom"
 STORAGE_CLASS_EXISTS = "StorageClassExists"
-CONDITION_TYPES = (VOLUMES_AS_ASKED, VOLUMES_HAVE_ROOM, STORAGE_CLASS_EXISTS)
+MAX_SIZE_IN_EFFECT = "MaxSizeInEffect"
+CONDITION_TYPES = (VOLUMES_AS_ASKED, VOLUMES_HAVE_ROOM, STORAGE_CLASS_EXISTS, MAX_SIZE_IN_EFFECT)
 
 
 def report(volumes: Volumes) -> Plan:
     """Return a plan with only conditions and metrics."""
     all_volumes = expansion.each_volume(volumes)
-    conditions = (_unmet_spec(volumes), _lack_of_room(all_volumes), _missing_class(volumes))
+    conditions = (_unmet_spec(volumes), _lack_of_room(all_volumes), _missing_class(volumes), _low_max_size(volumes))
     return Plan(conditions=tuple(filter(None, conditions)), metrics=_usage_metrics(all_volumes))
 
 
@@ -55,6 +57,19 @@ def _missing_class(volumes: Volumes) -> Condition | None:
         if missing is not None and group.lacks_volumes and missing not in volumes.move_problems:
             finding = SpecFinding(missing.code, missing.message, missing.field, error=False)
             return failing(STORAGE_CLASS_EXISTS, [finding])
+    return None
+
+
+def _low_max_size(volumes: Volumes) -> Condition | None:
+    """This is only a warning, because a size above the maximum may be the remedy for a full volume."""
+    for group in volumes.groups:
+        if group.volume is not None and 0 < group.max_size < group.volume.size:
+            field = group.fields.max_size
+            message = (
+                f"{field}: {format_bytes(group.max_size)} is less than the size of {format_bytes(group.volume.size)}, "
+                "so no volume grows. Raise it above the size, or remove it"
+            )
+            return failing(MAX_SIZE_IN_EFFECT, [SpecFinding("MaxSizeBelowSize", message, field, error=False)])
     return None
 
 

@@ -18,7 +18,7 @@ CLAIM_SPEC_FIELD = "spec.storage.volumeClaimTemplate.spec"
 _FIELDS = VolumeFields(
     size=f"{CLAIM_SPEC_FIELD}.resources.requests.storage",
     storage_class=f"{CLAIM_SPEC_FIELD}.storageClassName",
-    max_size=f"the annotation {MAX_SIZE_ANNOTATION}",
+    max_size=f"metadata.annotations['{MAX_SIZE_ANNOTATION}']",
 )
 
 

@@ -154,7 +154,8 @@ class Prometheus(Server):
         now = self.kubernetes.now
         failed = 1 + min(now - self.full_since[pod.uid], FULL_SECONDS) if pod.uid in self.full_since else 0
         lines = (
-            f"prometheus_tsdb_wal_writes_failed_total {failed:.0f}\nprometheus_tsdb_wal_page_flushes_total {now:.0f}"
+            f"prometheus_tsdb_wal_writes_failed_total {failed:.0f}\nprometheus_tsdb_wal_page_flushes_total {now:.0f}\n"
+            "prometheus_tsdb_wal_storage_size_bytes 1024"
         )
         return lines.encode()
 

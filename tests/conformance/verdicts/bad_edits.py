@@ -83,6 +83,13 @@ STORAGE = {
         severity="warning",
         blocked=True,
     ),
+    "maximum size below the size": BadEdit(
+        "max-size",
+        "512Mi",
+        "MaxSizeBelowSize",
+        "so no volume grows. Raise it above the size, or remove it",
+        severity="warning",
+    ),
     "volume size of zero": BadEdit("storage-size", "0", "InvalidSpec", "use a size such as 200Gi"),
     "maximum size of zero": BadEdit("max-size", "0", "InvalidSpec", "use a size such as 200Gi"),
 }

@@ -32,7 +32,7 @@ def check_verdict(cluster, edit):
     reason = edit.reason
     field = "" if edit.field is None else format_path(cluster.settings[edit.setting]) + edit.field
     if cluster.is_annotation(edit.setting):  # it is no part of the spec, which therefore stays accepted
-        reason = "InvalidAnnotation"
+        reason = "InvalidAnnotation" if reason == "InvalidSpec" else reason
         field = format_path(cluster.settings[edit.setting])
     manifest = cluster.edited(edit.setting, edit.value)
     pods = cluster.pod_uids()

@@ -45,6 +45,11 @@ def test_size_that_the_class_does_not_allow_is_a_warning():
     assert verdict(Volumes(groups=[group(8, size=16)], classes=FIXED)) == [("VolumesCannotGrow", False)]
 
 
+def test_max_size_is_reported_only_below_the_size():
+    assert verdict(Volumes(groups=[group(8, max_size=7)])) == [("MaxSizeBelowSize", False)]
+    assert verdict(Volumes(groups=[group(8, max_size=8)])) == []
+
+
 def test_missing_class_is_an_error_only_if_it_stops_a_move():
     new = group((8, 0), storage_class="fast")
     assert verdict(Volumes(groups=[new], classes=MISSING)) == [("StorageClassMissing", False)]

@@ -59,6 +59,8 @@ class Group(Struct, frozen=True, kw_only=True):
     """The desired volume; None if the members have no PVCs, or if the size in the spec is not valid."""
     max_size: int = 0
     """The bytes up to which a nearly full volume grows; 0 if it does not."""
+    needs_majority: bool = False
+    """Whether all writes stop while half of the members stall, as a storage driver can make them do."""
     fields: VolumeFields = VolumeFields()
     template: VolumeSpec | None = None
     """What the PVC template was created for, before any admission policy; None while there is no StatefulSet."""

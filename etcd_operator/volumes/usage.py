@@ -68,7 +68,7 @@ def record_growth(observed: Observation) -> Plan | None:
     """Record the nearly full volumes before they grow."""
     if observed.spec.storage.max_size is None:
         return None
-    growing = {volume.pvc.name for volume in expansion.each_volume(volumes(observed)) if volume.growth_size}
+    growing = {volume.pvc.name for volume in expansion.growing_now(expansion.each_volume(volumes(observed)))}
     pvcs = [pvc for pvc in observed.claims if pvc.name in growing and not _is_retry(observed, pvc)]
     if not pvcs:
         return None

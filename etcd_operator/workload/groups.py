@@ -32,6 +32,7 @@ def member_group(observed: Observation) -> Group:
         members=group_members(observed.key.name, ordinals, observed.pods, observed.pvc_of),
         volume=volume,
         max_size=to_bytes(observed.spec.storage.max_size or 0),
+        needs_majority=True,
         fields=_fields(observed),
         template=template_volume(observed),
         movable=can_move(observed),

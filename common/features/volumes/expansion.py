@@ -24,6 +24,7 @@ GROWING_VOLUMES = "GrowingVolumes"
 VOLUMES_CANNOT_GROW = "VolumesCannotGrow"
 VOLUMES_DO_NOT_GROW = "VolumesDoNotGrow"
 GROWTH_FACTOR = 1.5  # some clouds allow only a few expansions of a volume per day
+CRITICAL_USAGE = 0.9  # of the capacity
 POLL_SECONDS = 15.0  # a finished expansion triggers a reconcile immediately
 
 
@@ -44,6 +45,11 @@ class Volume(Struct, frozen=True, kw_only=True):
         return self.expandable and self.pvc.may_grow(self.size)
 
     @property
+    def is_expanding(self) -> bool:
+        """Whether an expansion is pending that the spec still allows."""
+        return self.pvc.is_expanding_within(max(self.size, self.group.max_size))
+
+    @property
     def growth_size(self) -> int:
         """The size beyond that of the spec to expand it to; 0 if it need not or cannot grow now."""
         size = self.usage.required
@@ -52,6 +58,12 @@ class Volume(Struct, frozen=True, kw_only=True):
         size = min(size, self.group.max_size) // MEBIBYTE * MEBIBYTE
         is_idle = not self.pvc.growing and not self.is_undersized
         return size if self.expandable and is_idle and size > self.pvc.capacity and self.pvc.may_grow(size) else 0
+
+    @property
+    def takes_turns(self) -> bool:
+        """Whether it leaves the majority of its group alone even if it is nearly full, because it still has room."""
+        has_room = not self.usage.full and (self.usage.used or 0) < CRITICAL_USAGE * self.pvc.capacity
+        return self.group.needs_majority and has_room
 
     @property
     def is_exhausted(self) -> bool:
@@ -91,7 +103,7 @@ def expand(volumes: Volumes) -> Plan | None:
         reason = Reason(GROWING_VOLUMES, f"Expanding PVC {names} to the size in the spec")
     else:
         reason = waiting_reason(expanding) if expanding else unsupported_expansion(volumes)
-    steps += (_growth_step(one) for one in all_volumes if one.growth_size)
+    steps += (_growth_step(one) for one in growing_now(all_volumes))
     if not steps and reason is None:
         return None
     return Plan(tuple(steps), reasons=(reason,) if reason else (), requeue_after=POLL_SECONDS)
@@ -99,7 +111,7 @@ def expand(volumes: Volumes) -> Plan | None:
 
 def _is_urgent(volume: Volume) -> bool:
     """Such a volume waits for no other, whose expansion may be stuck or need a restart."""
-    return volume.usage.full or (volume.usage.nearly_full and bool(volume.group.max_size))
+    return volume.usage.full or (volume.usage.nearly_full and bool(volume.group.max_size) and not volume.takes_turns)
 
 
 def _next_batch(all_volumes: Sequence[Volume]) -> list[Volume]:
@@ -113,8 +125,23 @@ def _next_batch(all_volumes: Sequence[Volume]) -> list[Volume]:
     group = undersized[0].group
     in_group = [one for one in all_volumes if one.group is group]
     finished = sum(0 < one.size <= one.pvc.capacity for one in in_group)
-    minority = (len(in_group) - 1) // 2
-    return [one for one in undersized if one.group is group][: max(min(finished, minority), 1)]
+    return [one for one in undersized if one.group is group][: min(max(finished, 1), _minority(in_group))]
+
+
+def growing_now(all_volumes: Sequence[Volume]) -> list[Volume]:
+    """Return the volumes to expand beyond the size in the spec now. Of those that take turns, the smallest is first."""
+    due = [one for one in all_volumes if one.growth_size and not one.takes_turns]
+    waiting = (one for one in all_volumes if one.growth_size and one.takes_turns)
+    for volume in sorted(waiting, key=lambda one: one.pvc.capacity):
+        in_group = [one for one in all_volumes if one.group is volume.group]
+        busy = sum(one in due or one.is_undersized or one.is_expanding for one in in_group)
+        if busy < _minority(in_group):
+            due.append(volume)
+    return due
+
+
+def _minority(in_group: Sequence[Volume]) -> int:
+    return max((len(in_group) - 1) // 2, 1)
 
 
 def expansion_step(pvc: ObservedPVC, size: int) -> Step:
@@ -153,7 +180,7 @@ def unsupported_expansion(volumes: Volumes) -> Reason | None:
 def operation(volumes: Volumes, *, stopped: bool) -> Operation | None:
     """Return the expansion that is requested or under way. `stopped` says that hibernation has stopped the pods."""
     all_volumes = each_volume(volumes)
-    active = [one for one in all_volumes if _is_active(one)]
+    active = [one for one in all_volumes if one.is_undersized or one.growth_size or one.is_expanding]
     pending = active or [one for one in all_volumes if 0 < one.pvc.requested < one.size]
     if not pending:
         return None
@@ -164,11 +191,6 @@ def operation(volumes: Volumes, *, stopped: bool) -> Operation | None:
         obstacle = "the cluster to resume"  # a file system grows only while a pod mounts it
     description = f"the expansion of PVC {format_names([one.pvc.name for one in pending])}"
     return Operation(OperationType.GROWTH, description, obstacle=obstacle)
-
-
-def _is_active(volume: Volume) -> bool:
-    limit = max(volume.size, volume.group.max_size)
-    return volume.is_undersized or bool(volume.growth_size) or volume.pvc.is_expanding_within(limit)
 
 
 def _obstacle(volume: Volume) -> str:

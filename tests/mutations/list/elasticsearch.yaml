@@ -315,7 +315,7 @@
 - name: All PVCs of a node set are expanded at once
   edits:
   - file: common/features/volumes/expansion.py
-    before: '[: max(min(finished, minority), 1)]'
+    before: '[: min(max(finished, 1), _minority(in_group))]'
     after: '[:]'
   caught_by: tests/unit/es_operator/volumes/test_rules.py::test_one_pvc_is_expanded_before_the_others
 

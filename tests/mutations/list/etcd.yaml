@@ -209,6 +209,13 @@
     after: 'if not due:'
   caught_by: tests/unit/etcd_operator/volumes/test_pvcs.py::test_pvcs_are_expanded_one_at_a_time
 
+- name: All nearly full PVCs grow at once
+  edits:
+  - file: common/features/volumes/expansion.py
+    before: 'if busy < _minority(in_group):'
+    after: 'if True:'
+  caught_by: tests/unit/etcd_operator/volumes/test_usage.py::test_volumes_grow_before_the_quota_is_reached
+
 - name: Recreating the StatefulSet deletes all members' pods
   edits:
   - file: etcd_operator/volumes/pvcs.py

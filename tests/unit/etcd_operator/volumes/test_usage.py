@@ -7,8 +7,9 @@ from common.control.objects.storage import GrowClaim
 from common.operations.settings import Operations
 from common.operations.window import Window
 from etcd_operator.analyze import analyze
-from etcd_operator.cluster.state import Expansion, MaintenanceState
+from etcd_operator.cluster.state import Expansion, MaintenanceState, decode_maintenance_state
 from etcd_operator.membership.observation import DataFault
+from etcd_operator.volumes.usage import record_growth
 from tests.support.etcd.observations import applied, cluster, next_actions
 
 GIB = 1 << 30
@@ -37,9 +38,18 @@ def quota(observed):
 
 def test_volumes_grow_before_the_quota_is_reached():
     assert expansions(filled(1.5)) == []
-    assert expansions(filled(1.7)) == [("data-db-0", "12Gi"), ("data-db-1", "12Gi"), ("data-db-2", "12Gi")]
+    assert expansions(filled(1.7)) == [("data-db-0", "12Gi")]
     assert expansions(filled(1.7, (12, 8, 12))) == [("data-db-1", "12Gi")]
     assert expansions(filled(1.7, max_size="")) == []
+
+
+def test_only_the_volume_that_grows_now_is_recorded():
+    steps = record_growth(filled(1.7)).steps
+    assert decode_maintenance_state(steps[0].action.object["data"]).expanded.keys() == {"db-0"}
+
+
+def test_all_volumes_grow_shortly_before_the_quota_is_reached():
+    assert [name for name, _ in expansions(filled(2.2))] == ["data-db-0", "data-db-1", "data-db-2"]
 
 
 def test_replaced_member_gets_room_for_the_database_in_one_expansion():

@@ -66,6 +66,37 @@ def test_nearly_full_volume_grows_by_half_up_to_the_limit(max_size, used, size):
     assert expansions(nearly_full(group(8, 8, max_size=max_size), used)) == {"db-0": size}
 
 
+def all_nearly_full(one, used=6):
+    return Volumes(groups=[one], usage={pvc.name: Usage(used=used * GI, nearly_full=True) for pvc in one.pvcs})
+
+
+def test_nearly_full_volumes_grow_together_without_a_quorum_to_keep():
+    assert list(expansions(all_nearly_full(group(8, (12, 8), 8, max_size=100)))) == ["db-0", "db-2"]
+
+
+@pytest.mark.parametrize(
+    ("sizes", "size", "expected"),
+    [
+        ((8,), 8, ["db-0"]),
+        ((9, 8, 9), 8, ["db-1"]),
+        ((8, (12, 8), 8), 8, []),
+        ((8, (800, 8), 8), 8, ["db-0"]),
+        ((8, 8, 8, 8, 8), 8, ["db-0", "db-1"]),
+        ((8, 8, 8, 8, (12, 8)), 8, ["db-0"]),
+        ((8, 8, 8), 9, ["db-0"]),
+        ((9, 8, 8), 9, ["db-1"]),
+    ],
+)
+def test_a_minority_grows_at_a_time_if_writes_need_a_majority(sizes, size, expected):
+    assert list(expansions(all_nearly_full(group(*sizes, size=size, max_size=100, needs_majority=True)))) == expected
+
+
+@pytest.mark.parametrize("usage", [Usage(used=8 * GI, nearly_full=True), Usage(nearly_full=True, full=True)])
+def test_volume_without_room_does_not_wait_for_a_stuck_expansion(usage):
+    stuck = group((12, 8), 8, 8, max_size=100, needs_majority=True)
+    assert list(expansions(Volumes(groups=[stuck], usage={"db-2": usage}))) == ["db-2"]
+
+
 @pytest.mark.parametrize(
     "volumes",
     [

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
-from functools import cached_property, partial
+from functools import cached_property
 from typing import override
 
 from msgspec.structs import replace
@@ -15,7 +15,6 @@ from common.control.plan import in_lane, remediation_steps
 from common.engine.application import Application, Cluster, Outcome, State
 from common.engine.pipeline import plan_cluster
 from common.features.certificates.lifecycle import Certificates
-from common.features.hibernation.operations import hibernates
 from common.features.volumes.observation import Volumes
 from common.kube.resource import DEPLOYMENT
 from common.sdk import Apply, Call, Gate, OperationType, Plan, Reason, Refused, Step
@@ -214,16 +213,17 @@ class Etcd(Application):
             release.image,
             awaits_revocation=opening.awaits_revocation(observed),
         )
-        records = (step for step in self._concurrent.steps if not isinstance(step.action, Call))
+        records = (step for step in self._concurrent(state).steps if not isinstance(step.action, Call))
         return Plan((*_apply_steps(observed, objects, release.why), *records))
 
     @override
     def independent_rules(self, state: State) -> Iterator[Plan]:
         observed = self.observed
-        calls = tuple(step for step in self._concurrent.steps if isinstance(step.action, Call))
+        concurrent = self._concurrent(state)
+        calls = tuple(step for step in concurrent.steps if isinstance(step.action, Call))
         yield Plan(_stream_steps(observed, state))
         yield Plan(tuple(promotion.notification_steps(observed)))
-        yield _with_idle_delay(observed, replace(self._concurrent, steps=calls))
+        yield _with_idle_delay(observed, replace(concurrent, steps=calls))
         yield Plan(tuple(user_certificate_steps(observed)))
         if state is State.RUNNING and self._release.blocked_by is not None:
             yield Plan(reasons=(self._release.blocked_by,))
@@ -267,15 +267,15 @@ class Etcd(Application):
     def _release(self) -> TargetRelease:
         return target_release(self.observed)
 
+    def _concurrent(self, state: State) -> Plan:
+        if state is State.HIBERNATED:
+            return combine(secret_owners.set_secret_owners(self.observed))
+        return self._concurrent_while_running
+
     @cached_property
-    def _concurrent(self) -> Plan:
-        observed = self.observed
-        rules: Sequence[Callable[[Observation], Plan | None]] = CONCURRENT_RULES
-        if hibernates(observed.operations.hibernation, partial(base_gate, observed)):
-            rules = (secret_owners.set_secret_owners,)
-        elif observed.is_standby:
-            rules = (secret_owners.set_secret_owners, usage.record_growth)
-        return combine(*(rule(observed) for rule in rules))
+    def _concurrent_while_running(self) -> Plan:
+        rules = (secret_owners.set_secret_owners, usage.record_growth) if self.observed.is_standby else CONCURRENT_RULES
+        return combine(*(rule(self.observed) for rule in rules))
 
 
 def _stream_steps(observed: Observation, state: State) -> tuple[Step, ...]:

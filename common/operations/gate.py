@@ -112,6 +112,11 @@ class _Decisions:
         return not other.obstacle and self.blocker(other) is None
 
 
+def waits_for_window(window: Window, operation: Operation) -> bool:
+    """Whether an operation waits for a maintenance window, whatever else it waits for."""
+    return bool(Gate.of([operation], paused=False, window=window).deferred)
+
+
 def waiting_message(operation: Operation, awaited: str) -> str:
     """Return the sentence for an operation that waits. `awaited` is a noun phrase."""
     return _sentence(f"{operation.description} waits for {awaited}")

@@ -6,12 +6,13 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from common.control.admission import OperationType
+from common.control.admission import Operation, OperationType
 from common.control.combine import combine
 from common.control.outcome import REQUEUE_WAIT_SECONDS
 from common.control.plan import Condition, Plan, Reason
+from common.control.verdict import MAINTENANCE_PENDING
 from common.operations import table
-from common.operations.gate import Gate
+from common.operations.gate import CLOSED_WINDOW, Gate, waiting_message
 
 OPERATION_WAITS = "OperationWaits"
 _LASTING = frozenset({*table.STATES, OperationType.HIBERNATE, OperationType.STANDBY})
@@ -20,6 +21,12 @@ _NOT_EDITS = frozenset(
     {OperationType.SNAPSHOT, OperationType.RESTORE, OperationType.MAINTENANCE, OperationType.REBALANCE}
 )
 """The cluster matches its spec while these wait."""
+
+
+def operation_waits(operation: Operation, blocker: Operation) -> Reason:
+    """Return the reason of a rule whose operation waits for its turn."""
+    code = MAINTENANCE_PENDING if blocker == CLOSED_WINDOW else OPERATION_WAITS
+    return Reason(code, waiting_message(operation, blocker.description))
 
 
 def with_gate(plan: Plan, gate: Gate) -> Plan:

@@ -194,7 +194,7 @@ def _progressing(observed: Observation, plan: Plan) -> Condition:
     if not called and (pending := stateful_set_pending(observed)) is not None:
         called = pending.message  # an edit must not appear complete before its outdated pods are known
     phase = cluster_phase(observed)
-    moving = bool(called or plan.reasons) and not observed.hub.paused
+    moving = bool(called or plan.reasons)
     first = plan.reasons[0] if plan.reasons else Reason(phase, called)
     return Condition("Progressing", "True" if moving else "False", first.code if moving else phase, first.message)
 

@@ -10,8 +10,8 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from common.features.hibernation.operations import hibernation_operation, resume_operation
-from common.operations.gate import prepared_steps, waiting_message
-from common.operations.report import OPERATION_WAITS
+from common.operations.gate import prepared_steps
+from common.operations.report import operation_waits
 from common.sdk import Exemption, Gate, Operation, OperationType, Plan, Reason, format_names
 from es_operator.api.versions import Version
 from es_operator.cluster.observation import Observation
@@ -35,15 +35,10 @@ def base_gate(observed: Observation) -> Gate:
     return Gate.of(operations, paused=observed.hub.paused, window=observed.operations.window)
 
 
-def waits_for_window(observed: Observation, operation: Operation) -> bool:
-    """Whether an operation waits for a maintenance window, whatever else it waits for."""
-    return bool(Gate.of([operation], paused=False, window=observed.operations.window).deferred)
-
-
 def queued_reason(observed: Observation, operation: Operation) -> Reason | None:
     """Return what an operation waits for, or None if it is its turn."""
     blocker = base_gate(observed).blocker(operation)
-    return None if blocker is None else Reason(OPERATION_WAITS, waiting_message(operation, blocker.description))
+    return None if blocker is None else operation_waits(operation, blocker)
 
 
 def with_admission(observed: Observation, plan: Plan, operation: Operation) -> Plan:

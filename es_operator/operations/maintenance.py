@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 from common.control.verdict import MAINTENANCE_PENDING
+from common.operations.gate import waits_for_window
 from common.sdk import Operation, OperationType, Reason
 from es_operator.cluster.observation import Observation
-from es_operator.operations.admission import started_upgrade, waits_for_window
+from es_operator.operations.admission import started_upgrade
 
 
 def window_closed(observed: Observation) -> Reason | None:
     """Block restarts outside the maintenance windows, unless they are needed to restore redundancy."""
-    if not waits_for_window(observed, started_upgrade(observed) or Operation(OperationType.RESTART, "a restart")):
+    restart = started_upgrade(observed) or Operation(OperationType.RESTART, "a restart")
+    if not waits_for_window(observed.operations.window, restart):
         return None
     return Reason(MAINTENANCE_PENDING, "Waiting for the next maintenance window")
 

@@ -2,20 +2,10 @@
 
 from __future__ import annotations
 
-import msgspec
-from msgspec.structs import replace
-
-from common.control.objects import inventory
+from common.control.objects.inventory import record_pvcs, recorded_pvcs
 from common.features.hibernation.operations import hibernation_operation
 from common.operations.repair import start_has_failed
-from common.sdk import (
-    PVC,
-    Call,
-    Gate,
-    Plan,
-    Step,
-    format_names,
-)
+from common.sdk import Call, Gate, Plan, Step, format_names
 from common.workload.pod_template import as_mappings, find_container
 from es_operator.cluster.calls import ConfirmStop, EnableAllocation, Flush
 from es_operator.cluster.observation import Observation
@@ -125,19 +115,11 @@ def preparation_steps(observed: Observation) -> tuple[Step, ...]:
 def lost_pvcs(observed: Observation) -> list[str]:
     """Return the PVCs that held data of the stopped nodes, and are gone."""
     missing = missing_pvcs(observed) if observed.operations.hibernation.stopped else []
-    listed = inventory.recorded(observed.meta.annotations)
+    listed = recorded_pvcs(observed.meta.annotations)
     # An earlier release also counted the nodes that were added during hibernation, which never had a PVC.
-    return missing if listed is None else [name for name in missing if name in listed.objects.get(PVC.kind, ())]
+    return missing if listed is None else [name for name in missing if name in listed]
 
 
 def complete_inventory(observed: Observation) -> Plan | None:
     """Record all PVCs. The core lists them only while the cluster is available, but a red one stores data too."""
-    listed = inventory.recorded(observed.meta.annotations)
-    if listed is None:
-        return None
-    known = set(listed.objects.get(PVC.kind, ()))
-    present = {pvc.name for pvc in observed.claims if not pvc.terminating}
-    if present <= known:
-        return None
-    complete = replace(listed, objects={**listed.objects, PVC.kind: sorted(known | present)})
-    return Plan(annotations={inventory.ANNOTATION: msgspec.json.encode(complete).decode()})
+    return record_pvcs(observed.meta.annotations, (pvc.name for pvc in observed.claims if not pvc.terminating))

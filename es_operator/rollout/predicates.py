@@ -6,8 +6,7 @@ from collections.abc import Callable, Iterable, Mapping
 
 from msgspec.structs import replace
 
-from common.operations.gate import waiting_message
-from common.operations.report import OPERATION_WAITS
+from common.operations.report import operation_waits
 from common.operations.table import STATES
 from common.sdk import Exemption, Operation, OperationType, Reason, format_names
 from es_operator.api.versions import Version, parse_version
@@ -204,7 +203,7 @@ def other_operation(observed: Observation) -> Reason | None:
         awaited = Reason("SnapshotRuns", with_hint(f"Waiting for {blocker.description} to finish", "SnapshotRuns"))
         running = observed.cluster is not None and observed.cluster.snapshots
         return awaited if running else upgrade_imminent(observed) or awaited
-    return Reason(OPERATION_WAITS, waiting_message(rollout, blocker.description))
+    return operation_waits(rollout, blocker)
 
 
 def pods_not_ready(observed: Observation) -> Reason | None:

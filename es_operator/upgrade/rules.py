@@ -6,13 +6,14 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
+from common.operations.gate import waits_for_window
 from common.sdk import Apply, Exemption, Operation, OperationType, Plan, Reason, step
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.v1 import ElasticsearchClusterSpec
 from es_operator.api.versions import Version, can_share_cluster, upgrade_error
 from es_operator.cluster.observation import Observation
 from es_operator.membership.remediation import is_stuck_pending
-from es_operator.operations.admission import base_gate, waits_for_window, with_admission
+from es_operator.operations.admission import base_gate, with_admission
 from es_operator.rollout.overrides import is_skipped, unless_skipped, with_hint
 from es_operator.upgrade.checks import UPGRADE_CHECKS, UPGRADE_WAITS, UpgradeBlocker
 from es_operator.upgrade.observation import Release
@@ -55,7 +56,7 @@ def _postponed_release(observed: Observation, newest: Version, desired: Version)
     checks = () if desired[:2] == newest[:2] else UPGRADE_CHECKS  # a patch upgrade may be what fixes the cluster
     blockers = (blocker for check in checks if (blocker := check(observed, desired)) is not None)
     found = next((blocker for blocker in blockers if not _is_skipped(observed, blocker)), None)
-    if waits_for_window(observed, requested_upgrade(observed)):
+    if waits_for_window(observed.operations.window, requested_upgrade(observed)):
         problem = None if found is None or found.code == UPGRADE_WAITS else _describe_blocker(found, desired)
         return replace(_blocked_release(observed, newest, problem), deferred=True)
     if found is None or found.prerequisite is not None:

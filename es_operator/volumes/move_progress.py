@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from common.features.volumes import moves
+from common.operations.gate import waits_for_window
 from common.sdk import Operation, OperationType, Plan, Reason, format_names
 from common.workload.move_record import moves_annotation
 from es_operator.cluster.observation import Observation
 from es_operator.membership.drain import DRAIN_POLL_SECONDS, will_not_join
-from es_operator.operations.admission import waits_for_window
 from es_operator.operations.maintenance import is_rolling
 from es_operator.rollout.hibernation import hibernation_gate
 from es_operator.upgrade.rules import target_release
@@ -158,7 +158,7 @@ def report_move(observed: Observation) -> Plan | None:
     """Report a move that is going on. One that is blocked or deferred has a condition instead."""
     unblocked = (group for group in observed.layout.groups if move_problem(observed, group) is None)
     names = [pvc.name for group in unblocked for pvc in remaining_pvcs(observed, group)]
-    if not names or waits_for_window(observed, _NEXT_STEP):
+    if not names or waits_for_window(observed.operations.window, _NEXT_STEP):
         names = [pvc.name for pvc in observed.replacing]
     if names:
         message = f"Moving to new volumes; still to replace: PVC {format_names(names)}"

@@ -51,6 +51,24 @@ def recorded(annotations: Mapping[str, str]) -> Inventory | None:
     return decode_or_none(annotations[ANNOTATION], Inventory) if ANNOTATION in annotations else None
 
 
+def recorded_pvcs(annotations: Mapping[str, str]) -> set[str] | None:
+    """Return the names of the PVCs in the inventory, or None if there is no inventory."""
+    inventory = recorded(annotations)
+    return None if inventory is None else set(inventory.objects.get(PVC.kind, ()))
+
+
+def record_pvcs(annotations: Mapping[str, str], names: Iterable[str]) -> Plan | None:
+    """Add PVCs to an existing inventory, which otherwise changes only while the cluster is available."""
+    inventory = recorded(annotations)
+    if inventory is None:
+        return None
+    known = set(inventory.objects.get(PVC.kind, ()))
+    if (complete := known.union(names)) == known:
+        return None
+    inventory = msgspec.structs.replace(inventory, objects={**inventory.objects, PVC.kind: sorted(complete)})
+    return Plan(annotations={ANNOTATION: msgspec.json.encode(inventory).decode()})
+
+
 def _exported(resource: CustomResource) -> Inventory | None:
     meta = resource.metadata
     inventory = recorded(meta.annotations)

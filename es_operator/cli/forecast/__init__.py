@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from common.cli.features.forecast import Edit
 from common.cli.preview.retention import retention_losses
-from common.engine.forecast.pause import EDIT_WAITS, PAUSE_NOTE
+from common.engine.forecast.pause import effects_after_pause
 from common.engine.forecast.result import Forecast, Restart
 from common.features.backups.recovery.search import OPTIONAL_RESTORE_NOTE, BackupSearch
 from common.sdk import CustomResource, Reason, Window
@@ -99,22 +99,4 @@ def predict(start: Start) -> Forecast:
     expired = retention_losses(observed.resource.kind, observed.key.name, start.schedules, observed.hub.snapshots)
     notes = () if observed.hub.restore_from or observed.taking_over else observed.backup_search.notes
     effects = replace(effects, data_loss=(*effects.data_loss, *expired), messages=(*effects.messages, *notes))
-    return _deferred(effects) if observed.hub.paused else effects
-
-
-def _deferred(effects: Forecast) -> Forecast:
-    """Return the forecast for a paused cluster, where the effects only follow once it is resumed."""
-    counts = {
-        "pod restarts": effects.restarts,
-        "pod resizes": effects.resizes,
-        "new pods": effects.added,
-        "removed pods": effects.removed,
-        "deletions of data": effects.data_loss,
-    }
-    pending = ", ".join(f"{what}: {len(items)}" for what, items in counts.items() if items)
-    if not pending and effects.blocked is None:
-        return Forecast(messages=(PAUSE_NOTE,))
-    return Forecast(
-        blocked=Reason("SpecPaused", f"{EDIT_WAITS} ({pending})" if pending else EDIT_WAITS),
-        messages=(f"After it is resumed: {effects.blocked.message}",) if effects.blocked else (),
-    )
+    return effects_after_pause(effects) if observed.hub.paused else effects

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.control.objects import inventory
-from common.sdk import PVC, Step
+from common.control.objects.inventory import recorded_pvcs
+from common.sdk import Step
 from prom_operator.server.calls import ScaleShard
 from prom_operator.server.observation import Workload
 
@@ -23,9 +23,6 @@ def scale_retained_shards(observed: Workload) -> Iterator[Step]:
 
 def missing_pvcs(observed: Workload) -> list[str]:
     """Return the PVCs with which the server was last available, according to its inventory, and that are gone."""
-    recorded = inventory.recorded(observed.meta.annotations)
-    if recorded is None:
-        return []
     pods = (f"{name}-{ordinal}" for name in observed.stateful_sets for ordinal in range(observed.spec.replicas))
-    expected = set(map(observed.pvc_name, pods)).intersection(recorded.objects.get(PVC.kind, ()))
+    expected = set(map(observed.pvc_name, pods)).intersection(recorded_pvcs(observed.meta.annotations) or ())
     return sorted(expected - {pvc.name for pvc in (*observed.claims, *observed.owned_claims)})

@@ -49,7 +49,7 @@
 - name: A node restarts outside the maintenance window
   edits:
   - file: es_operator/operations/maintenance.py
-    before: 'if not waits_for_window(observed, started_upgrade(observed) or Operation(OperationType.RESTART, "a restart")):'
+    before: 'if not waits_for_window(observed.operations.window, restart):'
     after: 'if True:'
   caught_by: tests/unit/es_operator/operations/test_maintenance.py::test_restart_waits_for_the_window_and_the_status_says_until_when
 

@@ -135,7 +135,7 @@ class Application(ABC):
 
     @abstractmethod
     def full_gate(self, work: Plan) -> Gate:
-        """Return all operations that are requested or under way, including those that `work` starts."""
+        """Return its operations that are requested or under way, including those that `work` starts."""
 
     def explain(self, outcome: Outcome) -> Iterable[Reason]:
         """Return why the cluster does not match its spec, the most important reason first."""

@@ -17,7 +17,9 @@ from common.features.certificates import lifecycle
 from common.features.hibernation.operations import hibernates
 from common.features.hibernation.steps import stopped_steps
 from common.features.resize.rules import resize_pods
+from common.features.volumes import expansion
 from common.features.volumes.rules import update_pvcs
+from common.features.volumes.validation import validate_volumes
 from common.operations import table
 from common.operations.gate import Gate
 from common.operations.window import deferred_work
@@ -30,11 +32,18 @@ def plan_cluster(app: Application) -> Plan:
     """Return the next steps of a cluster and its status. Raises Refused for a new cluster with an invalid spec."""
     try:
         app.validate()
-        outcome = _halt(app, app.full_gate(Plan())) if app.cluster.paused else _reconcile(app)
+        validate_volumes(app.volumes())
+        outcome = _halt(app, _full_gate(app, Plan())) if app.cluster.paused else _reconcile(app)
     except Refused as rejection:
         operations = app.base_gate(is_valid=False).operations
         outcome = _halt(app, Gate(tuple(_await_valid_spec(app, one) for one in operations)), rejection)
     return report(app, outcome)
+
+
+def _full_gate(app: Application, work: Plan) -> Gate:
+    """No operation waits for an expansion, so the application's rules need not know of one."""
+    growth = expansion.operation(app.volumes(), stopped=app.cluster.operations.hibernation.stopped)
+    return app.full_gate(work).including(growth)
 
 
 def _halt(app: Application, gate: Gate, rejection: Refused | None = None) -> Outcome:
@@ -62,7 +71,7 @@ def _reconcile(app: Application) -> Outcome:
     is_stopped = hibernates(app.cluster.operations.hibernation, partial(app.base_gate, is_valid=True))
     if (preparation := app.prepare()) is not None:
         work = combine(app.safeguards(State.PREPARING), preparation)
-        return Outcome(state=State.PREPARING, work=work, gate=app.full_gate(work), is_stopped=is_stopped)
+        return Outcome(state=State.PREPARING, work=work, gate=_full_gate(app, work), is_stopped=is_stopped)
     return _hibernate(app) if is_stopped else _run(app)
 
 
@@ -100,6 +109,6 @@ def _carry_out(app: Application, state: State, decision: Plan) -> tuple[Plan, Ga
     certificates = app.certificates(state)
     publication = None if certificates is None else lifecycle.publish(certificates)
     main = combine(app.safeguards(state), app.objects(state, decision), publication, decision)
-    gate = app.full_gate(main)
+    gate = _full_gate(app, main)
     schedules = Plan(schedule_steps(app.cluster.backups, gate))
     return combine(main, schedules, *app.independent_rules(state)), gate

@@ -15,7 +15,6 @@ from common.engine.application import Application, Cluster, Outcome, State
 from common.engine.pipeline import plan_cluster
 from common.features.backups.driver import Backups
 from common.features.certificates.lifecycle import Certificates
-from common.features.volumes.moves import refuse_missing_class
 from common.features.volumes.observation import Volumes
 from common.kube.resource import CONFIG_MAP
 from common.operations.gate import Gate
@@ -37,7 +36,6 @@ from common.replicated.api import ClusterStatus
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import ClusterObservation, resizes_of
 from common.replicated.resize import resize_application
-from common.replicated.volume_record import groups, storage_classes
 from common.workload.names import check_name
 
 POLL_SECONDS = 30.0  # no watch reports what the probes find
@@ -91,7 +89,6 @@ class Replicated(Application):
         if app.backups is None and (spec.snapshots or spec.restore_from):
             message = f"{app.operator_name} has no backups; remove spec.snapshots and spec.restoreFrom"
             raise Refused("InvalidSpec", message, field="spec.snapshots")
-        refuse_missing_class(groups(self._unvalidated), storage_classes(self._unvalidated))
         if app.validate is not None:
             app.validate(spec)
 
@@ -182,7 +179,9 @@ class Replicated(Application):
 
     @override
     def explain(self, outcome: Outcome) -> Iterable[Reason]:
-        return () if outcome.is_halted else status.explain(self.app, self.observed, outcome.work)
+        if outcome.is_halted:
+            return ()
+        return status.explain(self.app, replace(self._unvalidated, gate=outcome.gate), outcome.work)
 
     @override
     def health(self, outcome: Outcome) -> Plan[ClusterStatus] | None:

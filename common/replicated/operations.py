@@ -10,9 +10,8 @@ from common.control.reporting.operation_status import is_reported_running
 from common.features.backups.schedules.operations import snapshot_operations
 from common.features.hibernation import operations
 from common.features.resize.rules import resize_operation
-from common.features.volumes import expansion
 from common.operations.gate import Gate
-from common.replicated import certificates, creation, moves, rollout, scaling, volumes
+from common.replicated import certificates, creation, moves, rollout, scaling
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import BOOTSTRAP, CORE, ClusterObservation, client_service_state, resizes_of
 
@@ -92,11 +91,9 @@ def derive_gate(app: ReplicatedApplication, observed: ClusterObservation) -> Gat
     repair = moves.replace_unbound_pvc(app, observed) or rollout.replace_stuck_pod(app, observed)
     gate = gate.including(REPAIR if repair else None, *own, scaling.operation(app, observed))
     move = moves.operation(app, observed)
-    growth = expansion.operation(volumes.volumes(app, observed), stopped=observed.operations.hibernation.stopped)
     return gate.including(
         resize_operation(resizes_of(observed)),
         rollout.operation(app, observed, gate.including(move)),
         move,
-        growth and replace(growth, identity=CORE),
         certificates.operation(app, observed),
     )

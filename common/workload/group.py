@@ -66,11 +66,13 @@ class Group(Struct, frozen=True, kw_only=True):
     """What the PVC template was created for, before any admission policy; None while there is no StatefulSet."""
     movable: bool = False
     """Whether the application can move the data to other volumes."""
+    may_shrink: bool = True
+    """Whether a smaller size is accepted. That takes a move, and the knowledge that a new edit asks for it."""
     previous: VolumeSpec | None = None
     """A move starts if `volume` has another class than this, or is smaller. None if no edit may start one now."""
     recorded_move: Move | None = None
     edited: bool = False
-    """Whether the spec is an edit that has not been accepted yet."""
+    """Whether the spec is an edit that can still be rejected."""
 
     @property
     def pvcs(self) -> list[ObservedPVC]:

@@ -7,7 +7,6 @@ from collections import Counter
 from collections.abc import Callable
 
 from common.control.checks.versions import not_a_version
-from common.features.volumes.moves import planned_move, refuse_missing_class
 from common.kube.quantity import QuantityError, to_bytes
 from common.resources.corrections import did_you_mean
 from common.resources.fields import IMAGE_PATTERN, QUANTITY_PATTERN, SUBDOMAIN_PATTERN
@@ -24,8 +23,6 @@ from es_operator.membership.master_handover import MAX_HANDOVER_EXCLUSIONS, node
 from es_operator.node_attributes.rules import check_node_attributes
 from es_operator.settings.objects import cluster_security_settings, is_reserved_setting, uniform_settings
 from es_operator.settings.observation import flatten_settings
-from es_operator.volumes.storage_classes import START_MOVE_ADVICE
-from es_operator.workload.groups import groups, member_group
 from es_operator.workload.names import GROUP_LABEL, cluster_labels, duplicate_group_name, settings_file
 
 _OBJECT_NAME = re.compile(SUBDOMAIN_PATTERN)
@@ -285,24 +282,6 @@ def check_reserved_settings(observed: Observation) -> None:
             raise Refused("SettingReserved", f"{where}: {message}. Remove it.", field=field)
 
 
-def check_storage_class(observed: Observation) -> None:
-    """Reject a move to a StorageClass that does not exist."""
-    refuse_missing_class(groups(observed), observed.environment.volume_classes)
-
-
-def check_storage_size(observed: Observation) -> None:
-    """Reject a smaller volume size that starts no move, because a PVC cannot shrink."""
-    for group in observed.layout.groups:
-        existing = observed.workload_for(group)
-        if existing is None or existing.terminating or not existing.storage_size:
-            continue
-        shrinks = to_bytes(group.node_set.storage.size) < existing.volume.size
-        if shrinks and planned_move(member_group(observed, group)) is None:
-            remedy = "restore a snapshot into a new cluster" if observed.layout.role_label else START_MOVE_ADVICE
-            problem = f"{group.node_set.name}: the volumes are {existing.storage_size} and cannot shrink"
-            raise Refused("StorageShrinks", f"{problem}. Revert the size, or {remedy}.")
-
-
 def check_secrets_exist(observed: Observation) -> None:
     """Reject references to missing Secrets, because the pods would never start."""
     for missing in observed.environment.missing_secrets:
@@ -330,8 +309,6 @@ CHECKS: tuple[Callable[[Observation], None], ...] = (
     check_reserved_settings,
     check_reclaim_policy,
     check_secrets_exist,
-    check_storage_size,
-    check_storage_class,
     check_data_role_removal,
     check_master_role_removal,
     check_hibernated_nodes,

@@ -8,7 +8,6 @@ from msgspec.structs import replace
 
 from common.features.certificates import lifecycle
 from common.features.resize.rules import resize_operation, with_resize_obstacle
-from common.features.volumes import expansion
 from common.features.volumes.moves import planned_moves
 from common.sdk import Gate, Operation, OperationType
 from es_operator.cluster.observation import Observation
@@ -33,7 +32,6 @@ from es_operator.upgrade.rules import requested_upgrade, target_release
 from es_operator.volumes.move_progress import move_problems
 from es_operator.volumes.rules import deletable_pvc
 from es_operator.volumes.storage_classes import unmoved_pvcs
-from es_operator.volumes.usage import volumes
 from es_operator.workload.groups import groups
 
 _LAST_STEPS = {
@@ -52,7 +50,6 @@ def cluster_gate(observed: Observation) -> Gate:
     gate = gate.including(
         _uncommitted_takeover(observed, gate),
         _repair(observed),
-        expansion.operation(volumes(observed), stopped=observed.operations.hibernation.stopped),
         _scale_up(observed),
         _cleanup(observed),
         _removal(observed),

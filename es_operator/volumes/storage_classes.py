@@ -19,7 +19,6 @@ from es_operator.volumes.objects import (
 from es_operator.workload.groups import member_group
 from es_operator.workload.layout import NodeGroup
 
-START_MOVE_ADVICE = "edit any field of the spec to move the data to new volumes"
 _TYPE = "StorageAsAsked"
 
 
@@ -96,8 +95,10 @@ def _changed_class(observed: Observation) -> Condition | None:
         if legacy and desired is None:
             continue  # a recreated StatefulSet names the class that was the default
         current = f"StorageClass {used}" if used else "the default StorageClass"
-        remedy = f"To use {desired}, {'restore a snapshot into a new cluster' if legacy else START_MOVE_ADVICE}."
-        if desired is None:
+        remedy = f"To use {desired}, edit any field of the spec to move the data to new volumes."
+        if legacy:
+            remedy = f"To use {desired}, restore a snapshot into a new cluster."
+        elif desired is None:
             remedy = f"Set storageClassName to {used}, or to the class that they should move to."
         return Condition(_TYPE, "False", "StorageClassStays", f"The volumes of {group.name} use {current}. {remedy}")
     return None

@@ -33,6 +33,7 @@ def member_group(observed: Observation, group: NodeGroup) -> Group:
     may_start_move = existing is not None and (existing.created_for is not None or observed.edited)
     volume, max_size = _desired_volume(observed, group)
     pvcs = {pvc.node: pvc for pvc in observed.claims if pvc.group == group.name}
+    movable = not observed.layout.role_label and not group.ephemeral
     return Group(
         name=group.name,
         count=group.count,
@@ -41,7 +42,8 @@ def member_group(observed: Observation, group: NodeGroup) -> Group:
         max_size=max_size,
         fields=_fields(observed, group),
         template=template,
-        movable=not observed.layout.role_label and not group.ephemeral,
+        movable=movable,
+        may_shrink=movable and (may_start_move or group.name in observed.moves),
         previous=template if may_start_move else None,
         recorded_move=observed.moves.get(group.name),
         edited=observed.has_unaccepted_edit,

@@ -19,7 +19,7 @@ from common.features.backups.copies.observe import with_copies
 from common.features.backups.schedules.observe import observe_snapshot_jobs, with_destinations
 from common.features.rebalance.observe import observe_imbalance
 from common.features.users.accounts import observe_accounts
-from common.features.volumes.observe import observe_classes
+from common.features.volumes.observe import observe_classes, was_shrinking_refused
 from common.kube.address import pod_address
 from common.kube.lookup import Lookup
 from common.kube.resource import CRD, POD_MONITOR
@@ -200,7 +200,7 @@ def observe_objects(key: Key, resource: CustomResource, world: World, objects: O
         operations=observe_operations(resource, filter(None, [objects.stateful_set]), world),
         spec_before_edit=before,
         storage_before_edit=None if before is None else before.storage,
-        shrinking_refused=_is_refused_for(resource, "StorageShrinks"),
+        shrinking_refused=was_shrinking_refused(resource),
         snapshot_requests=snapshot_requests(key, world),
         legacy_backups=tuple(legacy_backup_operations(key, world)),
         reported_running=operation_status.reported_running(resource),
@@ -317,12 +317,6 @@ def _unsettled_since(resource: CustomResource) -> float:
     """Return when Progressing or Degraded became True in the previous status, or 0 if neither is."""
     busy = map(resource.condition, ("Progressing", "Degraded"))
     return min((epoch(c.get("lastTransitionTime")) for c in busy if c.get("status") == "True"), default=0.0)
-
-
-def _is_refused_for(resource: CustomResource, reason: str) -> bool:
-    accepted = resource.condition("Accepted")
-    current = resource.submitted is None and accepted.get("observedGeneration") == resource.metadata.generation
-    return current and accepted.get("reason") == reason
 
 
 def _effective_tls(

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from common.control.checks.versions import not_a_version
-from common.features.volumes.moves import named_volume_problem, refuse_missing_class
+from common.features.volumes.moves import named_volume_problem
 from common.kube.quantity import QuantityError
 from common.resources.kind import InvalidResource
 from common.sdk import Refused
@@ -17,7 +17,6 @@ from etcd_operator.volumes.size import (
     pvc_size,
 )
 from etcd_operator.workload.environment import variable_conflict
-from etcd_operator.workload.groups import can_move, groups, template_volume
 
 
 def validate_name(observed: Observation) -> None:
@@ -67,29 +66,8 @@ def validate_environment(observed: Observation) -> None:
         raise Refused("ReservedVariable", conflict, field="spec.podTemplate")
 
 
-def validate_storage_size(observed: Observation) -> None:
-    """Reject a smaller size where the volumes cannot be replaced. PVCs that were never bound are recreated instead.
-
-    A missing StatefulSet is recreated first: the volumes may have been bound just after it was deleted.
-    """
-    if observed.ephemeral or not observed.claims or observed.stateful_set is None or observed.never_had_volumes:
-        return
-    desired = requested_bytes(observed)
-    if can_move(observed) and not observed.shrinking_refused:
-        return
-    smallest = min(observed.claims, key=lambda c: c.least)  # PVCs that were expanded manually may stay larger
-    template = template_volume(observed)
-    grown = observed.spec.storage.max_size is not None and template is not None and template.size == desired
-    if desired is not None and desired < smallest.least and not grown:
-        remedy = f"request at least the {smallest.least} bytes of PVC {smallest.name}"
-        if can_move(observed):
-            remedy += ", or edit the spec again to move to new volumes"
-        raise Refused.at("StorageShrinks", "spec.storage.size", f"volumes cannot shrink to {desired} bytes; {remedy}")
-
-
 def validate_move_target(observed: Observation) -> None:
-    """Reject a move to a missing class, or to a named volume: the extra member would take it from the others."""
-    refuse_missing_class(groups(observed), observed.storage_classes)
+    """Reject a move to a named volume: the extra member would take it from the others."""
     if observed.storage_before_edit in (None, observed.spec.storage) or not pvcs_to_replace(observed):
         return
     if (problem := named_volume_problem(pvc_spec(observed.spec.storage), "spec.storage.claimSpec")) is not None:
@@ -122,5 +100,5 @@ def validate_defragmentation_schedule(observed: Observation) -> None:
 
 VALIDATIONS = (
     validate_name, validate_service_names, validate_no_legacy_operator, validate_version, validate_environment,
-    validate_storage_size, validate_move_target, validate_defragmentation_schedule, validate_secrets_exist,
+    validate_move_target, validate_defragmentation_schedule, validate_secrets_exist,
 )  # fmt: skip

@@ -8,7 +8,6 @@ from msgspec.structs import replace
 
 from common.control.outcome import join_names
 from common.features.resize.rules import resize_operation
-from common.features.volumes import expansion
 from common.sdk import Exemption, Gate, Operation, OperationType, Plan
 from etcd_operator.cluster.calls import RestartMember
 from etcd_operator.cluster.observation import Observation
@@ -24,7 +23,6 @@ from etcd_operator.tls.switch_rules import switch_operation
 from etcd_operator.upgrade.rules import pending_upgrade
 from etcd_operator.volumes.move_checks import desired_size, warn_move_blocked
 from etcd_operator.volumes.move_observation import unmoved_volume
-from etcd_operator.volumes.usage import volumes
 from etcd_operator.workload.groups import can_move
 
 _TAKING_TURNS = (OperationType.SCALE_DOWN, OperationType.VOLUME_MOVE, OperationType.RESTART)
@@ -49,7 +47,6 @@ def _starting(observed: Observation, work: Plan) -> Iterator[Operation]:
 
 
 def _requested(observed: Observation) -> Iterator[Operation | None]:
-    yield expansion.operation(volumes(observed), stopped=observed.operations.hibernation.stopped)
     yield resize_operation(observed.resizes)
     if observed.is_standby:
         if observed.replicas > observed.spec.size:

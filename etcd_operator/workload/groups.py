@@ -26,6 +26,7 @@ def member_group(observed: Observation) -> Group:
     """Return the group of all members."""
     volume = None if observed.ephemeral else _volume(observed.spec.storage)
     ordinals = {*range(observed.spec.size), *(p.ordinal for p in observed.pods), *(c.ordinal for c in observed.claims)}
+    is_empty = observed.never_had_volumes or not observed.claims
     return Group(
         name=observed.key.name,
         count=observed.spec.size,
@@ -36,6 +37,7 @@ def member_group(observed: Observation) -> Group:
         fields=_fields(observed),
         template=template_volume(observed),
         movable=can_move(observed),
+        may_shrink=is_empty or (can_move(observed) and not observed.shrinking_refused),
         previous=None if volume is None else _volume_before_edit(observed, volume),
         recorded_move=recorded_moves(observed.meta.annotations).get(observed.key.name),
         edited=observed.storage_before_edit is not None,

@@ -17,7 +17,7 @@ from prom_operator.config.syntax import MAX_DURATION_MS, parse_url
 from prom_operator.config.version import parse
 from prom_operator.server.names import ALERTMANAGER
 from prom_operator.server.validation import parsed_version, refuse_headers, refuse_name
-from prom_operator.server.volumes.rules import refuse_shrinking
+from prom_operator.server.volumes.rules import refuse_missing_size
 from prom_operator.server.workload.pod import FEATURE_FLAG, container_patch
 from prom_operator.server.workload.pod_validation import refuse_port_name, refuse_route_prefix
 from prom_operator.server.workload.web import requires_client_certificate
@@ -56,7 +56,7 @@ def refuse_invalid(observed: Observation) -> None:
     if is_clustered(spec):
         _check_cluster(spec)
         _check_cluster_tls(observed)
-    refuse_shrinking(observed)
+    refuse_missing_size(observed)
 
 
 def _check_durations(spec: AlertmanagerSpec) -> None:

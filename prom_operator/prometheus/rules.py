@@ -39,7 +39,7 @@ from prom_operator.server.rules import apply_objects
 from prom_operator.server.selection.selectors import SELECTABLE_KINDS
 from prom_operator.server.status import config_complete, selection_counts, update_bindings
 from prom_operator.server.validation import parsed_version, refuse_headers, refuse_name
-from prom_operator.server.volumes.rules import refuse_shrinking
+from prom_operator.server.volumes.rules import refuse_missing_size
 from prom_operator.server.workload.objects import web_secret
 from prom_operator.server.workload.pod_validation import (
     refuse_durations,
@@ -69,7 +69,7 @@ def refuse_invalid(observed: Observation) -> None:
     _check_agent(observed, version)
     _check_web(observed, version)
     _check_downgrade(observed, version)
-    for check in (_check_durations, _check_sizes, _check_sidecar, refuse_shrinking, refuse_invalid_percentage):
+    for check in (_check_durations, _check_sizes, _check_sidecar, refuse_missing_size, refuse_invalid_percentage):
         check(observed)
     refuse_misplaced_pvcs(observed)
     refuse_expiring_history(observed)

@@ -59,7 +59,6 @@ INPUT_HASH = "prometheus-operator-input-hash"
 """prometheus-operator's annotation: a digest of its inputs. It rewrites the pod template when the digest changes."""
 ADOPTION_ANNOTATION = prom_keys.INHERITED
 """Our annotation: the same digest, followed by `AdoptedTemplate.valid_for`."""
-STORAGE_SHRINKS = "StorageShrinks"
 VERSION_LABEL = "app.kubernetes.io/version"
 ALERT_RESEND_SECONDS = 60
 """Alertmanagers do not copy alerts from each other. Prometheus sends them again after this time."""

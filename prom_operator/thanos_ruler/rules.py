@@ -13,7 +13,7 @@ from prom_operator.server.rollout.corrections import uncorrected_spec
 from prom_operator.server.rules import apply_unsharded
 from prom_operator.server.status import config_complete, selection_counts, update_bindings
 from prom_operator.server.validation import parsed_version, refuse_name
-from prom_operator.server.volumes.rules import refuse_shrinking
+from prom_operator.server.volumes.rules import refuse_missing_size
 from prom_operator.server.workload.objects import web_secret
 from prom_operator.server.workload.pod import is_distroless
 from prom_operator.server.workload.pod_validation import (
@@ -35,7 +35,7 @@ WEB_CONFIG_SINCE = Version(0, 21, 0)
 def refuse_invalid(observed: Observation) -> None:
     """Raise Refused for the first problem in the spec."""
     refuse_name(observed, RULER.stateful_set(observed.name))
-    for check in (_check_version, _check_query_endpoints, _check_durations, _check_web, refuse_shrinking):
+    for check in (_check_version, _check_query_endpoints, _check_durations, _check_web, refuse_missing_size):
         check(observed)
 
 

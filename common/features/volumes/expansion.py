@@ -190,7 +190,7 @@ def operation(volumes: Volumes, *, stopped: bool) -> Operation | None:
     elif stopped:
         obstacle = "the cluster to resume"  # a file system grows only while a pod mounts it
     description = f"the expansion of PVC {format_names([one.pvc.name for one in pending])}"
-    return Operation(OperationType.GROWTH, description, obstacle=obstacle)
+    return Operation(OperationType.GROWTH, description, obstacle=obstacle, identity="volumes")
 
 
 def _obstacle(volume: Volume) -> str:

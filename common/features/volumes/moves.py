@@ -12,7 +12,7 @@ from collections.abc import Iterable, Sequence
 from msgspec.structs import replace
 
 from common.control.outcome import proceed
-from common.control.plan import Delete, Plan, Reason, Refused
+from common.control.plan import Delete, Plan, Reason
 from common.features.volumes.observation import StorageClasses
 from common.json_types import JsonMapping
 from common.keys import user_keys
@@ -118,13 +118,24 @@ def unmoved_pvcs(group: Group) -> list[ObservedPVC]:
     return [pvc for pvc in others if not pvc.terminating and pvc not in replaced]
 
 
+def size_before_shrinking(group: Group) -> int:
+    """Return the size of the PVC template if the spec asks for less than it and than every PVC; otherwise 0.
+
+    A request that a volume never reached, such as a typo or an unsupported expansion, can be withdrawn.
+    """
+    if group.template is None or group.volume is None:
+        return 0
+    smallest = min([group.template.size, *(pvc.least for pvc in group.pvcs)])
+    return group.template.size if 0 < group.volume.size < smallest else 0
+
+
 def has_outdated_template(group: Group) -> bool:
     """Whether the PVC template lacks an edit that existing PVCs get in place. A move recreates the template itself."""
     template = group.template
     volume = group.volume
-    if template is None or volume is None or planned_move(group) is not None:
+    if template is None or volume is None or planned_move(group) is not None or size_before_shrinking(group):
         return False
-    differs = replace(template, storage_class=volume.storage_class) != volume and 0 < template.size <= volume.size
+    differs = replace(template, storage_class=volume.storage_class) != volume and template.size > 0 and volume.size > 0
     return differs and all(pvc.requested >= volume.size for pvc in group.active_pvcs)
 
 
@@ -168,17 +179,6 @@ def missing_class(group: Group, classes: StorageClasses) -> Reason | None:
         f'names static PersistentVolumes, set the annotation {user_keys.STATIC_VOLUME_MOVES} to "true"'
     )
     return Reason(STORAGE_CLASS_MISSING, message, field)
-
-
-def refuse_missing_class(groups: Iterable[Group], classes: StorageClasses) -> None:
-    """Raise Refused for an edit that starts a move to a StorageClass that does not exist.
-
-    An accepted spec stays accepted if its class is deleted, and `move_problem` then stops the move.
-    """
-    for group in groups:
-        is_recorded = group.recorded_move is not None and group.recorded_move.target == group.volume
-        if group.edited and not is_recorded and (missing := missing_class(group, classes)) and moves_data(group):
-            raise Refused(missing.code, missing.message, CLASS_POLL_SECONDS, field=missing.field)
 
 
 def allows_static_moves(resource: ObjectMeta) -> bool:

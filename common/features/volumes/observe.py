@@ -7,9 +7,11 @@ from contextlib import suppress
 
 from common.features.volumes.moves import allows_static_moves, planned_move
 from common.features.volumes.observation import StorageClasses
+from common.features.volumes.validation import STORAGE_SHRINKS
 from common.kube.lookup import Lookup, LookupForbidden
 from common.kube.objects import Object, ObjectMeta
 from common.kube.resource import STORAGE_CLASS
+from common.resources.kind import CustomResource
 from common.workload.group import Group
 
 NO_PROVISIONER = "kubernetes.io/no-provisioner"
@@ -41,6 +43,13 @@ async def observe_classes(groups: Sequence[Group], resource: ObjectMeta, lookup:
         static=frozenset(static),
         missing=frozenset(absent - static),
     )
+
+
+def was_shrinking_refused(resource: CustomResource) -> bool:
+    """Whether the status rejects the size in this spec, as a release without moves did. Only a new edit starts one."""
+    accepted = resource.condition("Accepted")
+    is_current = resource.submitted is None and accepted.get("observedGeneration") == resource.metadata.generation
+    return is_current and accepted.get("reason") == STORAGE_SHRINKS
 
 
 def _relevant_classes(group: Group) -> Iterator[str]:

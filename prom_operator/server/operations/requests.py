@@ -6,7 +6,6 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
-from common.features.volumes import expansion
 from common.sdk import Gate, Operation, OperationType, Plan
 from prom_operator.server.full_disks.wal_repair import repairable_pods, restart_blocker
 from prom_operator.server.observation import Workload
@@ -14,20 +13,17 @@ from prom_operator.server.operations.admission import scale_down, shrinking_shar
 from prom_operator.server.operations.observation import WAL_REPAIR, shard_rollout, volume_move
 from prom_operator.server.rollout.stuck_pods import REPLACING_STUCK_POD
 from prom_operator.server.volumes.moves import BLOCKED_MOVE_REASONS, move_operation, replicas_to_move
-from prom_operator.server.volumes.usage import volumes
 
 _TERMINATING_PVC = "a PVC that is being deleted; see the AtRisk condition"
 
 
 def reported_gate(observed: Workload, plan: Plan) -> Gate:
     """Return the gate with every operation, including those that the plan starts or holds back."""
-    growth = expansion.operation(volumes(observed), stopped=observed.operations.hibernation.stopped)
     if observed.hibernates:
-        return observed.gate.including(growth)
+        return observed.gate
     rollouts = [one for one in plan.decided if one.type in (OperationType.RESTART, OperationType.UPGRADE)]
     return observed.gate.including(
         *_repairs(observed, plan),
-        growth,
         *_rollouts(observed, rollouts),
         *_scaling(observed),
         *_move(observed, plan),

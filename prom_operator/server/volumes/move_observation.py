@@ -82,6 +82,11 @@ class ReplicaMove(Struct, frozen=True, kw_only=True):
         return self.current if ours and self.current is not None and not self.current.terminating else None
 
     @property
+    def is_stranded(self) -> bool:
+        """Whether only the staging PVC has the data, so that the replica cannot start without a new PVC."""
+        return self.record.phase == "Copied" and self.source is None
+
+    @property
     def is_overtaken(self) -> bool:
         """Whether something else has started the replica on a new PVC before the copy to it was complete."""
         if self.record.phase != "Copied" or self.current is None or self.current.terminating or self.source:

@@ -74,7 +74,7 @@ def refuse_interrupting_move(observed: Workload) -> None:
     name = move.record.stateful_set
     field = ""
     has_volume = observed.pvc_template is not None and observed.pvc_name(pod) == move.record.pvc
-    strands_data = move.record.phase == "Copied" and move.source is None and not has_volume
+    strands_data = move.is_stranded and not has_volume
     lacks_room = move.needs_room and not (has_volume and _keeps_room(observed, move))
     if strands_data or lacks_room:
         field = "spec.storage"

@@ -6,9 +6,10 @@ import msgspec
 from msgspec.structs import replace
 
 from common.control.spec import accepted_spec
+from common.features.volumes.observe import was_shrinking_refused
 from common.sdk import POD, PVC, CustomResource, Key, PersistentVolumeClaim, World
 from common.workload.pvc import observe_pvc
-from prom_operator.server.observation import STORAGE_SHRINKS, Workload, pvc_template
+from prom_operator.server.observation import Workload, pvc_template
 from prom_operator.server.volumes import move_observation
 from prom_operator.server.volumes.move_observation import MoveRecord, ReplicaMove
 from prom_operator.server.volumes.observe_jobs import observe_jobs
@@ -17,7 +18,6 @@ from prom_operator.server.volumes.observe_jobs import observe_jobs
 def observe_moves(observed: Workload, resource: CustomResource, world: World) -> Workload:
     """Add the moves to the observation. The PVCs that a move deletes do not count as Terminating."""
     key = observed.key
-    accepted = resource.condition("Accepted")
     pvcs: list[PersistentVolumeClaim] = world.owned(key, PVC)
     move = observe_move(key, world)
     replaced = () if move is None else (move.staging.name, move.record.pvc if move.record.phase == "Copied" else "")
@@ -30,8 +30,7 @@ def observe_moves(observed: Workload, resource: CustomResource, world: World) ->
         owned_claims=tuple(observe_pvc(pvc) for pvc in pvcs if pvc.metadata.deletion_timestamp is None),
         terminating_claims=tuple(name for name in observed.terminating_claims if name not in replaced),
         accepted_pvc_template=template if accepted_spec.stored_spec(resource) else None,
-        shrinking_refused=resource.submitted is None
-        and (accepted.get("reason"), accepted.get("observedGeneration")) == (STORAGE_SHRINKS, observed.meta.generation),
+        shrinking_refused=was_shrinking_refused(resource),
     )
 
 

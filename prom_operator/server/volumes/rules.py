@@ -11,7 +11,6 @@ from msgspec.structs import replace
 
 from common.features.volumes.moves import planned_moves
 from common.sdk import POD, STATEFUL_SET, Apply, Delete, Plan, Reason, Refused, Step
-from common.workload.move_record import recorded_moves
 from prom_operator.server.calls import (
     ConfirmClaims,
     PatchAdoptedStatefulSet,
@@ -21,45 +20,19 @@ from prom_operator.server.calls import (
 )
 from prom_operator.server.full_disks.rollouts import confirm_replicas, full_stateful_sets
 from prom_operator.server.names import TEMPLATE_ANNOTATION
-from prom_operator.server.observation import STORAGE_SHRINKS, Workload, requested_bytes
-from prom_operator.server.workload.groups import groups
+from prom_operator.server.observation import Workload, requested_bytes
+from prom_operator.server.workload.groups import CLAIM_SPEC_FIELD, groups
 from prom_operator.server.workload.observation import is_on_delete
 
 PVC_TERMINATING = "PVCTerminating"
 
 
-def refuse_shrinking(observed: Workload) -> None:
-    """Raise Refused if the storage request is missing, or is smaller without an edit that asks for a volume move.
-
-    A request that a volume never reached, such as a typo or an unsupported expansion, can be reverted.
-    """
-    desired = observed.pvc_template
-    if desired is None:
-        return
-    requested = requested_bytes(desired)
-    if requested is None:
-        path = "spec.storage.volumeClaimTemplate.spec.resources.requests.storage"
-        raise Refused.at("InvalidSpec", path, "Required; set a size such as 50Gi")
-    # The accepted spec is recorded in two writes, and is unknown between them. The move is recorded before both.
-    recorded = any(move.target.size == requested for move in recorded_moves(observed.meta.annotations).values())
-    if recorded or (observed.accepted_pvc_template is not None and not observed.shrinking_refused):
-        return
-    if any(pvc.capacity == 0 or pvc.requested <= requested for pvc in observed.claims):
-        return
-    for shard in observed.shards:
-        for present in shard.claim_templates:
-            configured = requested_bytes(present)
-            same = present.get("metadata", {}).get("name") == desired["metadata"]["name"]
-            if same and configured is not None and requested < configured:
-                advice = (
-                    "edit the spec again" if observed.accepted_pvc_template else "lower it again once that is accepted"
-                )
-                raise Refused.at(
-                    STORAGE_SHRINKS,
-                    "spec.storage",
-                    f"{requested} bytes are less than the {configured} of StatefulSet {shard.name}. "
-                    f"Restore the previous size. To move the data to smaller volumes, {advice}",
-                )
+def refuse_missing_size(observed: Workload) -> None:
+    """Raise Refused if the PVC template has no storage request."""
+    if observed.pvc_template is not None and requested_bytes(observed.pvc_template) is None:
+        raise Refused.at(
+            "InvalidSpec", f"{CLAIM_SPEC_FIELD}.resources.requests.storage", "Required; set a size such as 50Gi"
+        )
 
 
 def replaced_pvcs(observed: Workload) -> set[str]:

@@ -40,8 +40,7 @@ def static_volume_problem(observed: Workload) -> Reason | None:
 
 def refuse_static_volumes(observed: Workload) -> None:
     """Raise Refused for an edit that asks for such a move, unless a stopped replica needs it to get a volume."""
-    move = observed.move
-    stranded = move is not None and move.record.phase == "Copied" and move.source is None
+    stranded = observed.move is not None and observed.move.is_stranded
     edited = observed.accepted_pvc_template not in (None, observed.pvc_template)
     if edited and not stranded and (problem := static_volume_problem(observed)) is not None:
         raise Refused(problem.code, problem.message, moves.CLASS_POLL_SECONDS, field=problem.field)

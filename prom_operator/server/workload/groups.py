@@ -3,16 +3,16 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 from common.operations.api import MAX_SIZE_ANNOTATION
 from common.sdk import Manifest, ObservedPVC
 from common.workload.group import Group, GroupMember, VolumeFields, group_members
 from common.workload.manifests import json_digest
 from common.workload.memoize import once_per_observation
-from common.workload.move_record import recorded_moves
+from common.workload.move_record import Move, recorded_moves
 from common.workload.volume_spec import VolumeSpec
-from prom_operator.server.observation import Workload
+from prom_operator.server.observation import Workload, requested_bytes
 
 CLAIM_SPEC_FIELD = "spec.storage.volumeClaimTemplate.spec"
 _FIELDS = VolumeFields(
@@ -36,9 +36,11 @@ def groups(observed: Workload) -> Sequence[Group]:
     if accepted is None or accepted["metadata"]["name"] != desired["metadata"]["name"]:
         accepted = desired
     recorded = recorded_moves(observed.meta.annotations)
-    digest = json_digest(desired)
     volume = VolumeSpec.if_valid(desired["spec"])
     previous = VolumeSpec.if_valid(accepted["spec"])
+    may_shrink = _may_shrink(observed, recorded.values(), desired)
+    # A StatefulSet of prometheus-operator has no digest, and only its template can show a larger size.
+    digests = {json_digest(desired), ""} if may_shrink else {json_digest(desired)}
     return [
         Group(
             name=name,
@@ -47,14 +49,25 @@ def groups(observed: Workload) -> Sequence[Group]:
             volume=volume,
             max_size=observed.operations.max_size,
             fields=_FIELDS,
-            template=_deployed_volume(observed, name, digest, accepted),
+            template=_deployed_volume(observed, name, digests, accepted),
             movable=True,
+            may_shrink=may_shrink,
             previous=previous,
             recorded_move=recorded.get(name),
-            edited=accepted != desired,
+            edited=accepted != desired and not (observed.move is not None and observed.move.is_stranded),
         )
         for name, own in members.items()
     ]
+
+
+def _may_shrink(observed: Workload, recorded: Iterable[Move], desired: Manifest) -> bool:
+    """The accepted spec is recorded in two writes, and is unknown between them. The move is recorded before both."""
+    if observed.accepted_pvc_template is not None and not observed.shrinking_refused:
+        return True
+    if any(move.target.size == requested_bytes(desired) for move in recorded):
+        return True
+    names = {template["metadata"]["name"] for shard in observed.shards for template in shard.claim_templates}
+    return desired["metadata"]["name"] not in names or not all(pvc.capacity for pvc in observed.claims)
 
 
 def _members(observed: Workload) -> dict[str, tuple[GroupMember, ...]]:
@@ -75,7 +88,7 @@ def _members(observed: Workload) -> dict[str, tuple[GroupMember, ...]]:
     }
 
 
-def _deployed_volume(observed: Workload, name: str, desired_digest: str, accepted: Manifest) -> VolumeSpec | None:
+def _deployed_volume(observed: Workload, name: str, current_digests: set[str], accepted: Manifest) -> VolumeSpec | None:
     """A StatefulSet creates PVCs from its old template until it is recreated. Return None in the middle of that.
 
     Stopping a replica deletes the StatefulSet too. Its new PVC must not move again if a policy has changed the class.
@@ -85,6 +98,6 @@ def _deployed_volume(observed: Workload, name: str, desired_digest: str, accepte
         move = observed.move
         has_stopped_replica = move is not None and move.record.stateful_set == name and move.record.attempt > 0
         return VolumeSpec.if_valid(accepted["spec"]) if has_stopped_replica else None
-    is_current = shard.pvc_digest in ("", desired_digest)
+    is_current = shard.pvc_digest in current_digests
     template = accepted if is_current else next(iter(shard.claim_templates), accepted)
     return VolumeSpec.if_valid(template["spec"])

@@ -44,7 +44,7 @@ def test_operations_are_listed_with_what_they_wait_for():
 def test_paused_cluster_lists_the_edits_that_wait():
     edit = spec_of(node_set(count=4, storage={"size": "20Gi"}), version="8.19.4", paused=True)
     observed = asks_for(running(claims=(move.pvc(move.FIRST),)), edit)
-    assert listed(observed) == [("VolumeGrowth", "Pause"), ("ScaleUp", "Pause"), ("Upgrade", "Pause")]
+    assert listed(observed) == [("ScaleUp", "Pause"), ("Upgrade", "Pause"), ("VolumeGrowth", "Pause")]
     assert listed(move.edited(paused=True)) == [("VolumeMove", "Pause")]
 
 

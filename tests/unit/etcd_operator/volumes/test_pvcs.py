@@ -8,13 +8,12 @@ import msgspec
 import pytest
 
 from common.control.objects.storage import GrowClaim
-from common.control.plan import Apply, Delete, Refused
+from common.control.plan import Apply, Delete
 from common.features.volumes.observation import StorageClasses
 from etcd_operator.analyze import analyze
 from etcd_operator.api.versions import parse_version
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.cluster.state import decode_record
-from etcd_operator.cluster.validation import validate_storage_size
 from tests.support.etcd.observations import applied, cluster, next_actions, non_apply_steps, reasons
 
 GI = 1 << 30
@@ -72,9 +71,8 @@ def test_unsatisfiable_size_can_be_corrected() -> None:
     (step,) = non_apply_steps(analyze(corrected))
     assert step.action == GrowClaim("data-db-1", "claim-b", "16Gi")
     fits, shrinks = (msgspec.structs.replace(growing(size, *[(800, 8)] * 3), shrinking_refused=True) for size in (8, 7))
-    validate_storage_size(fits)  # no capacity exceeds the new size, so nothing shrinks
-    with pytest.raises(Refused):
-        validate_storage_size(shrinks)
+    assert not analyze(fits).rejects_spec  # no capacity exceeds the new size, so nothing shrinks
+    assert analyze(shrinks).reasons[0].code == "StorageShrinks"
 
 
 def test_full_volume_is_expanded_without_quorum() -> None:

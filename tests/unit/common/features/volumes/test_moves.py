@@ -3,8 +3,7 @@
 import pytest
 from msgspec.structs import replace
 
-from common.control.plan import Refused
-from common.features.volumes.moves import move_problem, planned_move, refuse_missing_class
+from common.features.volumes.moves import move_problem, planned_move
 from common.features.volumes.observation import StorageClasses
 from common.kube.objects import ObjectMeta
 from common.workload.group import Group, GroupMember
@@ -109,26 +108,6 @@ def test_only_the_resource_that_recorded_a_move_withdraws_it():
 def test_a_move_to_another_class_marks_no_grown_pvc():
     grown = pvc("a", size=12)
     assert pending_move_record(FIRST, [next_move(None, DEFAULT, FAST, [grown])], grown) == ""
-
-
-MISSING = StorageClasses(missing=frozenset({"fast"}))
-
-
-def test_edit_that_moves_data_to_a_missing_class_is_rejected():
-    with pytest.raises(Refused, match="StorageClass fast does not exist") as refused:
-        refuse_missing_class([moving(8)], MISSING)
-    assert refused.value.requeue_after is not None, "no watch reports that it was created"
-
-
-@pytest.mark.parametrize("group", [moving(8, edited=False), moving(8, recorded_move=planned_move(moving(8)))])
-def test_accepted_move_to_a_missing_class_is_stopped_but_not_rejected(group):
-    refuse_missing_class([group], MISSING)
-    assert move_problem(group, MISSING).code == "StorageClassMissing"
-
-
-def test_pvc_without_data_can_be_replaced_by_one_of_any_class():
-    refuse_missing_class([moving((8, 0))], MISSING)
-    assert move_problem(moving((8, 0)), MISSING) is None
 
 
 def test_data_must_fit_the_new_size():

@@ -9,6 +9,7 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
+from common.control.combine import combine
 from common.control.objects.storage import AnnotateClaim
 from common.features.backups.one_time.restore import (
     CREATED_BY_RESTORE,
@@ -124,7 +125,7 @@ def reported_search(observed: Observation) -> BackupSearch:
 def await_initial_restore(observed: Observation, desired: Plan) -> Plan:
     """Hold back the desired plan until the volumes are restored, or the schedules are known to have no backup."""
     if _has_started(observed):
-        return replace(desired, steps=(*desired.steps, *_record_restore(observed)))
+        return combine(desired, Plan(tuple(_record_restore(observed))))
     plan = None
     if observed.is_disposable:
         plan = _restore_copy(observed)
@@ -137,7 +138,7 @@ def await_initial_restore(observed: Observation, desired: Plan) -> Plan:
         plan = _await_schedules(observed)
     plan = plan or _await_unfinished_volumes(observed)
     if plan is None:
-        return replace(desired, steps=(*_record_restore(observed), *desired.steps))
+        return combine(Plan(tuple(_record_restore(observed))), desired)
     reason = plan.reasons[0]
     checks = (condition for condition in desired.conditions if condition.type != "Reconciled")
     return replace(plan, conditions=(Condition("Reconciled", "Unknown", reason.code, reason.message), *checks))

@@ -30,28 +30,23 @@ from prom_operator.server import report
 from prom_operator.server.defaults.data_versions import record_data_versions
 from prom_operator.server.defaults.rules import defaults_annotations
 from prom_operator.server.defaults.versions import VERSIONS_ANNOTATION
-from prom_operator.server.full_disks.rollouts import pause_full_rollouts
 from prom_operator.server.full_disks.wal_repair import repair_wals
+from prom_operator.server.guard import guard
 from prom_operator.server.observation import Workload
-from prom_operator.server.operations.admission import admit_changes, waiting_reason, without_configuration
+from prom_operator.server.operations.admission import admit_changes, waiting_configuration, waiting_reason
 from prom_operator.server.operations.requests import reported_gate
 from prom_operator.server.operations.windows import restarting_edit
 from prom_operator.server.reloads.config_gaps import gap_first, rollout_gaps
 from prom_operator.server.rollout.adoption import record_adoption, refuse_outdated_fallback
 from prom_operator.server.rollout.hibernation import missing_pvcs, scale_retained_shards
-from prom_operator.server.rollout.last_replica import protect_last_replicas, stalled_rollouts
+from prom_operator.server.rollout.last_replica import stalled_rollouts
 from prom_operator.server.rollout.rebalancing import is_settled, rebalance
-from prom_operator.server.rollout.resumes import admit_resumes
 from prom_operator.server.rollout.rules import RECREATING, recreate
 from prom_operator.server.rollout.stuck_pods import replace_stuck_pods
 from prom_operator.server.status import workload_status
 from prom_operator.server.validation import read_references
 from prom_operator.server.volumes.moves import move_volumes, refuse_interrupting_move
 from prom_operator.server.volumes.new_volumes import refuse_abandoning_pvcs, replace_pods_without_pvcs
-from prom_operator.server.volumes.rules import (
-    protect_terminating_pvcs,
-    without_stateful_sets,
-)
 from prom_operator.server.volumes.static_volumes import refuse_static_volumes
 from prom_operator.server.volumes.usage import volumes
 from prom_operator.server.workload.groups import groups
@@ -106,7 +101,7 @@ class Server[Observed: Workload](Application):
 
     @override
     def safeguards(self, state: State) -> Plan | None:
-        return _protect(_as_deployed(self.observed), Plan()) if state is State.REJECTED else None
+        return guard(_as_deployed(self.observed), Plan()) if state is State.REJECTED else None
 
     @override
     def base_gate(self, *, is_valid: bool) -> Gate:
@@ -164,36 +159,32 @@ def _plan_edit(observed: Workload, apply: Callable[[Any], Plan]) -> Plan:
     if observed.previous is None or edit is None or edit.blocker is None:
         return plan
     try:
-        kept = _reconcile(observed.previous, apply)
+        kept = _reconcile(observed.previous, apply, keeps_files=bool(edit.need))
     except Refused:  # the edit is accepted, and its rollouts wait
         return plan
-    kept = combine(
-        Plan(reasons=(waiting_reason(edit.operation, edit.blocker),)),
+    explain = waiting_configuration if edit.need else waiting_reason
+    return combine(
+        Plan(reasons=(explain(edit.operation, edit.blocker),)),
         kept,
         Plan(reasons=edit.gaps, provisional=True, decided=(edit.operation,)),
     )
-    return without_configuration(observed, kept) if edit.need else kept
 
 
-def _reconcile(observed: Workload, apply: Callable[[Any], Plan]) -> Plan:
-    plan = record_adoption(observed) or read_references(observed)
-    deletions = None
-    move = None
-    if plan is None:
-        annotations = {
-            VERSIONS_ANNOTATION: observed.versions_record,
-            **defaults_annotations(observed),
-            **moves_annotation(planned_moves(groups(observed))),
-        }
-        plan = _apply_or_recreate(observed, apply)
-        plan = combine(plan, record_data_versions(observed), Plan(annotations=annotations))
-        if not any(reason.code == RECREATING for reason in plan.reasons):
-            deletions = combine(_replace_outdated_pods(observed), repair_wals(observed))
-        starting = (replace(step.admission.operation, started=True) for step in plan.steps if step.admission)
-        move = _with_successors(observed, move_volumes(observed, observed.gate.including(*starting)), apply)
+def _reconcile(observed: Workload, apply: Callable[[Any], Plan], *, keeps_files: bool = False) -> Plan:
+    if (preliminary := record_adoption(observed) or read_references(observed)) is not None:
+        return guard(observed, preliminary)
+    annotations = {
+        VERSIONS_ANNOTATION: observed.versions_record,
+        **defaults_annotations(observed),
+        **moves_annotation(planned_moves(groups(observed))),
+    }
+    objects = _apply_or_recreate(observed, apply, keeps_files=keeps_files)
+    deletions = None if _recreates(objects) else combine(_replace_outdated_pods(observed), repair_wals(observed))
     # Pods are deleted last, because a denied deletion skips the steps after it.
-    plan = combine(plan, deletions)
-    return combine(_leave_to_move(observed, _protect(observed, plan)), move)
+    proposal = combine(objects, record_data_versions(observed), Plan(annotations=annotations), deletions)
+    starting = (replace(step.admission.operation, started=True) for step in objects.steps if step.admission)
+    move = move_volumes(observed, observed.gate.including(*starting))
+    return combine(guard(observed, proposal), _with_successors(observed, move, apply))
 
 
 def _replace_outdated_pods(observed: Workload) -> Plan:
@@ -202,27 +193,19 @@ def _replace_outdated_pods(observed: Workload) -> Plan:
     return stuck if stuck.steps else combine(stuck, replace_pods_without_pvcs(observed))
 
 
-def _protect(observed: Workload, plan: Plan) -> Plan:
-    """Keep the pods running that would lose data if they stopped."""
-    plan = protect_terminating_pvcs(observed, protect_last_replicas(observed, plan))
-    return pause_full_rollouts(observed, admit_resumes(observed, plan))
-
-
-def _leave_to_move(observed: Workload, plan: Plan) -> Plan:
-    """Do not recreate the StatefulSet of a replica that a move has stopped."""
-    move = observed.move
-    return without_stateful_sets(plan, [move.record.stateful_set]) if move is not None and move.stops_pod else plan
-
-
-def _apply_or_recreate[Observed: Workload](observed: Observed, apply: Callable[[Observed], Plan]) -> Plan:
+def _apply_or_recreate(observed: Workload, apply: Callable[[Any], Plan], *, keeps_files: bool = False) -> Plan:
     # This is first, so that a refusal comes before any StatefulSet is deleted.
     full = combine(apply(observed), Plan(tuple(scale_retained_shards(observed))))
     stopping = observed.move is not None and observed.move.stops_pod
     plan = _with_successors(observed, (None if stopping else recreate(observed)) or full, apply)
-    plan = admit_changes(observed, plan, full, apply)
-    if any(reason.code == RECREATING for reason in plan.reasons):
+    plan = admit_changes(observed, plan, full, apply, keeps_files=keeps_files)
+    if _recreates(plan):
         return plan
     return combine(plan, Plan(reasons=(*stalled_rollouts(observed), *rollout_gaps(observed, plan, full, apply))))
+
+
+def _recreates(plan: Plan) -> bool:
+    return any(reason.code == RECREATING for reason in plan.reasons)
 
 
 def _with_successors[Observed: Workload](observed: Observed, plan: Plan, apply: Callable[[Observed], Plan]) -> Plan:

@@ -9,7 +9,7 @@ from typing import Any, ClassVar
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.features.hibernation.operations import hibernation_blocker, hibernation_operation, resume_operation
+from common.features.hibernation.operations import hibernation_operation, resume_operation
 from common.features.rebalance.rules import Imbalance
 from common.features.volumes.observation import StorageClasses
 from common.keys import prom_keys
@@ -25,7 +25,6 @@ from common.sdk import (
     Operation,
     Operations,
     OperationType,
-    Reason,
     Version,
 )
 from common.workload.pod_template import as_mapping
@@ -275,20 +274,10 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
         return volume_move(record.pod, started=True) if self.move.stops_pod or starting else None
 
     @cached_property
-    def stop_blocker(self) -> Reason | None:
-        """Why hibernation must not stop the pods, whether or not it is requested."""
-        state = self.operations.hibernation
-        if not state.requested:
-            requested = replace(self.operations, hibernation=replace(state, requested=True))
-            return replace(self, operations=requested).stop_blocker
-        operation = self.gate.find(OperationType.HIBERNATE)
-        stopped = operation is not None and operation.started and not operation.obstacle
-        return None if stopped else hibernation_blocker(self.gate)
-
-    @property
     def hibernates(self) -> bool:
-        """Whether the pods are to be stopped."""
-        return self.operations.hibernation.requested and self.stop_blocker is None
+        """Whether the pods are to be stopped, or stay stopped during a pause."""
+        stop = self.gate.find(OperationType.HIBERNATE) if self.operations.hibernation.requested else None
+        return stop is not None and not stop.obstacle and (stop.started or self.gate.admits(stop))
 
     @property
     def governing_service(self) -> str:

@@ -19,6 +19,7 @@ from common.control.verdict import HIBERNATION_REFUSED, MAINTENANCE_PENDING
 from common.engine.forecast.pause import paused_forecast
 from common.engine.forecast.result import Forecast
 from common.features.backups.recovery.search import OPTIONAL_RESTORE_NOTE
+from common.features.hibernation.operations import hibernation_blocker
 from common.kube.lookup import LookupForbidden
 from common.kube.resource import NAMESPACE
 from common.operations.gate import CLOSED_WINDOW
@@ -170,7 +171,7 @@ def _predict_effects(running: Running, before: Desired | None, after: Desired) -
         return predict_hibernation(running, after)
     result = with_rebalancing_restart(with_moves(predict_pods(running, before, after), observed), observed)
     hibernation = observed.gate.find(OperationType.HIBERNATE)
-    if hibernation is None or (blocker := observed.stop_blocker) is None:
+    if hibernation is None or (blocker := hibernation_blocker(observed.gate)) is None:
         return result
     if blocker.code == HIBERNATION_REFUSED:
         return replace(result, blocked=blocker)

@@ -6,6 +6,8 @@ keeps the controller from replacing pods.
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 from msgspec.structs import replace
 
 from common.sdk import STATEFUL_SET, Apply, Manifest, Plan, Reason, Step, format_names
@@ -59,26 +61,33 @@ def rollout_blocker(names: set[str]) -> Reason:
     return Reason(VOLUME_FULL, message)
 
 
-def pause_full_rollouts(observed: Workload, plan: Plan) -> Plan:
-    """Raise the partition of these StatefulSets, and of the manifests that the plan applies to them."""
-    if not (full := full_stateful_sets(observed) - observed.blocked_stateful_sets):
-        return plan
+def pause_full_rollouts(observed: Workload, proposed: Iterable[Step]) -> Plan:
+    """Raise the partition of these StatefulSets. Report the rollouts that wait, including the `proposed` ones."""
+    full = full_stateful_sets(observed) - observed.blocked_stateful_sets
     shards = {shard.name: shard for shard in observed.shards if shard.name in full}
     rolling = [shard for shard in shards.values() if not is_on_delete(shard.update_strategy) and not shard.deleting]
-    steps = [_pause(shard) for shard in rolling if shard.partition < _partition(shard)]
+    steps = tuple(_pause(shard) for shard in rolling if shard.partition < _partition(shard))
     waiting = {shard.name for shard in rolling if any(pod.outdated for pod in shard.pods)}
-    for step in plan.steps:
-        match step.action:
-            case Apply(object={"kind": STATEFUL_SET.kind, "metadata": {"name": name}, "spec": spec}) as apply if (
-                name in full and not is_on_delete(spec["updateStrategy"])
-            ):
-                steps.append(replace(step, action=replace(apply, object=_paused(apply.object, shards.get(name)))))
-                if name in shards and _changes_template(apply.object, shards[name]):
-                    waiting.add(name)
-            case _:
-                steps.append(step)
-    reasons = [rollout_blocker(waiting)] if waiting else []
-    return replace(plan, steps=tuple(steps), reasons=(*reasons, *plan.reasons))
+    for manifest in filter(None, map(_rolling_stateful_set, proposed)):
+        shard = shards.get(manifest["metadata"]["name"])
+        if shard is not None and _changes_template(manifest, shard):
+            waiting.add(shard.name)
+    return Plan(steps, reasons=(rollout_blocker(waiting),) if waiting else ())
+
+
+def keep_full_pods(observed: Workload, step: Step) -> Step:
+    """Return the step with a raised partition if it applies one of these StatefulSets."""
+    manifest = _rolling_stateful_set(step)
+    if manifest is None or (name := manifest["metadata"]["name"]) not in full_stateful_sets(observed):
+        return step
+    return replace(step, action=replace(step.action, object=_paused(manifest, observed.shard_named(name))))
+
+
+def _rolling_stateful_set(step: Step) -> Manifest | None:
+    """Return the StatefulSet that a step applies, unless its strategy is OnDelete."""
+    if not isinstance(step.action, Apply) or step.action.object["kind"] != STATEFUL_SET.kind:
+        return None
+    return None if is_on_delete(step.action.object["spec"]["updateStrategy"]) else step.action.object
 
 
 def _partition(shard: Shard) -> int:

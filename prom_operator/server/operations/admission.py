@@ -6,7 +6,7 @@ The StatefulSet controller replaces the pods, so the step of a rollout is the wr
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Iterator
-from itertools import filterfalse, starmap
+from itertools import starmap
 from typing import Any
 
 from msgspec.structs import replace
@@ -27,7 +27,7 @@ from prom_operator.server.reloads.rules import reload_obstacle
 from prom_operator.server.rollout.last_replica import lost_node_obstacle
 from prom_operator.server.rollout.resumes import resumed_rollout
 from prom_operator.server.rollout.rules import ROLLING_SHARDS, immutable_changes, restarts_pods_together
-from prom_operator.server.volumes.rules import stateful_set_of, without_stateful_sets
+from prom_operator.server.volumes.rules import stateful_set_of
 from prom_operator.server.workload.observation import Shard, is_on_delete
 
 CONFIGURATION_WAITS = "ConfigurationWaits"
@@ -61,39 +61,46 @@ def is_repair(shard: Shard, desired: Manifest) -> bool:
     return stuck or shard.is_down or bool(unmounted)
 
 
-def admit_changes(observed: Workload, plan: Plan, full: Plan, apply: Callable[[Any], Plan]) -> Plan:
-    """Return the admitted part of `plan`. If that recreates a StatefulSet which has to wait, use the `full` plan."""
+def waiting_configuration(operation: Operation, blocker: Operation) -> Reason:
+    """Return the reason for a rollout that waits, and without which the pods cannot use the new files."""
+    message = waiting_message(operation, blocker.description)
+    return Reason(CONFIGURATION_WAITS, f"{message}. The configuration needs the new pods, and waits too")
+
+
+def admit_changes(
+    observed: Workload, plan: Plan, full: Plan, apply: Callable[[Any], Plan], *, keeps_files: bool
+) -> Plan:
+    """Return the admitted part of `plan`. If that recreates a StatefulSet which has to wait, use the `full` plan.
+
+    With `keeps_files`, or if they need a rollout that waits, the files that the pods have are not changed.
+    """
     changes = {} if observed.hibernates else _changes(observed, (plan, full), apply)
-    if not changes:
-        return plan
     operations = tuple(dict.fromkeys(operation for own in changes.values() for operation in own))
     blockers = {operation: blocker for operation in operations if (blocker := _blocker(observed, operation))}
+    proposed = plan.steps
+    reasons = list(plan.reasons)
     if blockers:
         held = {name for name, own in changes.items() if not blockers.keys().isdisjoint(own)}
-        reasons = (*starmap(waiting_reason, blockers.items()), *(r for r in full.reasons if r.code != ROLLING_SHARDS))
-        kept = without_stateful_sets(full, {*held, *immutable_changes(observed)})
-        plan = replace(kept, steps=(*kept.steps, *_scale(observed, held)), reasons=reasons)
+        skipped = {*held, *immutable_changes(observed)}
+        proposed = (*(step for step in full.steps if stateful_set_of(step) not in skipped), *_scale(observed, held))
+        reasons = [*starmap(waiting_reason, blockers.items()), *(r for r in full.reasons if r.code != ROLLING_SHARDS)]
     if any(Exemption.NEW_MOUNT in operation.exemptions for operation in blockers):
-        plan = without_configuration(observed, plan)
+        keeps_files = True
+        reasons[0] = waiting_configuration(*next(iter(blockers.items())))
     steps: list[Step] = []
-    for step in plan.steps:
+    for step in proposed:
+        if keeps_files and _changes_files(observed, step):
+            continue
         admitted = [operation for operation in changes.get(stateful_set_of(step), ()) if operation not in blockers]
         steps += admitted_steps([step], observed.key, admitted[-1]) if admitted else [step]
-    return replace(plan, steps=tuple(steps), decided=operations)
+    return replace(full if blockers else plan, steps=tuple(steps), reasons=tuple(reasons), decided=operations)
 
 
-def without_configuration(observed: Workload, plan: Plan) -> Plan:
-    """Keep the files that the pods have, because the new ones need a rollout that waits."""
-    existing = {(item.kind, item.name) for item in observed.owned}
-
-    def changes_files(step: Step) -> bool:
-        if isinstance(step.action, Apply):
-            return (step.action.object["kind"], step.action.object["metadata"]["name"]) in existing
-        return isinstance(step.action, RemoveForeignKeys | RefreshPods)
-
-    first, *others = plan.reasons
-    reason = Reason(CONFIGURATION_WAITS, f"{first.message}. The configuration needs the new pods, and waits too")
-    return replace(plan, steps=tuple(filterfalse(changes_files, plan.steps)), reasons=(reason, *others))
+def _changes_files(observed: Workload, step: Step) -> bool:
+    if isinstance(step.action, Apply):
+        kind, name = step.action.object["kind"], step.action.object["metadata"]["name"]
+        return any((item.kind, item.name) == (kind, name) for item in observed.owned)
+    return isinstance(step.action, RemoveForeignKeys | RefreshPods)
 
 
 def shrinking_shards(observed: Workload) -> list[Shard]:

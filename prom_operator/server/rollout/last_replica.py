@@ -12,7 +12,7 @@ from collections.abc import Iterator
 from msgspec.structs import replace
 
 from common.operations.report import OPERATION_WAITS
-from common.sdk import STATEFUL_SET, Apply, Manifest, Plan, Reason, Step, format_names
+from common.sdk import STATEFUL_SET, Apply, Manifest, Reason, Step, format_names
 from prom_operator.server.calls import ConfirmReplicas, SetOnDeleteStrategy
 from prom_operator.server.full_disks.rollouts import must_keep_pods
 from prom_operator.server.names import TEMPLATE_ANNOTATION
@@ -61,22 +61,17 @@ def stalled_rollouts(observed: Workload) -> Iterator[Reason]:
             yield Reason(OPERATION_WAITS, f"The rollout of {shard.name} waits for {obstacle}")
 
 
-def protect_last_replicas(observed: Workload, plan: Plan) -> Plan:
-    """Hold the rollouts that the plan would start at a last live replica, and confirm the others with a live read."""
-    holds = [_hold(shard) for shard in observed.active_shards if _is_paused_in_vain(observed, shard)]
-    steps: list[Step] = []
-    for step in plan.steps:
-        match step.action:
-            case Apply(object={"kind": STATEFUL_SET.kind}) as apply if _restarts_first_pod(observed, apply.object):
-                steps += _protected(observed, step, apply)
-            case _:
-                steps.append(step)
-    # The dry run that accepts an edit would fail until the partition is gone, so the next plan applies the edit.
-    postponed = any(isinstance(step.action, SetOnDeleteStrategy) for step in steps)
-    return replace(plan, steps=(*holds, *steps), provisional=plan.provisional or postponed)
+def hold_paused_rollouts(observed: Workload) -> list[Step]:
+    """Replace the partition of a paused rollout with OnDelete, if only the last live replica prolongs the pause."""
+    return [_hold(shard) for shard in observed.active_shards if _is_paused_in_vain(observed, shard)]
 
 
-def _protected(observed: Workload, step: Step, apply: Apply) -> Iterator[Step]:
+def keep_last_replica(observed: Workload, step: Step) -> Iterator[Step]:
+    """Hold a rollout that the step would start at a last live replica, and confirm any other with a live read."""
+    apply = step.action
+    if not isinstance(apply, Apply) or not _restarts_first_pod(observed, apply.object):
+        yield step
+        return
     name = apply.object["metadata"]["name"]
     spec = apply.object["spec"]
     if not last_replica_obstacle(observed, name, spec["replicas"]):
@@ -96,7 +91,9 @@ def _protected(observed: Workload, step: Step, apply: Apply) -> Iterator[Step]:
 
 
 def _restarts_first_pod(observed: Workload, manifest: Manifest) -> bool:
-    """Whether applying a StatefulSet may make its controller replace the pod with the highest ordinal."""
+    """Whether applying an object may make the StatefulSet controller replace the pod with the highest ordinal."""
+    if manifest["kind"] != STATEFUL_SET.kind:
+        return False
     spec = manifest["spec"]
     if observed.hibernates or spec["replicas"] <= observed.partition or is_on_delete(spec["updateStrategy"]):
         return False
@@ -111,7 +108,7 @@ def _restarts_first_pod(observed: Workload, manifest: Manifest) -> bool:
 
 
 def _is_paused_in_vain(observed: Workload, shard: Shard) -> bool:
-    """Whether only the last live replica prolongs a pause, whose partition keeps the new template from the others."""
+    """The partition of a pause keeps the new template from the replicas that are down."""
     paused = shard.partition_before_pause is not None and not is_on_delete(shard.update_strategy)
     return paused and not (shard.deleting or must_keep_pods(observed, shard)) and bool(resume_obstacle(observed, shard))
 

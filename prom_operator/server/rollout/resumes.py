@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 from msgspec.structs import replace
 
-from common.sdk import Exemption, Operation, OperationType, Plan, Step, admitted_steps
+from common.sdk import Exemption, Operation, OperationType, Step, admitted_steps
 from prom_operator.config.version import parse
 from prom_operator.server.calls import ResumeRollout
-from prom_operator.server.full_disks.rollouts import must_keep_pods
+from prom_operator.server.full_disks.rollouts import full_stateful_sets, must_keep_pods
 from prom_operator.server.observation import Workload
 from prom_operator.server.operations.observation import shard_rollout
 from prom_operator.server.reloads.pod_inputs import added_input
@@ -34,18 +36,23 @@ def resumed_rollout(observed: Workload, shard: Shard) -> Operation | None:
     return replace(rollout, started=False, exemptions=tuple(exemptions), obstacle=resume_obstacle(observed, shard))
 
 
-def admit_resumes(observed: Workload, plan: Plan) -> Plan:
-    """Remove the steps that end a pause out of turn, and mark the others for a live check."""
-    shards = {shard.name: shard for shard in observed.shards}
-    steps: list[Step] = []
-    for step in plan.steps:
-        call = step.action
-        operation = resumed_rollout(observed, shards[call.stateful_set]) if isinstance(call, ResumeRollout) else None
-        if operation is None:
-            steps.append(step)
-        elif observed.gate.admits(operation):
-            steps += admitted_steps([step], observed.key, operation)
-    return replace(plan, steps=tuple(steps))
+def resume_rollouts(observed: Workload) -> Iterator[Step]:
+    """Restore the partitions of the paused StatefulSets that have no full volume."""
+    full = full_stateful_sets(observed)
+    for shard in observed.shards:
+        if shard.partition_before_pause is not None and not shard.deleting and shard.name not in full:
+            partition = None if is_on_delete(shard.update_strategy) else shard.partition_before_pause
+            call = ResumeRollout(shard.name, shard.uid, shard.resource_version, partition)
+            yield Step(call, f"Resuming rollouts of StatefulSet {shard.name}")
+
+
+def admit_resume(observed: Workload, step: Step) -> Step | None:
+    """Return None for a step that ends a pause out of turn. One whose turn it is gets a live check."""
+    shard = observed.shard_named(step.action.stateful_set) if isinstance(step.action, ResumeRollout) else None
+    operation = None if shard is None else resumed_rollout(observed, shard)
+    if operation is None:
+        return step
+    return admitted_steps([step], observed.key, operation)[0] if observed.gate.admits(operation) else None
 
 
 def _may_lack_input(observed: Workload, shard: Shard, old: PodVariant) -> bool:

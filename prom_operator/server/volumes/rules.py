@@ -5,9 +5,7 @@ Kubernetes deletes such a PVC as soon as its pod is gone, and replicas do not co
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator
-
-from msgspec.structs import replace
+from collections.abc import Iterator
 
 from common.features.volumes.moves import planned_moves
 from common.sdk import POD, STATEFUL_SET, Apply, Delete, Plan, Reason, Refused, Step
@@ -18,7 +16,7 @@ from prom_operator.server.calls import (
     ResumeRollout,
     ScaleShard,
 )
-from prom_operator.server.full_disks.rollouts import confirm_replicas, full_stateful_sets
+from prom_operator.server.full_disks.rollouts import confirm_replicas
 from prom_operator.server.names import TEMPLATE_ANNOTATION
 from prom_operator.server.observation import Workload, requested_bytes
 from prom_operator.server.workload.groups import CLAIM_SPEC_FIELD, groups
@@ -40,48 +38,27 @@ def replaced_pvcs(observed: Workload) -> set[str]:
     return {uid for move in planned_moves(groups(observed)).values() for uid in move.pvcs}
 
 
-def protect_terminating_pvcs(observed: Workload, plan: Plan) -> Plan:
-    """Remove the steps that change a StatefulSet with a Terminating PVC, and pause its rollout.
-
-    Any other step that can stop a pod is preceded by a live read of its PVCs, because the cache may be stale.
-    """
-    blocked = observed.blocked_stateful_sets
-    steps = list(_pause_rollouts(observed))
-    for step in (*_resume_rollouts(observed), *plan.steps):
-        name = stateful_set_of(step)
-        if name in blocked:
-            continue
-        if name and _may_stop_pods(observed, name, step) and (pvcs := _pvc_names(observed, name)):
-            steps += confirm_replicas(observed, name)
-            steps.append(Step(ConfirmClaims(pvcs), f"Checking that no PVC of {name} is being deleted", quiet=True))
-        steps.append(step)
-    message = f"StatefulSet {', '.join(sorted(blocked))} is not changed while a PVC is being deleted; see AtRisk"
-    reasons = [Reason(PVC_TERMINATING, message)] if blocked else []
-    return replace(plan, steps=tuple(steps), reasons=(*reasons, *plan.reasons))
-
-
-def _pause_rollouts(observed: Workload) -> Iterator[Step]:
+def pause_blocked_rollouts(observed: Workload) -> Plan | None:
     """Raise the partition above every ordinal, or the StatefulSet controller would continue a started rollout."""
+    if not (blocked := observed.blocked_stateful_sets):
+        return None
+    steps = []
     for shard in observed.shards:
         pods = max(shard.desired, shard.replicas)
         rolls = not is_on_delete(shard.update_strategy) and not shard.deleting
-        if shard.name in observed.blocked_stateful_sets and rolls and shard.partition < pods:
+        if shard.name in blocked and rolls and shard.partition < pods:
             call = PauseRollout(shard.name, shard.uid, shard.resource_version, pods, shard.own_partition)
-            yield Step(call, f"Pausing rollouts of StatefulSet {shard.name}: one of its PVCs is being deleted")
+            steps.append(Step(call, f"Pausing rollouts of StatefulSet {shard.name}: one of its PVCs is being deleted"))
+    message = f"StatefulSet {', '.join(sorted(blocked))} is not changed while a PVC is being deleted; see AtRisk"
+    return Plan(tuple(steps), reasons=(Reason(PVC_TERMINATING, message),))
 
 
-def _resume_rollouts(observed: Workload) -> Iterator[Step]:
-    full = full_stateful_sets(observed)
-    for shard in observed.shards:
-        if shard.partition_before_pause is not None and not shard.deleting and shard.name not in full:
-            partition = None if is_on_delete(shard.update_strategy) else shard.partition_before_pause
-            call = ResumeRollout(shard.name, shard.uid, shard.resource_version, partition)
-            yield Step(call, f"Resuming rollouts of StatefulSet {shard.name}")
-
-
-def without_stateful_sets(plan: Plan, names: Collection[str]) -> Plan:
-    """Remove the steps that change these StatefulSets or delete their pods."""
-    return replace(plan, steps=tuple(step for step in plan.steps if stateful_set_of(step) not in names))
+def confirm_pvcs(observed: Workload, step: Step) -> Iterator[Step]:
+    """Yield the live reads that precede a step which can stop a pod, because the cache may be stale."""
+    name = stateful_set_of(step)
+    if name and _may_stop_pods(observed, name, step) and (pvcs := _pvc_names(observed, name)):
+        yield from confirm_replicas(observed, name)
+        yield Step(ConfirmClaims(pvcs), f"Checking that no PVC of {name} is being deleted", quiet=True)
 
 
 def stateful_set_of(step: Step) -> str:

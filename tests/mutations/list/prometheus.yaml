@@ -35,16 +35,16 @@
 
 - name: A StatefulSet changes while its PVC is terminating
   edits:
-  - file: prom_operator/server/volumes/rules.py
-    before: 'if name in blocked:'
+  - file: prom_operator/server/guard.py
+    before: 'if stateful_set_of(step) in observed.blocked_stateful_sets:'
     after: 'if False:'
   caught_by: tests/unit/prom_operator/server/volumes/test_rules_terminating.py::test_stateful_set_with_a_terminating_pvc_is_not_changed[template-Prometheus]
 
 - name: A started rollout goes on while a PVC is terminating
   edits:
-  - file: prom_operator/server/volumes/rules.py
-    before: steps = list(_pause_rollouts(observed))
-    after: steps = []
+  - file: prom_operator/server/guard.py
+    before: pause_blocked_rollouts(observed),
+    after: None,
   caught_by: tests/unit/prom_operator/server/volumes/test_rules_terminating.py::test_a_rollout_is_paused_once_and_resumed_where_it_was[Prometheus]
 
 - name: Hibernation stops the pods under a snapshot that has just started

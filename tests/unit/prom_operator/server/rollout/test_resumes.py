@@ -3,7 +3,7 @@
 import pytest
 
 from common.sdk import Delete
-from prom_operator.server.calls import ResumeRollout
+from prom_operator.server.calls import ConfirmClaims, ConfirmReplicas, ResumeRollout
 from prom_operator.server.names import PAUSED_ROLLOUT
 from tests.support.prom.deployed import CLOSED, actions, condition
 from tests.support.prom.operations import (
@@ -49,6 +49,14 @@ def test_it_waits_for_a_snapshot(edit):
     assert operations(plan) == {("Snapshot", "Running"), ("Restart", "Snapshot")}
     finish_jobs(world, jobs)
     assert actions(world.next_plan(), ResumeRollout)
+
+
+def test_its_live_checks_wait_with_it():
+    world = paused()
+    jobs = start_snapshot(world)
+    assert not actions(world.next_plan(), ConfirmClaims, ConfirmReplicas)
+    finish_jobs(world, jobs)
+    assert actions(world.next_plan(), ConfirmClaims)
 
 
 def test_it_waits_although_a_new_stateful_set_has_not_adopted_the_pods():

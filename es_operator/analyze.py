@@ -9,7 +9,7 @@ from typing import override
 from msgspec.structs import replace
 
 from common.control.combine import combine
-from common.control.plan import in_lane, remediation_steps
+from common.control.plan import as_remediation, in_lane
 from common.engine.application import Application, Cluster, Outcome, State
 from common.engine.pipeline import plan_cluster
 from common.features.certificates.lifecycle import Certificates
@@ -191,7 +191,7 @@ class Elasticsearch(Application):
         for rule in RULES:
             if (plan := rule(self.observed)) is not None:
                 plan = unless_read_only(self.observed, plan)
-                yield replace(plan, steps=remediation_steps(plan)) if rule in REMEDIATION_RULES else plan
+                yield as_remediation(plan) if rule in REMEDIATION_RULES else plan
 
     @override
     def objects(self, state: State, decision: Plan) -> Plan:

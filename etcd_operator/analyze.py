@@ -11,7 +11,7 @@ from msgspec.structs import replace
 
 from common.control.combine import combine
 from common.control.objects.closed_service import ServiceState
-from common.control.plan import in_lane, remediation_steps
+from common.control.plan import as_remediation, in_lane
 from common.engine.application import Application, Cluster, Outcome, State
 from common.engine.pipeline import plan_cluster
 from common.features.certificates.lifecycle import Certificates
@@ -193,7 +193,7 @@ class Etcd(Application):
             if (plan := rule(self.observed)) is None:
                 continue
             if any(reason.code in REMEDIATION_REASONS for reason in plan.reasons):
-                plan = replace(plan, steps=remediation_steps(plan))
+                plan = as_remediation(plan)
             yield _with_idle_delay(self.observed, plan)
 
     @override

@@ -181,9 +181,10 @@ class Tolerated(Exception):
     """Raised by a call whose request was denied, if later steps do not depend on it. Its cause is reported."""
 
 
-def remediation_steps(plan: Plan) -> tuple[Step, ...]:
-    """Return the plan's steps, marked to run even if a bad podTemplate or a policy gets other objects rejected."""
-    return tuple(msgspec.structs.replace(step, healing=True) for step in plan.steps)
+def as_remediation(plan: Plan) -> Plan:
+    """Mark a rule's steps to run even if a bad podTemplate or a policy gets other objects rejected."""
+    steps = tuple(msgspec.structs.replace(step, healing=True) for step in plan.steps)
+    return msgspec.structs.replace(plan, steps=steps)
 
 
 def apply_all(manifests: Iterable[Manifest], why: str) -> tuple[Step, ...]:

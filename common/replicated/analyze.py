@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from common.control.combine import combine
 from common.control.outcome import REQUEUE_WAIT_SECONDS
-from common.control.plan import Apply, Manifest, Plan, Reason, Refused, Step, apply_all, remediation_steps
+from common.control.plan import Apply, Manifest, Plan, Reason, Refused, Step, apply_all, as_remediation
 from common.engine.application import Application, Cluster, Outcome, State
 from common.engine.pipeline import plan_cluster
 from common.features.backups.driver import Backups
@@ -111,21 +111,24 @@ class Replicated(Application):
 
     @override
     def rules(self) -> Iterator[Plan]:
-        """A passive plan joins that of the rule that acts. Of two conditions of one type, the earlier rule's wins."""
+        """A passive plan joins that of the rule that acts. Of two conditions of one type, the earlier rule's wins.
+
+        All are remediation, because a rejected Service or CronJob must not block them.
+        """
         app = self.app
         observed = self.observed
-        yield from (_remediation(plan) for rule in _FIRST if (plan := rule(app, observed)) is not None)
+        yield from (as_remediation(plan) for rule in _FIRST if (plan := rule(app, observed)) is not None)
         passive: Plan = Plan()
         for plan in filter(None, (rule(observed) for rule in app.rules)):
             allowed = replace(plan, steps=tuple(filter(self._is_allowed, plan.steps)), status={})
-            joined = combine(passive, _remediation(allowed), Plan(conditions=passive.conditions))
+            joined = combine(passive, as_remediation(allowed), Plan(conditions=passive.conditions))
             if is_passive(plan):
                 passive = joined
             else:
                 yield joined
         for rule in (*_LAST, _await_members):
             if (last := rule(app, observed)) is not None:
-                yield combine(passive, _remediation(last))
+                yield combine(passive, as_remediation(last))
 
     def _is_allowed(self, step: Step) -> bool:
         action = step.action
@@ -212,11 +215,6 @@ def _backups(app: ReplicatedApplication, observed: ClusterObservation) -> Backup
         origin=lambda: recovery.data_origin(observed) if creation.is_decided(observed) else "undecided",
         search=partial(recovery.current_search, observed),
     )
-
-
-def _remediation(plan: Plan) -> Plan:
-    """A rejected Service or CronJob must not block the steps of a rule."""
-    return replace(plan, steps=remediation_steps(plan))
 
 
 def _await_members(app: ReplicatedApplication, observed: ClusterObservation) -> Plan:

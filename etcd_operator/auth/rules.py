@@ -5,7 +5,7 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
-from common.control.plan import remediation_steps
+from common.control.plan import as_remediation
 from common.sdk import Plan, Reason, Refused, proceed, wait
 from etcd_operator.api.v1_security import Auth
 from etcd_operator.api.versions import Version, parse_version
@@ -119,7 +119,7 @@ def sync_auth(observed: Observation) -> Plan | None:
     if report is not None:
         plan = replace(plan, reasons=(*report.reasons, *plan.reasons))
     revokes = current.live.enabled and outdated_accounts(observed)
-    return replace(plan, steps=remediation_steps(plan)) if revokes else plan
+    return as_remediation(plan) if revokes else plan
 
 
 def _declaration_problem(observed: Observation) -> Reason | None:

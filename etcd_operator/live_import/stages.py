@@ -16,7 +16,7 @@ from msgspec.structs import replace
 
 from common.control.combine import combine
 from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
-from common.control.plan import remediation_steps
+from common.control.plan import as_remediation
 from common.features.volumes.rules import update_pvcs
 from common.sdk import Apply, Delete, Plan, Step, apply_all, proceed, wait
 from etcd_operator.api.v1_import import ImportFrom
@@ -70,8 +70,7 @@ def plan_import(observed: Observation) -> Plan:
     outcome = _next_step(observed, state)
     expansion = Plan() if state.stage == "Aborting" else update_pvcs(usage.volumes(observed))
     # A rejected StatefulSet must not keep a member from leaving.
-    steps = (*_apply_steps(observed), *remediation_steps(outcome), *expansion.steps)
-    return replace(outcome, steps=steps)
+    return combine(Plan(tuple(_apply_steps(observed))), as_remediation(outcome), Plan(expansion.steps))
 
 
 def _next_stage(observed: Observation, state: ImportState, requested: ImportFrom) -> Plan | None:

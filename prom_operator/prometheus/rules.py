@@ -258,16 +258,16 @@ def apply(observed: Observation) -> Plan:
     )
     selected = (*(m.ref for m in observed.monitors), *(r.ref for r in observed.rule_sets))
     bindings = update_bindings(observed.bindings, rendered.skipped, selected, observed.selected)
-    plan = combine(plan, expire_shards(observed))
     conditions = list(prometheus_conditions(observed, rendered))
     if observed.retention is None or not rendered.configuration:  # otherwise the configuration overrides the flags
         conditions += report_outdated_flags(observed, desired[0])
-    return replace(
+    selection: Plan = Plan(tuple(bindings), metrics=selection_counts(SELECTABLE_KINDS, selected, rendered.skipped))
+    return combine(
+        Plan(tuple(_create_empty_config(observed, rendered)), reasons=(waiting,) if waiting else ()),
         plan,
-        steps=(*_create_empty_config(observed, rendered), *plan.steps, *(() if observed.is_copy else bindings)),
-        conditions=with_deferral(conditions, deferred),
-        reasons=(*([waiting] if waiting else []), *plan.reasons),
-        metrics={} if observed.is_copy else selection_counts(SELECTABLE_KINDS, selected, rendered.skipped),
+        expire_shards(observed),
+        None if observed.is_copy else selection,
+        Plan(conditions=with_deferral(conditions, deferred)),
     )
 
 

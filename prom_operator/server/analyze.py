@@ -14,6 +14,7 @@ from common.engine.pipeline import plan_cluster
 from common.features.volumes.moves import planned_moves
 from common.features.volumes.observation import Volumes
 from common.operations.api import REBALANCING_ANNOTATION
+from common.operations.report import operation_waits
 from common.sdk import (
     STATEFUL_SET,
     Apply,
@@ -33,7 +34,7 @@ from prom_operator.server.defaults.versions import VERSIONS_ANNOTATION
 from prom_operator.server.full_disks.wal_repair import repair_wals
 from prom_operator.server.guard import guard
 from prom_operator.server.observation import Workload
-from prom_operator.server.operations.admission import admit_changes, waiting_configuration, waiting_reason
+from prom_operator.server.operations.admission import admit_changes, waiting_configuration
 from prom_operator.server.operations.requests import reported_gate
 from prom_operator.server.operations.windows import restarting_edit
 from prom_operator.server.reloads.config_gaps import gap_first, rollout_gaps
@@ -162,7 +163,7 @@ def _plan_edit(observed: Workload, apply: Callable[[Any], Plan]) -> Plan:
         kept = _reconcile(observed.previous, apply, keeps_files=bool(edit.need))
     except Refused:  # the edit is accepted, and its rollouts wait
         return plan
-    explain = waiting_configuration if edit.need else waiting_reason
+    explain = waiting_configuration if edit.need else operation_waits
     return combine(
         Plan(reasons=(explain(edit.operation, edit.blocker),)),
         kept,

@@ -5,11 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from common.control.combine import combine
-from common.control.verdict import HIBERNATED, MAINTENANCE_PENDING, OPERATIONS
 from common.engine.application import Outcome, State
-from common.engine.status import PAUSED
+from common.engine.status import PAUSED, SHARED_CONDITIONS
 from common.features.rebalance.rules import REBALANCING
-from common.features.volumes.report import CONDITION_TYPES as VOLUME_CONDITIONS
 from common.sdk import Condition, Plan
 from prom_operator.server.budgets.rules import BUDGETED, reconcile_budgets
 from prom_operator.server.conditions import report_conditions
@@ -28,9 +26,7 @@ _OF_FILES = frozenset(
     {"Reconciled", COMPLETE, "ConfigurationChecked", "ConfigurationFits", "Configured", "RetentionApplied"}
 )
 """Only a reconcile that builds the files derives these. Any other repeats them."""
-_OF_OPERATIONS = frozenset(
-    {"Balanced", BUDGETED, HIBERNATED, MAINTENANCE_PENDING, OPERATIONS, PERSISTENT, RETENTION_FITS, "Degraded"}
-).union(VOLUME_CONDITIONS)
+_OF_OPERATIONS = SHARED_CONDITIONS | {BUDGETED, PERSISTENT, RETENTION_FITS}
 """A preliminary reconcile also repeats these."""
 
 

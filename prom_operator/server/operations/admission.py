@@ -12,9 +12,7 @@ from typing import Any
 from msgspec.structs import replace
 
 from common.control.errors.failures import FAILED
-from common.control.verdict import MAINTENANCE_PENDING
-from common.operations.gate import CLOSED_WINDOW, waiting_message
-from common.operations.report import OPERATION_WAITS
+from common.operations.report import operation_waits
 from common.sdk import Apply, Exemption, Manifest, Operation, OperationType, Plan, Reason, Step, admitted_steps
 from prom_operator.config.version import parse
 from prom_operator.server.calls import RefreshPods, RemoveForeignKeys, ScaleShard
@@ -31,12 +29,6 @@ from prom_operator.server.volumes.rules import stateful_set_of
 from prom_operator.server.workload.observation import Shard, is_on_delete
 
 CONFIGURATION_WAITS = "ConfigurationWaits"
-
-
-def waiting_reason(operation: Operation, blocker: Operation) -> Reason:
-    """Return the reason of Reconciled for an operation that waits for its turn."""
-    code = MAINTENANCE_PENDING if blocker == CLOSED_WINDOW else OPERATION_WAITS
-    return Reason(code, waiting_message(operation, blocker.description))
 
 
 def rollout_operation(observed: Workload, description: str, *, repairs: bool, needed: bool) -> Operation:
@@ -63,7 +55,7 @@ def is_repair(shard: Shard, desired: Manifest) -> bool:
 
 def waiting_configuration(operation: Operation, blocker: Operation) -> Reason:
     """Return the reason for a rollout that waits, and without which the pods cannot use the new files."""
-    message = waiting_message(operation, blocker.description)
+    message = operation_waits(operation, blocker).message
     return Reason(CONFIGURATION_WAITS, f"{message}. The configuration needs the new pods, and waits too")
 
 
@@ -83,7 +75,7 @@ def admit_changes(
         held = {name for name, own in changes.items() if not blockers.keys().isdisjoint(own)}
         skipped = {*held, *immutable_changes(observed)}
         proposed = (*(step for step in full.steps if stateful_set_of(step) not in skipped), *_scale(observed, held))
-        reasons = [*starmap(waiting_reason, blockers.items()), *(r for r in full.reasons if r.code != ROLLING_SHARDS)]
+        reasons = [*starmap(operation_waits, blockers.items()), *(r for r in full.reasons if r.code != ROLLING_SHARDS)]
     if any(Exemption.NEW_MOUNT in operation.exemptions for operation in blockers):
         keeps_files = True
         reasons[0] = waiting_configuration(*next(iter(blockers.items())))

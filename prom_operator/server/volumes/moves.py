@@ -22,6 +22,7 @@ from common.features.volumes.moves import (
     replace_unbound_pvc,
 )
 from common.operations.gate import CLOSED_WINDOW, prepared_steps
+from common.operations.report import operation_waits
 from common.sdk import (
     JOB,
     POD,
@@ -45,7 +46,6 @@ from prom_operator.server.full_disks.rollouts import confirm_replicas
 from prom_operator.server.full_disks.wal_repair import repairable_pods, restart_blocker
 from prom_operator.server.names import ALERTMANAGER
 from prom_operator.server.observation import Workload, requested_bytes
-from prom_operator.server.operations.admission import waiting_reason
 from prom_operator.server.operations.observation import volume_move
 from prom_operator.server.reloads.rules import reload_obstacle
 from prom_operator.server.rollout.rules import immutable_changes
@@ -290,7 +290,7 @@ def _conflict(move: ReplicaMove, alternative: str) -> Plan:
 def _await_turn(gate: Gate, operation: Operation) -> Plan | None:
     if (blocker := gate.blocker(operation)) is None:
         return None
-    reason = waiting_reason(operation, blocker)
+    reason = operation_waits(operation, blocker)
     external = blocker.type in (OperationType.CLOSED_WINDOW, OperationType.SNAPSHOT)
     return Plan(reasons=(reason,)) if external else _moving(reason.message)
 

@@ -8,11 +8,10 @@ lowest ordinal up. Source: kubernetes/kubernetes #141876, and stateful_set_contr
 from __future__ import annotations
 
 from common.control.checks.risks import refuse_unless_accepted
-from common.operations.report import OPERATION_WAITS
+from common.operations.report import OPERATION_WAITS, operation_waits
 from common.sdk import POD, Delete, Plan, Reason, Step, admitted_steps, format_names
 from prom_operator.server.calls import ConfirmReplicas
 from prom_operator.server.observation import Workload
-from prom_operator.server.operations.admission import waiting_reason
 from prom_operator.server.operations.observation import started_rollouts
 from prom_operator.server.rollout.last_replica import lost_node_obstacle
 from prom_operator.server.rollout.resumes import resumed_rollout
@@ -60,7 +59,7 @@ def _replace(observed: Workload, shard: Shard, pod: ServerPod) -> Plan:
         return Plan(reasons=(Reason(CHANGING_VOLUMES, message),))
     operation = resumed_rollout(observed, shard) or next(started_rollouts([shard]))
     if (blocker := observed.gate.blocker(operation)) is not None:
-        return Plan(reasons=(waiting_reason(operation, blocker),))
+        return Plan(reasons=(operation_waits(operation, blocker),))
     peers = tuple(other.name for other in sorted(shard.pods) if other.ready and other != pod)
     check = Step(ConfirmReplicas((), peers), f"Checking that the other replicas of {shard.name} are ready", quiet=True)
     delete = Step(Delete(POD.api_version, POD.kind, observed.meta.namespace, name, pod.uid), why)

@@ -5,6 +5,7 @@ from msgspec.structs import replace
 
 from common.kube.objects import ContainerState, ContainerStates, ContainerStatus, ObjectMeta, Pod, PodStatus
 from etcd_operator.analyze import analyze
+from etcd_operator.api.v1 import Storage, pvc_spec
 from etcd_operator.workload.observe import observe_member_pod
 from tests.support.etcd.observations import cluster, next_actions, non_apply_steps
 
@@ -18,6 +19,7 @@ def sized(mebibytes=400, db=0, in_use=0, members="abc", **fields):
     observed = cluster(members, **{"storage": {"size": f"{mebibytes}Mi"}, **fields})
     return replace(
         observed,
+        stateful_set=replace(observed.stateful_set, claim_spec=pvc_spec(Storage(size=f"{mebibytes}Mi"))),
         claims=tuple(replace(c, requested=mebibytes * MIB, capacity=mebibytes * MIB) for c in observed.claims),
         members=tuple(replace(m, db_size=db * MIB, db_size_in_use=in_use * MIB) for m in observed.members),
     )

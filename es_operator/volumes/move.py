@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from common.features.volumes.moves import planned_move, replace_unbound_pvc
+from common.features.volumes.moves import awaits_template, replace_unbound_pvc
 from common.sdk import Plan, format_names, step, wait
 from es_operator.cluster.calls import DropSurplusCopies, ReplaceVolume
 from es_operator.cluster.elasticsearch import ShardCopy
@@ -28,12 +28,11 @@ def recreate_for_move(observed: Observation) -> Plan | None:
     """Recreate a StatefulSet, keeping its pods, once its move is recorded and the data is known to fit."""
     for group in observed.layout.groups:
         existing = observed.workload_for(group)
-        move = observed.moves.get(group.name)
-        if existing is None or existing.terminating or not existing.update_revision or move is None:
+        if existing is None or not existing.update_revision or group.name not in observed.moves:
             continue
-        is_recorded = move == planned_move(member_group(observed, group))
-        if is_recorded and existing.volume != move.target and _may_recreate(observed, group):
-            why = f"Recreating StatefulSet {existing.name} for volumes of {move.target}; its pods keep running"
+        members = member_group(observed, group)
+        if awaits_template(members) and _may_recreate(observed, group):
+            why = f"Recreating StatefulSet {existing.name} for volumes of {members.volume}; its pods keep running"
             return step(renew_stateful_set(observed, existing), why=why)
     return None
 

@@ -88,12 +88,8 @@ def stuck_pvcs(observed: Observation, group: NodeGroup) -> list[Pvc]:
 
 def has_current_template(observed: Observation, group: NodeGroup) -> bool:
     """Whether the record matches the spec, and a new PVC of the group would too."""
-    existing = observed.workload_for(group)
-    move = moves.planned_move(member_group(observed, group))
-    if existing is None or existing.terminating:
-        return False
-    recorded = observed.moves.get(group.name)
-    return move is None or (recorded is not None and recorded.target == move.target == existing.volume)
+    members = member_group(observed, group)
+    return members.template is not None and (moves.planned_move(members) is None or moves.may_replace_pvcs(members))
 
 
 def is_stable(observed: Observation) -> bool:

@@ -34,7 +34,7 @@ def health(observed: Observation, outcome: Outcome) -> Plan | None:
     members: Plan = Plan(
         conditions=status.build_conditions(observed, outcome.work),
         status=status.build_status(observed, outcome.work),
-        annotations={**import_annotations(observed), **release_annotation(observed), **_move_record(observed)},
+        annotations={**import_annotations(observed), **release_annotation(observed), **_move_record(observed, outcome)},
         unready_pods=tuple(pod.name for pod in observed.pods if not pod.ready),
         metrics=space_metrics(observed),
     )
@@ -42,8 +42,8 @@ def health(observed: Observation, outcome: Outcome) -> Plan | None:
     return combine(members, report_streams(observed, idle=is_idle), role)
 
 
-def _move_record(observed: Observation) -> dict[str, str | None]:
-    if observed.spec.paused or observed.key.kind != v1.KIND.key:
+def _move_record(observed: Observation, outcome: Outcome) -> dict[str, str | None]:
+    if outcome.is_halted or observed.key.kind != v1.KIND.key:
         return {}
     return moves_annotation(planned_moves(groups(observed)))
 

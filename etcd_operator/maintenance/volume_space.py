@@ -7,6 +7,7 @@ until there is space. The data is intact, so no rule deletes such a volume.
 from __future__ import annotations
 
 from common.control.outcome import join_names
+from common.features.volumes.moves import active_move
 from common.sdk import Reason
 from common.workload.full_volumes import VOLUME_FULL, full_volume_message
 from etcd_operator.api import v1
@@ -15,12 +16,13 @@ from etcd_operator.maintenance import quota
 from etcd_operator.maintenance.quota import MAX_QUOTA_USE
 from etcd_operator.membership.observation import Member
 from etcd_operator.volumes.move_checks import warn_move_blocked
-from etcd_operator.volumes.move_observation import active_move, pvcs_to_replace
+from etcd_operator.volumes.move_observation import pvcs_to_replace
 from etcd_operator.volumes.size import (
     max_volume_bytes,
     recovery_bytes,
     spec_bytes,
 )
+from etcd_operator.workload.groups import member_group
 
 
 def default_quota(observed: Observation) -> int:
@@ -35,7 +37,7 @@ def default_quota(observed: Observation) -> int:
         size = _desired_bytes(observed)
         derived = quota.quota_for_volume(size, limit) if size and observed.spec.import_from is None else 0
         return 0 if derived == quota.ETCD_QUOTA_BYTES else derived
-    move = active_move(observed)
+    move = active_move(member_group(observed))
     leaving = pvcs_to_replace(observed)
     shrinks = move is not None and any(pvc.least > move.target.size for pvc in leaving)
     recreating = observed.stateful_set is None and observed.has_quorum

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
-from common.features.volumes.moves import MOVING_VOLUMES
+from common.features.volumes.moves import MOVING_VOLUMES, active_move, awaits_template, may_replace_pvcs
 from common.sdk import Plan, proceed, wait
 from etcd_operator.cluster.calls import RemoveMember, VerifyCopies
 from etcd_operator.cluster.observation import Observation
@@ -15,15 +15,15 @@ from etcd_operator.membership.scaling import is_caught_up, transfer_leadership
 from etcd_operator.operations.gate import with_admission
 from etcd_operator.upgrade.rules import target_release
 from etcd_operator.volumes.move_checks import admitted_move, warn_move_blocked
-from etcd_operator.volumes.move_observation import active_move, desired_move, pvcs_to_replace
+from etcd_operator.volumes.move_observation import desired_move, pvcs_to_replace
 from etcd_operator.volumes.pvcs import orphan_delete
-from etcd_operator.workload.groups import template_volume
+from etcd_operator.workload.groups import member_group
 
 
 def await_move_record(observed: Observation) -> Plan | None:
     """Report a move that only starts with the next reconcile, so that the cluster is not Ready in between."""
     move = desired_move(observed)
-    if move is None or (active_move(observed) is not None and observed.stateful_set is not None):
+    if move is None or (active_move(member_group(observed)) is not None and observed.stateful_set is not None):
         return None
     return wait(MOVING_VOLUMES, f"Starting the move to volumes of {move.target}", REQUEUE_SOON_SECONDS)
 
@@ -33,11 +33,11 @@ def update_pvc_template(observed: Observation) -> Plan | None:
 
     This does not wait for a stable cluster, because a revert must get past a member whose new PVC is never bound.
     """
-    move = active_move(observed)
+    group = member_group(observed)
     live = observed.stateful_set
-    if move is None or live is None or template_volume(observed) == move.target or warn_move_blocked(observed):
+    if live is None or not awaits_template(group) or warn_move_blocked(observed):
         return None
-    message = f"Recreating StatefulSet {observed.key.name} for volumes of {move.target}; its pods keep running"
+    message = f"Recreating StatefulSet {observed.key.name} for volumes of {group.volume}; its pods keep running"
     if live.terminating or not live.settled or target_release(observed).version != live.version:
         return wait(MOVING_VOLUMES, message, REQUEUE_SOON_SECONDS)
     return proceed(MOVING_VOLUMES, message, orphan_delete(observed, live))
@@ -46,18 +46,18 @@ def update_pvc_template(observed: Observation) -> Plan | None:
 def remove_learner_on_old_volume(observed: Observation) -> Plan | None:
     """Start a learner over if its volume is to be replaced anyway, as after a revert."""
     learner = observed.learner
-    move = active_move(observed)
-    if learner is None or move is None or template_volume(observed) != move.target:
+    group = member_group(observed)
+    if learner is None or not may_replace_pvcs(group):
         return None
     if all(pvc.pod != learner.pod for pvc in pvcs_to_replace(observed)):
         return None
-    message = f"Removing learner {learner.pod}: its volume is not of {move.target}"
+    message = f"Removing learner {learner.pod}: its volume is not of {group.volume}"
     return proceed(MOVING_VOLUMES, message, RemoveMember(learner.pod, learner.id))
 
 
 def replace_volume(observed: Observation) -> Plan | None:
     """Remove the next member that has an old volume, the leader last. Its PVC is deleted before it rejoins."""
-    move = active_move(observed)
+    move = desired_move(observed)
     if move is None or (operation := admitted_move(observed)) is None:
         return None
     if target_release(observed).version != observed.deployed_version:

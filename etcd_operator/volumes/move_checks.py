@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.features.volumes.moves import move_problem
+from common.features.volumes.moves import may_replace_pvcs, move_problem
 from common.sdk import Operation, Reason
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.maintenance import quota
@@ -13,8 +13,8 @@ from etcd_operator.membership.member_changes import (
     remaining_pvcs,
 )
 from etcd_operator.operations.gate import admits
-from etcd_operator.volumes.move_observation import active_move, desired_move
-from etcd_operator.workload.groups import member_group, template_volume
+from etcd_operator.volumes.move_observation import desired_move
+from etcd_operator.workload.groups import member_group
 
 
 def warn_move_blocked(observed: Observation) -> Reason | None:
@@ -29,18 +29,11 @@ def warn_move_blocked(observed: Observation) -> Reason | None:
     return move_problem(member_group(observed), observed.storage_classes, needed)
 
 
-def may_replace_volumes(observed: Observation) -> bool:
-    """Whether the move has volumes left, nothing blocks it, and new PVCs get the desired class and size."""
-    move = active_move(observed)
-    if move is None or template_volume(observed) != move.target:
-        return False
-    return bool(remaining_pvcs(observed)) and warn_move_blocked(observed) is None
-
-
 def admitted_move(observed: Observation) -> Operation | None:
     """Return the move if it may go on with another volume."""
-    move = move_operation(observed) if may_replace_volumes(observed) else None
-    if move is None:
+    if not remaining_pvcs(observed) or not may_replace_pvcs(member_group(observed)) or warn_move_blocked(observed):
+        return None
+    if (move := move_operation(observed)) is None:
         return None
     operation = replace(move, started=False)
     return operation if admits(observed, operation) else None

@@ -17,14 +17,6 @@ def desired_move(observed: Observation) -> Move | None:
     return planned_move(member_group(observed)) if is_recorded or observed.storage_before_edit else None
 
 
-def active_move(observed: Observation) -> Move | None:
-    """Return the move that may be carried out, which requires the resource to have its record."""
-    move = desired_move(observed)
-    if move is None or (recorded := member_group(observed).recorded_move) is None:
-        return None
-    return move if move.target == recorded.target and set(move.pvcs) <= set(recorded.pvcs) else None
-
-
 def pvcs_to_replace(observed: Observation) -> list[ObservedPvc]:
     """Return the PVCs that the move replaces, including those that a scale-down deletes anyway."""
     move = desired_move(observed)

@@ -52,6 +52,26 @@ def planned_moves(groups: Iterable[Group]) -> dict[str, Move]:
     return {group.name: move for group in groups if (move := planned_move(group)) is not None}
 
 
+def active_move(group: Group) -> Move | None:
+    """Return the planned move once it may be carried out, which requires its record to be stored."""
+    move = planned_move(group)
+    if move is None or (recorded := group.recorded_move) is None:
+        return None
+    return move if move.target == recorded.target and set(move.pvcs) <= set(recorded.pvcs) else None
+
+
+def awaits_template(group: Group) -> bool:
+    """Whether the active move needs the StatefulSet to be recreated with another PVC template."""
+    move = active_move(group)
+    return move is not None and group.template not in (None, move.target)
+
+
+def may_replace_pvcs(group: Group) -> bool:
+    """Whether a move is active, and the StatefulSet creates the PVCs that it asks for."""
+    move = active_move(group)
+    return move is not None and group.template == move.target
+
+
 def needs_new_volumes(previous: VolumeSpec, desired: VolumeSpec) -> bool:
     """Whether the desired volumes have another class or are smaller."""
     return desired.storage_class not in ("", previous.storage_class) or 0 < desired.size < previous.size

@@ -41,7 +41,9 @@ def test_operator_upgrade_starts_no_move(storage):
 
 def test_size_that_an_earlier_release_rejected_stays_rejected_until_the_next_edit():
     observed = replace(cluster(storage=SMALL), storage_before_edit=Storage(), shrinking_refused=True)
-    assert analyze(observed).reasons[0].code == "StorageShrinks"
+    plan = analyze(observed)
+    assert plan.reasons[0].code == "StorageShrinks"
+    assert ANNOTATION not in plan.annotations
 
 
 def test_move_to_a_named_volume_is_refused():

@@ -3,7 +3,7 @@
 import pytest
 from msgspec.structs import replace
 
-from common.features.volumes.moves import move_problem, planned_move
+from common.features.volumes.moves import awaits_template, may_replace_pvcs, move_problem, planned_move
 from common.features.volumes.observation import StorageClasses
 from common.kube.objects import ObjectMeta
 from common.workload.group import Group, GroupMember
@@ -113,3 +113,16 @@ def test_a_move_to_another_class_marks_no_grown_pvc():
 def test_data_must_fit_the_new_size():
     assert move_problem(moving(8, size=4), StorageClasses(), needed=4 * GI) is None
     assert "needs 4097Mi" in move_problem(moving(8, size=4), StorageClasses(), needed=4 * GI + 1).message
+
+
+def test_move_is_recorded_before_the_template_changes_and_that_before_any_pvc():
+    def phase(group):
+        return awaits_template(group), may_replace_pvcs(group)
+
+    edited = moving(8, 8, template=VolumeSpec("slow", 8 * GI))
+    recorded = replace(edited, recorded_move=planned_move(edited))
+    assert phase(edited) == (False, False)
+    assert phase(recorded) == (True, False)
+    assert phase(replace(recorded, volume=VolumeSpec("faster", 8 * GI))) == (False, False)
+    assert phase(replace(recorded, template=None)) == (False, False)
+    assert phase(replace(recorded, template=recorded.volume)) == (False, True)

@@ -10,7 +10,7 @@ from common.features.backups.schedules.observe import pending_resource_keys
 from common.helm.record import RECORD_PREFIX
 from common.kube.resource import NODE, STORAGE_CLASS
 from common.sdk import JOB, POD, SECRET, CustomResource, Key, Object, Resource, World
-from common.workload.names import MANAGED_BY
+from common.workload.names import MANAGED_BY_LABEL
 from es_operator.api import v1_restore, v1_snapshot
 from es_operator.api.secret_references import referenced_secrets
 from es_operator.cluster.environment import CSI_DRIVER
@@ -30,7 +30,7 @@ def affected_keys(resource: Resource, old: Object | None, new: Object | None, wo
         return clusters_from_charts(world, meta.namespace)
     if resource == SECRET:
         on_demand = pending_resource_keys(world, (v1_snapshot.KIND, v1_restore.KIND), meta.namespace)
-        if meta.labels.get(MANAGED_BY) == OPERATOR:  # only its owner uses it, and the owner is queued anyway
+        if meta.labels.get(MANAGED_BY_LABEL) == OPERATOR:  # only its owner uses it, and the owner is queued anyway
             return on_demand
         return (*on_demand, *_REFERENCES.referrers(world, meta.namespace, meta.name))
     if resource in (JOB, POD) and (name := meta.labels.get(ON_DEMAND_LABEL)):

@@ -11,8 +11,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 
 from common.control.commands.flags import add_flag, add_switch
-from common.kube.quantity import QuantityError
-from common.kube.quantity import parse as parse_quantity
+from common.kube.quantity import QuantityError, parse_quantity
 from common.resources.fields import SUBDOMAIN_PATTERN
 from common.sdk import Flags
 from prom_operator.api.shared import LabelSelector, SelectorRequirement

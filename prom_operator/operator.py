@@ -26,7 +26,7 @@ from common.sdk import (
     Watch,
     watch_owned,
 )
-from common.workload.names import MANAGED_BY
+from common.workload.names import MANAGED_BY_LABEL
 from prom_operator.alertmanager.analyze import analyze as analyze_alertmanager
 from prom_operator.alertmanager.observe import observe as observe_alertmanager
 from prom_operator.api import alertmanager, thanos_ruler, v1_rehearsal, v1_restore, v1_snapshot
@@ -79,8 +79,8 @@ from prom_operator.thanos_ruler.analyze import analyze as analyze_ruler
 from prom_operator.thanos_ruler.observe import observe as observe_ruler
 from prom_operator.watches import affected_keys, workload_owner
 
-_MANAGED = f"{MANAGED_BY}={names.OPERATOR}"
-_UNMANAGED = f"{MANAGED_BY}!={names.OPERATOR}"
+_MANAGED = f"{MANAGED_BY_LABEL}={names.OPERATOR}"
+_UNMANAGED = f"{MANAGED_BY_LABEL}!={names.OPERATOR}"
 
 
 def _namespace(observed: Object) -> str:

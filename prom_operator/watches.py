@@ -9,7 +9,7 @@ from common.control.key import owner_key
 from common.kube.resource import CRON_JOB, DISRUPTION_BUDGET, NAMESPACE
 from common.sdk import JOB, SERVICE, STATEFUL_SET, Key, Object, ObjectMeta, RawObject, Resource, World
 from common.workload.copies import is_copy
-from common.workload.names import APPLICATION, INSTANCE
+from common.workload.names import APPLICATION_LABEL, INSTANCE_LABEL
 from prom_operator.api import alertmanager, v1, v1_snapshot
 from prom_operator.api.alertmanager import AlertmanagerSpec
 from prom_operator.api.alertmanager_config import V1ALPHA1
@@ -123,6 +123,6 @@ def _keys_with_budget(old: RawObject | None, new: RawObject | None, world: World
 def workload_owner(observed: Object) -> Key | None:
     """Return the resource that a pod, PVC or StatefulSet belongs to, whichever operator created it."""
     labels = observed.metadata.labels
-    kind = _KIND_BY_APPLICATION.get(labels.get(APPLICATION, ""))
-    name = labels.get(INSTANCE)
+    kind = _KIND_BY_APPLICATION.get(labels.get(APPLICATION_LABEL, ""))
+    name = labels.get(INSTANCE_LABEL)
     return owner_key(observed) or (Key(kind, observed.metadata.namespace, name) if kind and name else None)

@@ -15,7 +15,7 @@ from common.cli.features.cluster import Cluster
 from common.kube.errors import Forbidden
 from common.kube.resource import POD
 from common.resources.typos import corrected
-from common.workload.names import APPLICATION, INSTANCE, KIND, MANAGED_BY
+from common.workload.names import APPLICATION_LABEL, INSTANCE_LABEL, KIND_LABEL, MANAGED_BY_LABEL
 
 if TYPE_CHECKING:
     from common.cli.api import Api, Object
@@ -106,7 +106,7 @@ def find_cluster(api: Api, namespace: str, reference: str) -> Cluster:
 
 def member_pods(api: Api, cluster: Cluster) -> list[Object]:
     """Return the pods of the cluster's StatefulSets, in the order of their names and ordinals."""
-    pods = api.list_(POD, cluster.namespace, f"{INSTANCE}={cluster.name},{MEMBER_LABEL}")
+    pods = api.list_(POD, cluster.namespace, f"{INSTANCE_LABEL}={cluster.name},{MEMBER_LABEL}")
     return members_among(pods, cluster)
 
 
@@ -117,10 +117,10 @@ def members_among(pods: Iterable[Object], cluster: Cluster) -> list[Object]:
 
 def _is_of_kind(labels: dict[str, str], cluster: Cluster) -> bool:
     """Pods that were adopted from prometheus-operator have only its labels, such as the name `thanos-ruler`."""
-    if KIND in labels:
-        return labels[KIND] == cluster.kind.key
-    named = labels.get(APPLICATION, "").replace("-", "") == cluster.kind.resource.kind.lower()
-    return named and labels.get(MANAGED_BY) == cluster.application.operator_name
+    if KIND_LABEL in labels:
+        return labels[KIND_LABEL] == cluster.kind.key
+    named = labels.get(APPLICATION_LABEL, "").replace("-", "") == cluster.kind.resource.kind.lower()
+    return named and labels.get(MANAGED_BY_LABEL) == cluster.application.operator_name
 
 
 def _pod_order(pod: Object) -> tuple[str, int]:

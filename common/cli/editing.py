@@ -12,7 +12,7 @@ from common.cli.clusters import is_ready, member_pods
 from common.cli.errors import CommandError
 from common.cli.features.cluster import Cluster
 from common.cli.features.values import value
-from common.cli.status.state import State, cluster_state, conditions
+from common.cli.status.state import State, cluster_state, conditions_by_type
 from common.cli.terminal import note
 from common.control.verdict import HIBERNATED, HIBERNATION_REFUSED, MAINTENANCE_PENDING
 from common.kube.errors import Conflict
@@ -149,7 +149,7 @@ def wait_for_rollout(api: Api, cluster: Cluster, old_pods: set[str], timeout: fl
         left = old_pods.intersection(pod["metadata"]["uid"] for pod in pods)
         if state.settled and not left:
             return
-        pending = conditions(live).get(MAINTENANCE_PENDING)
+        pending = conditions_by_type(live).get(MAINTENANCE_PENDING)
         if state.name in ("Rejected", "Paused", "Hibernated"):
             raise CommandError(f"The restart has stopped. {state}")
         if state.settled and pending is not None and pending.status == "True":
@@ -163,7 +163,7 @@ def wait_for_state(api: Api, cluster: Cluster, reached: Callable[[State], bool],
     for live, _, state in _poll(api, cluster, timeout):
         if reached(state):
             return
-        hibernation = conditions(live).get(HIBERNATED)
+        hibernation = conditions_by_type(live).get(HIBERNATED)
         if is_hibernated(live) and hibernation is not None and hibernation.reason == HIBERNATION_REFUSED:
             raise CommandError(hibernation.message)
         if state.name == "Rejected":

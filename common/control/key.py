@@ -24,7 +24,7 @@ class Key(NamedTuple):
 def owner_key(observed: Object) -> Key | None:
     """Return the key of the resource that an object belongs to, according to its labels."""
     labels = observed.metadata.labels
-    kind = labels.get(names.KIND)
-    instance = labels.get(names.INSTANCE)
+    kind = labels.get(names.KIND_LABEL)
+    instance = labels.get(names.INSTANCE_LABEL)
     namespace = observed.metadata.namespace or labels.get(OWNER_NAMESPACE, "")
     return Key(kind, namespace, instance) if kind and instance else None

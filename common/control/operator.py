@@ -25,7 +25,7 @@ from common.kube.secrets import SecretCache
 from common.kube.store import Store
 from common.kube.unstructured import Unstructured, decode_unstructured
 from common.resources.kind import CustomResource, Kind
-from common.workload.names import MANAGED_BY
+from common.workload.names import MANAGED_BY_LABEL
 from common.workload.registry import Registry
 from common.workload.rehearsal_copy import is_rehearsal_copy
 
@@ -100,7 +100,7 @@ class World:
         if found is None:
             return None
         is_rejected = accepted_spec.is_rejected(found, self.rejections.get(key))
-        accepted = accepted_spec.fallback(found) if is_rejected else None
+        accepted = accepted_spec.accepted_fallback(found) if is_rejected else None
         return self.reading(key, accepted or self.hold.in_effect(key, found))
 
     def reading(self, key: Key, resource: CustomResource) -> CustomResource:
@@ -248,7 +248,7 @@ def watch_owned[ViewT: Object](operator: str, resource: Resource, view: type[Vie
     `Unstructured` fits every kind. Manual changes to an object are reverted only if its view extends RawObject.
     """
     decode = decode_unstructured if view is Unstructured else None
-    return Watch(resource, view, f"{MANAGED_BY}={operator}", owner_key, decode=decode)  # type: ignore[arg-type]
+    return Watch(resource, view, f"{MANAGED_BY_LABEL}={operator}", owner_key, decode=decode)  # type: ignore[arg-type]
 
 
 StateObjects = Callable[[Key, World], Iterable[tuple[Resource, Object]]]

@@ -15,13 +15,13 @@ HIBERNATED = "Hibernated"
 HIBERNATION_REFUSED = "HibernationRefused"
 STANDBY = "Standby"
 RESIZED_IN_PLACE = "ResizedInPlace"
-OPERATIONS = "OperationsInProgress"
+OPERATIONS_IN_PROGRESS = "OperationsInProgress"
 UPGRADE_REHEARSED = "UpgradeRehearsed"
 VOLUMES_REACHABLE = "VolumesReachable"
 REHEARSAL_CONFIGURED = "RehearsalConfigured"
 _STATE_TYPES = frozenset({
     "Accepted", "Available", "Degraded", "Progressing", "Reconciled", "Succeeded", "Ready", "Reconciling", "Stalled",
-    STANDBY, OPERATIONS,
+    STANDBY, OPERATIONS_IN_PROGRESS,
 })  # fmt: skip
 """These describe how far the work has come."""
 _BAD_WHEN_TRUE = frozenset({
@@ -41,7 +41,7 @@ def reports_problem(type_: str, status: str, reason: str) -> bool:
     return status == ("True" if type_ in _BAD_WHEN_TRUE else "False")
 
 
-def rejection(plan: Plan) -> SpecFinding | None:
+def rejection_finding(plan: Plan) -> SpecFinding | None:
     """Return why the submitted spec is not in effect, or None if it is."""
     if not plan.rejects_spec:
         return None
@@ -49,7 +49,7 @@ def rejection(plan: Plan) -> SpecFinding | None:
     return next(typed, None) or SpecFinding(plan.reasons[0].code, plan.reasons[0].message, plan.reasons[0].field)
 
 
-def findings(conditions: Sequence[Condition]) -> Iterator[SpecFinding]:
+def condition_findings(conditions: Sequence[Condition]) -> Iterator[SpecFinding]:
     """Yield the findings of the conditions. One that reports a problem without any is a warning."""
     for condition in conditions:
         if condition.findings:
@@ -58,7 +58,7 @@ def findings(conditions: Sequence[Condition]) -> Iterator[SpecFinding]:
             yield SpecFinding(condition.reason, condition.message, error=False)
 
 
-def failing(type_: str, found: Sequence[SpecFinding]) -> Condition:
+def failing_condition(type_: str, found: Sequence[SpecFinding]) -> Condition:
     """Return a condition that is False because of these findings. The first one gives the reason."""
     message = "; ".join(finding.message for finding in found)[:MAX_MESSAGE_LENGTH]
     return Condition(type_, "False", found[0].reason, message, tuple(found))

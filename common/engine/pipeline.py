@@ -42,7 +42,7 @@ def plan_cluster(app: Application) -> Plan:
 
 def _full_gate(app: Application, work: Plan) -> Gate:
     """No operation waits for an expansion, so the application's rules need not know of one."""
-    growth = expansion.operation(app.volumes(), stopped=app.cluster.operations.hibernation.stopped)
+    growth = expansion.expansion_operation(app.volumes(), stopped=app.cluster.operations.hibernation.stopped)
     return app.full_gate(work).including(growth)
 
 

@@ -6,21 +6,23 @@ from msgspec.structs import replace
 
 from common.control.combine import combine
 from common.control.plan import Condition, Plan, Reason, Refused, refused_plan, with_rejection
-from common.control.verdict import HIBERNATED, MAINTENANCE_PENDING, OPERATIONS
+from common.control.verdict import HIBERNATED, MAINTENANCE_PENDING, OPERATIONS_IN_PROGRESS
 from common.engine.application import Application, Outcome, State
 from common.features.backups.report import report_backups
 from common.features.certificates.report import report_certificates
 from common.features.hibernation.status import report_blocked, report_missing_pvcs, report_stopped
 from common.features.rebalance.rules import report_balance
 from common.features.resize.rules import report_resize
-from common.features.volumes.report import CONDITION_TYPES as VOLUME_CONDITIONS
+from common.features.volumes.report import VOLUME_CONDITIONS
 from common.features.volumes.report import report as report_volumes
 from common.operations.report import report_gate
 from common.operations.settings import Hibernation
 from common.operations.window import report_window
 
 PAUSED = Reason("Paused", "spec.paused is set; the operator makes no changes")
-SHARED_CONDITIONS = frozenset({"Balanced", "Degraded", HIBERNATED, MAINTENANCE_PENDING, OPERATIONS, *VOLUME_CONDITIONS})
+SHARED_CONDITIONS = frozenset(
+    {"Balanced", "Degraded", HIBERNATED, MAINTENANCE_PENDING, OPERATIONS_IN_PROGRESS, *VOLUME_CONDITIONS}
+)
 """The types of the conditions for operations and volumes. They are not derived if the health is provisional."""
 
 

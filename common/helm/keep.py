@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from common.workload.names import INSTANCE, MANAGED_BY
+from common.workload.names import INSTANCE_LABEL, MANAGED_BY_LABEL
 
 RELEASE_ANNOTATION = "meta.helm.sh/release-name"
 PRUNE_PROTECTION = {
@@ -21,8 +21,8 @@ def release_of(labels: Mapping[str, str], annotations: Mapping[str, str]) -> str
     """Return the name of an object's release, or an empty string. Argo CD leaves only the chart's own labels."""
     if RELEASE_ANNOTATION in annotations:
         return annotations[RELEASE_ANNOTATION]
-    if "Helm" in (labels.get(MANAGED_BY), labels.get("heritage")):
-        return labels.get("release") or labels.get(INSTANCE, "")
+    if "Helm" in (labels.get(MANAGED_BY_LABEL), labels.get("heritage")):
+        return labels.get("release") or labels.get(INSTANCE_LABEL, "")
     return ""
 
 

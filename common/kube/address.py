@@ -29,7 +29,7 @@ def pod_address(route: Route | None, namespace: str, pod: str, address: str) -> 
     return address if route is None else ForwardedAddress(address, lambda port: route(namespace, pod, port))
 
 
-def endpoint(address: str, port: int) -> tuple[str, int]:
+def host_and_port(address: str, port: int) -> tuple[str, int]:
     """Return the host and port to connect to."""
     return address.forward(port) if isinstance(address, ForwardedAddress) else (address, port)
 

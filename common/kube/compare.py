@@ -17,7 +17,7 @@ from msgspec import Raw
 
 from common.keys import core_keys
 from common.kube.objects import PAYLOAD, OwnerReference, RawObject
-from common.kube.quantity import QuantityError, parse
+from common.kube.quantity import QuantityError, parse_quantity
 from common.kube.unstructured import Unstructured
 
 APPLIED_HASH = core_keys.APPLIED_HASH
@@ -171,7 +171,7 @@ def _same(desired: Any, observed: Any, quantity: bool) -> bool:
 @functools.lru_cache(maxsize=4096)
 def _same_quantity(one: str, other: str) -> bool:
     try:
-        return parse(one) == parse(other)
+        return parse_quantity(one) == parse_quantity(other)
     except QuantityError:
         return False
 

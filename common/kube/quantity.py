@@ -24,7 +24,7 @@ class QuantityError(ValueError):
     """The value is not a valid Kubernetes quantity."""
 
 
-def parse(quantity: str | int | float) -> Decimal:
+def parse_quantity(quantity: str | int | float) -> Decimal:
     """Return the value, rounded up to nano precision as in the API server. Raises QuantityError."""
     text = str(quantity)
     if len(text) > _MAX_LENGTH or (value := _value(text)) is None:
@@ -47,7 +47,7 @@ def _value(text: str) -> Decimal | None:
 
 def to_bytes(quantity: int | str) -> int:
     """Return the quantity in bytes, rounded up as in Kubernetes. Raises QuantityError."""
-    return int(parse(quantity).to_integral_value(ROUND_CEILING))
+    return int(parse_quantity(quantity).to_integral_value(ROUND_CEILING))
 
 
 def format_bytes(size: int) -> str:
@@ -59,4 +59,4 @@ def format_bytes(size: int) -> str:
 
 def to_millis(quantity: int | str) -> int:
     """Return the quantity in thousandths (millicores for CPU), rounded up. Raises QuantityError."""
-    return int((parse(quantity) * 1000).to_integral_value(ROUND_CEILING))
+    return int((parse_quantity(quantity) * 1000).to_integral_value(ROUND_CEILING))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from common.limits.errors import ResponseTooLarge
-from common.limits.memory import charge, decoded_size, memory_account
+from common.limits.memory import decoded_size, memory_account, reserve_memory
 
 if TYPE_CHECKING:
     from aiohttp import ClientResponse
@@ -28,12 +28,12 @@ async def read_body(response: ClientResponse, max_bytes: int, *, retained: bool 
             async for chunk in response.content.iter_any():
                 if len(buffer) + len(chunk) > limit:
                     raise ResponseTooLarge.over(source, limit)
-                charge(len(chunk), source)
+                reserve_memory(len(chunk), source)
                 buffer += chunk
         body = bytes(buffer)
         buffer.clear()
         if retained:
-            charge(decoded_size(body), source)
+            reserve_memory(decoded_size(body), source)
         return body
     finally:
         del buffer, body  # the traceback of an error would keep them, uncharged

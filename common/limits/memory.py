@@ -46,12 +46,12 @@ def memory_account(namespace: str = "") -> Iterator[None]:
         _current.reset(token)
 
 
-def charge(size: int, source: str) -> None:
+def reserve_memory(size: int, source: str) -> None:
     """Reserve memory before it is allocated, or raise ResponseTooLarge. Without an open account, only check."""
     account = _current.get()
     if account is None or account.closed:
         with memory_account():
-            charge(size, source)
+            reserve_memory(size, source)
         return
     needed = _used[account.namespace] + size
     if needed > MAX_NAMESPACE_BYTES:

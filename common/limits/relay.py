@@ -7,7 +7,7 @@ from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager, closing, suppress
 
 from common.limits.errors import ResponseTooLarge
-from common.limits.memory import charge
+from common.limits.memory import reserve_memory
 
 CONNECT_TIMEOUT_SECONDS = 5.0
 CLOSE_TIMEOUT_SECONDS = 0.2
@@ -33,7 +33,7 @@ async def limited_connection(address: str, port: int, max_bytes: int = 1 << 20) 
         try:
             if received > max_bytes:
                 raise ResponseTooLarge.over(source, max_bytes)
-            charge(size * _EXPANSION, source)
+            reserve_memory(size * _EXPANSION, source)
         except ResponseTooLarge as error:
             errors.append(error)
             raise ConnectionAbortedError from error

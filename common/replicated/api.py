@@ -15,18 +15,25 @@ from common.control.verdict import RESIZED_IN_PLACE
 from common.features.backups import api as snapshot
 from common.features.backups.api import Destination, SnapshotSchedule
 from common.features.backups.job_settings import JOB_RESOURCES, JobSettings
-from common.features.backups.one_time.kinds import KEY, PHASE, BaseRunStatus, CopyOf, SnapshotDestination, run_kind
+from common.features.backups.one_time.kinds import (
+    KEY_COLUMN,
+    PHASE_COLUMN,
+    BaseRunStatus,
+    CopyOf,
+    SnapshotDestination,
+    run_kind,
+)
 from common.features.rehearsal.api import RehearsalOptions, rehearsal_kind
 from common.features.rehearsal.upgrade.api import RehearsalSettings
-from common.features.resize.decision import BLOCKED_REASONS
-from common.features.volumes.rules import BLOCKED_REASONS as VOLUMES_BLOCKED
+from common.features.resize.decision import RESIZE_BLOCKED_REASONS
+from common.features.volumes.rules import VOLUMES_BLOCKED_REASONS
 from common.keys.declaration import MetadataKey
 from common.kube.resource import Resource
 from common.operations.api import Hibernated, MaintenanceWindows, MaxSize
 from common.replicated.copy_spec import isolate_copy
 from common.resources import fields
 from common.resources.fields import Embedded, Image, Label, Quantity, Resources, Text, doc, keyed
-from common.resources.kind import AGE, Column, Kind, Readiness, Scale
+from common.resources.kind import AGE_COLUMN, Column, Kind, Readiness, Scale
 from common.workload.client_service import ClientService
 from common.workload.common_metadata import CommonMetadata
 from common.workload.volume_spec import VolumeSettings
@@ -36,7 +43,7 @@ _STALLED = frozenset(
     {
         "LeaderMustChange",
         "RestoreFailed",
-        *VOLUMES_BLOCKED,
+        *VOLUMES_BLOCKED_REASONS,
         "UnmanagedPVC",
         "VolumesLost",
         "BackupsDiverged",
@@ -179,14 +186,14 @@ def cluster_kind[SpecT: ClusterSpec](
             Column("Size", ".spec.size", "integer"),
             Column("Ready", ".status.readyMembers", "integer"),
             *columns,
-            AGE,
+            AGE_COLUMN,
         ),
         scale=Scale(selector_path=".status.selector"),
         doc=spec.__doc__ or "",
         revision=revision,
         accepted_spec="status",
         live_status=("size", "readyMembers", "leader", "operations"),
-        readiness=Readiness(_STALLED.union(BLOCKED_REASONS, stalled), conditions=(RESIZED_IN_PLACE,)),
+        readiness=Readiness(_STALLED.union(RESIZE_BLOCKED_REASONS, stalled), conditions=(RESIZED_IN_PLACE,)),
         container_resources={"StatefulSet": "spec.resources", **JOB_RESOURCES},
         operations="spec",
         metadata_keys=tuple(metadata_keys),
@@ -202,7 +209,7 @@ def run_kinds(cluster: Kind[ClusterSpec]) -> tuple[Kind[SnapshotSpec], Kind[Rest
         resource = _run_resource(cluster, family)
         text = f"A one-time {family} of a {cluster.resource.kind}."
         declared: Kind = run_kind(
-            family, resource, spec, RunStatus, columns=(PHASE, KEY), doc=text, revision=cluster.revision
+            family, resource, spec, RunStatus, columns=(PHASE_COLUMN, KEY_COLUMN), doc=text, revision=cluster.revision
         )
         return replace(declared, categories=())
 

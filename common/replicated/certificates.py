@@ -49,7 +49,9 @@ def operation(app: ReplicatedApplication, observed: ClusterObservation) -> Opera
 def steps(app: ReplicatedApplication, observed: ClusterObservation) -> tuple[Step, ...]:
     """Return the steps for the CA and the certificates."""
     certificates = with_members(app, observed)
-    return lifecycle.steps(certificates, lambda change: observed.gate.admits(replace(change, identity=CORE)))
+    return lifecycle.admitted_certificate_steps(
+        certificates, lambda change: observed.gate.admits(replace(change, identity=CORE))
+    )
 
 
 def renew_despite_invalid_spec(observed: ClusterObservation) -> Plan | None:

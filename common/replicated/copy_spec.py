@@ -5,7 +5,7 @@ from __future__ import annotations
 from msgspec import Struct
 from msgspec.structs import FieldInfo, fields
 
-from common.features.copies.spec import isolate_cluster, isolate_metadata, part
+from common.features.copies.spec import isolate_cluster, isolate_metadata, nested_mapping
 from common.json_types import JsonDict
 from common.kube.objects import ObjectMeta
 
@@ -26,4 +26,4 @@ def own_fields(spec_type: type[Struct], core_type: type[Struct]) -> list[FieldIn
 def isolate_copy(spec_type: type[Struct], core_type: type[Struct], spec: JsonDict, copy: ObjectMeta) -> None:
     """Isolate the core's fields in place. For its own, the application asks `ClusterObservation.is_copy`."""
     isolate_cluster(spec, copy, own_fields=[field.encode_name for field in own_fields(spec_type, core_type)])
-    isolate_metadata(part(spec, "podTemplate", "metadata"), copy)
+    isolate_metadata(nested_mapping(spec, "podTemplate", "metadata"), copy)

@@ -23,7 +23,7 @@ from common.features.backups.formats.listing import StoredSnapshot
 from common.features.backups.formats.manifest import Manifest, Owner
 from common.features.backups.formats.result import encode_with_newest
 from common.features.backups.lineage import messages
-from common.features.backups.lineage.decision import latest
+from common.features.backups.lineage.decision import decide_latest
 from common.features.backups.lineage.graph import Lineage
 from common.features.backups.lineage.model import encode_ancestry
 from common.features.backups.lineage.store import hand_over_prefix, read_inventory
@@ -168,9 +168,9 @@ def _restore_program(app: ReplicatedApplication, backups: Backups, arguments: Se
 def _list(storage: Storage, request: list_program.ListRequest) -> list[listing.StoredSnapshot]:
     found = _stored_snapshots(storage, request.prefix)
     if request.select == listing.LATEST:
-        sources = latest(read_inventory(storage, request.prefix, found), request.owner_uid).sources
+        sources = decide_latest(read_inventory(storage, request.prefix, found), request.owner_uid).sources
         return [source.newest for source in sources[:1]]
-    return list(filter(None, [listing.select(found, request.select)])) if request.select else found
+    return list(filter(None, [listing.select_snapshot(found, request.select)])) if request.select else found
 
 
 def _stored_snapshots(storage: Storage, folder: str) -> list[StoredSnapshot]:
@@ -210,9 +210,9 @@ def _select(storage: Storage, options: argparse.Namespace, owner: Owner) -> tupl
     if options.key:
         found = [one for one in inventory.backups if one.key == options.key and one.state == listing.COMPLETE]
     else:
-        decision = latest(inventory)
+        decision = decide_latest(inventory)
         found = [source.newest for source in decision.sources]
-        if others := [messages.describe(source) for source in decision.left_out]:
+        if others := [messages.describe_source(source) for source in decision.left_out]:
             warning = (
                 f"The cluster does not have the data in {format_names(others, 3)} of {storage.name}/{folder}. "
                 f"If you do not need it, set the annotation {DISMISS_ANNOTATION}=true."

@@ -25,7 +25,7 @@ from common.features.backups.workloads.job_pods import with_container_user
 from common.features.backups.workloads.jobs import JobTemplate, SecretMount
 from common.features.certificates.secret_keys import certificate_volume
 from common.features.certificates.spec import DesiredCertificates, Subject, dns_names
-from common.features.copies.spec import part
+from common.features.copies.spec import nested_mapping
 from common.features.rehearsal.pod_isolation import separate_pod_spec
 from common.features.volumes.recovery import grown_volume_bytes
 from common.helm.keep import PRUNE_PROTECTION
@@ -88,7 +88,9 @@ def owned(app: ReplicatedApplication, owner: CustomResource, kind: Resource, suf
 
 def labels(app: ReplicatedApplication, key: Key, job: str = "") -> dict[str, str]:
     """Return the labels of the members or of a kind of Job, which the Services must not select."""
-    return names.labels(app.operator_name, f"{app.name}-{job}" if job else app.kind.singular, key.kind, key.name)
+    return names.standard_labels(
+        app.operator_name, f"{app.name}-{job}" if job else app.kind.singular, key.kind, key.name
+    )
 
 
 def state_config_map(app: ReplicatedApplication, observed: ClusterObservation) -> Manifest:
@@ -166,7 +168,7 @@ def _pod_template(app: ReplicatedApplication, observed: ClusterObservation) -> J
     if not observed.is_copy:
         return observed.spec.pod_template
     template = deepcopy(dict(observed.spec.pod_template))
-    separate_pod_spec(part(template, "spec"), [app.name])
+    separate_pod_spec(nested_mapping(template, "spec"), [app.name])
     return template
 
 

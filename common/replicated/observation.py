@@ -156,7 +156,7 @@ class ClusterObservation[SpecT: ClusterSpec = ClusterSpec, FactsT = Any](Struct,
     @property
     def selector(self) -> dict[str, str]:
         """The labels that select the pods of the members."""
-        return names.selector(self.resource.kind.singular, self.key.kind, self.key.name)
+        return names.selector_labels(self.resource.kind.singular, self.key.kind, self.key.name)
 
     def blocker_without(self, member: Member[FactsT]) -> str:
         """Say why the cluster cannot do without a member; empty if all others are healthy."""

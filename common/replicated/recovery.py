@@ -166,9 +166,9 @@ def cleanup_steps(observed: ClusterObservation) -> tuple[Step, ...]:
     return (Step(_delete_job(observed, job.name, observed.restore_uid), "The restore has ended", quiet=True),)
 
 
-def search_application(app: ReplicatedApplication) -> search.Application:
+def search_application(app: ReplicatedApplication) -> search.SearchDriver:
     """Return what the search for earlier backups needs to know about the application."""
-    return search.Application(package=app.package, reference=app.name, restores_in_place=False)
+    return search.SearchDriver(package=app.package, reference=app.name, restores_in_place=False)
 
 
 def data_origin(observed: ClusterObservation) -> search.Origin:
@@ -190,7 +190,9 @@ def current_search(observed: ClusterObservation, start: search.Origin) -> search
     reported = found.reported
     restored = origin.recorded(observed)
     if start == "data" and reported is None and restored is not None and restored.left_out:
-        return replace(found, reported=Condition(search.CONDITION, "True", search.LEFT_OUT, restored.left_out))
+        return replace(
+            found, reported=Condition(search.EARLIER_BACKUPS_IGNORED, "True", search.LEFT_OUT, restored.left_out)
+        )
     if start == "data" and restored is not None:
         return replace(found, ancestry=restored.ancestry, recent=found.recent or observed.restore is not None)
     if start != "empty":

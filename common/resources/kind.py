@@ -30,7 +30,7 @@ class Column:
     format: str = ""
 
 
-AGE = Column("Age", ".metadata.creationTimestamp", "date")
+AGE_COLUMN = Column("Age", ".metadata.creationTimestamp", "date")
 """The API server omits its default Age column when a CRD declares printer columns."""
 
 

@@ -94,14 +94,14 @@ def _requests_above_limits(path: FieldPath, resources: JsonDict) -> Iterator[Mis
 
 def _exceeds(request: str, limit: str) -> bool:
     try:
-        return quantity.parse(request) > quantity.parse(limit)
+        return quantity.parse_quantity(request) > quantity.parse_quantity(limit)
     except quantity.QuantityError:
         return False
 
 
 def _is_zero_or_less(value: str) -> bool:
     try:
-        return quantity.parse(value) <= 0
+        return quantity.parse_quantity(value) <= 0
     except quantity.QuantityError:
         return False
 

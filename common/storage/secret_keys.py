@@ -10,10 +10,10 @@ from common.text import format_names
 CA = "ca.crt"
 CREDENTIALS_FILE = "credentials"
 CONFIG_FILE = "config"
-SETTINGS = ("aws_access_key_id", "aws_secret_access_key", "aws_session_token")
+CREDENTIAL_SETTINGS = ("aws_access_key_id", "aws_secret_access_key", "aws_session_token")
 """What the AWS SDKs call the three values."""
 OWN_NAMES = ("access-key", "secret-key", "session-token")
-SPELLINGS = (OWN_NAMES, tuple(name.upper() for name in SETTINGS), SETTINGS)
+SPELLINGS = (OWN_NAMES, tuple(name.upper() for name in CREDENTIAL_SETTINGS), CREDENTIAL_SETTINGS)
 ALL_KEY_NAMES = frozenset(name for spelling in SPELLINGS for name in spelling)
 AZURE_NAMES = {
     "sas_token": ("sas-token", "AZURE_STORAGE_SAS_TOKEN"),
@@ -31,12 +31,12 @@ def key_names(present: Collection[str]) -> dict[str, str]:
     """Return the Secret key of each of the SETTINGS. A credentials file takes precedence over AWS's variable names."""
     own = any(name in present for name in (*OWN_NAMES, CREDENTIALS_FILE))
     spelling = next((names for names in SPELLINGS if not own and names[0] in present), OWN_NAMES)
-    return {setting: name for setting, name in zip(SETTINGS, spelling, strict=True) if name in present}
+    return {setting: name for setting, name in zip(CREDENTIAL_SETTINGS, spelling, strict=True) if name in present}
 
 
 def has_key_pair(present: Collection[str]) -> bool:
     """Whether the Secret has an access key and a secret key."""
-    return key_names(present).keys() >= set(SETTINGS[:2])
+    return key_names(present).keys() >= set(CREDENTIAL_SETTINGS[:2])
 
 
 def keys_problem(secret: str, present: Collection[str]) -> str:

@@ -9,7 +9,7 @@ from msgspec import Raw
 from common.json_types import JsonDict, JsonMapping
 from common.keys import user_keys
 from common.kube.objects import ObjectMeta, Pod, StatefulSet
-from common.workload.names import KIND
+from common.workload.names import KIND_LABEL
 from common.workload.pod_template import as_mapping
 
 VARIABLE = "TRIAD_ASSIGNED_UIDS"
@@ -38,8 +38,10 @@ def uses_assigned_uids(
     if (requested := _VALUES.get(meta.annotations.get(ANNOTATION, ""))) is not None:
         return requested
     specs = (bytes(s.spec) for s in stateful_sets if isinstance(s.spec, Raw))
-    marked = [f'"{ANNOTATION}"'.encode() in spec for spec in specs if f'"{KIND}"'.encode() in spec]
-    marked = marked or [ANNOTATION in p.metadata.annotations for p in pods if p.revision and KIND in p.metadata.labels]
+    marked = [f'"{ANNOTATION}"'.encode() in spec for spec in specs if f'"{KIND_LABEL}"'.encode() in spec]
+    marked = marked or [
+        ANNOTATION in p.metadata.annotations for p in pods if p.revision and KIND_LABEL in p.metadata.labels
+    ]
     return any(marked) if marked else platform
 
 

@@ -52,7 +52,7 @@ def owned_object(
     A cluster-scoped object gets no owner reference, so it outlives its resource.
     """
     meta = owner.metadata
-    labels = names.labels(operator, owner.kind.singular, owner.kind.key, meta.name)
+    labels = names.standard_labels(operator, owner.kind.singular, owner.kind.key, meta.name)
     metadata: JsonDict = {"name": name, "labels": labels}
     if resource.namespaced:
         metadata |= {"namespace": meta.namespace, "ownerReferences": [owner_reference(owner.kind.resource, meta)]}

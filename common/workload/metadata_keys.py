@@ -10,13 +10,13 @@ from collections.abc import Mapping
 
 from common.keys import PREFIX
 from common.resources.fields import SUBDOMAIN_PATTERN
-from common.workload.names import APPLICATION, INSTANCE, MANAGED_BY
+from common.workload.names import APPLICATION_LABEL, INSTANCE_LABEL, MANAGED_BY_LABEL
 
 MAX_ANNOTATION_BYTES = 32 * 1024  # all annotations of an object share 256 KiB
 MAX_PREFIX_LENGTH = 253
 _NAME = re.compile(r"[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?")
 
-_OPERATOR = (APPLICATION, INSTANCE, MANAGED_BY, "managed-by", PREFIX, "operator.prometheus.io/")
+_OPERATOR = (APPLICATION_LABEL, INSTANCE_LABEL, MANAGED_BY_LABEL, "managed-by", PREFIX, "operator.prometheus.io/")
 _CONTROLLERS = (
     "controller-revision-hash",
     "controller-uid",

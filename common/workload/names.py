@@ -7,10 +7,10 @@ import re
 from common.keys import label_keys
 from common.resources.kind import InvalidResource
 
-MANAGED_BY = "app.kubernetes.io/managed-by"
-INSTANCE = "app.kubernetes.io/instance"
-APPLICATION = "app.kubernetes.io/name"
-KIND = label_keys.KIND
+MANAGED_BY_LABEL = "app.kubernetes.io/managed-by"
+INSTANCE_LABEL = "app.kubernetes.io/instance"
+APPLICATION_LABEL = "app.kubernetes.io/name"
+KIND_LABEL = label_keys.KIND
 BACKUP_VOLUME_PREFIX = "backup-"
 """Starts the name that a backup PVC has among the volumes of a pod."""
 
@@ -21,14 +21,14 @@ server accepts a longer name, but no pod is ever created (kubernetes/kubernetes 
 _SERVICE_NAME = re.compile(r"[a-z]([-a-z0-9]*[a-z0-9])?")
 
 
-def labels(operator: str, application: str, kind_key: str, instance: str) -> dict[str, str]:
+def standard_labels(operator: str, application: str, kind_key: str, instance: str) -> dict[str, str]:
     """Return the labels of an owned object, from which its owner's key can be derived."""
-    return {**selector(application, kind_key, instance), MANAGED_BY: operator}
+    return {**selector_labels(application, kind_key, instance), MANAGED_BY_LABEL: operator}
 
 
-def selector(application: str, kind_key: str, instance: str) -> dict[str, str]:
+def selector_labels(application: str, kind_key: str, instance: str) -> dict[str, str]:
     """Return the subset of the labels that selectors use. Selectors are immutable, so these must never change."""
-    return {APPLICATION: application, INSTANCE: instance, KIND: kind_key}
+    return {APPLICATION_LABEL: application, INSTANCE_LABEL: instance, KIND_LABEL: kind_key}
 
 
 def check_name(name: str, max_length: int = MAX_NAME_LENGTH) -> None:

@@ -10,7 +10,7 @@ from collections.abc import Callable
 from decimal import Decimal
 
 from common.json_types import JsonDict, JsonMapping
-from common.kube.quantity import parse
+from common.kube.quantity import parse_quantity
 from common.kube.resource import POD, STATEFUL_SET
 
 _QUOTA_ERROR = re.compile(r"exceeded quota: [^,]*, requested: (\S+), used: (\S+), limited: (\S+)")
@@ -62,7 +62,7 @@ def peak_usage(pod: JsonMapping, amount: Callable[[JsonMapping], Decimal]) -> De
 
 def _amounts(listed: str) -> dict[str, Decimal]:
     pairs = (entry.partition("=") for entry in listed.split(","))
-    return {name: parse(quantity) for name, _, quantity in pairs}
+    return {name: parse_quantity(quantity) for name, _, quantity in pairs}
 
 
 def _usage(pod: JsonMapping, entry: str) -> Decimal:
@@ -70,5 +70,5 @@ def _usage(pod: JsonMapping, entry: str) -> Decimal:
         return Decimal(1)
     section = "limits" if entry.startswith("limits.") else "requests"
     resource = entry.removeprefix(f"{section}.")
-    containers = peak_usage(pod, lambda one: parse(one.get("resources", {}).get(section, {}).get(resource, 0)))
-    return containers + parse(pod["spec"].get("overhead", {}).get(resource, 0))
+    containers = peak_usage(pod, lambda one: parse_quantity(one.get("resources", {}).get(section, {}).get(resource, 0)))
+    return containers + parse_quantity(pod["spec"].get("overhead", {}).get(resource, 0))

@@ -10,7 +10,7 @@ import os
 import time
 from pathlib import Path
 
-from common.kube.quantity import parse
+from common.kube.quantity import parse_quantity
 
 from .processes import nsenter_command
 from .settings import Instance
@@ -28,7 +28,7 @@ UNMOUNT = '! mountpoint -q "$1" || umount --lazy "$1"'
 
 def capacity(requested: str) -> str:
     """The size of the disk for a request. Like a cloud's, disks have a minimum."""
-    return max(requested, SMALLEST, key=parse)
+    return max(requested, SMALLEST, key=parse_quantity)
 
 
 def image(folder: Path) -> Path:
@@ -41,7 +41,7 @@ def create(instance: Instance, folder: Path, size: str, file_system: str) -> Non
     if not image(folder).exists():
         blank = folder.with_suffix(".new")
         blank.touch()
-        os.truncate(blank, int(parse(size)))
+        os.truncate(blank, int(parse_quantity(size)))
         run([*FORMAT[file_system], blank])
         blank.rename(image(folder))
     _script(instance, MOUNT, image(folder), folder)
@@ -49,7 +49,7 @@ def create(instance: Instance, folder: Path, size: str, file_system: str) -> Non
 
 def grow(instance: Instance, folder: Path, size: str) -> None:
     """Grow a disk and its file system while it is in use."""
-    os.truncate(image(folder), max(int(parse(size)), image(folder).stat().st_size))
+    os.truncate(image(folder), max(int(parse_quantity(size)), image(folder).stat().st_size))
     _script(instance, GROW, folder)
 
 

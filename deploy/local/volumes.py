@@ -19,7 +19,7 @@ from collections.abc import Callable, Iterable
 from pathlib import Path
 from typing import Any
 
-from common.kube.quantity import parse
+from common.kube.quantity import parse_quantity
 
 from . import disks, settings
 from .api import Api, Body
@@ -89,7 +89,7 @@ def requested_expansion(claim: Body) -> str | None:
     """Return the requested size of a bound PVC if it exceeds the capacity."""
     requested = claim["spec"].get("resources", {}).get("requests", {}).get("storage")
     capacity = claim.get("status", {}).get("capacity", {}).get("storage")
-    return requested if requested and capacity and parse(requested) > parse(capacity) else None
+    return requested if requested and capacity and parse_quantity(requested) > parse_quantity(capacity) else None
 
 
 def scheduler_missed_binding(claim: Body, pods: Iterable[Body]) -> bool:
@@ -153,7 +153,7 @@ def expand(api: Api, instance: Instance, claim_path: str, volume_path: str, requ
     size = {"storage": requested}
     if instance.production:
         volume = api.request("GET", volume_path)["spec"]
-        if parse(volume["capacity"]["storage"]) >= parse(requested):
+        if parse_quantity(volume["capacity"]["storage"]) >= parse_quantity(requested):
             return
         disks.grow(instance, Path(volume["local"]["path"]), requested)
         pending = {

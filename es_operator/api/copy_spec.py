@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.features.copies.spec import drop, isolate_cluster, isolate_pod_template, part
+from common.features.copies.spec import drop_fields, isolate_cluster, isolate_pod_template, nested_mapping
 from common.sdk import JsonDict, ObjectMeta
 
 IDENTITY_SETTINGS = (
@@ -41,13 +41,13 @@ EXPORTER_SETTINGS = "xpack.monitoring.exporters."
 def isolate_copy(spec: JsonDict, copy: ObjectMeta) -> None:
     """Remove in place what would let a copy stand in for its original, or act on other systems."""
     isolate_cluster(spec, copy)
-    drop(spec, "kibana", "extraServices")  # Kibana would run the alerting rules that were restored
-    drop(part(spec, "tls"), "names")
-    drop(part(spec, "auth"), "clientAddress")
-    _disconnect(part(spec, "config"))
+    drop_fields(spec, "kibana", "extraServices")  # Kibana would run the alerting rules that were restored
+    drop_fields(nested_mapping(spec, "tls"), "names")
+    drop_fields(nested_mapping(spec, "auth"), "clientAddress")
+    _disconnect(nested_mapping(spec, "config"))
     for node_set in spec.get("nodeSets") or ():
-        _disconnect(part(node_set, "config"))
-        isolate_pod_template(part(node_set, "podTemplate"), copy, ("elasticsearch",))
+        _disconnect(nested_mapping(node_set, "config"))
+        isolate_pod_template(nested_mapping(node_set, "podTemplate"), copy, ("elasticsearch",))
 
 
 def _disconnect(config: JsonDict) -> None:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from common.features.backups.workloads.arguments import without_empty
 from common.resources import fields
-from common.resources.kind import AGE
+from common.resources.kind import AGE_COLUMN
 from common.sdk import Column, CustomResource, Destination, Kind, LegacyAPI, Resource
 from es_operator.api.auxiliary import HttpService
 from es_operator.api.enterprises_v1_storage import ignored_storage_fields
@@ -222,7 +222,7 @@ KIND = Kind(
         Column("Nodes", ".status.nodes", "integer", "Nodes that have joined."),
         Column("Ready", ".status.ready", "string", "Ready pods out of desired nodes."),
         Column("Message", ".status.message", priority=1),
-        AGE,
+        AGE_COLUMN,
     ),
     to_hub=hub_of,
     preserve_unknown=True,

@@ -1,9 +1,9 @@
 """How the reasons of an Elasticsearch cluster affect its Ready condition."""
 
 from common.control.verdict import RESIZED_IN_PLACE
-from common.features.resize.decision import BLOCKED_REASONS
+from common.features.resize.decision import RESIZE_BLOCKED_REASONS
 from common.features.volumes.report import VOLUMES_AS_ASKED
-from common.features.volumes.rules import BLOCKED_REASONS as VOLUMES_BLOCKED
+from common.features.volumes.rules import VOLUMES_BLOCKED_REASONS
 from common.sdk import Readiness
 
 CLUSTER_READINESS = Readiness(
@@ -21,8 +21,8 @@ CLUSTER_READINESS = Readiness(
             "NothingToFormFrom",
             "RestoreFailed",
             "UpgradeRefused",
-            *VOLUMES_BLOCKED,
-            *BLOCKED_REASONS,
+            *VOLUMES_BLOCKED_REASONS,
+            *RESIZE_BLOCKED_REASONS,
         }
     ),
     # Running is the reason of a call that restarts and removes no node, such as the renewal of a certificate.

@@ -11,7 +11,7 @@ from common.features.backups.api import CopyStatuses, DrillStatus, LastSnapshotT
 from common.features.backups.job_settings import JOB_RESOURCES
 from common.operations.api import Hibernated, MaintenanceWindows, Rebalancing
 from common.resources.fields import CertificatesExpire, Image, ObjectName, Text, keyed
-from common.resources.kind import AGE
+from common.resources.kind import AGE_COLUMN
 from common.sdk import (
     Column,
     CommonMetadata,
@@ -269,7 +269,7 @@ KIND = Kind(
         Column("Version", ".status.version"),
         Column("Phase", ".status.phase"),
         Column("Last Snapshot", ".status.lastSnapshotTime", "date", "Last successful snapshot.", priority=1),
-        AGE,
+        AGE_COLUMN,
     ),
     to_hub=hub_of,
     doc="An Elasticsearch cluster.",

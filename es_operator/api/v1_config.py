@@ -6,7 +6,7 @@ from typing import Annotated
 
 from msgspec import Meta, Struct
 
-from common.resources.kind import AGE
+from common.resources.kind import AGE_COLUMN
 from common.sdk import Column, Conditions, Embedded, Kind, Label, ObservedGeneration, Readiness, Resource, doc
 
 _ATOMIC = Meta(extra_json_schema={"x-kubernetes-map-type": "atomic"})
@@ -58,7 +58,7 @@ KIND = Kind(
     singular="elasticsearchconfig",
     short_names=("esconfig",),
     categories=("triad",),
-    columns=(Column("Cluster", ".spec.clusterName"), Column("Synced", ".status.synced"), AGE),
+    columns=(Column("Cluster", ".spec.clusterName"), Column("Synced", ".status.synced"), AGE_COLUMN),
     family="config",
     revision=3,
     doc="Settings, templates, pipelines, policies and role mappings inside an Elasticsearch cluster.",

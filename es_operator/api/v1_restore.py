@@ -6,7 +6,7 @@ from typing import Annotated
 
 from msgspec import Meta, Struct
 
-from common.features.backups.one_time.kinds import KEY, MESSAGE, PHASE, CopyOf, run_kind
+from common.features.backups.one_time.kinds import KEY_COLUMN, MESSAGE_COLUMN, PHASE_COLUMN, CopyOf, run_kind
 from common.resources.fields import CompletionTime, StartTime, StatusMessage
 from common.sdk import Column, Conditions, Label, ObservedGeneration, Resource, doc
 from es_operator.api.snapshots import (
@@ -71,11 +71,11 @@ KIND = run_kind(
     ElasticsearchRestoreSpec,
     ElasticsearchRestoreStatus,
     columns=(
-        PHASE,
+        PHASE_COLUMN,
         Column("Progress", ".status.progress"),
         Column("Indices", ".status.indices", "integer"),
-        KEY,
-        MESSAGE,
+        KEY_COLUMN,
+        MESSAGE_COLUMN,
     ),
     doc="A one-time restore of Elasticsearch indices from a snapshot.",
     revision=12,

@@ -7,7 +7,14 @@ from typing import Annotated
 from msgspec import Struct
 
 from common.features.backups.api import SnapshotPhase, StatusBucket
-from common.features.backups.one_time.kinds import KEY, PHASE, SIZE, BaseRunStatus, SnapshotDestination, run_kind
+from common.features.backups.one_time.kinds import (
+    KEY_COLUMN,
+    PHASE_COLUMN,
+    SIZE_COLUMN,
+    BaseRunStatus,
+    SnapshotDestination,
+    run_kind,
+)
 from common.resources.fields import StatusMessage
 from common.sdk import (
     Column,
@@ -44,7 +51,7 @@ KIND = run_kind(
     Resource("data.triad.dev", "v1", "ElasticsearchSnapshot", "elasticsearchsnapshots"),
     ElasticsearchSnapshotSpec,
     ElasticsearchSnapshotStatus,
-    columns=(PHASE, Column("Indices", ".status.indices", "integer"), SIZE, KEY),
+    columns=(PHASE_COLUMN, Column("Indices", ".status.indices", "integer"), SIZE_COLUMN, KEY_COLUMN),
     doc="An on-demand snapshot of an Elasticsearch cluster.",
     revision=5,
     short_names=("essnap",),

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from common.features.certificates.rules import FIRST_TRUST_REVISION
-from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY, certificate_volume
+from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, PRIVATE_KEY, certificate_volume
 from common.keys import es_keys
 from common.sdk import JsonDict
 from common.workload.manifests import json_digest
@@ -43,7 +43,7 @@ def plugin_settings(version: Version) -> dict[str, object]:
         settings |= {
             f"ssl.{part}.enabled": True,
             f"ssl.{part}.pemcert_filepath": f"tls/{part}/{CERTIFICATE}",
-            f"ssl.{part}.pemkey_filepath": f"tls/{part}/{KEY}",
+            f"ssl.{part}.pemkey_filepath": f"tls/{part}/{PRIVATE_KEY}",
             f"ssl.{part}.pemtrustedcas_filepath": f"tls/{trusted}/{CA_BUNDLE}",
         }
     if version >= OLDEST_WITH_HOT_RELOAD:

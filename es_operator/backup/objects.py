@@ -83,7 +83,7 @@ def job_template(
     return JobTemplate(
         program=program,
         namespace=key.namespace,
-        labels=names.labels(OPERATOR, application, key.kind, key.name) | without_empty(labels),
+        labels=names.standard_labels(OPERATOR, application, key.kind, key.name) | without_empty(labels),
         owner=target.owner,
         image=target.image,
         arguments=["es_operator", program, *format_args({"host": target.host, **options})],

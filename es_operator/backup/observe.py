@@ -88,7 +88,7 @@ def with_scheduled_copies(
     world: World,
 ) -> ObservedSnapshots[SnapshotSummary]:
     """Add the copies. The nodes must be able to read what a Job writes to a PVC."""
-    labels = names.labels(OPERATOR, SNAPSHOT_APPLICATION, resource.kind.key, resource.metadata.name)
+    labels = names.standard_labels(OPERATOR, SNAPSHOT_APPLICATION, resource.kind.key, resource.metadata.name)
     destinations = [to for s in hub.snapshots if s.copy is not None for to in (s.destination, s.copy.destination)]
     pod = job_pod_template(hub) if destinations else {}
     for destination in destinations:
@@ -102,7 +102,7 @@ def observe_backup_search(
     """The prefix without a UID covers the repositories of earlier clusters. The legacy kind has no such prefix."""
     if key.kind != v1.KIND.key:
         return BackupSearch()
-    labels = names.labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
+    labels = names.standard_labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
     pod = CopyPod("es_operator", labels, job_pod_template(hub) if hub.snapshots else {}, hub.jobs)
     locations = (
         replace(at, pod_template=with_node_user(pod.pod_template, at.destination))

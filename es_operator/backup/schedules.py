@@ -8,7 +8,7 @@ from typing import Literal
 
 from msgspec.structs import replace
 
-from common.control.verdict import failing
+from common.control.verdict import failing_condition
 from common.features.backups.driver import Backups
 from common.features.backups.schedules.observation import SNAPSHOTS_CONDITION
 from common.features.backups.schedules.rules import (
@@ -149,7 +149,7 @@ def _problem(observed: Observation) -> Condition | None:
     active = [schedule for schedule in observed.hub.snapshots if not schedule.suspend]
     found = [_finding(observed, s, f"spec.snapshots[{index}]") for index, s in enumerate(observed.hub.snapshots)]
     if invalid := [finding for finding in found if finding is not None and finding.error]:
-        return failing(SNAPSHOTS_CONDITION, invalid)
+        return failing_condition(SNAPSHOTS_CONDITION, invalid)
     in_s3 = [schedule for schedule in observed.hub.snapshots if schedule.destination.provider == "s3"]
     if in_s3 and (withheld := s3_keys_blocker(observed)) is not None:
         missing = withheld.code == PLUGIN_MISSING

@@ -8,8 +8,8 @@ from common.cli.api import Api, Object
 from common.cli.connection.endpoint import choose_pod, read_endpoint
 from common.cli.errors import CommandError
 from common.cli.features.backup import Backup, JobPod, Place, RestoreRequest, Row, Subject
-from common.cli.status.probe import get
-from common.features.copies.spec import part
+from common.cli.status.probe import get_from_pod
+from common.features.copies.spec import nested_mapping
 from common.features.copies.template import detach_certificates, detach_fields, detach_volumes
 from common.kube.errors import Forbidden
 from common.sdk import CustomResource, Destination, JobSettings, Key, format_names
@@ -43,12 +43,14 @@ class ElasticsearchBackups(Backup):
         """Give the new cluster its own name, nodes, volumes and certificates."""
         omitted = detach_fields(spec, "spec", "clusterName", "takeover")
         omitted += detach_certificates(spec, "httpSecret", "issuerSecret", "transportSecret")
-        omitted += drop_settings(part(spec, "config"), IDENTITY_SETTINGS)
+        omitted += drop_settings(nested_mapping(spec, "config"), IDENTITY_SETTINGS)
         for node_set in spec.get("nodeSets") or ():
             path = f"spec.nodeSets[{node_set['name']}]"
-            omitted += detach_fields(part(node_set, "statefulSet"), f"{path}.statefulSet", "name", "serviceName")
-            omitted += drop_settings(part(node_set, "config"), IDENTITY_SETTINGS)
-            omitted += detach_volumes(part(node_set, "podTemplate", "spec"), f"{path}.podTemplate.spec")
+            omitted += detach_fields(
+                nested_mapping(node_set, "statefulSet"), f"{path}.statefulSet", "name", "serviceName"
+            )
+            omitted += drop_settings(nested_mapping(node_set, "config"), IDENTITY_SETTINGS)
+            omitted += detach_volumes(nested_mapping(node_set, "podTemplate", "spec"), f"{path}.podTemplate.spec")
         return omitted
 
     def hub_spec(self, resource: CustomResource) -> v1.ElasticsearchClusterSpec:
@@ -66,7 +68,7 @@ class ElasticsearchBackups(Backup):
         template = job_pod_template(hub) if hub else {}
         template = without_fixed_ids(template) if assigned_uids else template
         return JobPod(
-            names.labels(es_names.OPERATOR, SNAPSHOT_APPLICATION, subject.kind.key, subject.name),
+            names.standard_labels(es_names.OPERATOR, SNAPSHOT_APPLICATION, subject.kind.key, subject.name),
             with_node_user(template, place.destination),
             hub.jobs if hub else JobSettings(),
         )
@@ -176,7 +178,7 @@ def _index_states(api: Api, request: RestoreRequest) -> dict[str, str] | None:
     try:
         endpoint = read_endpoint(api, cluster)
         path = f"/_cat/indices?format=json&h=index,status{hidden}"
-        body = get(api, cluster.namespace, choose_pod(api, cluster, endpoint), endpoint, path)
+        body = get_from_pod(api, cluster.namespace, choose_pod(api, cluster, endpoint), endpoint, path)
         return {row["index"]: row["status"] for row in msgspec.json.decode(body, type=list[dict[str, str]])}
     except CommandError, Forbidden, msgspec.MsgspecError:
         return None

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from common.cli.errors import CommandError
 from common.cli.features.cluster import Cluster
-from common.cli.features.status import Facts, Summary, known
+from common.cli.features.status import Facts, Summary, known_facts
 from common.cli.features.values import mappings, value
 from common.keys import label_keys
 from common.sdk import ClusterKind
@@ -57,12 +57,12 @@ def facts(cluster: Cluster, pods: Sequence[Object]) -> Facts:
 def live_facts(api: Api, cluster: Cluster, running: Sequence[Object]) -> Facts:
     """Ask one node for the master, the shards and the disks, which change too often for a status."""
     from common.cli.connection.endpoint import choose_pod, read_endpoint
-    from common.cli.status.probe import get
+    from common.cli.status.probe import get_from_pod
 
     endpoint = read_endpoint(api, cluster)
     pod = choose_pod(api, cluster, endpoint)
     with ThreadPoolExecutor() as pool:
-        bodies = list(pool.map(lambda path: get(api, cluster.namespace, pod, endpoint, path), _QUERIES))
+        bodies = list(pool.map(lambda path: get_from_pod(api, cluster.namespace, pod, endpoint, path), _QUERIES))
     try:
         return read_answers(*map(json.loads, bodies))
     except ValueError:
@@ -90,7 +90,7 @@ def read_answers(health: object, nodes: object, allocation: object) -> Facts:
     for row in mappings(allocation):
         columns = {"shards": "shards", "dataBytes": "disk.indices", "diskPercent": "disk.percent"}
         numbers = {fact: _number(value(row, str, column)) for fact, column in columns.items()}
-        members.get(value(row, str, "node"), {}).update(known(numbers))
+        members.get(value(row, str, "node"), {}).update(known_facts(numbers))
     return Facts(found, members)
 
 

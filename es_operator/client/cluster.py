@@ -18,7 +18,7 @@ from urllib.parse import quote, urlencode
 from msgspec import Struct
 
 from common.features.certificates.handshake_error import HandshakeError, describe_handshake_errors
-from common.kube.address import endpoint, timeout_for
+from common.kube.address import host_and_port, timeout_for
 from common.text import epoch
 from es_operator.api.versions import Version
 from es_operator.client.credentials import Credentials
@@ -91,7 +91,7 @@ class Client:
     ) -> None:
         self._transport = transport
         self._nodes = nodes
-        self._addresses = {endpoint(address, PORT): address for address in addresses}
+        self._addresses = {host_and_port(address, PORT): address for address in addresses}
 
     @property
     def handshake_errors(self) -> dict[str, HandshakeError]:
@@ -365,7 +365,7 @@ async def connect(
     addresses = addresses[:MAX_ENDPOINTS]
     nodes = [
         NodeConfig(scheme, host, port, headers=headers, request_timeout=TIMEOUT_SECONDS, ssl_context=trusted)
-        for host, port in (endpoint(address, PORT) for address in addresses)
+        for host, port in (host_and_port(address, PORT) for address in addresses)
     ]
     node_class = LimitedNode if limited else HandshakeRecordingNode
     transport = AsyncTransport(

@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from common.features.certificates.handshake import load_key_pair
 from common.features.certificates.parse import parse_certificate
-from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY
+from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, PRIVATE_KEY
 from common.features.certificates.spec import KeyPair, matches_hostname
 from common.sdk import Data
 from es_operator.auth.observation import OPERATOR_USER
@@ -54,10 +54,10 @@ def parse_credentials(
 
 def parse_admin_credentials(http_secret: Data, admin_secret: Data, service_name: str) -> Credentials | None:
     """Build credentials from the data of the HTTP and admin certificate Secrets; None if incomplete."""
-    if not {CERTIFICATE, KEY} <= admin_secret.keys():
+    if not {CERTIFICATE, PRIVATE_KEY} <= admin_secret.keys():
         return None
     found = parse_credentials(http_secret, {PASSWORD_KEY: b""}, service_name)
-    return found and replace(found, certificate=KeyPair(admin_secret[CERTIFICATE], admin_secret[KEY]))
+    return found and replace(found, certificate=KeyPair(admin_secret[CERTIFICATE], admin_secret[PRIVATE_KEY]))
 
 
 def _server_name(certificate: bytes, service_name: str) -> str:

@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from common.control.operator import require_resource
 from common.sdk import POD, PVC, Conflict, Key, Object, PersistentVolumeClaim, Pod, Resource, World
 from common.sdk import Client as Kubernetes
-from common.workload.names import selector
+from common.workload.names import selector_labels
 from es_operator.api.versions import Version, parse_versions
 from es_operator.client.cluster import Client
 from es_operator.cluster.elasticsearch import ClusterState
@@ -78,7 +78,7 @@ def ready_addresses(key: Key, world: World) -> list[str]:
 
 def label_selector(key: Key) -> str:
     """The label selector that matches the cluster's pods and PVCs."""
-    return ",".join(f"{name}={value}" for name, value in selector(APPLICATION, key.kind, key.name).items())
+    return ",".join(f"{name}={value}" for name, value in selector_labels(APPLICATION, key.kind, key.name).items())
 
 
 async def node_versions(client: Client) -> list[Version]:

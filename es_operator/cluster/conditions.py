@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.control.verdict import failing
+from common.control.verdict import failing_condition
 from common.features.backups.recovery.search import DISMISS_ANNOTATION
 from common.sdk import Condition, SpecFinding, format_names
 from es_operator.api import v1
@@ -255,7 +255,7 @@ def user_problems(observed: Observation) -> Condition | None:
     """Report missing passwords, and unknown privileges, which make a role unusable."""
     if observed.auth.problems:
         message = f"{format_names(observed.auth.problems)}. Users that already have a password keep it."
-        return failing("UsersAsAsked", [SpecFinding("PasswordMissing", message, "spec.auth")])
+        return failing_condition("UsersAsAsked", [SpecFinding("PasswordMissing", message, "spec.auth")])
     find = unknown_privileges
     effect = "Elasticsearch returns 400 unless it knows the name"
     if observed.hub.distribution == "opensearch":

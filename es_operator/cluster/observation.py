@@ -8,7 +8,7 @@ from msgspec import Struct, field
 
 from common.features.backups.recovery.search import BackupSearch
 from common.features.backups.schedules.observation import ObservedDrills
-from common.features.rebalance.rules import ANNOTATION, Imbalance
+from common.features.rebalance.rules import REBALANCED_ANNOTATION, Imbalance
 from common.features.resize.observation import Resizes
 from common.sdk import Key, ObjectMeta, Operation, Operations, OperationType, Resource
 from common.workload.move_record import Move, recorded_moves
@@ -278,7 +278,9 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
     def outdated(self) -> tuple[Pod, ...]:
         """The pods to restart: those that are stale or marked for rebalancing, and are not being removed."""
         leaving = set(self.leaving)
-        marked = self.meta.annotations.get(ANNOTATION, "").partition(" ")[2] if self.operations.rebalances else ""
+        marked = (
+            self.meta.annotations.get(REBALANCED_ANNOTATION, "").partition(" ")[2] if self.operations.rebalances else ""
+        )
         moving = (p for p in self.pods if marked and p.uid == marked and p not in self.stale_pods)
         return tuple(p for p in (*self.stale_pods, *moving) if p.name not in leaving)
 

@@ -13,7 +13,7 @@ from common.features.resize.observe import Workloads, observe_resizes
 from common.features.volumes.observe import observe_classes
 from common.kube.address import pod_address
 from common.sdk import PVC, SECRET, STATEFUL_SET, CustomResource, Key, Reason, World
-from common.workload.names import MANAGED_BY
+from common.workload.names import MANAGED_BY_LABEL
 from es_operator.api.security import TLS
 from es_operator.auth.observe import observe_auth, read_credentials, with_security_index
 from es_operator.backup.observe import source_cluster_name
@@ -224,7 +224,7 @@ def current_tls_config(observed: Observation, world: World) -> TlsConfig:
         return TLS_OFF
     tls = observed.hub.tls
     known = world.store(SECRET).get(observed.key.namespace, observed.layout.secrets.legacy_certificates)
-    if known is not None and tls.mode != "Off" and known.metadata.labels.get(MANAGED_BY) != OPERATOR:
+    if known is not None and tls.mode != "Off" and known.metadata.labels.get(MANAGED_BY_LABEL) != OPERATOR:
         tls = TLS(mode="Secrets", http_secret=known.metadata.name)  # the legacy name of user certificates
     return effective_tls_config(tls, observed.version, observed.hub.image, existing)
 

@@ -21,8 +21,7 @@ from common.sdk import CustomResource, Destination, Key, World
 from common.text import epoch
 from common.workload.assigned_uids import uses_assigned_uids, without_fixed_ids
 from common.workload.manifests import decode_or, has_previous_owner
-from common.workload.names import APPLICATION as APPLICATION_LABEL
-from common.workload.names import MANAGED_BY
+from common.workload.names import APPLICATION_LABEL, MANAGED_BY_LABEL
 from common.workload.pvc import observe_pvc
 from es_operator.api import enterprises_v1, v1
 from es_operator.api.enterprises_v1_storage import class_parameters
@@ -302,7 +301,7 @@ def _zone_classes(layout: Layout, classes: Iterable[StorageClass]) -> dict[str, 
     return {
         zone: ZoneClass(
             name=found.metadata.name,
-            managed=found.metadata.labels.get(MANAGED_BY) == OPERATOR,
+            managed=found.metadata.labels.get(MANAGED_BY_LABEL) == OPERATOR,
             provisioner=found.provisioner,
             parameters=found.parameters or {},
             reclaim_policy=found.reclaim_policy,

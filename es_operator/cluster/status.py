@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from common.control.objects.closed_service import SERVICE_CLOSED, closed_condition
 from common.control.objects.pvc_protection import terminating_pvcs_condition
 from common.features.certificates.calls import PublishCaBundle
-from common.features.volumes.rules import PROGRESS_REASONS as VOLUME_PROGRESS
+from common.features.volumes.rules import VOLUMES_PROGRESS_REASONS
 from common.sdk import Call, Condition, Plan, Reason, format_names, timestamp, wait
 from es_operator.api import enterprises_v1
 from es_operator.cluster.conditions import advisory_conditions
@@ -37,7 +37,7 @@ _EXPECTED_REASONS = frozenset({
     "Draining", "WaitingForPodToGo", "RestartUnderWay", "Forming", "WaitingForPods", "NodesStart", "PasswordSpreads",
     "RotatingAuthority", "SnapshotRuns", "UpgradeWaits", "Recovering", "PodsNotReady", "OthersFirst",
     "PreparingShutdown", "Restoring", "StatefulSetPending", "TakingOver", "OperationWaits",
-    "ResizingInPlace", "VolumesCannotGrow", *VOLUME_PROGRESS,
+    "ResizingInPlace", "VolumesCannotGrow", *VOLUMES_PROGRESS_REASONS,
 })  # fmt: skip
 """Reasons that are a normal part of a requested change, and so do not make the cluster Degraded."""
 HEALTH_POLL_SECONDS = 40.0  # so that a full disk is reported within a minute; a poll makes up to seven requests

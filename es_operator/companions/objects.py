@@ -11,7 +11,7 @@ from common.sdk import Delete, JsonDict, Manifest, Step
 from common.workload.assigned_uids import has_assigned_uids, without_fixed_ids
 from common.workload.common_metadata import with_pod_metadata
 from common.workload.manifests import container_security, pod_security
-from common.workload.names import INSTANCE, MANAGED_BY, selector
+from common.workload.names import INSTANCE_LABEL, MANAGED_BY_LABEL, selector_labels
 from common.workload.pod_template import merge_pod_template
 from es_operator.api.versions import Version, image_tag, parse_version
 from es_operator.auth.security_plugin import CERTIFICATES_ANNOTATION
@@ -79,8 +79,8 @@ def network_policies(observed: Observation) -> Iterator[Manifest]:
     yield TEMPLATES.render(
         "network_policy",
         metadata=_auxiliary_metadata(observed, observed.layout.budget, "network-policy"),
-        selector=selector(APPLICATION, observed.key.kind, observed.key.name),
-        own_labels={INSTANCE: observed.key.name, MANAGED_BY: OPERATOR},
+        selector=selector_labels(APPLICATION, observed.key.kind, observed.key.name),
+        own_labels={INSTANCE_LABEL: observed.key.name, MANAGED_BY_LABEL: OPERATOR},
         operator=OPERATOR,
         operator_namespace=observed.environment.operator_namespace,
         http=same_namespace if spec.http is None else [*spec.http, *companions],

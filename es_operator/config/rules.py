@@ -6,7 +6,7 @@ import json
 from collections.abc import Iterator, Mapping
 from graphlib import CycleError, TopologicalSorter
 
-from common.control.verdict import MAX_MESSAGE_LENGTH, failing
+from common.control.verdict import MAX_MESSAGE_LENGTH, failing_condition
 from common.sdk import Condition, Plan, Reason, Refused, SpecFinding, Step, format_names
 from common.workload.manifests import json_digest
 from common.workload.pod_template import as_mapping
@@ -86,7 +86,7 @@ def _conditions(waiting: Reason | None, problems: Mapping[Item, Reason]) -> Iter
     progress = waiting or Reason("Idle", "")
     yield Condition("Progressing", "True" if waiting else "False", progress.code, progress.message)
     if problems:
-        found = failing(
+        found = failing_condition(
             CONDITION, [SpecFinding(r.code, f"{item}: {r.message}", str(item)) for item, r in problems.items()]
         )
         yield from (found, Condition("Degraded", "True", found.reason, found.message))

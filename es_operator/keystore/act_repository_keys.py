@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from common.storage import secret_keys
 from es_operator.repositories.observation import KeySource, has_only_ca
 
-_S3_SETTINGS = dict(zip(secret_keys.SETTINGS, ("access_key", "secret_key", "session_token"), strict=True))
+_S3_SETTINGS = dict(zip(secret_keys.CREDENTIAL_SETTINGS, ("access_key", "secret_key", "session_token"), strict=True))
 
 
 def client_settings(source: KeySource, data: Mapping[str, bytes]) -> dict[str, str] | str:

@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Sequence
 
-from common.control.verdict import failing
+from common.control.verdict import failing_condition
 from common.sdk import Condition, Reason, Refused, SpecFinding, format_names
 from es_operator.cluster.observation import Observation
 from es_operator.node_attributes.objects import labels_by_attribute
@@ -45,7 +45,7 @@ def node_attributes_condition(observed: Observation) -> Condition | None:
     if not any(node_set.node_attributes for node_set in observed.hub.node_sets):
         return None
     findings = dict.fromkeys(found for group in observed.layout.groups for found in _findings(observed, group))
-    return failing(CONDITION, list(findings)) if findings else None
+    return failing_condition(CONDITION, list(findings)) if findings else None
 
 
 def _findings(observed: Observation, group: NodeGroup) -> Iterator[SpecFinding]:

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.control.errors.failures import FAILED
+from common.control.errors.failures import RECONCILE_FAILED
 from common.features.backups.one_time.on_demand import FINAL_PHASES
 from common.features.backups.schedules.observe import job_start_error, jobs_with_pods
 from common.features.backups.schedules.operations import reported_obstacle, run_operation, snapshot_operations
@@ -49,7 +49,7 @@ def _started_restore(key: Key, restore: CustomResource, job: Job, world: World) 
 
 
 def _obstacle(restore: CustomResource, now: float) -> str:
-    creates_job = restore.status.get("phase") == "Restoring" and not restore.condition(FAILED)
+    creates_job = restore.status.get("phase") == "Restoring" and not restore.condition(RECONCILE_FAILED)
     return "" if creates_job else reported_obstacle(restore, now)
 
 

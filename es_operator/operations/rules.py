@@ -31,7 +31,7 @@ from es_operator.tls.rules import certificates
 from es_operator.upgrade.rules import requested_upgrade, target_release
 from es_operator.volumes.move_progress import move_problems
 from es_operator.volumes.rules import deletable_pvc
-from es_operator.volumes.storage_classes import unmoved_pvcs
+from es_operator.volumes.storage_classes import pvcs_of_other_class
 from es_operator.workload.groups import groups
 
 _LAST_STEPS = {
@@ -143,14 +143,14 @@ def _remaining_move(observed: Observation) -> Operation | None:
 
 def _unrecorded_move(observed: Observation) -> Operation | None:
     """Only an edit starts a move, and a recreated resource has lost the record of that edit."""
-    names = [pvc.name for group in observed.layout.groups for pvc in unmoved_pvcs(observed, group)]
+    names = [pvc.name for group in observed.layout.groups for pvc in pvcs_of_other_class(observed, group)]
     if not names:
         return None
     return replace(move_operation(names), obstacle="the edit that the StorageAsAsked condition names")
 
 
 def _ca_rotation(observed: Observation) -> Operation | None:
-    rotation = None if observed.tls.authority is None else lifecycle.operation(certificates(observed))
+    rotation = None if observed.tls.authority is None else lifecycle.rotation_operation(certificates(observed))
     if rotation is not None and rotation.started and observed.taking_over:
         return replace(rotation, obstacle="the takeover to be committed")
     return rotation

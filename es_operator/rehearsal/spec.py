@@ -43,7 +43,7 @@ def isolate(spec: JsonDict, original: Original, isolation: Isolation) -> CopySpe
         _isolate_node_set(node_set, original, isolation)
     _isolate_access(spec, original, isolation)
     _note_differences(original, isolation)
-    labels = names.labels(OPERATOR, APPLICATION, v1.KIND.key, isolation.copy_name)
+    labels = names.standard_labels(OPERATOR, APPLICATION, v1.KIND.key, isolation.copy_name)
     pod_labels = labels | {MASTER_LABEL: "true", SERVING_LABEL: "true"}
     return CopySpec(spec=spec, annotations=_skipped_rules(isolation), pod_labels=(pod_labels,))
 

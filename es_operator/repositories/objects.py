@@ -163,12 +163,12 @@ def volume_probe_job(observed: Observation, destination: Destination) -> Manifes
     """Build a Job that mounts and lists a PVC as the nodes would. That also binds one that waits for a consumer."""
     key = observed.key
     target = job_target(observed)
-    labels = names.labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
+    labels = names.standard_labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
     at = Location("", destination, "", labels, with_node_user(target.pod_template, destination), target.settings)
     template = listing_template(at, "es_operator", key.namespace, target.image, {"probe": True}, PROBE_SECONDS)
     digest = hashlib.sha256(msgspec.json.encode([target.uid, template], order="sorted")).hexdigest()[:8]
     job = build_job(job_name(key.name, f"volume-{digest}"), replace(template, owner=target.owner))
-    job["metadata"]["labels"] = names.labels(OPERATOR, PROBE_APPLICATION, key.kind, key.name)
+    job["metadata"]["labels"] = names.standard_labels(OPERATOR, PROBE_APPLICATION, key.kind, key.name)
     job["metadata"]["annotations"] = {PROBED_CLAIM: destination.name}
     job["spec"] |= {"activeDeadlineSeconds": PROBE_SECONDS, "ttlSecondsAfterFinished": PROBE_SECONDS}
     return job

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.errors.failures import FAILED
+from common.control.errors.failures import RECONCILE_FAILED
 from common.control.outcome import REQUEUE_WAIT_SECONDS
 from common.features.backups.one_time.on_demand import (
     FINAL_PHASES,
@@ -102,7 +102,7 @@ async def _earlier_restores(observed: RestoreObservation, world: World) -> list[
     for other in world.runs(v1_restore.KIND, observed.key.namespace, observed.spec.cluster_name):
         operation = run_operation(OperationType.RESTORE, other.metadata)
         pending = other.status.get("phase") == "Pending" and other.condition("Accepted").get("status") != "False"
-        if operation.identity < own.identity and pending and not other.condition(FAILED):
+        if operation.identity < own.identity and pending and not other.condition(RECONCILE_FAILED):
             key = Key(observed.key.kind, observed.key.namespace, other.metadata.name)
             if _would_start(await _observe_alone(key, other, world)):
                 found.append(operation)
@@ -118,7 +118,7 @@ async def _observe_alone(key: Key, resource: CustomResource, world: World) -> Re
     observed = RestoreObservation(key=key, meta=resource.metadata, spec=spec, status=resource.status, now=world.now)
     found = find_cluster(world, key.namespace, spec.cluster_name)
     if found is None or found[1].spec is None:
-        labels = names.labels(OPERATOR, APPLICATION, v1.KIND.key, spec.cluster_name)
+        labels = names.standard_labels(OPERATOR, APPLICATION, v1.KIND.key, spec.cluster_name)
         pod_labels = labels | {MASTER_LABEL: "true", SERVING_LABEL: "true"}
         return replace(observed, new_copy=await observe_new_copy(resource, world, pod_labels))
     cluster_key, cluster = found

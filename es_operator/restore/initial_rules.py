@@ -5,7 +5,7 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.features.backups.one_time.restore import SKIP_INITIAL_RESTORE, initial_restore_name, skips_initial_restore
-from common.features.backups.recovery.search import CONDITION as SEARCH_CONDITION
+from common.features.backups.recovery.search import EARLIER_BACKUPS_IGNORED
 from common.sdk import OperationType, Plan, Reason, Step
 from es_operator.cluster.calls import RecordInitialRestore
 from es_operator.cluster.observation import Observation
@@ -78,7 +78,7 @@ def awaited_restore(observed: Observation) -> Reason | None:
     if requested is None or (requested.optional and observed.backup_search.found_nothing):
         message = f"{closed}, because its initial restore has not finished. To retry, create an ElasticsearchRestore"
         return Reason(RESTORE_FAILED, f"{message}. {skip}")
-    return Reason(RESTORING, f"{closed} until its backups are restored; see {SEARCH_CONDITION}. {skip}")
+    return Reason(RESTORING, f"{closed} until its backups are restored; see {EARLIER_BACKUPS_IGNORED}. {skip}")
 
 
 def _awaited_while_open(observed: Observation, name: str) -> Reason | None:

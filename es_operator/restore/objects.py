@@ -12,7 +12,7 @@ from common.features.backups.schedules.observation import SCHEDULE_LABEL
 from common.features.backups.workloads.arguments import bucket_options, without_empty
 from common.features.backups.workloads.job_pods import Manifest
 from common.features.backups.workloads.jobs import JobTemplate, SecretMount, build_cron_job, drill_name
-from common.features.certificates.secret_keys import CERTIFICATE, KEY
+from common.features.certificates.secret_keys import CERTIFICATE, PRIVATE_KEY
 from common.keys import label_keys
 from common.workload.manifests import container_security
 from es_operator.api.distribution import DISTRIBUTIONS
@@ -101,7 +101,7 @@ def restore_task(
     if recovery is None or recovery.rehearsal or target.access is None or not target.access.admin_certificate:
         return task
     # OpenSearch's security plugin lets no user restore the global state, or the indices that hold ISM policies.
-    admin = SecretMount(target.access.admin_certificate, (CERTIFICATE, KEY))
+    admin = SecretMount(target.access.admin_certificate, (CERTIFICATE, PRIVATE_KEY))
     return replace(task, secrets={**task.secrets, ADMIN_MOUNT: admin})
 
 

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from common.features.backups.lineage.model import encode_ancestry
 from common.features.backups.one_time.restore import initial_restore_manifest, initial_restore_name, without_nulls
 from common.features.backups.recovery.rules import await_choice, await_search
-from common.features.backups.recovery.search import Application, Origin
+from common.features.backups.recovery.search import Origin, SearchDriver
 from common.features.backups.workloads.arguments import default_destination, without_empty
 from common.sdk import Delete, Plan, Refused, Step, timestamp
 from common.workload.manifests import to_unstructured
@@ -22,7 +22,7 @@ from es_operator.restore.initial_observation import exists, initial_restore, is_
 from es_operator.restore.initial_rules import needs_another_attempt
 from es_operator.restore.recovery_sources import SOURCES_ANNOTATION, RecordedSource, RecoverySources, destination_id
 
-ELASTICSEARCH = Application(package="es_operator", reference="es", takes_over_prefix=False)
+ELASTICSEARCH = SearchDriver(package="es_operator", reference="es", takes_over_prefix=False)
 """Two clusters that write to one repository corrupt it, so a successor gets its own."""
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from common.features.resize.decision import BLOCKED_REASONS
+from common.features.resize.decision import RESIZE_BLOCKED_REASONS
 from common.operations.report import OPERATION_WAITS
 from common.sdk import Call, Plan, Reason, format_names, step, wait
 from es_operator.cluster.calls import EnableAllocation, ExcludeFromVoting, Flush, RestartNode
@@ -21,7 +21,7 @@ POLL_SECONDS_BY_REASON = {
     "Recovering": 4.0, "Red": 10.0, "LastShardCopy": 10.0, "SnapshotRuns": 10.0, "NodesMissing": 10.0,
     "ExcludedByHand": 10.0, "PodCannotEnd": 10.0, "PVCTerminating": 10.0, UPGRADE_WAITS: UPGRADE_POLL_SECONDS,
     OPERATION_WAITS: 10.0, "TakeoverStopped": 10.0, "NodeLabelMissing": 10.0, "NodesUnreadable": 10.0,
-    **dict.fromkeys(BLOCKED_REASONS, 10.0),
+    **dict.fromkeys(RESIZE_BLOCKED_REASONS, 10.0),
 }  # fmt: skip
 """Requeue delays by the reason that blocks the restart."""
 

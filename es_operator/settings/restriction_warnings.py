@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 
-from common.control.verdict import failing
+from common.control.verdict import failing_condition
 from common.sdk import Condition, SpecFinding
 from common.workload.pod_template import as_mapping
 from es_operator.cluster.observation import Observation
@@ -71,4 +71,4 @@ def _warning(reason: str, field: str, problem: str) -> SpecFinding:
 
 def _condition(findings: Iterable[SpecFinding]) -> Condition | None:
     found = list(findings)
-    return failing("Unrestricted", found) if found else None
+    return failing_condition("Unrestricted", found) if found else None

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from common.helm.record import ReleaseRecord
 from common.keys import user_keys
 from common.sdk import STATEFUL_SET, Condition, format_names
-from common.workload.names import KIND
+from common.workload.names import KIND_LABEL
 from es_operator.cluster.observation import Observation
 from es_operator.takeover.helm_rules import protection_steps
 
@@ -41,7 +41,7 @@ def _unprotected(observed: Observation) -> str:
     if absent := [group.name for group in observed.layout.groups if observed.workload_for(group) is None]:
         return (
             f"the operator has no StatefulSet {format_names(absent)}. If the chart has created its own again, delete "
-            f"that with --cascade=orphan, and then each of its pods that lacks the label {KIND}, one at a time"
+            f"that with --cascade=orphan, and then each of its pods that lacks the label {KIND_LABEL}, one at a time"
         )
     if any(protection_steps(observed)):
         return "the operator is still protecting the objects that the cluster needs"

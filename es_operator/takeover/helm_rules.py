@@ -10,7 +10,7 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
-from common.control.spec.retained import WHEN_DELETED, protected
+from common.control.spec.retained import WHEN_DELETED, protect_retained
 from common.helm.keep import missing_keep_annotations
 from common.kube.resource import DISRUPTION_BUDGET
 from common.sdk import SERVICE, STATEFUL_SET, Apply, Delete, Manifest, Plan, Retained, Step
@@ -84,7 +84,7 @@ def _guarded(helm: HelmObservation, step: Step) -> Iterator[Step]:
     services = {found.name: found for found in helm.objects if found.kind == SERVICE.kind}
     match step.action:
         case Apply(object={"kind": STATEFUL_SET.kind}) as apply if helm.may_delete_stateful_sets:
-            yield replace(step, action=replace(apply, object=protected(apply.object, _ALL_VOLUMES)))
+            yield replace(step, action=replace(apply, object=protect_retained(apply.object, _ALL_VOLUMES)))
         case Apply(object={"kind": SERVICE.kind, "metadata": meta}) as apply if meta["name"] in services:
             yield from _service_steps(services[meta["name"]], apply.object, step)
         case _:

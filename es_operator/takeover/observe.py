@@ -9,7 +9,7 @@ from common.kube import objects as kube
 from common.kube.lookup import Lookup
 from common.kube.resource import DISRUPTION_BUDGET
 from common.sdk import POD, PVC, SECRET, SERVICE, STATEFUL_SET, CustomResource, JsonDict, JsonMapping, World
-from common.workload.names import KIND
+from common.workload.names import KIND_LABEL
 from common.workload.payload import decode_spec
 from es_operator.api.secret_references import referenced_secrets
 from es_operator.client.cluster import Client, RequestFailed, Unreachable
@@ -75,7 +75,7 @@ def _record(observed: Observation, source: Source) -> TakeoverRecord | None:
 
 async def _source_set(observed: Observation, group: NodeGroup, lookup: Lookup) -> SourceSet | None:
     found = await lookup.live(STATEFUL_SET, observed.key.namespace, group.name, kube.StatefulSet)
-    if found is None or KIND in found.metadata.labels:
+    if found is None or KIND_LABEL in found.metadata.labels:
         return None
     spec = decode_spec(found, JsonDict)
     workload = parse_stateful_set(found)
@@ -100,7 +100,7 @@ async def _unlabeled_pods(observed: Observation, source: Source, lookup: Lookup)
         kept = group.node_set.pod_template.get("metadata", {}).get("labels") or {}
         for name in (name for name in group.nodes if observed.pod(name) is None):
             found = await lookup.live(POD, observed.key.namespace, name, kube.Pod)
-            if found is None or KIND in found.metadata.labels:
+            if found is None or KIND_LABEL in found.metadata.labels:
                 continue
             labels = found.metadata.labels
             selector = selectors.get(group.name)
@@ -113,7 +113,7 @@ async def _with_preconditions(observed: Observation, source: Source, world: Worl
     namespace = observed.key.namespace
     return replace(
         source,
-        claims=tuple((pvc.name, pvc.uid) for pvc in source.pvcs if KIND not in pvc.labels),
+        claims=tuple((pvc.name, pvc.uid) for pvc in source.pvcs if KIND_LABEL not in pvc.labels),
         transport_problem=await _transport_problem(observed, world),
         neighbors=tuple(map(_parse_service, await lookup.live_list(SERVICE, namespace, kube.RawObject))),
     )
@@ -162,7 +162,8 @@ async def _with_client_objects(
     budgets = {
         meta.name: meta.uid
         for meta in (found.metadata for found in await lookup.live_list(DISRUPTION_BUDGET, namespace, kube.Object))
-        if KIND not in meta.labels and (meta.name in names or meta.labels.get(ECK_CLUSTER_LABEL, "?") == record.eck)
+        if KIND_LABEL not in meta.labels
+        and (meta.name in names or meta.labels.get(ECK_CLUSTER_LABEL, "?") == record.eck)
     }
     enabled = observed.hub.pod_disruption_budget.enabled
     return replace(source, services=services, secrets=secrets, budgets=budgets if enabled else {})

@@ -18,7 +18,7 @@ from common.kube.lookup import Lookup
 from common.kube.resource import DISRUPTION_BUDGET, SERVICE_ACCOUNT
 from common.resources.fields import SUBDOMAIN_PATTERN
 from common.sdk import CONFIG_MAP, POD, PVC, SECRET, SERVICE, STATEFUL_SET, JsonDict, Key, Object, ObjectMeta, World
-from common.workload.names import INSTANCE, MANAGED_BY
+from common.workload.names import INSTANCE_LABEL, MANAGED_BY_LABEL
 from common.workload.pod_template import as_mapping
 from es_operator.api.secret_references import referenced_secrets
 from es_operator.api.v1 import ElasticsearchClusterSpec
@@ -149,7 +149,9 @@ async def _shared_objects(
         meta = msgspec.convert(live["metadata"], ObjectMeta)
         # The commit replaces the labels that mark a Service as part of a release.
         adopted = (
-            kind == SERVICE.kind and meta.labels.get(INSTANCE) == key.name and meta.labels.get(MANAGED_BY) == OPERATOR
+            kind == SERVICE.kind
+            and meta.labels.get(INSTANCE_LABEL) == key.name
+            and meta.labels.get(MANAGED_BY_LABEL) == OPERATOR
         )
         if adopted or release_of(meta.labels, meta.annotations) in releases:
             selector_keys = frozenset(live.get("spec", {}).get("selector", ()))

@@ -22,7 +22,7 @@ from common.features.certificates.parse import (
     parse_certificate,
 )
 from common.features.certificates.public_roots import public_roots
-from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY, STANDARD_KEYS
+from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, PRIVATE_KEY, STANDARD_KEYS
 from common.features.certificates.spec import Subject
 from common.kube.secrets import read_secret, secret_version
 from common.sdk import SECRET, ApiError, Client, Conflict, CustomResource, Key, Secret, World
@@ -101,7 +101,7 @@ async def _copied_files(call: CopyCertificate, source: Secret, world: World) -> 
     else:
         bundle = source.data[keys.ca_bundle]
     # cert-manager writes PKCS#1 or SEC 1 by default, and OpenSearch loads only PKCS#8.
-    return {CERTIFICATE: source.data[keys.certificate], KEY: as_pkcs8(source.data[keys.key]), CA_BUNDLE: bundle}
+    return {CERTIFICATE: source.data[keys.certificate], PRIVATE_KEY: as_pkcs8(source.data[keys.key]), CA_BUNDLE: bundle}
 
 
 def _renewed_files(renewal: Renewal, lifetime: float, now: float) -> dict[str, bytes]:
@@ -114,7 +114,7 @@ def _renewed_files(renewal: Renewal, lifetime: float, now: float) -> dict[str, b
 
 def _issued_files(ca: CompanyCA, subject: Subject, lifetime: float, now: float) -> dict[str, bytes]:
     pair = issue_certificate(ca.signer, subject, now, min(lifetime, ca.not_after - now))
-    return {CERTIFICATE: pair.certificate + ca.intermediates, KEY: pair.key, CA_BUNDLE: ca.bundle}
+    return {CERTIFICATE: pair.certificate + ca.intermediates, PRIVATE_KEY: pair.key, CA_BUNDLE: ca.bundle}
 
 
 async def publish_certificate(call: PublishCertificate, observed: Observation, world: World, client: Client) -> None:

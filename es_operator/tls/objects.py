@@ -11,7 +11,7 @@ from common.features.certificates.calls import PublishCaBundle
 from common.features.certificates.secret_keys import (
     CA_BUNDLE,
     CERTIFICATE,
-    KEY,
+    PRIVATE_KEY,
     STANDARD_KEYS,
     SecretKeys,
     certificate_volume,
@@ -50,7 +50,7 @@ ACCEPTED_SECRET_KEYS = (
 def certificate_keys(data: Collection[str]) -> SecretKeys | None:
     """Return the keys of the certificate in a Secret. ECK has one transport certificate for each pod; any will do."""
     pods = sorted(name.removesuffix(CERTIFICATE) for name in data if name.endswith(f".{CERTIFICATE}"))
-    return find_keys((*ACCEPTED_SECRET_KEYS, *(SecretKeys(pod + CERTIFICATE, pod + KEY) for pod in pods)), data)
+    return find_keys((*ACCEPTED_SECRET_KEYS, *(SecretKeys(pod + CERTIFICATE, pod + PRIVATE_KEY) for pod in pods)), data)
 
 
 def desired_certificates(key: Key, layout: Layout, tls: TLS, config: TlsConfig) -> DesiredCertificates:
@@ -126,7 +126,7 @@ def tls_settings(version: Version) -> dict[str, object]:
         lines |= {
             f"xpack.security.{part}.ssl.enabled": True,
             f"xpack.security.{part}.ssl.certificate": f"tls/{part}/{CERTIFICATE}",
-            f"xpack.security.{part}.ssl.key": f"tls/{part}/{KEY}",
+            f"xpack.security.{part}.ssl.key": f"tls/{part}/{PRIVATE_KEY}",
             f"xpack.security.{part}.ssl.certificate_authorities": [f"tls/{part}/{CA_BUNDLE}"],
         }
     return lines

@@ -14,7 +14,7 @@ from common.features.certificates.handshake_error import HandshakeError
 from common.features.certificates.observe import observe_managed
 from common.features.certificates.parse import InvalidCertificate, parse_certificate
 from common.features.certificates.publication import is_unpublished
-from common.features.certificates.secret_keys import CERTIFICATE, KEY
+from common.features.certificates.secret_keys import CERTIFICATE, PRIVATE_KEY
 from common.features.certificates.spec import BACKDATE_SECONDS, KeyPair, Subject
 from common.sdk import SERVICE, CustomResource, Key, ObservedCertificate, World
 from common.text import is_ip_address
@@ -112,7 +112,7 @@ async def observe_ca_rotation(
     if ca_secret is None or world.now < ca.not_before + BACKDATE_SECONDS + PROPAGATION_SECONDS:
         untrusting = pod_names if TRANSPORT in own_parts or layout.secrets.admin else ()
         return replace(observed, untrusting_pods=untrusting, stale=pod_names)
-    pair = KeyPair(ca_secret.data[CERTIFICATE], ca_secret.data[KEY])
+    pair = KeyPair(ca_secret.data[CERTIFICATE], ca_secret.data[PRIVATE_KEY])
     subject = Subject(common_name="probe", client=True)
     probe = await asyncio.to_thread(issue_certificate, pair, subject, world.now, PROBE_VALIDITY_SECONDS)
     fingerprints = await asyncio.gather(*(_served_fingerprints(addresses[p], own_parts, probe) for p in pod_names))

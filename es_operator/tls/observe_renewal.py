@@ -20,7 +20,7 @@ from common.features.certificates.parse import (
     only_certificates,
     parse_certificate,
 )
-from common.features.certificates.secret_keys import CA_BUNDLE, CA_KEY, CERTIFICATE, KEY, STANDARD_KEYS
+from common.features.certificates.secret_keys import CA_BUNDLE, CA_KEY, CERTIFICATE, PRIVATE_KEY, STANDARD_KEYS
 from common.features.certificates.spec import MAX_COMMON_NAME_LENGTH, Subject
 from common.features.certificates.verify import untrusted_issuer
 from common.keys import user_keys
@@ -49,8 +49,8 @@ class Renewal(Struct, frozen=True):
 
 def read_issuer(secret: Secret, chain: bytes, now: float) -> CompanyCA:
     """Return the CA that can renew a certificate without its clients noticing. Raises InvalidCertificate."""
-    if secret.metadata.name.endswith(ECK_CA_SUFFIX) and {CERTIFICATE, KEY} <= secret.data.keys():
-        secret = replace(secret, data={CA_BUNDLE: secret.data[CERTIFICATE], CA_KEY: secret.data[KEY]})
+    if secret.metadata.name.endswith(ECK_CA_SUFFIX) and {CERTIFICATE, PRIVATE_KEY} <= secret.data.keys():
+        secret = replace(secret, data={CA_BUNDLE: secret.data[CERTIFICATE], CA_KEY: secret.data[PRIVATE_KEY]})
         now = parse_certificate(secret.data[CA_BUNDLE]).not_before  # its key stays in use after its expiry
     ca = read_usable_ca(secret, now)
     if untrusted_issuer(chain, ca.bundle):

@@ -10,7 +10,7 @@ from common.features.certificates.company_ca import CompanyCA, read_company_ca
 from common.features.certificates.observe import observe_provided
 from common.features.certificates.parse import InvalidCertificate, load_certificates
 from common.features.certificates.public_roots import public_roots
-from common.features.certificates.secret_keys import CA_BUNDLE, CA_KEY, CERTIFICATE, KEY, missing_keys
+from common.features.certificates.secret_keys import CA_BUNDLE, CA_KEY, CERTIFICATE, PRIVATE_KEY, missing_keys
 from common.features.certificates.spec import Subject, renewal_time
 from common.features.certificates.verify import Usage, missing_usage, untrusted_issuer
 from common.kube.secrets import secret_version
@@ -74,7 +74,7 @@ def is_public(secret: Secret, part: str) -> bool:
     """Whether a certificate comes without its CA. Never for transport, where the CA admits nodes."""
     keys = certificate_keys(secret.data)
     has_bundle = keys is not None and bool(secret.data[keys.ca_bundle].strip())
-    return part == HTTP and {CERTIFICATE, KEY} <= secret.data.keys() and not has_bundle
+    return part == HTTP and {CERTIFICATE, PRIVATE_KEY} <= secret.data.keys() and not has_bundle
 
 
 def with_public_roots(secret: Secret, now: float) -> Secret:

@@ -53,7 +53,7 @@ def certificate_steps(observed: Observation) -> tuple[Step, ...]:
             not_after=observed.now + needed.lifetime_seconds,
         )
         tls = replace(tls, leaves={**tls.leaves, TRANSPORT: current})
-    steps = rules.certificate_steps(needed, tls, declared.context)
+    steps = rules.due_certificate_steps(needed, tls, declared.context)
     if observed.taking_over and not declared.may_remove_previous_ca:  # the nodes still need the source's CA
         steps = tuple(step for step in steps if not isinstance(step.action, CompleteRotation | RemovePreviousCas))
     return (*steps, *_copy_steps(observed), *_public_secret_steps(observed))

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from common.control.combine import combine
 from common.control.objects.closed_service import SERVICE_CLOSED
-from common.control.verdict import failing, findings
+from common.control.verdict import condition_findings, failing_condition
 from common.engine.application import Outcome, State
 from common.sdk import Condition, Plan, Reason, SpecFinding, Step, format_names, wait
 from es_operator.auth.observation import LoadUsers
@@ -82,8 +82,8 @@ def report_user_problems(observed: Observation, outcome: Outcome, conditions: Se
     found = [SpecFinding(reason.code, reason.message, error=False) for reason in _problems(observed, outcome)]
     if not found:
         return None
-    found += findings([condition for condition in conditions if condition.type == _CONDITION])
-    return Plan(conditions=(failing(_CONDITION, found),))
+    found += condition_findings([condition for condition in conditions if condition.type == _CONDITION])
+    return Plan(conditions=(failing_condition(_CONDITION, found),))
 
 
 def _problems(observed: Observation, outcome: Outcome) -> Iterator[Reason]:

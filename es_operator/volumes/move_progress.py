@@ -112,10 +112,10 @@ def is_known_to_fit(observed: Observation, group: NodeGroup) -> bool:
     """Whether the nodes have reported their disks, and nothing rules the move out."""
     reported = {disk.node for disk in observed.cluster.disks} if observed.cluster else set()
     data = {node.name for node in observed.cluster.nodes if node.data} if observed.cluster else set(group.nodes)
-    return reported.issuperset(data.intersection(group.nodes)) and move_problem(observed, group) is None
+    return reported.issuperset(data.intersection(group.nodes)) and node_set_move_problem(observed, group) is None
 
 
-def move_problem(observed: Observation, group: NodeGroup) -> Reason | None:
+def node_set_move_problem(observed: Observation, group: NodeGroup) -> Reason | None:
     """Return why a group's volumes cannot move until the user changes something."""
     members = member_group(observed, group)
     is_starting = members.recorded_move is None and moves.moves_data(members)
@@ -147,12 +147,12 @@ def _needed_bytes(observed: Observation, group: NodeGroup) -> int:
 
 def move_problems(observed: Observation) -> Iterator[Reason]:
     """Yield the problems of all groups."""
-    return filter(None, (move_problem(observed, group) for group in observed.layout.groups))
+    return filter(None, (node_set_move_problem(observed, group) for group in observed.layout.groups))
 
 
 def report_move(observed: Observation) -> Plan | None:
     """Report a move that is going on. One that is blocked or deferred has a condition instead."""
-    unblocked = (group for group in observed.layout.groups if move_problem(observed, group) is None)
+    unblocked = (group for group in observed.layout.groups if node_set_move_problem(observed, group) is None)
     names = [pvc.name for group in unblocked for pvc in remaining_pvcs(observed, group)]
     if not names or waits_for_window(observed.operations.window, _NEXT_STEP):
         names = [pvc.name for pvc in observed.replacing]

@@ -104,7 +104,7 @@ def _changed_class(observed: Observation) -> Condition | None:
     return None
 
 
-def unmoved_pvcs(observed: Observation, group: NodeGroup) -> list[ObservedPVC]:
+def pvcs_of_other_class(observed: Observation, group: NodeGroup) -> list[ObservedPVC]:
     """Return the PVCs of another class that no move replaces. The extra node of a move is removed with its PVC."""
     return [] if group.name == observed.move.group else moves.unmoved_pvcs(member_group(observed, group))
 
@@ -112,7 +112,7 @@ def unmoved_pvcs(observed: Observation, group: NodeGroup) -> list[ObservedPVC]:
 def _pvc_in_other_class(observed: Observation) -> Condition | None:
     """Report a PVC that was retained, restored or left by a move whose record is lost."""
     for group in observed.layout.groups:
-        for pvc in unmoved_pvcs(observed, group):
+        for pvc in pvcs_of_other_class(observed, group):
             message = (
                 f"PVC {pvc.name} uses StorageClass {pvc.storage_class}. To move it, set storageClassName to that "
                 f"class, and back to {group.storage_class} once the status reports the move."

@@ -22,4 +22,4 @@ def metadata(observed: Observation, name: str, annotations: Mapping[str, str] | 
 
 def selector(observed: Observation, **more: str) -> dict[str, str]:
     """Labels that select pods of this cluster."""
-    return {**names.selector(APPLICATION, observed.key.kind, observed.key.name), **more}
+    return {**names.selector_labels(APPLICATION, observed.key.kind, observed.key.name), **more}

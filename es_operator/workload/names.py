@@ -49,7 +49,7 @@ def layout_of(key: Key, resource: CustomResource, hub: ElasticsearchClusterSpec)
 
 def cluster_labels(key: Key, layout: Layout) -> dict[str, str]:
     """The labels of every object of a cluster."""
-    return {**names.labels(OPERATOR, APPLICATION, key.kind, key.name), **layout.user_labels}
+    return {**names.standard_labels(OPERATOR, APPLICATION, key.kind, key.name), **layout.user_labels}
 
 
 def settings_file(group: str, config: str) -> str:

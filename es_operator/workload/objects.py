@@ -57,7 +57,6 @@ from es_operator.workload.observation import Pod, Workload
 VERSION_ANNOTATION = core_keys.VERSION
 IMAGE_ANNOTATION = es_keys.ORIGINAL_IMAGE
 """The image before the mirror was applied, so that a cluster whose upgrade is blocked follows a change of mirror."""
-WHEN_SCALED_DOWN_ANNOTATION = retained.WHEN_SCALED_DOWN_ANNOTATION
 """Records the PVC policy for drained nodes on the StatefulSet, so that it outlives the node set's removal."""
 DEFAULTS_ANNOTATION = es_keys.POD_DEFAULTS
 """Annotation of pods that have the preStop hook and the node attribute, which 0.1.0 did not set."""
@@ -74,7 +73,7 @@ def workload_manifest(observed: Observation, group: NodeGroup, release: Release,
     if observed.environment.registry.image(effective.image) != effective.image:
         annotations[IMAGE_ANNOTATION] = effective.image
     if group.workload == "StatefulSet":
-        annotations[WHEN_SCALED_DOWN_ANNOTATION] = group.node_set.storage.when_scaled_down
+        annotations[retained.WHEN_SCALED_DOWN_ANNOTATION] = group.node_set.storage.when_scaled_down
     if (volume := _created_for(observed, group)) is not None:
         annotations |= created_for_annotation(volume)
     defaults = pod_defaults(observed, group, effective)

@@ -26,7 +26,6 @@ from es_operator.workload.objects import (
     IMAGE_ANNOTATION,
     TEMPLATE_HASH_ANNOTATION,
     VERSION_ANNOTATION,
-    WHEN_SCALED_DOWN_ANNOTATION,
 )
 from es_operator.workload.observation import Pod, Workload
 

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 
 from msgspec import Struct
 
-from common.resources.kind import AGE
+from common.resources.kind import AGE_COLUMN
 from common.sdk import Column, CustomResource, JsonDict, JsonMapping, LegacyAPI, Refused
 from etcd_operator.api.v1_security import TLS
 
@@ -31,7 +31,7 @@ CLUSTER_COLUMNS = (
     Column("Version", ".status.currentVersion"),
     Column("Phase", ".status.phase"),
     Column("Available", '.status.conditions[?(@.type=="Available")].status'),
-    AGE,
+    AGE_COLUMN,
 )
 NO_TLS = TLS(mode="Off")
 """The legacy kinds default to plaintext."""

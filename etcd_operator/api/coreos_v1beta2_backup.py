@@ -8,7 +8,7 @@ from typing import Annotated
 from msgspec import Meta, Struct, field
 
 from common.resources.fields import ObjectName, Text
-from common.resources.kind import AGE
+from common.resources.kind import AGE_COLUMN
 from common.sdk import Column, Embedded, JsonDict, JsonMapping, Kind, LegacyAPI, OneShot, Readiness, Resource, doc
 
 MIN_TIMEOUT_SECONDS = 30.0
@@ -119,7 +119,7 @@ KIND = Kind(
         Column("Succeeded", ".status.succeeded", "boolean"),
         Column("Last", ".status.lastSuccessDate", "date"),
         Column("Reason", ".status.Reason", priority=1),
-        AGE,
+        AGE_COLUMN,
     ),
     preserve_unknown=True,
     legacy=LegacyAPI(ignored_fields=ignored_fields),

@@ -7,7 +7,7 @@ from typing import Annotated
 from msgspec import Struct, field
 
 from common.resources.fields import ObjectName
-from common.resources.kind import AGE
+from common.resources.kind import AGE_COLUMN
 from common.sdk import Column, Embedded, Kind, LegacyAPI, OneShot, Readiness, Resource, doc
 from etcd_operator.api.coreos_v1beta2_backup import S3Source, unsupported_sources
 
@@ -39,7 +39,7 @@ KIND = Kind(
         Column("Succeeded", ".status.succeeded", "boolean"),
         Column("Phase", ".status.phase"),
         Column("Reason", ".status.reason", priority=1),
-        AGE,
+        AGE_COLUMN,
     ),
     preserve_unknown=True,
     legacy=LegacyAPI(ignored_fields=unsupported_sources),

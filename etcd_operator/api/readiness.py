@@ -1,8 +1,8 @@
 """How the reasons of an etcd cluster affect its Ready condition."""
 
 from common.control.verdict import RESIZED_IN_PLACE
-from common.features.resize.decision import BLOCKED_REASONS
-from common.features.volumes.rules import BLOCKED_REASONS as VOLUMES_BLOCKED
+from common.features.resize.decision import RESIZE_BLOCKED_REASONS
+from common.features.volumes.rules import VOLUMES_BLOCKED_REASONS
 from common.sdk import Readiness
 
 CLUSTER_READINESS = Readiness(
@@ -27,8 +27,8 @@ CLUSTER_READINESS = Readiness(
             "StandbyPromoted",
             "UpgradeRefused",
             "UpgradeStalled",
-            *VOLUMES_BLOCKED,
-            *BLOCKED_REASONS,
+            *VOLUMES_BLOCKED_REASONS,
+            *RESIZE_BLOCKED_REASONS,
         }
     ),
     routine=frozenset({"Authenticating", "Defragmenting", "Rebalancing", "RotatingAuthority", "TidyingUp"}),

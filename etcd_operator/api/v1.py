@@ -30,7 +30,7 @@ from common.resources.fields import (
     check_pvc_spec,
     keyed,
 )
-from common.resources.kind import AGE
+from common.resources.kind import AGE_COLUMN
 from common.sdk import (
     ClientService,
     Column,
@@ -72,7 +72,7 @@ COLUMNS = (
     Column("Phase", ".status.phase"),
     Column("Available", '.status.conditions[?(@.type=="Available")].status'),
     Column("Reason", '.status.conditions[?(@.type=="Progressing")].reason', priority=1),
-    AGE,
+    AGE_COLUMN,
 )
 
 

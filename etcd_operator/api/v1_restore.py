@@ -6,7 +6,7 @@ from typing import Annotated
 
 from msgspec import Struct
 
-from common.features.backups.one_time.kinds import KEY, MESSAGE, PHASE, CopyOf, run_kind
+from common.features.backups.one_time.kinds import KEY_COLUMN, MESSAGE_COLUMN, PHASE_COLUMN, CopyOf, run_kind
 from common.resources.fields import CompletionTime, StartTime
 from common.sdk import Column, Conditions, Label, ObservedGeneration, Resource, doc
 from etcd_operator.api.v1 import EtcdClusterSpec, RestoreFrom
@@ -55,7 +55,7 @@ KIND = run_kind(
     Resource("data.triad.dev", "v1", "EtcdRestore", "etcdrestores"),
     EtcdRestoreSpec,
     EtcdRestoreStatus,
-    columns=(PHASE, Column("Revision", ".status.revision", "integer"), KEY, MESSAGE),
+    columns=(PHASE_COLUMN, Column("Revision", ".status.revision", "integer"), KEY_COLUMN, MESSAGE_COLUMN),
     doc="A one-time restore of an etcd cluster from a snapshot or a continuous backup.",
     revision=11,
 )

@@ -7,7 +7,14 @@ from typing import Annotated
 from msgspec import Struct
 
 from common.features.backups.api import SnapshotPhase, StatusBucket
-from common.features.backups.one_time.kinds import KEY, PHASE, SIZE, BaseRunStatus, SnapshotDestination, run_kind
+from common.features.backups.one_time.kinds import (
+    KEY_COLUMN,
+    PHASE_COLUMN,
+    SIZE_COLUMN,
+    BaseRunStatus,
+    SnapshotDestination,
+    run_kind,
+)
 from common.resources.fields import StatusMessage
 from common.sdk import (
     Column,
@@ -42,7 +49,7 @@ KIND = run_kind(
     Resource("data.triad.dev", "v1", "EtcdSnapshot", "etcdsnapshots"),
     EtcdSnapshotSpec,
     EtcdSnapshotStatus,
-    columns=(PHASE, Column("Revision", ".status.revision", "integer"), SIZE, KEY),
+    columns=(PHASE_COLUMN, Column("Revision", ".status.revision", "integer"), SIZE_COLUMN, KEY_COLUMN),
     doc="An on-demand snapshot of an etcd cluster.",
     revision=5,
 )

@@ -91,7 +91,7 @@ class SnapshotOptions(Struct, frozen=True, kw_only=True):
 def snapshot_task(source: SnapshotSource, options: SnapshotOptions) -> JobTemplate:
     """Return the Job template for one snapshot run."""
     key = source.key
-    labels = names.labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
+    labels = names.standard_labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
     tls = {"tls": SecretMount(source.tls_secret, source.tls_keys)} if source.tls_secret else {}
     login = {"login": SecretMount(source.password.name, (source.password.key,))} if source.password else {}
     return JobTemplate(

@@ -42,7 +42,7 @@ SNAPSHOT_FORMAT = SnapshotJobFormat(SNAPSHOT_APPLICATION, SnapshotTaken, _parse_
 
 def copy_pod(key: Key, spec: v1.EtcdClusterSpec) -> CopyPod:
     """Return how the Jobs of scheduled copies and of the search run."""
-    labels = names.labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
+    labels = names.standard_labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
     return CopyPod("etcd_operator", labels, with_container_user(spec.pod_template, CONTAINER), spec.jobs)
 
 

@@ -12,7 +12,7 @@ from common.cli.features.cluster import Cluster
 from common.cli.status.probe import scrape
 from common.features.backups.workloads.arguments import default_destination
 from common.features.backups.workloads.job_pods import with_container_user
-from common.features.copies.spec import part
+from common.features.copies.spec import nested_mapping
 from common.features.copies.template import detach_certificates, detach_claim, detach_fields
 from common.resources.decode import decode_spec
 from common.sdk import CustomResource, JobSettings
@@ -45,7 +45,7 @@ class EtcdBackups(Backup):
         return [
             *detach_fields(spec, "spec", "standby", "importFrom"),
             *detach_certificates(spec, "peerSecret", "serverSecret", "clientSecret"),
-            *detach_claim(part(spec, "storage", "claimSpec"), "spec.storage.claimSpec"),
+            *detach_claim(nested_mapping(spec, "storage", "claimSpec"), "spec.storage.claimSpec"),
             *super().detach(spec),
         ]
 
@@ -78,7 +78,7 @@ class EtcdBackups(Backup):
         spec = self.hub_spec(subject.resource) if subject.resource else None
         template = spec.pod_template if spec else {}
         return JobPod(
-            names.labels(etcd_names.OPERATOR, SNAPSHOT_APPLICATION, subject.kind.key, subject.name),
+            names.standard_labels(etcd_names.OPERATOR, SNAPSHOT_APPLICATION, subject.kind.key, subject.name),
             with_container_user(without_fixed_ids(template) if assigned_uids else template, etcd_names.CONTAINER),
             spec.jobs if spec else JobSettings(),
         )

@@ -9,7 +9,7 @@ from common.cli.doctor.permissions import permissions
 from common.cli.doctor.profile import Alerts, Profile
 from common.cli.doctor.survey import Namespace
 from common.cli.reasons import Arguments, explain
-from common.cli.status.state import conditions
+from common.cli.status.state import conditions_by_type
 from common.kube.resource import CRON_JOB
 from common.sdk import JOB, POD, PVC, CustomResource, Key
 from etcd_operator.api.hub import hub_of
@@ -29,7 +29,7 @@ def secret_names(resource: CustomResource) -> frozenset[str]:
 def check_continuous_backups(namespace: Namespace) -> Iterator[Finding]:
     """Report what the operator last learned from the streamers, including a permission that it lacks for them."""
     for cluster in namespace.clusters:
-        if (found := conditions(cluster).get(STREAM_CONDITION)) is None:
+        if (found := conditions_by_type(cluster).get(STREAM_CONDITION)) is None:
             continue
         message = f"{cluster.name}: {found.message}"
         arguments = Arguments(cluster.argument, f"-n {namespace.name}")

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from common.cli.features.cluster import Cluster
-from common.cli.features.status import Facts, Summary, known
+from common.cli.features.status import Facts, Summary, known_facts
 from common.cli.features.values import mappings, value
 from common.sdk import ClusterKind, Resource
 from etcd_operator.cli import APPLICATION
@@ -36,7 +36,7 @@ def facts(cluster: Cluster, pods: Sequence[Object]) -> Facts:
     """Read the members as the operator last saw them."""
     status = cluster.object.get("status")
     members = {
-        value(member, str, "name"): known(
+        value(member, str, "name"): known_facts(
             {
                 "role": value(member, str, "role").lower(),
                 "version": value(member, str, "version"),
@@ -52,7 +52,9 @@ def facts(cluster: Cluster, pods: Sequence[Object]) -> Facts:
         "targetVersion": value(status, str, "targetVersion"),
         "continuousBackup": list(mappings(status, "continuousBackup")),
     }
-    return Facts({**_leader(members), **details, **known({"standby": value(status, dict, "standby") or None})}, members)
+    return Facts(
+        {**_leader(members), **details, **known_facts({"standby": value(status, dict, "standby") or None})}, members
+    )
 
 
 def live_facts(api: Api, cluster: Cluster, running: Sequence[Object]) -> Facts:
@@ -72,8 +74,8 @@ def live_facts(api: Api, cluster: Cluster, running: Sequence[Object]) -> Facts:
 
 def _member(samples: dict[str, float]) -> dict[str, object]:
     role = next((role for role in ("leader", "learner") if samples.get(f"etcd_server_is_{role}")), "follower")
-    return known({"role": role, "dataBytes": int(samples.get("etcd_mvcc_db_total_size_in_bytes", 0)) or None})
+    return known_facts({"role": role, "dataBytes": int(samples.get("etcd_mvcc_db_total_size_in_bytes", 0)) or None})
 
 
 def _leader(members: dict[str, dict[str, object]]) -> dict[str, object]:
-    return known({"leader": next((name for name, m in members.items() if m.get("role") == "leader"), "")})
+    return known_facts({"leader": next((name for name, m in members.items() if m.get("role") == "leader"), "")})

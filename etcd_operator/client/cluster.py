@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING, Any
 from msgspec.structs import replace
 
 from common.features.certificates.handshake_error import HandshakeError, parse_handshake_error
-from common.kube.address import endpoint, timeout_for
+from common.kube.address import host_and_port, timeout_for
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.auth.login import PasswordCredentials
 from etcd_operator.client.channel import (
@@ -306,7 +306,7 @@ async def session(
     """Connect to the member at an address, with the TLS settings and the passwords that the credentials have."""
     from aetcd import rpc
 
-    host, port = endpoint(address, port)
+    host, port = host_and_port(address, port)
     channel = _channel(rpc, f"[{host}]:{port}" if ":" in host else f"{host}:{port}", credentials)
     if isinstance(credentials, PasswordCredentials):
         channel = LoginChannel(rpc, channel, credentials, timeout_for(address, WRITE_TIMEOUT_SECONDS))

@@ -12,7 +12,7 @@ from yarl import URL
 
 from common.features.certificates.handshake import load_key_pair
 from common.features.certificates.spec import KeyPair
-from common.kube.address import endpoint, timeout_for
+from common.kube.address import host_and_port, timeout_for
 from common.limits.http import read_body
 from etcd_operator.tls.observation import Credentials
 
@@ -31,7 +31,7 @@ async def http_get(
     address: str, port: int, path: str, *, seconds: float, max_bytes: int, credentials: Credentials | None = None
 ) -> Response | None:
     """Return None if the request fails or is redirected. Raises ResponseTooLarge. A CA selects HTTPS."""
-    host, port = endpoint(address, port)
+    host, port = host_and_port(address, port)
     secured = credentials if credentials is not None and credentials.ca_bundle else None
     timeout = aiohttp.ClientTimeout(total=timeout_for(address, seconds))
     try:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from common.limits.memory import charge
+from common.limits.memory import reserve_memory
 from common.sdk import ResponseTooLarge
 
 MAX_MESSAGE_BYTES = 1 << 20
@@ -18,7 +18,7 @@ def checked(response: Any, address: str) -> Any:
     if len(getattr(response, "members", ())) > MAX_MEMBERS:
         raise ResponseTooLarge(f"The response from {address} lists more than {MAX_MEMBERS} members")
     if not isinstance(response, bool):  # the result of a login
-        charge(response.ByteSize() * _EXPANSION, address)
+        reserve_memory(response.ByteSize() * _EXPANSION, address)
     return response
 
 

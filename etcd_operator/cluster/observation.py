@@ -208,7 +208,7 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
     @property
     def was_available(self) -> bool:
         """Whether the resource, or the one that it was exported from, has ever been available."""
-        return inventory.ANNOTATION in self.meta.annotations
+        return inventory.INVENTORY_ANNOTATION in self.meta.annotations
 
     @property
     def never_had_volumes(self) -> bool:

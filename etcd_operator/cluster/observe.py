@@ -43,7 +43,7 @@ from common.sdk import (
 )
 from common.text import epoch
 from common.workload.manifests import has_previous_owner
-from common.workload.names import selector
+from common.workload.names import selector_labels
 from common.workload.payload import stored_data
 from etcd_operator.api import v1
 from etcd_operator.api.hub import hub_of
@@ -131,7 +131,7 @@ async def observe_live(key: Key, resource: CustomResource, world: World, client:
     """Observe the cluster without the caches, immediately before a disruptive step."""
     namespace = key.namespace
     name = key.name
-    owned = ",".join(f"{k}={v}" for k, v in selector(APPLICATION, key.kind, name).items())
+    owned = ",".join(f"{k}={v}" for k, v in selector_labels(APPLICATION, key.kind, name).items())
     pods, _ = await client.list_(POD, namespace, Pod, label_selector=owned)
     pvcs, _ = await client.list_(PVC, namespace, PersistentVolumeClaim)
     names = {f"{DATA_VOLUME}-{name}-{i}" for i in range(MAX_MEMBERS)}

@@ -8,8 +8,8 @@ from common.control.objects.closed_service import ServiceState, closed_condition
 from common.control.objects.pvc_protection import terminating_pvcs_condition
 from common.features.backups.recovery.search import BACKUPS_EXIST, DIVERGED, PROMOTED, SEARCH_FAILED
 from common.features.certificates.handshake_error import HANDSHAKE_FAILED
-from common.features.resize.decision import BLOCKED_REASONS as RESIZE_BLOCKED
-from common.features.volumes.rules import BLOCKED_REASONS as VOLUMES_BLOCKED
+from common.features.resize.decision import RESIZE_BLOCKED_REASONS
+from common.features.volumes.rules import VOLUMES_BLOCKED_REASONS
 from common.sdk import Condition, Plan, SpecFinding, timestamp
 from etcd_operator.api import coreos_v1beta1
 from etcd_operator.api.images import schema_1_warning
@@ -73,8 +73,8 @@ _BLOCKED_REASONS = frozenset(
         "ImportBlocked",
         "ImportSnapshotFailed",
         HANDSHAKE_FAILED,
-        *RESIZE_BLOCKED,
-        *VOLUMES_BLOCKED,
+        *RESIZE_BLOCKED_REASONS,
+        *VOLUMES_BLOCKED_REASONS,
     }
 )
 _NOT_PROGRESSING_REASONS = frozenset({"MembersDown", "ImportAborted", *_BLOCKED_REASONS, *_FAILED_REASONS})

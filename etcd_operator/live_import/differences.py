@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from common.control.verdict import failing
+from common.control.verdict import failing_condition
 from common.sdk import Condition, JsonMapping, Resources, SpecFinding, format_names
 from common.workload.pod_template import as_mapping, as_mappings, find_container
 from etcd_operator.cluster.observation import Observation
@@ -58,7 +58,7 @@ def source_condition(observed: Observation) -> Condition | None:
     can_block = observed.import_state is not None and observed.import_state.stage in ("Checking", "Joining")
     reason = "SourceDiffers" if observed.source_workload.pod_specs else "SourceNotChecked"
     found = [SpecFinding(reason, str(d), "spec.importFrom", d.blocks and can_block) for d in differences(observed)]
-    return failing(SOURCE_MATCHED, found) if found else None
+    return failing_condition(SOURCE_MATCHED, found) if found else None
 
 
 def _all_differences(observed: Observation) -> Iterator[Difference]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from common.sdk import format_names
-from common.workload.names import KIND
+from common.workload.names import KIND_LABEL
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.workload.names import object_labels, pod_selector
 
@@ -39,7 +39,7 @@ def leftover_risks(observed: Observation) -> Iterator[tuple[str, str]]:
 def _is_merged(observed: Observation, selector: Mapping[str, str]) -> bool:
     """Helm restores the chart's labels in a selector, and keeps those that the user has added."""
     ours = object_labels(observed.key)
-    if KIND not in selector or selector.get("etcd_cluster") != observed.key.name:
+    if KIND_LABEL not in selector or selector.get("etcd_cluster") != observed.key.name:
         return False
     return any(ours.get(key) != value for key, value in selector.items() if key.startswith("app.kubernetes.io/"))
 

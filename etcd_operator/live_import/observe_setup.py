@@ -12,7 +12,7 @@ from common.features.backups.schedules.observe import find_missing_secrets
 from common.kube.lookup import Lookup, LookupForbidden
 from common.kube.resource import DISRUPTION_BUDGET
 from common.sdk import CONFIG_MAP, POD, PVC, SERVICE, STATEFUL_SET, Object, RawObject, World
-from common.workload.names import MANAGED_BY
+from common.workload.names import MANAGED_BY_LABEL
 from common.workload.payload import decode_spec
 from etcd_operator.api.v1_import import ImportFrom
 from etcd_operator.auth.login import password_text, with_passwords
@@ -86,7 +86,7 @@ async def find_conflicts(observed: Observation, requested: ImportFrom, lookup: L
     try:
         for kind, candidate in needed:
             found = await lookup.get(kind, namespace, candidate, RawObject if kind == SERVICE else Object)
-            if found is not None and found.metadata.labels.get(MANAGED_BY) != OPERATOR:
+            if found is not None and found.metadata.labels.get(MANAGED_BY_LABEL) != OPERATOR:
                 conflicts.append(
                     f"{kind.kind} {candidate} already exists, and an import never adopts an object; create the "
                     "EtcdCluster under another name"

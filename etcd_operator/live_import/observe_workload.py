@@ -17,14 +17,14 @@ from common.kube.errors import Forbidden
 from common.kube.lookup import Lookup, LookupForbidden
 from common.kube.resource import CRON_JOB
 from common.sdk import POD, SECRET, SERVICE, STATEFUL_SET, JsonMapping, Object, ObjectMeta, PodStatus
-from common.workload.names import INSTANCE, MANAGED_BY
+from common.workload.names import INSTANCE_LABEL, MANAGED_BY_LABEL
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.live_import.workload import SourceService, SourceWorkload
 from etcd_operator.workload.names import OPERATOR
 from etcd_operator.workload.secrets import pod_template_secrets, read_secrets
 
-_CHART_LABELS = ("app.kubernetes.io/name", INSTANCE)
-_NOT_OURS = f"{MANAGED_BY}!={OPERATOR}"
+_CHART_LABELS = ("app.kubernetes.io/name", INSTANCE_LABEL)
+_NOT_OURS = f"{MANAGED_BY_LABEL}!={OPERATOR}"
 
 
 class _Whole(Object, kw_only=True):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY
+from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, PRIVATE_KEY
 from common.features.rehearsal.application import RehearsalApplication
 from common.features.rehearsal.values import CheckAccess
 from common.sdk import CustomResource, World
@@ -24,7 +24,7 @@ from etcd_operator.tls.observation import TLS_OFF
 from etcd_operator.workload.names import OPERATOR, image_for_version
 from etcd_operator.workload.observe_pods import exited_as_nonmember, last_log_message
 
-_CERTIFICATE_FILES = {"ETCDCTL_CACERT": CA_BUNDLE, "ETCDCTL_CERT": CERTIFICATE, "ETCDCTL_KEY": KEY}
+_CERTIFICATE_FILES = {"ETCDCTL_CACERT": CA_BUNDLE, "ETCDCTL_CERT": CERTIFICATE, "ETCDCTL_KEY": PRIVATE_KEY}
 _CERTIFICATE_VOLUME = "client-tls"
 
 

@@ -46,7 +46,7 @@ async def find_source(original: CustomResource, world: World) -> CopySource | Re
     ]
     if reported:
         restore = _with_later_writes(observed, max(reported, key=lambda backup: epoch(backup.time)).restore)
-    elif observed.spec.snapshots and original.condition(search.CONDITION).get("status") != "True":
+    elif observed.spec.snapshots and original.condition(search.EARLIER_BACKUPS_IGNORED).get("status") != "True":
         restore = InitialRestore(destination=_with_prefix(observed, observed.spec.snapshots[0].destination))
     else:
         problem = f"Cluster {observed.key.name} reports no backup since its resource was created"

@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from msgspec.structs import replace
 
 from common.control.errors import failures
-from common.control.reporting.one_shot import block
+from common.control.reporting.one_shot import block_repeat
 from common.control.spec import accepted_spec
 from common.features.backups.one_time.on_demand import (
     FINAL_PHASES,
@@ -237,7 +237,7 @@ def analyze(observed: EtcdRestoreObservation) -> Plan:
         return _in_progress(observed, "Verifying", f"Cluster {observed.cluster} is selecting its initial snapshot")
     if observed.repeats is not None:
         message = f"{observed.cluster} was restored from {observed.repeats.source} at {observed.repeats.time}"
-        return block("AlreadyRestored", message)
+        return block_repeat("AlreadyRestored", message)
     return _select_snapshot(observed, observed.context)
 
 
@@ -361,7 +361,7 @@ def _blocker(key: Key, cluster: CustomResource, spec: EtcdClusterSpec, record: C
         return f"Cluster {key.name} must be fixed first: {accepted.get('message', '')}"
     if deleted := [pvc.metadata.name for pvc in world.owned(key, PVC) if pvc.metadata.deletion_timestamp]:
         return f"PVC {', '.join(deleted)} is being deleted; see the AtRisk condition of {key.name}"
-    pods = [p for p in world.owned(key, POD) if p.metadata.labels.get(names.APPLICATION) == APPLICATION]
+    pods = [p for p in world.owned(key, POD) if p.metadata.labels.get(names.APPLICATION_LABEL) == APPLICATION]
     stuck = {p.metadata.name: p for p in pods if is_stuck_terminating(p, world.now)}
     if can_restore_without(stuck, record, spec.size):
         return ""

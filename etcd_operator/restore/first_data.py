@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from common.features.backups.one_time.restore import skips_initial_restore
-from common.features.backups.recovery.search import Application
+from common.features.backups.recovery.search import SearchDriver
 from etcd_operator.api import v1
 from etcd_operator.cluster.observation import Observation
 
-ETCD = Application(package="etcd_operator", reference="etcd")
+ETCD = SearchDriver(package="etcd_operator", reference="etcd")
 
 
 def lineage_decides(observed: Observation) -> bool:

@@ -204,7 +204,7 @@ def drill_cron_job(observed: Observation, schedule: EtcdSchedule, *, suspend: bo
     prefix = key_prefix(schedule.destination, context.namespace, context.cluster)
     target = RecoveryTarget() if streaming_schedules([schedule]) else None
     source = RestoreSource(destination=schedule.destination, prefix=prefix, target=target, backups_of=observed.meta.uid)
-    labels = names.labels(OPERATOR, RESTORE_APPLICATION, context.kind, context.cluster)
+    labels = names.standard_labels(OPERATOR, RESTORE_APPLICATION, context.kind, context.cluster)
     labels |= {RESTORE_PART_LABEL: "drill", SCHEDULE_LABEL: schedule.name}
     bring = {"name": "bring", "image": context.image, "arguments": drill_args(source, version)}
     put = {"name": "put", "image": image, "command": restore_command(parsed), "arguments": drill_restore_args()}
@@ -274,7 +274,7 @@ def _pod_template(
 def _job(
     context: JobContext, id_: str, part: RestoreJobType, *, resource_name: str = "", member: str = "", **pod: Any
 ) -> Manifest:
-    labels = names.labels(OPERATOR, RESTORE_APPLICATION, context.kind, context.cluster)
+    labels = names.standard_labels(OPERATOR, RESTORE_APPLICATION, context.kind, context.cluster)
     labels |= {RESTORE_ID_LABEL: id_, RESTORE_PART_LABEL: part}
     labels |= without_empty({RESTORE_MEMBER_LABEL: member, RESTORE_NAME_LABEL: resource_name})
     name = "-".join(filter(None, (context.cluster[:36].rstrip("-"), part, member.rpartition("-")[2], id_)))

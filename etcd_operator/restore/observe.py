@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 
 import msgspec
 
-from common.control.errors.failures import FAILED
+from common.control.errors.failures import RECONCILE_FAILED
 from common.control.metadata.manifests import built_hash
 from common.control.reporting.one_shot import may_run
 from common.features.backups.one_time.on_demand import FINAL_PHASES
@@ -157,7 +157,7 @@ def pending_requests(
 
 
 def _obstacle(restore: CustomResource, now: float) -> str:
-    verifying = restore.status.get("phase") == "Verifying" and not restore.condition(FAILED)
+    verifying = restore.status.get("phase") == "Verifying" and not restore.condition(RECONCILE_FAILED)
     return "" if verifying else reported_obstacle(restore, now)
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from common.control.reporting.one_shot import RUN, is_tool_managed
+from common.control.reporting.one_shot import RUN_ANNOTATION, is_tool_managed
 from common.sdk import CustomResource, JsonDict
 from etcd_operator.restore.observation import RestoreSource
 from etcd_operator.restore.recovery import FinishedRecovery, RecoveryState
@@ -26,7 +26,7 @@ def find_earlier_run(
 
     Release 0.1.0 recorded the snapshot but not the resource's name, so only the source can be compared.
     """
-    if source is None or not is_tool_managed(resource) or resource.metadata.annotations.get(RUN):
+    if source is None or not is_tool_managed(resource) or resource.metadata.annotations.get(RUN_ANNOTATION):
         return None
     unclaimed = (done for done in progress.finished if done.snapshot and not done.asked_by and done.id not in existing)
     return next((done for done in unclaimed if _could_have_selected(source, done)), None)

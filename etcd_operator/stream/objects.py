@@ -38,7 +38,7 @@ def stream_deployment(observed: Observation, schedule: EtcdSchedule) -> Manifest
         task,
         program="stream",
         arguments=[module, "stream", *options, f"--port={STREAM_PORT}"],
-        labels={**selector, names.MANAGED_BY: OPERATOR},
+        labels={**selector, names.MANAGED_BY_LABEL: OPERATOR},
         pod_patch=TEMPLATES.render(
             "stream_pod",
             port=STREAM_PORT,
@@ -58,7 +58,7 @@ def stream_pod_monitor(observed: Observation, schedule: EtcdSchedule, streamer: 
     owner = {"apiVersion": DEPLOYMENT.api_version, "kind": DEPLOYMENT.kind, "name": streamer.name, "uid": streamer.uid}
     name = f"{observed.key.name}.stream.{schedule.name}"  # no cluster, and so no members' PodMonitor, has a dot
     selector = _selector(observed.key, schedule)
-    metadata = object_metadata(observed.key.namespace, name, {**selector, names.MANAGED_BY: OPERATOR}, owner)
+    metadata = object_metadata(observed.key.namespace, name, {**selector, names.MANAGED_BY_LABEL: OPERATOR}, owner)
     return TEMPLATES.render("stream_pod_monitor", metadata=metadata, selector=selector)
 
 
@@ -69,7 +69,7 @@ def _max_request_bytes(observed: Observation) -> int:
 
 
 def _selector(key: Key, schedule: EtcdSchedule) -> dict[str, str]:
-    return {**names.selector(STREAM_APPLICATION, key.kind, key.name), SCHEDULE_LABEL: schedule.name}
+    return {**names.selector_labels(STREAM_APPLICATION, key.kind, key.name), SCHEDULE_LABEL: schedule.name}
 
 
 def _long_running(spec: Manifest, settings: JobSettings) -> Manifest:

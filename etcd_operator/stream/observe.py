@@ -12,7 +12,7 @@ from common.kube.objects import Deployment
 from common.kube.resource import DEPLOYMENT
 from common.sdk import POD, JsonMapping, Key, Pod, ResponseTooLarge, World
 from common.text import epoch
-from common.workload.names import APPLICATION
+from common.workload.names import APPLICATION_LABEL
 from common.workload.pod import start_error
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.api.v1_stream import ContinuousBackupStatus
@@ -26,7 +26,9 @@ _NONE = ObservedStreams()
 
 async def observe_streams(key: Key, spec: EtcdClusterSpec, status: JsonMapping, world: World) -> ObservedStreams:
     """Observe the streamers. A cluster without any costs one lookup in a cache."""
-    deployments = [d for d in world.owned(key, DEPLOYMENT) if d.metadata.labels.get(APPLICATION) == STREAM_APPLICATION]
+    deployments = [
+        d for d in world.owned(key, DEPLOYMENT) if d.metadata.labels.get(APPLICATION_LABEL) == STREAM_APPLICATION
+    ]
     if not deployments and not any(schedule.continuous for schedule in spec.snapshots):
         return _NONE
     condition: JsonMapping = next((c for c in status.get("conditions") or () if c.get("type") == STREAM_CONDITION), {})
@@ -58,7 +60,7 @@ async def _observe_streamer(key: Key, deployment: Deployment, world: World) -> O
 def _is_streamer_of(pod: Pod, schedule: str) -> bool:
     labels = pod.metadata.labels
     ended = pod.metadata.deletion_timestamp is not None or pod.status.phase in ("Succeeded", "Failed")
-    return labels.get(APPLICATION) == STREAM_APPLICATION and labels.get(SCHEDULE_LABEL) == schedule and not ended
+    return labels.get(APPLICATION_LABEL) == STREAM_APPLICATION and labels.get(SCHEDULE_LABEL) == schedule and not ended
 
 
 def _previous_status(status: Mapping[str, object]) -> tuple[ContinuousBackupStatus, ...]:

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 from common.features.backups.workloads.arguments import without_empty
 from common.features.certificates import secret_keys
 from common.features.certificates.calls import PublishCaBundle
-from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY
+from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, PRIVATE_KEY
 from common.features.certificates.spec import (
     MAX_COMMON_NAME_LENGTH,
     DesiredCertificates,
@@ -118,14 +118,14 @@ def tls_flags(
     """Return a member's TLS flags. With `any_peer`, it admits peers by their CA alone."""
     flags: dict[str, str] = {}
     if tls_config.server:
-        flags |= {"cert-file": tls_path("server", CERTIFICATE), "key-file": tls_path("server", KEY)}
+        flags |= {"cert-file": tls_path("server", CERTIFICATE), "key-file": tls_path("server", PRIVATE_KEY)}
         if tls_config.client_authentication:
             # Set the CA only here: with a trusted CA, etcd requires a certificate from every client.
             flags |= {"client-cert-auth": "true", "trusted-ca-file": tls_path("server", CA_BUNDLE)}
     if tls_config.peer:
         flags |= {
             "peer-cert-file": tls_path("peer", CERTIFICATE),
-            "peer-key-file": tls_path("peer", KEY),
+            "peer-key-file": tls_path("peer", PRIVATE_KEY),
             "peer-trusted-ca-file": tls_path("peer", CA_BUNDLE),
             "peer-client-cert-auth": "true",
         }

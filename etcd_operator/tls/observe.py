@@ -19,7 +19,7 @@ from common.features.certificates.secret_keys import CA_KEY, STANDARD_KEYS, Secr
 from common.features.certificates.spec import KeyPair, matches_hostname
 from common.kube.resource import CRD
 from common.sdk import CustomResource, Key, ObservedCertificate, Secret, World
-from common.workload.names import labels
+from common.workload.names import standard_labels
 from etcd_operator.api.ports import CLIENT_PORT, PEER_PORT
 from etcd_operator.api.v1 import KIND, EtcdClusterSpec
 from etcd_operator.api.v1_security import IssuerReference
@@ -83,7 +83,7 @@ async def observe_tls(
 async def _observe_own(
     key: Key, resource: CustomResource, spec: EtcdClusterSpec, tls_config: TlsConfig, deployed_trust: str, world: World
 ) -> TlsAccess:
-    owned = labels(OPERATOR, APPLICATION, key.kind, key.name)
+    owned = standard_labels(OPERATOR, APPLICATION, key.kind, key.name)
     found = observe_managed(key, resource, desired_certificates(key, spec), owned, world)
     observed = TlsObservation(config=tls_config, deployed_trust=deployed_trust, **asdict(found))
     if spec.tls.issuer_secret:

@@ -215,7 +215,7 @@ def certificate_steps(observed: Observation) -> tuple[Step, ...]:
     """Return the steps that are due for the CA and the peer, server and client certificates."""
     if observed.tls.config.target.mode != "Own":
         return early_renewal_steps(observed.tls.outdated)
-    return lifecycle.steps(certificates(observed), partial(admits, observed))
+    return lifecycle.admitted_certificate_steps(certificates(observed), partial(admits, observed))
 
 
 def early_renewal_steps(names: tuple[str, ...]) -> tuple[Step, ...]:
@@ -226,7 +226,7 @@ def early_renewal_steps(names: tuple[str, ...]) -> tuple[Step, ...]:
 
 def ca_operation(observed: Observation) -> Operation | None:
     """Return the change of the CA that is due or under way."""
-    return lifecycle.operation(certificates(observed))
+    return lifecycle.rotation_operation(certificates(observed))
 
 
 def renew_despite_invalid_spec(observed: Observation) -> Plan | None:

@@ -8,7 +8,7 @@ from functools import partial
 from msgspec import Struct
 
 from common.control.reconcile.bookkeeping import resource_key
-from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY
+from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, PRIVATE_KEY
 from common.features.users.application import Connection, CopiedCertificate, IssuedCertificate, UserApplication
 from common.features.users.identity import password_of
 from common.features.users.rules import PROVISIONING
@@ -71,7 +71,7 @@ async def verify(resource: CustomResource, account: EtcdAccount, secret: Secret,
         ca_bundle=secret.data.get(CA_BUNDLE, b""),
         server_name=secret.data["host"].decode(),
         certificate=secret.data.get(CERTIFICATE, b""),
-        key=secret.data.get(KEY, b""),
+        key=secret.data.get(PRIVATE_KEY, b""),
     )
     if account.spec.has_password:
         credentials = with_passwords(credentials, resource.metadata.uid, [password_of(secret)], account.username)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from common.keys import etcd_keys
 from common.sdk import JsonDict, Key
-from common.workload.names import labels, selector
+from common.workload.names import selector_labels, standard_labels
 from common.workload.templates import Templates
 from etcd_operator.api.ports import PEER_PORT
 from etcd_operator.api.v1 import EtcdClusterSpec
@@ -47,12 +47,12 @@ def image_for_version(spec: EtcdClusterSpec, version: Version) -> str:
 
 def object_labels(key: Key) -> dict[str, str]:
     """Return the standard labels and the two coreos/etcd-operator labels that users' selectors rely on."""
-    return {**labels(OPERATOR, APPLICATION, key.kind, key.name), **_legacy_labels(key)}
+    return {**standard_labels(OPERATOR, APPLICATION, key.kind, key.name), **_legacy_labels(key)}
 
 
 def pod_selector(observed: Observation) -> dict[str, str]:
     """Return the label selector for the member pods."""
-    return {**selector(APPLICATION, observed.key.kind, observed.key.name), **_legacy_labels(observed.key)}
+    return {**selector_labels(APPLICATION, observed.key.kind, observed.key.name), **_legacy_labels(observed.key)}
 
 
 def _legacy_labels(key: Key) -> dict[str, str]:

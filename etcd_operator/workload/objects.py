@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from common.control.objects.closed_service import closing_selector
 from common.control.objects.pvc_protection import template_annotations
 from common.features.backups.workloads.job_pods import container_user, with_job_access
-from common.kube.quantity import QuantityError, parse
+from common.kube.quantity import QuantityError, parse_quantity
 from common.sdk import JsonDict, Key
 from common.workload.client_service import with_service_settings
 from common.workload.common_metadata import with_pod_metadata
@@ -322,6 +322,6 @@ def is_superset(present: object, desired: object) -> bool:
     if present == desired:
         return True
     try:
-        return parse(str(present)) == parse(str(desired))
+        return parse_quantity(str(present)) == parse_quantity(str(desired))
     except QuantityError:
         return False

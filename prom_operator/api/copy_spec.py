@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from common.features.copies.spec import drop, isolate_metadata, part
+from common.features.copies.spec import drop_fields, isolate_metadata, nested_mapping
 from common.features.rehearsal.pod_isolation import separate_pod_spec
 from common.sdk import JsonDict, ObjectMeta
 
@@ -32,26 +32,26 @@ _CONNECTING_FIELDS = (
 
 def isolate_copy(spec: JsonDict, copy: ObjectMeta) -> None:
     """Remove in place what would connect a copy to anything, or delete its samples."""
-    drop(spec, *_CONNECTING_FIELDS)
+    drop_fields(spec, *_CONNECTING_FIELDS)
     service = f"prometheus-{copy.name}"
     spec["serviceName"] = f"{service}-copy" if service == _SHARED_SERVICE else service
-    isolate_metadata(part(spec, "podMetadata"), copy)
+    isolate_metadata(nested_mapping(spec, "podMetadata"), copy)
     separate_pod_spec(spec, _CONTAINERS)
     # A replacement gets another StatefulSet, which must find these PVCs.
-    drop(part(spec, "persistentVolumeClaimRetentionPolicy"), "whenDeleted")
+    drop_fields(nested_mapping(spec, "persistentVolumeClaimRetentionPolicy"), "whenDeleted")
     _keep_samples(spec)
 
 
 def _keep_samples(spec: JsonDict) -> None:
     spec["retention"] = UNLIMITED_RETENTION
-    drop(spec, "retentionSize", "retentionPercentage")
+    drop_fields(spec, "retentionSize", "retentionPercentage")
     if arguments := spec.get("additionalArgs"):
         spec["additionalArgs"] = [one for one in arguments if _RETENTION_FLAG not in str(one.get("name"))]
     for container in spec.get("containers") or ():
         if container.get("name") != _SERVER:
             continue
         if container.get("command"):  # it could pass any flag
-            drop(container, "command", "args")
+            drop_fields(container, "command", "args")
         elif container.get("args"):
             container["args"] = _with_unlimited_retention(container["args"])
 

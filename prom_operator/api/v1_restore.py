@@ -7,7 +7,7 @@ from typing import Annotated
 from msgspec import Meta, Struct
 
 from common.features.backups.api import SnapshotTime
-from common.features.backups.one_time.kinds import MESSAGE, PHASE, BaseRunStatus, CopyOf, run_kind
+from common.features.backups.one_time.kinds import MESSAGE_COLUMN, PHASE_COLUMN, BaseRunStatus, CopyOf, run_kind
 from common.resources.fields import ObjectName, StatusMessage, Timestamp
 from common.sdk import (
     Destination,
@@ -100,7 +100,7 @@ KIND = run_kind(
     Resource("data.triad.dev", "v1", "PrometheusRestore", "prometheusrestores"),
     PrometheusRestoreSpec,
     PrometheusRestoreStatus,
-    columns=(PHASE, MESSAGE),
+    columns=(PHASE_COLUMN, MESSAGE_COLUMN),
     doc="A one-time restore of a snapshot into a new Prometheus.",
     revision=8,
     short_names=("promrestore",),

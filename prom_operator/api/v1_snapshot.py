@@ -10,7 +10,7 @@ from typing import Annotated, Literal
 from msgspec import Struct
 
 from common.features.backups.api import CopyStatuses, DrillStatus, LastSnapshotTime, SnapshotTime, StatusBucket
-from common.features.backups.one_time.kinds import MESSAGE, PHASE, BaseRunStatus, run_kind
+from common.features.backups.one_time.kinds import MESSAGE_COLUMN, PHASE_COLUMN, BaseRunStatus, run_kind
 from common.resources.fields import CronSchedule, ObjectName, StatusMessage, TimeZone
 from common.sdk import (
     Column,
@@ -111,7 +111,12 @@ KIND = run_kind(
     Resource("data.triad.dev", "v1", "PrometheusSnapshot", "prometheussnapshots"),
     PrometheusSnapshotSpec,
     PrometheusSnapshotStatus,
-    columns=(Column("Schedule", ".spec.schedule"), PHASE, Column("Last", ".status.lastSnapshotTime"), MESSAGE),
+    columns=(
+        Column("Schedule", ".spec.schedule"),
+        PHASE_COLUMN,
+        Column("Last", ".status.lastSnapshotTime"),
+        MESSAGE_COLUMN,
+    ),
     doc="On-demand or scheduled snapshots of a Prometheus.",
     revision=7,
     short_names=("promsnap",),

@@ -8,7 +8,7 @@ from functools import partial
 import msgspec
 
 from common.control.combine import combine
-from common.control.verdict import failing
+from common.control.verdict import failing_condition
 from common.features.backups.copies.rules import INVALID_COPY, copies_status, copy_steps, report_copies
 from common.features.backups.one_time.on_demand import (
     FINAL_PHASES,
@@ -278,7 +278,7 @@ def _blocked(observed: SnapshotObservation, reason: Reason, *more: Condition) ->
     # The Prometheus may be in other files than the snapshot.
     finding = SpecFinding(reason.code, reason.message, reason.field, reason.code != PROMETHEUS_MISSING)
     return Plan(
-        conditions=(failing(POSSIBLE, [finding]), *more),
+        conditions=(failing_condition(POSSIBLE, [finding]), *more),
         status={"phase": "Pending", "message": reason.message, **known},
         reasons=(reason,),
         events=_events(observed),

@@ -44,7 +44,7 @@ def _restore_task(observed: SnapshotObservation, source: SnapshotSource) -> JobT
     replica = source.replica
     destination = observed.spec.destination
     prefix = key_prefix(destination, source.meta.namespace, source.meta.name)
-    labels = common_names.labels(names.OPERATOR, names.RESTORE_APPLICATION, KIND.key, observed.key.name)
+    labels = common_names.standard_labels(names.OPERATOR, names.RESTORE_APPLICATION, KIND.key, observed.key.name)
     options = {
         "data": DATA_DIR,
         **bucket_options(destination),

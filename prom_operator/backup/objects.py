@@ -49,7 +49,7 @@ def snapshot_task(
         options["peer"] = [f"{peer.replica.number}={_url(peer.replica, owner.namespace)}" for peer in peers]
     if role == FALLBACK:  # two replicas may upload in the same second
         options["label"] = f"{owner.name}-replica-{replica.number}"
-    labels = common_names.labels(names.OPERATOR, names.SNAPSHOT_APPLICATION, KIND.key, owner.name)
+    labels = common_names.standard_labels(names.OPERATOR, names.SNAPSHOT_APPLICATION, KIND.key, owner.name)
     labels |= {ON_DEMAND_LABEL: owner.name} if spec.schedule is None else {SCHEDULE_LABEL: shard_name(replica.shard)}
     labels[SOURCE_LABEL] = f"{shard_name(replica.shard)}-replica-{replica.number}"
     labels[SERVER_UID_LABEL] = source.meta.uid

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from common.features.backups.copies.observe import with_copies
 from common.sdk import CopyPod, CustomResource, Key, World
-from common.workload.names import labels
+from common.workload.names import standard_labels
 from prom_operator.api.v1 import KIND as PROMETHEUS
 from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec
 from prom_operator.backup.observation import Snapshots
@@ -21,6 +21,6 @@ def with_copy(snapshots: Snapshots, key: Key, resource: CustomResource, world: W
     source = None
     if spec.copy is not None and server is not None and server.spec is not None:
         source = next(observe_sources(server_key, server, 1, world, removal_waits=False), None)
-    pod_labels = labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
+    pod_labels = standard_labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
     pod = CopyPod("prom_operator", pod_labels, source.replica.pod_template if source else {}, spec.jobs)
     return with_copies(snapshots, resource, world, spec.as_schedules(key.name), pod, cluster=name, path="spec")

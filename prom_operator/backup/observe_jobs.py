@@ -11,7 +11,7 @@ from common.features.backups.schedules.observe import jobs_with_pods, read_resul
 from common.kube.resource import CRON_JOB
 from common.sdk import Key, ObjectMeta, World
 from common.text import epoch
-from common.workload.names import APPLICATION
+from common.workload.names import APPLICATION_LABEL
 from prom_operator.api import v1_snapshot
 from prom_operator.backup.observation import (
     FALLBACK,
@@ -36,7 +36,7 @@ def observe_job_sources(key: Key, world: World) -> dict[str, JobSource]:
 def observe_cron_job_sources(key: Key, world: World) -> dict[str, JobSource]:
     """Return the same for its CronJobs."""
     own = (cron_job.metadata for cron_job in world.owned(key, CRON_JOB))
-    return {meta.name: _source(meta) for meta in own if meta.labels.get(APPLICATION) == SNAPSHOT_APPLICATION}
+    return {meta.name: _source(meta) for meta in own if meta.labels.get(APPLICATION_LABEL) == SNAPSHOT_APPLICATION}
 
 
 def newest_referrals(server: Key, world: World) -> dict[int, JobSource]:

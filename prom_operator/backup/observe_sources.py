@@ -7,7 +7,7 @@ from contextlib import suppress
 
 from msgspec.structs import replace
 
-from common.control.errors.failures import FAILED
+from common.control.errors.failures import RECONCILE_FAILED
 from common.control.spec import accepted_spec
 from common.features.backups.schedules.observe import job_image
 from common.kube.errors import Forbidden
@@ -86,7 +86,7 @@ def _observe_source(
 ) -> SnapshotSource:
     pvc = world.store(PVC).get(server.metadata.namespace, replica.pvc_name)
     pod: Pod | None = world.store(POD).get(server.metadata.namespace, replica.pod)
-    expects_pods = replica.spec.replicas > 0 and not (world.offline or server.condition(FAILED))
+    expects_pods = replica.spec.replicas > 0 and not (world.offline or server.condition(RECONCILE_FAILED))
     if pod is None and expects_pods:
         interruption = interruption or _start_of(replica.pod)
     return SnapshotSource(
@@ -118,7 +118,7 @@ def _interruptions(key: Key, server: CustomResource, world: World) -> dict[str, 
     """Return the operations that have stopped a replica or are about to, by its name."""
     found = {}
     for shard in observe_shards(key, world):
-        rolling = shard.rolling and not _is_stalled(shard, pods_rejected=bool(server.condition(FAILED)))
+        rolling = shard.rolling and not _is_stalled(shard, pods_rejected=bool(server.condition(RECONCILE_FAILED)))
         pods = {pod.ordinal: pod for pod in shard.pods}
         for ordinal in range(max(1, shard.desired)):
             name = f"{shard.name}-{ordinal}"

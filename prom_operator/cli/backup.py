@@ -8,7 +8,7 @@ from common.cli.api import Api, Object
 from common.cli.errors import CommandError
 from common.cli.features.backup import Backup, JobPod, Place, RestoreRequest, Row, Subject, destination_fields
 from common.features.backups.workloads.arguments import without_empty
-from common.features.copies.spec import part
+from common.features.copies.spec import nested_mapping
 from common.features.copies.template import detach_claim, detach_volumes
 from common.resources.decode import decode_spec
 from common.sdk import Key, ObjectMeta
@@ -31,7 +31,7 @@ class PrometheusBackups(Backup):
 
     def detach(self, spec: Object) -> list[str]:
         """Give the new server its own volumes."""
-        claim = part(spec, "storage", "volumeClaimTemplate", "spec")
+        claim = nested_mapping(spec, "storage", "volumeClaimTemplate", "spec")
         return [*detach_claim(claim, "spec.storage.volumeClaimTemplate.spec"), *detach_volumes(spec, "spec")]
 
     def own_places(self, api: Api, subject: Subject) -> list[Place]:
@@ -40,7 +40,7 @@ class PrometheusBackups(Backup):
 
     def job_pod(self, subject: Subject, place: Place, assigned_uids: bool) -> JobPod:
         """Return what a snapshot Job inherits from the first replica, without its volume."""
-        labels = common_names.labels(
+        labels = common_names.standard_labels(
             names.OPERATOR, names.SNAPSHOT_APPLICATION, v1_snapshot.KIND.key, place.resource_name[:63] or subject.name
         )
         if subject.resource is None:

@@ -10,7 +10,7 @@ from collections.abc import Iterable
 import yaml
 
 from common.cli.doctor.permissions import Permission, permissions
-from common.cli.doctor.survey import Survey, fields, inflate
+from common.cli.doctor.survey import Survey, all_fields, inflate
 from common.cli.features.cluster import Cluster
 from common.kube import resource as kinds
 from common.sdk import JsonDict, Resource
@@ -55,7 +55,7 @@ def configurations(survey: Survey, cluster: Cluster, stateful_sets: Iterable[Jso
     """Read the files that the pods load. They cover monitors in namespaces that the user cannot see."""
     prefix = BY_KIND[cluster.kind.key].config_secret(cluster.name)
     templates = [found["spec"]["template"] for found in stateful_sets]
-    mounted = {value for field, value in fields(templates) if field == "secretName" and value.startswith(prefix)}
+    mounted = {value for field, value in all_fields(templates) if field == "secretName" and value.startswith(prefix)}
     secrets = (survey.get(kinds.SECRET, cluster.namespace, name) or {} for name in sorted(mounted))
     files = filter(None, (secret.get("data", {}).get(CONFIG_KEY) for secret in secrets))
     try:

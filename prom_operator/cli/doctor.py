@@ -8,14 +8,21 @@ from contextlib import suppress
 import msgspec
 
 from common.cli.doctor.findings import Check, Finding
-from common.cli.doctor.permissions import Account, Permission, denied, describe, permissions, where
+from common.cli.doctor.permissions import (
+    Account,
+    Permission,
+    denied_permissions,
+    describe_permissions,
+    describe_scope,
+    permissions,
+)
 from common.cli.doctor.profile import Alerts, Profile
 from common.cli.doctor.secrets import selected_keys
-from common.cli.doctor.survey import Namespace, Unreadable, fields, owns
+from common.cli.doctor.survey import Namespace, Unreadable, all_fields, owns
 from common.cli.features.cluster import Cluster
 from common.kube import resource as kinds
 from common.sdk import CustomResource
-from common.workload.names import APPLICATION
+from common.workload.names import APPLICATION_LABEL
 from prom_operator.cli.discovery import configurations, discovery_permissions
 from prom_operator.cli.monitoring.check import check_monitoring
 from prom_operator.server.names import BY_KIND
@@ -27,7 +34,7 @@ def secret_names(resource: CustomResource) -> Iterator[str]:
     """Yield the Secrets that a server needs: those that it mounts, and those of which it selects a key."""
     spec = msgspec.json.decode(msgspec.json.encode(resource.spec))  # with lists instead of tuples
     names = [*(spec.get("secrets") or ()), spec.get("configSecret"), *(name for name, _ in selected_keys(spec))]
-    for field, value in fields(spec):
+    for field, value in all_fields(spec):
         if field in ("secret", "secretRef") and isinstance(value, dict) and not value.get("optional"):
             names.append(value.get("secretName") or value.get("name"))
     yield from (name for name in names if name and isinstance(name, str))
@@ -60,7 +67,9 @@ def _check_server(namespace: Namespace, cluster: Cluster) -> Iterator[Finding]:
             findings.append(DISCOVERY.not_checked(f"{cluster}: {error}"))
             continue
         if missing:
-            message = f"{cluster} finds no targets: {account} may not {describe(missing)} {where(scope)}"
+            message = (
+                f"{cluster} finds no targets: {account} may not {describe_permissions(missing)} {describe_scope(scope)}"
+            )
             role = "Role" if scope else "ClusterRole"
             findings.append(DISCOVERY.failed(message, f"Bind a {role} with these permissions to the ServiceAccount."))
     what = "may discover its targets" if needs else "does not use Kubernetes service discovery"
@@ -69,10 +78,10 @@ def _check_server(namespace: Namespace, cluster: Cluster) -> Iterator[Finding]:
 
 def _missing(namespace: Namespace, account: Account, scope: str | None, needed: list[Permission]) -> list[Permission]:
     try:
-        return denied(namespace.survey.api, needed, scope, account)
+        return denied_permissions(namespace.survey.api, needed, scope, account)
     except Unreadable:
         with suppress(Unreadable):  # what is denied in one namespace is not allowed cluster-wide
-            if scope is None and (missing := denied(namespace.survey.api, needed, namespace.name, account)):
+            if scope is None and (missing := denied_permissions(namespace.survey.api, needed, namespace.name, account)):
                 return missing
         raise
 
@@ -82,5 +91,7 @@ PROFILE = Profile(
     [*permissions("patch", kinds.POD), *permissions("delete", kinds.SECRET, kinds.CONFIG_MAP, kinds.CRON_JOB)],
     checks={DISCOVERY.name: check_discovery},
     shared_checks=[check_monitoring],
-    alerts=Alerts(["triad-prometheus"], scraped_pods=[(APPLICATION, "prometheus"), (APPLICATION, "alertmanager")]),
+    alerts=Alerts(
+        ["triad-prometheus"], scraped_pods=[(APPLICATION_LABEL, "prometheus"), (APPLICATION_LABEL, "alertmanager")]
+    ),
 )

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from common.cli.features.cluster import Cluster
-from common.cli.features.status import Facts, Summary, known
+from common.cli.features.status import Facts, Summary, known_facts
 from common.cli.features.values import value
 from common.sdk import ClusterKind
 from prom_operator.cli import APPLICATION
@@ -36,7 +36,7 @@ def facts(cluster: Cluster, pods: Sequence[Object]) -> Facts:
     for pod in pods:
         labels = pod["metadata"]["labels"]
         shard = labels.get("operator.prometheus.io/shard")
-        members[pod["metadata"]["name"]] = known(
+        members[pod["metadata"]["name"]] = known_facts(
             {"role": shard and f"shard {shard}", "version": labels.get("app.kubernetes.io/version")}
         )
     return Facts({}, members)

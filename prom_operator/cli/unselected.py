@@ -51,8 +51,8 @@ async def _skipped(documents: Sequence[Document], namespace: str, release: tuple
     for key in keys:
         if (resource := world.resource(key)) is not None:
             plan = await compute_plan(operator, key, resource, world)
-            found += [f for f in verdict.findings(plan.conditions) if f.subject]
-            if (refusal := verdict.rejection(plan)) is not None:
+            found += [f for f in verdict.condition_findings(plan.conditions) if f.subject]
+            if (refusal := verdict.rejection_finding(plan)) is not None:
                 subjects = ((d.kind, d.namespace or namespace, d.name) for d in documents)
                 message = f"Not checked, because one server cannot hold all of the input: {refusal.message}"
                 found += (SpecFinding(refusal.reason, message, error=False, subject=subject) for subject in subjects)

@@ -5,19 +5,19 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from common.sdk import Manifest
-from common.workload.names import APPLICATION, MANAGED_BY
+from common.workload.names import APPLICATION_LABEL, MANAGED_BY_LABEL
 from prom_operator.kubelet.observation import Address
 from prom_operator.server.names import OPERATOR
 from prom_operator.settings import KubeletSettings
 
 SKIP_MIRROR = "endpointslice.kubernetes.io/skip-mirror"
-_LABELS = {"k8s-app": "kubelet", APPLICATION: "kubelet", MANAGED_BY: OPERATOR}
+_LABELS = {"k8s-app": "kubelet", APPLICATION_LABEL: "kubelet", MANAGED_BY_LABEL: OPERATOR}
 
 
 def is_managed(live: Manifest) -> bool:
     """Whether triad or prometheus-operator created a Service or Endpoints."""
     labels = live["metadata"].get("labels") or {}
-    return OPERATOR in (labels.get(MANAGED_BY), labels.get("managed-by"))
+    return OPERATOR in (labels.get(MANAGED_BY_LABEL), labels.get("managed-by"))
 
 
 def service(settings: KubeletSettings) -> Manifest:

@@ -7,7 +7,7 @@ import math
 from common.control.checks.risks import refuse_unless_accepted
 from common.sdk import Reason, format_names, timestamp
 from common.workload.copies import COPY_OF
-from common.workload.names import APPLICATION
+from common.workload.names import APPLICATION_LABEL
 from prom_operator.config.prometheus.retention import retention_time
 from prom_operator.config.syntax import duration_ms
 from prom_operator.prometheus.observation import Observation
@@ -59,7 +59,7 @@ def refuse_expiring_history(observed: Observation) -> None:
 
 def _runs_as_copy(shard: Shard) -> bool:
     labels = shard.template.get("metadata", {}).get("labels", {})
-    return labels.get(APPLICATION) == RESTORED_COPY.application and not shard.deleting
+    return labels.get(APPLICATION_LABEL) == RESTORED_COPY.application and not shard.deleting
 
 
 def _oldest_sample(observed: Observation) -> float | None:

@@ -150,7 +150,7 @@ def _locations(key: Key, spec: v1.PrometheusSpec, world: World) -> Iterator[Loca
         if schedule is None or schedule.schedule is None or schedule.prometheus_name != key.name:
             continue
         if volume_blocker(key.name, spec) is None:
-            labels = common_names.labels(OPERATOR, SNAPSHOT_APPLICATION, v1_snapshot.KIND.key, name[:63])
+            labels = common_names.standard_labels(OPERATOR, SNAPSHOT_APPLICATION, v1_snapshot.KIND.key, name[:63])
             prefix = key_prefix(schedule.destination, key.namespace, key.name)
             pod = Replica(key.name, spec, assigned_uids=world.assigns_uids).pod_template
             location = Location(name, schedule.destination, prefix, labels, pod, schedule.jobs)

@@ -9,8 +9,7 @@ from functools import partial
 from msgspec.structs import replace
 
 from common.control.combine import combine
-from common.kube.quantity import QuantityError
-from common.kube.quantity import parse as parse_quantity
+from common.kube.quantity import QuantityError, parse_quantity
 from common.resources.fields import TIME_PATTERN
 from common.sdk import Condition, Manifest, Plan, Refused, Step, Version
 from prom_operator.api.v1 import Query

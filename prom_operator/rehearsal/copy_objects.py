@@ -10,7 +10,7 @@ from collections.abc import Iterator, Sequence
 from common.features.backups.one_time.restore import initial_restore_manifest, without_nulls
 from common.sdk import JsonDict, JsonMapping, Manifest, Version
 from common.workload.manifests import object_metadata, to_unstructured
-from common.workload.names import APPLICATION
+from common.workload.names import APPLICATION_LABEL
 from common.workload.network.policies import ISOLATED
 from common.workload.pod_template import find_container, merge_pod_template
 from prom_operator.api import v1, v1_restore
@@ -83,7 +83,7 @@ def copy_service(observed: Observation) -> Manifest:
     selector = observed.names.selector(observed.name)
     spec: JsonDict = {"clusterIP": "None", "selector": selector}
     if not observed.is_disposable:
-        del selector[APPLICATION]
+        del selector[APPLICATION_LABEL]
         port = observed.spec.port_name or "web"
         spec["ports"] = [{"name": port, "port": 9090, "targetPort": port}]
     return {

@@ -19,14 +19,14 @@ from common.features.backups.one_time.restore import (
 )
 from common.features.backups.recovery.rules import await_choice, await_search
 from common.features.backups.recovery.search import (
-    CONDITION,
     DISMISS_ANNOTATION,
+    EARLIER_BACKUPS_IGNORED,
     LEFT_OUT,
     SEARCHING,
     SELECTED,
-    Application,
     BackupSearch,
     Origin,
+    SearchDriver,
 )
 from common.keys import user_keys
 from common.sdk import Condition, ObjectMeta, Plan, Refused, Step, format_names, wait
@@ -48,7 +48,7 @@ from prom_operator.server.calls import CreateRestore
 
 ANNOTATION = user_keys.RESTORE_FROM
 OPTIONAL = "optional"
-PROMETHEUS = Application(
+PROMETHEUS = SearchDriver(
     package="prom_operator",
     reference="prometheus",
     restores_in_place=False,
@@ -112,14 +112,14 @@ def reported_search(observed: Observation) -> BackupSearch:
             f"Cannot tell whether the restore to PVC {format_names(unknown)} has finished. If the history is missing, "
             f"`triad restore` restores it. Otherwise, set the annotation {DISMISS_ANNOTATION}=true."
         )
-        return replace(search, reported=Condition(CONDITION, "True", LEFT_OUT, message))
+        return replace(search, reported=Condition(EARLIER_BACKUPS_IGNORED, "True", LEFT_OUT, message))
     if not restore.left_out or search.reported is None or search.concluded:
         return search
     message = (
         f"{search.reported.message.rstrip('.')}. PrometheusRestore {initial_restore_name(observed.meta)} left out: "
         f"{format_names(restore.left_out, 3)}. To accept that, set the annotation {DISMISS_ANNOTATION}=true."
     )
-    return replace(search, reported=Condition(CONDITION, "True", SELECTED, message))
+    return replace(search, reported=Condition(EARLIER_BACKUPS_IGNORED, "True", SELECTED, message))
 
 
 def await_initial_restore(observed: Observation, desired: Plan) -> Plan:

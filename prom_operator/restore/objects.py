@@ -48,7 +48,7 @@ def restore_task(replica: Replica, location: SnapshotLocation, observed: Restore
     spec = observed.spec
     prometheus = replica.spec
     recovery = spec.recovery or Recovery()
-    labels = common_names.labels(names.OPERATOR, APPLICATION, KIND.key, owner.name)
+    labels = common_names.standard_labels(names.OPERATOR, APPLICATION, KIND.key, owner.name)
     nodes = node_selector(prometheus, replica.shard)
     placement = {"affinity": _anti_affinity(prometheus.affinity, labels), "nodeSelector": nodes}
     key = location.keys.get(replica.shard)

@@ -8,4 +8,4 @@ from common.sdk import CustomResource
 
 def has_status_of_0_1_0(resource: CustomResource) -> bool:
     """Whether 0.1.0 was the last to apply the spec. Later releases record a spec when they apply it."""
-    return bool(resource.condition("ConfigurationComplete")) and not resource.condition(accepted_spec.CONDITION)
+    return bool(resource.condition("ConfigurationComplete")) and not resource.condition(accepted_spec.SPEC_RECORDED)

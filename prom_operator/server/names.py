@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from common.keys import core_keys, prom_keys
 from common.sdk import Kind, Resource
-from common.workload.names import labels
+from common.workload.names import standard_labels
 from prom_operator.api import agent, alertmanager, thanos_ruler, v1
 
 OPERATOR = "prometheus-operator"
@@ -91,7 +91,7 @@ class ServerNames(Struct, frozen=True, kw_only=True):
 
     def owned_labels(self, name: str) -> dict[str, str]:
         """The labels of every owned object."""
-        return labels(OPERATOR, self.application, self.kind.key, name)
+        return standard_labels(OPERATOR, self.application, self.kind.key, name)
 
     def selector(self, name: str) -> dict[str, str]:
         """The pod selector. It is immutable, so it must equal prometheus-operator's to adopt its StatefulSets."""

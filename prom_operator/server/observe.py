@@ -26,7 +26,7 @@ from common.text import epoch
 from common.workload.assigned_uids import uses_assigned_uids
 from common.workload.copies import is_copy
 from common.workload.mounts import NOT_READ
-from common.workload.names import KIND
+from common.workload.names import KIND_LABEL
 from common.workload.payload import stored_data
 from common.workload.pvc import observe_pvc
 from prom_operator.config.references import Reference, Value
@@ -40,7 +40,7 @@ from prom_operator.server.workload.observe import observe_server_pod, observe_sh
 from prom_operator.server.workload.owned import GoverningService, OwnedFile
 
 Observe = Callable[[Key, CustomResource, World], Awaitable[observation.Workload]]
-_CORE_CONDITIONS = ("Accepted", accepted_spec.CONDITION, UPGRADE_REHEARSED, REHEARSAL_CONFIGURED)
+_CORE_CONDITIONS = ("Accepted", accepted_spec.SPEC_RECORDED, UPGRADE_REHEARSED, REHEARSAL_CONFIGURED)
 
 
 def current_conditions(resource: CustomResource) -> Iterator[Condition]:
@@ -65,7 +65,7 @@ async def observe_workload[Observed: Workload](
     """Add the fields that are observed in the same way for all kinds of servers."""
     key = observed.key
     # Until an edit is accepted, a reconcile may need the references of both specs.
-    two_specs = resource.submitted is not None or accepted_spec.fallback(resource) is not None
+    two_specs = resource.submitted is not None or accepted_spec.accepted_fallback(resource) is not None
     known, unread = resolve_references(key, references, world, cache, keep_previous=two_specs)
     shards = tuple(observe_shards(key, world))
     controlled = {pod.name: pod for shard in shards for pod in shard.pods}
@@ -86,7 +86,7 @@ async def observe_workload[Observed: Workload](
         shards=shards,
         pods=tuple(pods),
         pod_versions=frozenset(
-            observation.RunningVersion(observation.pod_version(own), KIND not in own) for own in labels
+            observation.RunningVersion(observation.pod_version(own), KIND_LABEL not in own) for own in labels
         ),
         owned=tuple(observe_files(key, world, mounted)),
         service=observe_service(key, world, observed.names.governing_service),
@@ -178,7 +178,7 @@ def observe_files(key: Key, world: World, mounted: Collection[tuple[str, str]] =
     for resource in (CONFIG_MAP, SECRET):
         files = sorted(n for kind, n in mounted if kind == resource.kind and n.rpartition("-")[0].endswith(numbered))
         found = (world.store(resource).get(key.namespace, name) for name in files)
-        unlabeled = (item for item in found if item is not None and KIND not in item.metadata.labels)
+        unlabeled = (item for item in found if item is not None and KIND_LABEL not in item.metadata.labels)
         for item in (*world.owned(key, resource), *unlabeled):
             meta = item.metadata
             keys = frozenset(stored_data(item) if names.MANAGED_BY_LABEL in meta.labels or meta.name in files else ())

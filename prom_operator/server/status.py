@@ -6,9 +6,9 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import islice
 
-from common.control.errors.failures import FAILED
+from common.control.errors.failures import RECONCILE_FAILED
 from common.control.objects.pvc_protection import terminating_pvcs_condition
-from common.control.verdict import failing
+from common.control.verdict import failing_condition
 from common.sdk import Condition, CustomResource, JsonDict, Kind, SpecFinding, Step
 from prom_operator.config.errors import ResourceRef, Selected, Skipped
 from prom_operator.config.packing import NEARLY_TOO_LARGE
@@ -63,7 +63,7 @@ def shape_status(resource: CustomResource, status: JsonDict) -> JsonDict:
     """Fill in what the CRDs of prometheus-operator 0.85 require, which a status without an observation lacks."""
     if resource.kind.one_shot is not None:
         return status
-    if not resource.condition(COMPLETE) and any(c.get("type") == FAILED for c in status["conditions"]):
+    if not resource.condition(COMPLETE) and any(c.get("type") == RECONCILE_FAILED for c in status["conditions"]):
         # With this condition, a new resource whose records are denied would pass for one that 0.1.0 had deployed.
         status = {**status, "conditions": [c for c in status["conditions"] if c.get("type") != COMPLETE]}
     counts = dict.fromkeys(("replicas", "updatedReplicas", "availableReplicas", "unavailableReplicas"), 0)
@@ -111,7 +111,7 @@ def config_warnings(found: Sequence[SpecFinding]) -> Iterator[Condition]:
     """Yield a condition for the fields that were not checked, and one for a size near the limit."""
     for type_, reason in (("ConfigurationChecked", NOT_CHECKED), ("ConfigurationFits", NEARLY_TOO_LARGE)):
         if own := [finding for finding in found if finding.reason == reason]:
-            yield failing(type_, own)
+            yield failing_condition(type_, own)
 
 
 def update_bindings(

@@ -19,7 +19,7 @@ from common.kube.client import Client
 from common.kube.objects import Object, RawObject
 from common.kube.resource import CONFIG_MAP, SECRET
 from common.resources.register import register
-from common.workload.names import INSTANCE
+from common.workload.names import INSTANCE_LABEL
 from tests.bench.clusters import SINGLE_TIMEOUT_SECONDS, Subject
 from tests.bench.process import WARMUP_SECONDS
 from tests.bench.statefulsets import StatefulSets
@@ -36,7 +36,7 @@ async def sample_objects(client: Client, subject: Subject, namespace: str) -> li
         await client.create(subject.manifest(namespace, SAMPLE), subject.resource)
         if not await sets.until(lambda: sets.count(SAMPLE) > 0, SINGLE_TIMEOUT_SECONDS):
             raise RuntimeError(f"{SAMPLE} has no StatefulSet after {SINGLE_TIMEOUT_SECONDS} s")
-    secrets, _ = await client.list_(SECRET, namespace, RawObject, f"{INSTANCE}={SAMPLE}")
+    secrets, _ = await client.list_(SECRET, namespace, RawObject, f"{INSTANCE_LABEL}={SAMPLE}")
     resource = await client.get(subject.resource, namespace, SAMPLE)
     owner = msgspec.json.decode(resource or b"", type=Object).metadata
     manifest = subject.manifest(namespace, SAMPLE)

@@ -12,7 +12,7 @@ from common.kube.client import Client
 from common.kube.codec import WatchEvent
 from common.kube.objects import Object
 from common.kube.resource import Resource, resource_of
-from common.workload.names import MANAGED_BY
+from common.workload.names import MANAGED_BY_LABEL
 
 TIMEOUT_SECONDS = 3600
 
@@ -31,7 +31,7 @@ async def seconds_until_created(
     """
     metadata = objects[0]["metadata"]
     namespace = metadata["namespace"]
-    selector = f"{MANAGED_BY}={metadata['labels'][MANAGED_BY]}"
+    selector = f"{MANAGED_BY_LABEL}={metadata['labels'][MANAGED_BY_LABEL]}"
     namespace = None if all_namespaces else namespace
     missing = Counter(resource for resource in map(resource_of, objects) for _ in range(clusters))
     versions = {r: (await client.list_(r, namespace, Object, selector, only_metadata=True))[1] for r in missing}

@@ -12,7 +12,7 @@ from common.testing.conformance.scenario import open_scenario
 from common.testing.kubernetes.documents import at, condition_of, copied, name_of
 from common.testing.kubernetes.pods import ProcessExit
 from common.testing.kubernetes.workloads import POD_NAME
-from common.workload.names import INSTANCE
+from common.workload.names import INSTANCE_LABEL
 from tests.conformance.etcd.adapter import Etcd
 from tests.conformance.prom.adapter import Prometheus
 
@@ -46,7 +46,7 @@ class HeldCluster:
 
     def _note_member(self, change):
         labels = change.object["metadata"].get("labels", {})
-        if labels.get(INSTANCE) == self.user.name and (POD_NAME in labels or change.resource == STATEFUL_SET):
+        if labels.get(INSTANCE_LABEL) == self.user.name and (POD_NAME in labels or change.resource == STATEFUL_SET):
             pod = at(change.object, "spec", "template") or change.object
             container = pod["spec"]["containers"][0]
             env = {variable["name"]: variable.get("value") for variable in container.get("env", ())}
@@ -110,7 +110,7 @@ class HeldCluster:
         start = self.adapter.start
 
         def start_old(pod):
-            if pod.labels[INSTANCE] == self.user.name and self.adapter.version_of(pod) == self.new:
+            if pod.labels[INSTANCE_LABEL] == self.user.name and self.adapter.version_of(pod) == self.new:
                 raise ProcessExit("cannot start")
             start(pod)
 

@@ -5,7 +5,7 @@ from base64 import b64encode
 
 import pytest
 
-from common.control.verdict import findings
+from common.control.verdict import condition_findings
 from common.kube.errors import Forbidden
 from common.kube.resource import CRON_JOB, PERSISTENT_VOLUME, PVC, SECRET
 from common.testing.conformance.scenario import open_scenario
@@ -43,7 +43,7 @@ class Schedule:
 
     def _on_plan(self, key, plan):
         if key.kind.startswith(f"{self.resource.kind}."):
-            self.findings = list(findings(plan.conditions))
+            self.findings = list(condition_findings(plan.conditions))
 
     def edit(self, patch):
         if self.resource == self.scenario.user.resource:

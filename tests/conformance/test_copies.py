@@ -18,7 +18,7 @@ from common.testing.conformance.violations import Check, Violation
 from common.testing.kubernetes.api import NAMESPACE
 from common.testing.kubernetes.documents import at, condition_of, merged, name_of, selects
 from common.workload.copies import COPY_OF
-from common.workload.names import INSTANCE, MANAGED_BY
+from common.workload.names import INSTANCE_LABEL, MANAGED_BY_LABEL
 from prom_operator.prometheus import observe as prometheus_observe
 from prom_operator.rehearsal import copy_objects as prometheus_copy
 from prom_operator.server.names import SERVER
@@ -125,7 +125,7 @@ def test_one_command_removes_the_copy_and_nothing_else(adapter, monkeypatch):
         api = workstation.api
         cluster = api.get(workstation.scenario.user.resource, name)
         assert "copy of db" in condition_of(cluster, "Isolated")["message"]
-        labels = {MANAGED_BY: workstation.scenario.adapter.application.operator_name, INSTANCE: name}
+        labels = {MANAGED_BY_LABEL: workstation.scenario.adapter.application.operator_name, INSTANCE_LABEL: name}
         api.create({"metadata": {"name": "mine", "labels": labels}}, SECRET)
         (restore,) = api.all(workstation.scenario.adapter.application.restore)
         others = {found for found in workstation.objects() - workstation.of(name) if name_of(restore) not in found[1]}
@@ -208,7 +208,7 @@ def test_a_service_that_selects_every_cluster_holds_the_copy_back():
         (restore,) = api.all(scenario.adapter.application.restore)
         assert "Service any would send clients" in condition_of(restore, "Accepted")["message"]
         assert len(api.all(scenario.user.resource)) == 1
-        api.patch(SERVICE, "any", {"spec": {"selector": {INSTANCE: "db"}}})
+        api.patch(SERVICE, "any", {"spec": {"selector": {INSTANCE_LABEL: "db"}}})
         scenario.settle()
         copy = api.get(scenario.user.resource, restore["spec"]["clusterName"])
         assert at(copy, "metadata", "annotations", COPY_OF) == "db"

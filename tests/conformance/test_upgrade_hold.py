@@ -195,7 +195,7 @@ def test_the_held_spec_survives_an_interruption_between_its_annotation_and_its_d
 
     async def interrupted(self, resource, namespace, name, body, *subresource):
         written = await patch(self, resource, namespace, name, body, *subresource)
-        if at(body, "metadata", "annotations", accepted_spec.ANNOTATION):
+        if at(body, "metadata", "annotations", accepted_spec.ACCEPTED_SPEC_ANNOTATION):
             interruptions.append(body)
             raise Conflict(409, "Changed", "The reconcile ends here")
         return written

@@ -3,7 +3,7 @@
 from common.control.key import Key
 from common.features.backups.api import Destination, ScheduleWithDrill
 from common.features.backups.driver import Backups
-from common.features.backups.recovery.search import Application, BackupSearch
+from common.features.backups.recovery.search import BackupSearch, SearchDriver
 from common.features.backups.schedules.observation import ObservedSnapshots
 from common.features.backups.workloads.jobs import JobTemplate
 
@@ -21,7 +21,7 @@ def declared_backups(**changes):
         "name_prefix": "db",
         "snapshot_job": lambda schedule: JOB,
         "describe": lambda taken: taken.key,
-        "application": Application(package="db", reference="db"),
+        "application": SearchDriver(package="db", reference="db"),
         "origin": lambda: "empty",
         "search": lambda origin: BackupSearch(),
     }

@@ -13,7 +13,7 @@ from common.kube.client import Client
 from common.kube.informer import Watch
 from common.kube.objects import RawObject
 from common.kube.resource import CONFIG_MAP, Resource
-from common.resources.kind import AGE, Column, CustomResource, Kind
+from common.resources.kind import AGE_COLUMN, Column, CustomResource, Kind
 from common.workload import names
 from common.workload.manifests import owner_reference
 
@@ -43,7 +43,7 @@ def _kind(kind: str, group: str) -> Kind:
         spec=BoxSpec,
         status=BoxStatus,
         singular=kind.lower(),
-        columns=(Column("Size", ".status.size", "integer"), AGE),
+        columns=(Column("Size", ".status.size", "integer"), AGE_COLUMN),
         doc="A box.",
     )
 
@@ -95,7 +95,7 @@ def _contents(seen: Seen) -> dict[str, Any]:
         "metadata": {
             "name": f"{meta.name}-contents",
             "namespace": meta.namespace,
-            "labels": {MANAGED: NAME, names.KIND: kind.key, names.INSTANCE: meta.name},
+            "labels": {MANAGED: NAME, names.KIND_LABEL: kind.key, names.INSTANCE_LABEL: meta.name},
             "ownerReferences": [owner_reference(kind.resource, meta)],
         },
         "data": {"size": str(seen.resource.spec.size), "label": seen.resource.spec.label},

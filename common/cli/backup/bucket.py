@@ -33,7 +33,7 @@ from common.kube.resource import CORE_EVENT, JOB, POD
 from common.workload.assigned_uids import uses_assigned_uids
 from common.workload.common_metadata import with_defaults
 from common.workload.job_defaults import JobDefaults
-from common.workload.names import MANAGED_BY
+from common.workload.names import MANAGED_BY_LABEL
 from common.workload.pod import start_error
 
 DEFAULT_TIMEOUT_SECONDS = 300.0
@@ -143,7 +143,7 @@ def listing_job(
     if target is not None:
         template = with_target_access(template, target)
     job = defaults.registry.manifest(build_job(name, template))
-    job["metadata"] = {"name": name, "namespace": subject.namespace, "labels": {MANAGED_BY: MANAGER}}
+    job["metadata"] = {"name": name, "namespace": subject.namespace, "labels": {MANAGED_BY_LABEL: MANAGER}}
     if subject.resource is not None and (entries := own_entries(subject.resource)):
         for part in (job, job["spec"]["template"]):
             part["metadata"] = with_defaults(part["metadata"], entries)

@@ -26,7 +26,7 @@ def _scope(snapshot: StoredSnapshot) -> str | None:
 
 
 _DETAILS: dict[str, Callable[[StoredSnapshot], object]] = {
-    "SIZE": lambda s: None if s.size is None else units.size(s.size),
+    "SIZE": lambda s: None if s.size is None else units.format_size(s.size),
     "REVISION": lambda s: s.revision,
     "INDICES": lambda s: s.index_count,
     "COVERS": _scope,
@@ -79,7 +79,7 @@ def snapshot_table(snapshots: Sequence[StoredSnapshot], now: float) -> list[Line
     def row(one: StoredSnapshot) -> list[Part]:
         state = one.state if one.state == COMPLETE else Styled(one.state, "red")
         details = ("-" if (value := read(one)) is None else str(value) for read in columns.values())
-        return [one.name, one.time, units.duration(now - epoch(one.time)), state, *details]
+        return [one.name, one.time, units.format_duration(now - epoch(one.time)), state, *details]
 
     optional = ("TAKEN", "VERSION", "SAMPLES FROM", "COVERS", "SCHEDULE", "INDICES", "SIZE")
     return terminal.table(("NAME", "TAKEN", "AGE", "STATE", *columns), map(row, reversed(snapshots)), optional=optional)

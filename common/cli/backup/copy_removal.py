@@ -21,7 +21,7 @@ from common.kube.objects import ObjectMeta
 from common.kube.resource import Resource
 from common.text import format_names
 from common.workload.copies import COPY_OF, original_of
-from common.workload.names import INSTANCE, MANAGED_BY
+from common.workload.names import INSTANCE_LABEL, MANAGED_BY_LABEL
 
 GENERATED_KINDS = (
     kinds.CRON_JOB,
@@ -104,7 +104,7 @@ def _find(api: Api, namespace: str, reference: str) -> tuple[str, Remains]:
 
 def _remains(api: Api, application: Application, namespace: str, name: str) -> Remains:
     """Read the objects, and then the cluster, so that a promotion before the last read is noticed."""
-    labels = f"{MANAGED_BY}={application.operator_name},{INSTANCE}={name}"
+    labels = f"{MANAGED_BY_LABEL}={application.operator_name},{INSTANCE_LABEL}={name}"
     labeled = [_part(kind, found) for kind in GENERATED_KINDS for found in api.list_(kind, namespace, labels)]
     runs = api.list_(application.restore, namespace)
     cluster = _copy(api, application, namespace, name)

@@ -10,7 +10,7 @@ from common.kube.discovery import OPENSHIFT_GROUP
 from common.kube.errors import Forbidden, NotFound
 from common.kube.resource import CRON_JOB, JOB, Resource
 from common.workload.job_defaults import JobDefaults, published
-from common.workload.names import MANAGED_BY
+from common.workload.names import MANAGED_BY_LABEL
 from common.workload.pod_template import as_mapping, as_mappings
 from common.workload.registry import DEFAULT_OPERATOR_IMAGE
 
@@ -46,7 +46,7 @@ def _job_pods(api: Api, application: Application, namespace: str) -> Iterator[Ob
 
     def owned(kind: Resource) -> list[Object]:
         try:
-            found = api.list_(kind, namespace, f"{MANAGED_BY}={application.operator_name}")
+            found = api.list_(kind, namespace, f"{MANAGED_BY_LABEL}={application.operator_name}")
         except Forbidden:
             return []
         return sorted(found, key=lambda item: item["metadata"]["creationTimestamp"], reverse=True)

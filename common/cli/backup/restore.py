@@ -151,7 +151,7 @@ def _describe_point(request: RestoreRequest) -> list[Row]:
         return []
     return [
         ("Restores", f"revision {point.revision} of timeline {point.timeline}"),
-        ("Recorded", f"{point.time} ({units.duration(request.now - epoch(point.time))} ago)"),
+        ("Recorded", f"{point.time} ({units.format_duration(request.now - epoch(point.time))} ago)"),
     ]
 
 
@@ -159,13 +159,13 @@ def describe_snapshots(request: RestoreRequest) -> list[Row]:
     """Describe what is restored."""
     rows = []
     for one in request.snapshots:
-        details = [f"{one.time} ({units.duration(request.now - epoch(one.time))} ago)"]
+        details = [f"{one.time} ({units.format_duration(request.now - epoch(one.time))} ago)"]
         if one.revision:
             details.append(f"revision {one.revision}")
         if one.version:
             details.append(f"version {one.version}")
         if one.size:
-            details.append(units.size(one.size))
+            details.append(units.format_size(one.size))
         key = one.key if one.key.startswith(one.prefix) else f"{one.prefix}/{one.key}"
         rows += [("Snapshot", request.place.destination.url(key)), ("Taken", ", ".join(details))]
         if one.samples_from:

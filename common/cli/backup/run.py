@@ -102,7 +102,7 @@ def _follow(api: Api, kind: Resource, created: Object, timeout: float, if_unfini
             elapsed = time.monotonic() - started
             line = progress(resource.get("status") or {}, elapsed, namespace)
             if line and line != shown:
-                terminal.note(terminal.Styled(f"{units.duration(elapsed):>5}  ", "dim"), shown := line)
+                terminal.note(terminal.Styled(f"{units.format_duration(elapsed):>5}  ", "dim"), shown := line)
     except KeyboardInterrupt:
         raise CommandError(f"Interrupted. {continues}", INTERRUPTED) from None
     raise CommandError(f"Timed out after {timeout:g}s. {continues}")

@@ -48,7 +48,7 @@ def describe_taken(subject: Subject, status: Object) -> list[str]:
     """Return one line for each stored snapshot. A Prometheus has one for each shard."""
     lines = []
     for taken in status.get("snapshots") or ([status] if status.get("key") else []):
-        details = [units.size(taken.get("size", 0))]
+        details = [units.format_size(taken.get("size", 0))]
         if "revision" in taken:
             details.append(f"revision {taken['revision']}")
         if "indices" in taken:

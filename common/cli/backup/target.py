@@ -96,7 +96,7 @@ def v1_spec(subject: Subject, resource: CustomResource) -> Object:
 
 def volumes(api: Api, subject: Subject, name: str) -> list[str]:
     """Return the PVCs of the application's cluster of this name."""
-    labels = f"{names.APPLICATION}={subject.feature.APPLICATION},{names.INSTANCE}={name}"
+    labels = f"{names.APPLICATION_LABEL}={subject.feature.APPLICATION},{names.INSTANCE_LABEL}={name}"
     return [pvc["metadata"]["name"] for pvc in api.list_(PVC, subject.namespace, labels)]
 
 

@@ -117,7 +117,9 @@ def copy_backups(transfer: Transfer, fields: dict[str, Any]) -> int:
     terminal.note(f"Copying {url_of(subject, place)} (from {place.origin}) to {url}")
     with transfer.job(place, copy_options(to, prefix), to) as job:
         report = job.result(f"copy to {url}", Report)
-    summary = f"Copied {report.copied} objects ({units.size(report.size)}), verified them, and found {report.present}."
+    summary = (
+        f"Copied {report.copied} objects ({units.format_size(report.size)}), verified them, and found {report.present}."
+    )
     counts = {"copied": report.copied, "present": report.present, "size": report.size}
     return transfer.finish(place, report, summary, target=destination_fields(to), **counts)
 
@@ -156,7 +158,7 @@ def download_backup(transfer: Transfer, snapshot: str, file: Path) -> int:
         if not publish_new(Path(partial.name), file):
             raise exists
         Path(partial.name).touch()  # in case it was renamed, because the context manager deletes it
-    summary = f"Wrote {file} ({units.size(report.size)})."
+    summary = f"Wrote {file} ({units.format_size(report.size)})."
     return transfer.finish(place, report, summary, file=str(file), size=report.size, sha256=digest)
 
 

@@ -11,7 +11,7 @@ from common.cli.errors import FAILED
 from common.cli.session import Session, all_namespaces_flag, output_flag, with_session
 from common.cli.suggestions import CLUSTER_NAME
 from common.cli.terminal import note, say, show, warn, write_data
-from common.cli.units import size
+from common.cli.units import format_size
 
 
 @click.command()
@@ -62,7 +62,7 @@ def report(session: Session, name: str, file: str | None, no_logs: bool) -> None
     """
     if file in ("", "-"):
         raise click.BadParameter("must be the path of a new file, such as support.tar.gz", param_hint="--file")
-    from common.cli.doctor.findings import some
+    from common.cli.doctor.findings import join_first
     from common.cli.doctor.survey import Survey
     from common.cli.report.collect import Report
 
@@ -70,7 +70,7 @@ def report(session: Session, name: str, file: str | None, no_logs: bool) -> None
     contents = Report(Survey(session.api, session.scope, name), with_logs=not no_logs)
     files = contents.write(path)
     for reason, items in contents.omitted.items():
-        warn(f"Omitted {some(items, 3)}. {reason}.")
-    say(f"Wrote {path} ({files} files, {size(path.stat().st_size)})")
+        warn(f"Omitted {join_first(items, 3)}. {reason}.")
+    say(f"Wrote {path} ({files} files, {format_size(path.stat().st_size)})")
     if contents.has_logs:
         note("Logs can contain application data. Read them before you share the archive, or use --no-logs.")

@@ -14,7 +14,7 @@ def resource_in_effect(cluster: Cluster, *kinds: Kind) -> CustomResource:
     """Return the resource with the last accepted spec if an edit is rejected or held. `kinds` include its own."""
     resource = decode(next(kind for kind in kinds if kind.key == cluster.kind.key), cluster.object)
     if accepted_spec.is_rejected(resource, None) or resource.condition(UPGRADE_REHEARSED):
-        resource = accepted_spec.fallback(resource) or resource
+        resource = accepted_spec.accepted_fallback(resource) or resource
     if resource.problem is not None:
         raise CommandError(f"The spec of {cluster} is invalid: {resource.problem.message}")
     return resource

@@ -54,7 +54,7 @@ def count(number: int, noun: str) -> str:
     return f"1 {noun}" if number == 1 else f"{number} {noun}s"
 
 
-def some(names: Iterable[str], limit: int = 4) -> str:
+def join_first(names: Iterable[str], limit: int = 4) -> str:
     """Join the first few distinct names."""
     return format_names(list(dict.fromkeys(names)), limit)
 

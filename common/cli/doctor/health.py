@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.cli.doctor.findings import Check, Finding, some
+from common.cli.doctor.findings import Check, Finding, join_first
 from common.cli.doctor.survey import Namespace, Survey, Unreadable
 from common.cli.features.application import Application
 from common.cli.features.cluster import Cluster
@@ -77,7 +77,7 @@ def judge_verdict(verdict: Data) -> Iterator[Finding]:
         report = HEALTH.failed if state in _BROKEN and not verdict["settled"] else HEALTH.warning
         yield report(f"{headline}: {'; '.join(map(_described, problems))}", _remedy(problems, verdict))
     elif POD.qualified_name in verdict["forbidden"]:
-        yield HEALTH.not_checked(f"{headline} by its status, but you may not list {some(verdict['forbidden'])}")
+        yield HEALTH.not_checked(f"{headline} by its status, but you may not list {join_first(verdict['forbidden'])}")
     else:
         yield HEALTH.ok(headline)
     for warning in verdict["warnings"]:

@@ -6,8 +6,8 @@ from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
 from typing import TYPE_CHECKING
 
-from common.cli.doctor.findings import Check, Finding, count, some
-from common.cli.doctor.survey import Namespace, container_statuses, containers, name_of
+from common.cli.doctor.findings import Check, Finding, count, join_first
+from common.cli.doctor.survey import Namespace, all_containers, container_statuses, name_of
 
 if TYPE_CHECKING:
     from common.cli.api import Object
@@ -44,7 +44,7 @@ def check_images(namespace: Namespace, probed: Collection[str]) -> Iterator[Find
         if secret is None or secret.get("type") not in PULL_SECRET_TYPES:
             problem = "does not exist" if secret is None else f"has type {secret.get('type')}, which kubelets ignore"
             remedy = f"Create it with `kubectl -n {namespace.name} create secret docker-registry {name}`."
-            yield IMAGES.warning(f"Pull Secret {name} of {some(users[name], 2)} {problem}", remedy)
+            yield IMAGES.warning(f"Pull Secret {name} of {join_first(users[name], 2)} {problem}", remedy)
 
 
 def judge_images(
@@ -56,7 +56,7 @@ def judge_images(
     pulled = set(probed)
     for found, spec in specs:
         statuses = container_statuses(found)
-        for container in containers(spec):
+        for container in all_containers(spec):
             image = container.get("image", "")
             status = statuses.get(container["name"], {})
             users[image].append(_label(found))
@@ -68,10 +68,12 @@ def judge_images(
         # The event has the cause, and outlives the pod of a Job that ran out of time.
         causes = [e["message"] for e in events if e.get("message", "").startswith(f'Failed to pull image "{image}"')]
         if image in failing:
-            pods = some((pod for pod, _ in failing[image]), 2)
+            pods = join_first((pod for pod, _ in failing[image]), 2)
             yield IMAGES.failed(f"{pods} cannot pull {image}: {_cause((causes or [failing[image][0][1]])[-1])}", _FIX)
         elif image not in pulled and causes:
-            yield IMAGES.failed(f"{some(names, 2)} needs {image}, whose last pull failed: {_cause(causes[-1])}", _FIX)
+            yield IMAGES.failed(
+                f"{join_first(names, 2)} needs {image}, whose last pull failed: {_cause(causes[-1])}", _FIX
+            )
         elif image not in pulled:
             scheduled = all(name.startswith("CronJob ") for name in names)
             remedy = (

@@ -8,16 +8,16 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from common.cli.doctor.findings import Check, Finding, count, some
+from common.cli.doctor.findings import Check, Finding, count, join_first
 from common.cli.doctor.permissions import Account
 from common.cli.doctor.survey import Survey, Unreadable, clusters_of, name_of
 from common.cli.features.application import Application
 from common.cli.features.cluster import Cluster
 from common.cli.status.causes import Cause, Events, edit_time, pod_causes
-from common.cli.units import duration
+from common.cli.units import format_duration
 from common.kube.resource import CORE_EVENT, DEPLOYMENT, LEASE, POD
 from common.text import epoch
-from common.workload.names import APPLICATION
+from common.workload.names import APPLICATION_LABEL
 from common.workload.pod_template import as_mappings
 
 if TYPE_CHECKING:
@@ -81,7 +81,7 @@ def installations(survey: Survey, application: Application) -> list[Installation
     """Find an operator's Deployments in all namespaces, or else in the user's. Raises Unreadable."""
 
     def find(scope: str | None) -> list[Installation]:
-        listed = survey.by_namespace(DEPLOYMENT, scope, f"{APPLICATION}={deployment_name(application)}")
+        listed = survey.by_namespace(DEPLOYMENT, scope, f"{APPLICATION_LABEL}={deployment_name(application)}")
         return [
             Installation(application, deployment, container)
             for deployments in listed.values()
@@ -136,14 +136,16 @@ def check_kinds(survey: Survey) -> Iterator[Finding]:
                 f"Restart the operator, or run `python -m {application.package} crds | kubectl create -f -`. "
                 "Both add the missing CRDs and leave those of other projects unchanged."
             )
-            yield KINDS.warning(f"Not served for {application.title}: {some(missing)}", remedy)
+            yield KINDS.warning(f"Not served for {application.title}: {join_first(missing)}", remedy)
         else:
             complete.append(application.title)
     if complete:
-        yield KINDS.ok(f"All kinds are served for {some(complete)}")
+        yield KINDS.ok(f"All kinds are served for {join_first(complete)}")
     if survey.unlisted:
         remedy = "Ask an administrator to install the user roles, and for the edit role."
-        yield KINDS.not_checked(f"You may not list {some(survey.unlisted)}, so their clusters are skipped", remedy)
+        yield KINDS.not_checked(
+            f"You may not list {join_first(survey.unlisted)}, so their clusters are skipped", remedy
+        )
 
 
 def check_operators(survey: Survey) -> Iterator[Finding]:
@@ -165,7 +167,7 @@ def _check_installations(survey: Survey, application: Application) -> Iterator[F
     name = deployment_name(application)
     responsible = [installation for installation in found if installation.watches(survey.scope)]
     if not found:  # it may run outside the cluster or with other labels, so the statuses decide
-        yield OPERATORS.warning(f"No Deployment has the label {APPLICATION}={name}", INSTALL)
+        yield OPERATORS.warning(f"No Deployment has the label {APPLICATION_LABEL}={name}", INSTALL)
     elif not responsible:
         report = OPERATORS.failed if clusters_of(survey, application) else OPERATORS.warning
         remedy = "Add it to the operator's --namespace, or to watchNamespaces in the Helm chart."
@@ -223,7 +225,7 @@ def _diagnosis(installation: Installation, causes: Sequence[Cause]) -> tuple[str
     for condition in as_mappings(installation.deployment.get("status", {}).get("conditions")):
         if (condition.get("type"), condition.get("status")) == ("ReplicaFailure", "True"):
             return f": {condition.get('message')}", "Raise the quota, or ask an administrator about the policy."
-    return "", f"{describe} pods -l {APPLICATION}={deployment_name(installation.application)}`."
+    return "", f"{describe} pods -l {APPLICATION_LABEL}={deployment_name(installation.application)}`."
 
 
 def judge_statuses(clusters: Sequence[Cluster], now: float) -> Iterator[Finding]:
@@ -231,7 +233,7 @@ def judge_statuses(clusters: Sequence[Cluster], now: float) -> Iterator[Finding]
     behind = [cluster for cluster in clusters if _observed(cluster) < cluster.object["metadata"].get("generation", 1)]
     for cluster in behind:
         waited = now - epoch(edit_time(cluster.object))
-        message = f"{cluster} in namespace {cluster.namespace} has not been reconciled for {duration(waited)}"
+        message = f"{cluster} in namespace {cluster.namespace} has not been reconciled for {format_duration(waited)}"
         if waited < RECONCILE_SECONDS:
             yield OPERATORS.warning(message, f"Run triad doctor -n {cluster.namespace} again in a minute.")
         else:

@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from concurrent.futures import ThreadPoolExecutor
 from typing import TYPE_CHECKING, NamedTuple
 
-from common.cli.doctor.findings import some
+from common.cli.doctor.findings import join_first
 from common.cli.doctor.survey import Unreadable, explain
 from common.kube.errors import ApiError
 from common.kube.resource import Resource
@@ -42,7 +42,7 @@ def permissions(verbs: str, *resources: Resource, subresource: str = "") -> list
     return [Permission(verb, resource, subresource) for resource in resources for verb in verbs.split()]
 
 
-def denied(
+def denied_permissions(
     api: Api, needed: Iterable[Permission], namespace: str | None, to: Account | None = None
 ) -> list[Permission]:
     """Return the permissions that an account, or else the user, lacks in a namespace or in all. Raises Unreadable."""
@@ -57,7 +57,9 @@ def denied(
         with ThreadPoolExecutor(PARALLEL_REVIEWS) as pool:
             return [p for p, granted in zip(distinct, pool.map(allowed, distinct), strict=True) if not granted]
     except ApiError as error:
-        raise Unreadable(explain(error, f"review the permissions of {to or 'your user'} {where(namespace)}")) from None
+        raise Unreadable(
+            explain(error, f"review the permissions of {to or 'your user'} {describe_scope(namespace)}")
+        ) from None
 
 
 def _review(api: Api, permission: Permission, namespace: str | None, account: Account) -> bool:
@@ -73,14 +75,14 @@ def _review(api: Api, permission: Permission, namespace: str | None, account: Ac
     return bool(api.json("POST", f"{AUTHORIZATION}/{path}", {"spec": spec})["status"]["allowed"])
 
 
-def describe(missing: Iterable[Permission], limit: int = 4) -> str:
+def describe_permissions(missing: Iterable[Permission], limit: int = 4) -> str:
     """Return such as `list/watch pods, create jobs.batch`."""
     verbs = defaultdict[str, dict[str, None]](dict)
     for verb, resource, subresource in missing:
         verbs[f"{resource.qualified_name}/{subresource}".removesuffix("/")][verb] = None
-    return some((f"{'/'.join(found)} {name}" for name, found in verbs.items()), limit)
+    return join_first((f"{'/'.join(found)} {name}" for name, found in verbs.items()), limit)
 
 
-def where(namespace: str | None) -> str:
+def describe_scope(namespace: str | None) -> str:
     """Name the scope of a permission."""
     return f"in namespace {namespace}" if namespace else "cluster-wide"

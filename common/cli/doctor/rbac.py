@@ -7,9 +7,16 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 
 from common.cli.backup.copy_removal import GENERATED_KINDS
-from common.cli.doctor.findings import Check, Finding, some
+from common.cli.doctor.findings import Check, Finding, join_first
 from common.cli.doctor.operators import deployment_name, installations, installed
-from common.cli.doctor.permissions import Account, Permission, denied, describe, permissions, where
+from common.cli.doctor.permissions import (
+    Account,
+    Permission,
+    denied_permissions,
+    describe_permissions,
+    describe_scope,
+    permissions,
+)
 from common.cli.doctor.profile import profile_of
 from common.cli.doctor.survey import Survey, Unreadable
 from common.cli.features.application import Application
@@ -79,14 +86,15 @@ def command_permissions(applications: Sequence[Application]) -> dict[str, list[P
 def check_user(survey: Survey) -> Iterator[Finding]:
     """Check which commands the user can run. A read-only user is no fault, so nothing fails."""
     needs = command_permissions(installed(survey))
-    missing = denied(survey.api, (p for needed in needs.values() for p in needed), survey.scope)
+    missing = denied_permissions(survey.api, (p for needed in needs.values() for p in needed), survey.scope)
     limited = [command for command, needed in needs.items() if set(needed).intersection(missing)]
     if usable := [command for command in needs if command not in limited]:
-        yield USER.ok(f"You may use {', '.join(usable) if limited else 'all commands'} {where(survey.scope)}")
+        yield USER.ok(f"You may use {', '.join(usable) if limited else 'all commands'} {describe_scope(survey.scope)}")
     if limited:
+        denied = describe_permissions(missing, limit=len(missing))
         yield USER.warning(
             f"You lack permissions for {', '.join(limited)}",
-            f"Ask for the edit role {where(survey.scope)}. You may not {describe(missing, limit=len(missing))}.",
+            f"Ask for the edit role {describe_scope(survey.scope)}. You may not {denied}.",
         )
 
 
@@ -132,7 +140,9 @@ def check_operator_accounts(survey: Survey) -> Iterator[Finding]:
         name = deployment_name(application)
         try:
             grants = list(_grants(survey, application))
-            lacking = [(who, scope, denied(survey.api, needed, scope, who)) for who, scope, needed in grants]
+            lacking = [
+                (who, scope, denied_permissions(survey.api, needed, scope, who)) for who, scope, needed in grants
+            ]
         except Unreadable as error:
             hidden[str(error)].append(name)
             continue
@@ -143,15 +153,15 @@ def check_operator_accounts(survey: Survey) -> Iterator[Finding]:
             elif missing:
                 remedy = f"Apply the RBAC objects of {name} again, from its manifest or the Helm chart."
                 report = OPERATOR.warning if all(_is_optional(application, p) for p in missing) else OPERATOR.failed
-                yield report(f"{account} may not {describe(missing)} {where(scope)}", remedy)
+                yield report(f"{account} may not {describe_permissions(missing)} {describe_scope(scope)}", remedy)
         if not grants:
             hidden["No Deployment was found for this namespace"].append(name)
         elif not any(missing for _, _, missing in lacking):
             sufficient.append(name)
     if sufficient:
-        yield OPERATOR.ok(f"{some(sufficient)} may watch and manage clusters")
+        yield OPERATOR.ok(f"{join_first(sufficient)} may watch and manage clusters")
     for reason, names in hidden.items():
-        yield OPERATOR.not_checked(reason if len(names) == len(installed(survey)) else f"{some(names)}: {reason}")
+        yield OPERATOR.not_checked(reason if len(names) == len(installed(survey)) else f"{join_first(names)}: {reason}")
 
 
 def _is_deleted(survey: Survey, namespace: str | None) -> bool:

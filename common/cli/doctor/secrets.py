@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from common.cli.connection.resource import resource_in_effect
-from common.cli.doctor.findings import Check, Finding, count, some
+from common.cli.doctor.findings import Check, Finding, count, join_first
 from common.cli.doctor.profile import profile_of
-from common.cli.doctor.survey import Namespace, fields
+from common.cli.doctor.survey import Namespace, all_fields
 from common.cli.errors import CommandError
 from common.cli.features.cluster import Cluster
 from common.control.plan import Refused
@@ -31,7 +31,7 @@ def check_secrets(namespace: Namespace) -> Iterator[Finding]:
             if secret is None:
                 findings.append(SECRETS.failed(f"Secret {name} of {cluster} does not exist", remedy))
             elif missing := sorted(keys - secret.get("data", {}).keys()):
-                message = f"Secret {name} of {cluster} has no key {some(missing)}"
+                message = f"Secret {name} of {cluster} has no key {join_first(missing)}"
                 findings.append(SECRETS.failed(message, "Add the key, or correct the spec."))
             else:
                 present.add(name)
@@ -45,7 +45,7 @@ def check_secrets(namespace: Namespace) -> Iterator[Finding]:
 def secret_references(cluster: Cluster) -> dict[str, set[str]]:
     """Return the Secrets that a spec names, each with the keys that it selects. Raises CommandError or Refused."""
     resource = resource_in_effect(cluster, *cluster.application.operator().kinds)
-    values = [item for _, value in fields(cluster.spec) for item in (value if isinstance(value, list) else [value])]
+    values = [item for _, value in all_fields(cluster.spec) for item in (value if isinstance(value, list) else [value])]
     needed = profile_of(cluster.application).secret_names(resource)
     references: dict[str, set[str]] = {n: set() for n in sorted(needed) if n in values}  # the operator creates the rest
     for name, key in selected_keys(cluster.spec):
@@ -55,7 +55,7 @@ def secret_references(cluster: Cluster) -> dict[str, set[str]]:
 
 def selected_keys(spec: object) -> Iterator[tuple[str, str]]:
     """Yield the name and key of each required SecretKeySelector in a spec."""
-    for field, value in fields(spec):
+    for field, value in all_fields(spec):
         for selector in value if isinstance(value, list) else [value]:
             if isinstance(selector, dict) and not field.startswith("configMap") and not selector.get("optional"):
                 name = selector.get("name")

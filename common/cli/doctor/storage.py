@@ -10,10 +10,10 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING
 
-from common.cli.doctor.findings import Check, Finding, count, some
-from common.cli.doctor.survey import Namespace, Unreadable, explain, fields, is_finished, name_of
+from common.cli.doctor.findings import Check, Finding, count, join_first
+from common.cli.doctor.survey import Namespace, Unreadable, all_fields, explain, is_finished, name_of
 from common.kube.errors import ApiError
-from common.kube.quantity import parse, to_bytes
+from common.kube.quantity import parse_quantity, to_bytes
 from common.kube.resource import JOB, PVC, RESOURCE_QUOTA, STATEFUL_SET, STORAGE_CLASS
 from common.text import epoch
 
@@ -34,7 +34,9 @@ _CHOOSE = "Set storageClassName to an existing StorageClass, or ask an administr
 def check_storage(namespace: Namespace) -> Iterator[Finding]:
     """Check the classes that clusters use or would get, and their PVCs."""
     claims = namespace.owned(PVC)
-    named = {v for c in namespace.clusters for k, v in fields(c.spec) if k == "storageClassName" and isinstance(v, str)}
+    named = {
+        v for c in namespace.clusters for k, v in all_fields(c.spec) if k == "storageClassName" and isinstance(v, str)
+    }
     used = sorted({*named, *map(_class_of, claims)} - {""})
     wants_default = not namespace.clusters or any("storageClassName" not in claim["spec"] for claim in claims)
     try:
@@ -74,7 +76,7 @@ def judge_class(name: str, classes: Sequence[Object], claims: Sequence[Object]) 
     phases = {_phase(claim) for claim in claims if _class_of(claim) == name}
     if phases == {"Bound"}:  # manually created volumes need no class object
         return STORAGE.warning(f"StorageClass {name} does not exist, so no new volume can be provisioned", _CHOOSE)
-    existing = some(map(name_of, classes)) or "none"
+    existing = join_first(map(name_of, classes)) or "none"
     return STORAGE.failed(f"StorageClass {name} does not exist (existing: {existing})", _CHOOSE)
 
 
@@ -122,7 +124,7 @@ def judge_claims(claims: Sequence[tuple[Object, Sequence[Object]]], now: float) 
         else:
             bound += 1
     for (failed, message, remedy), names in problems.items():
-        yield (STORAGE.failed if failed else STORAGE.warning)(f"PVC {some(names)}: {message}", remedy)
+        yield (STORAGE.failed if failed else STORAGE.warning)(f"PVC {join_first(names)}: {message}", remedy)
     if bound or not claims:
         yield STORAGE.ok(f"{count(bound, 'PVC')} bound" if claims else "No PVC is in use")
 
@@ -169,8 +171,10 @@ def check_quotas(namespace: Namespace) -> Iterator[Finding]:
         if not hard and quota["spec"].get("hard"):
             findings.append(QUOTAS.not_checked(f"ResourceQuota {name_of(quota)} has no status yet", "Try again."))
         # A limit of 0 forbids something, such as load balancers, and matters only if a workload asks for it.
-        if full := [f"{k} {used[k]}/{v}" for k, v in hard.items() if 0 < parse(v) <= parse(used.get(k, 0))]:
-            findings.append(QUOTAS.warning(f"ResourceQuota {name_of(quota)} is used up: {some(full)}", remedy))
+        if full := [
+            f"{k} {used[k]}/{v}" for k, v in hard.items() if 0 < parse_quantity(v) <= parse_quantity(used.get(k, 0))
+        ]:
+            findings.append(QUOTAS.warning(f"ResourceQuota {name_of(quota)} is used up: {join_first(full)}", remedy))
     short = [s for s in namespace.owned(STATEFUL_SET) if s["status"].get("replicas", 0) < s["spec"]["replicas"]]
     idle = [job for job in namespace.owned(JOB) if not is_finished(job) and not job["status"].get("active")]
     for workload in (*short, *idle) if quotas else ():

@@ -32,7 +32,7 @@ from common.kube.resource import (
 )
 from common.limits.compression import decompress
 from common.workload.job_defaults import JobDefaults
-from common.workload.names import APPLICATION, INSTANCE, KIND, MANAGED_BY
+from common.workload.names import APPLICATION_LABEL, INSTANCE_LABEL, KIND_LABEL, MANAGED_BY_LABEL
 
 if TYPE_CHECKING:
     from common.cli.api import Api, Object
@@ -147,7 +147,7 @@ class Namespace:
     def owned(self, resource: Resource) -> list[Object]:
         """Return the objects that the operators manage; with NAME, only those of that cluster."""
         operators = ",".join(application.operator_name for application in self.survey.applications)
-        found = self.all(resource, f"{MANAGED_BY} in ({operators})")
+        found = self.all(resource, f"{MANAGED_BY_LABEL} in ({operators})")
         return [o for o in found if not self.survey.reference or any(owns(c, o) for c in self.clusters)]
 
     def secret(self, name: str) -> Object | None:
@@ -194,11 +194,11 @@ def explain(error: ApiError, action: str) -> str:
 def owns(cluster: Cluster, found: Object) -> bool:
     """Whether an object belongs to a cluster. Those adopted from prometheus-operator have no kind label."""
     labels = found["metadata"].get("labels", {})
-    if labels.get(INSTANCE, cluster.name) != cluster.name:  # a Service that several clusters share has none
+    if labels.get(INSTANCE_LABEL, cluster.name) != cluster.name:  # a Service that several clusters share has none
         return False
-    if KIND in labels:
-        return bool(labels[KIND] == cluster.kind.key)
-    return labels.get(APPLICATION, "").replace("-", "") in cluster.kind.names
+    if KIND_LABEL in labels:
+        return bool(labels[KIND_LABEL] == cluster.kind.key)
+    return labels.get(APPLICATION_LABEL, "").replace("-", "") in cluster.kind.names
 
 
 def clusters_of(survey: Survey, application: Application) -> list[Cluster]:
@@ -217,7 +217,7 @@ def is_finished(job: Object) -> bool:
     return any(c["type"] in ("Complete", "Failed") and c["status"] == "True" for c in conditions)
 
 
-def containers(pod_spec: Object) -> list[Object]:
+def all_containers(pod_spec: Object) -> list[Object]:
     """Return the init containers and the containers."""
     return [*pod_spec.get("initContainers", ()), *pod_spec["containers"]]
 
@@ -234,7 +234,7 @@ def event_time(event: Object) -> str:
     return str(last or event["metadata"]["creationTimestamp"])
 
 
-def fields(value: object) -> Iterator[tuple[str, Any]]:
+def all_fields(value: object) -> Iterator[tuple[str, Any]]:
     """Yield the name and value of every field at any depth of a spec, which may have any shape."""
     pending = [value]
     while pending:

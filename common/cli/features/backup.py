@@ -17,7 +17,7 @@ from common.features.backups.formats.listing import RecoveryPoint, StoredSnapsho
 from common.features.backups.job_settings import JobSettings
 from common.features.backups.one_time.restore import without_nulls
 from common.features.backups.workloads.arguments import key_prefix
-from common.features.copies.spec import part
+from common.features.copies.spec import nested_mapping
 from common.features.copies.template import detach_volumes
 from common.manifests.document import Document
 from common.resources.kind import CustomResource, Kind
@@ -135,7 +135,7 @@ class Backup(ABC):
 
     def detach(self, spec: Object) -> list[str]:
         """Remove from the original's spec, in place, what no other cluster can share. Return the paths."""
-        return detach_volumes(part(spec, "podTemplate", "spec"), "spec.podTemplate.spec")
+        return detach_volumes(nested_mapping(spec, "podTemplate", "spec"), "spec.podTemplate.spec")
 
     def own_places(self, api: Api, subject: Subject) -> list[Place]:
         """Return the destinations that are not in a resource of SNAPSHOT_KIND."""

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from common.cli.features.application import Application, ClusterKind
-from common.workload.names import INSTANCE, KIND
+from common.workload.names import INSTANCE_LABEL, KIND_LABEL
 
 if TYPE_CHECKING:
     from common.cli.api import Object
@@ -48,7 +48,7 @@ class Cluster:
     @property
     def selector(self) -> str:
         """The label selector of the objects that it owns, including its Jobs and their pods."""
-        return f"{KIND}={self.kind.key},{INSTANCE}={self.name}"
+        return f"{KIND_LABEL}={self.kind.key},{INSTANCE_LABEL}={self.name}"
 
     @property
     def argument(self) -> str:

@@ -56,6 +56,6 @@ def status_module(cluster: Cluster) -> Status:
     return module
 
 
-def known(facts: Mapping[str, object]) -> dict[str, object]:
+def known_facts(facts: Mapping[str, object]) -> dict[str, object]:
     """Return the facts that have a value."""
     return {name: fact for name, fact in facts.items() if fact not in (None, "", [], {})}

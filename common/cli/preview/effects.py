@@ -67,7 +67,7 @@ async def predict(application: Application, edit: Edit, client: Client | None) -
     if not is_required(resource):
         return forecast
     plan = await compute_plan(edit.operator, edit.key, resource, edit.after)
-    if (rejection := verdict.rejection(plan)) is not None:
+    if (rejection := verdict.rejection_finding(plan)) is not None:
         raise Refused(rejection.reason, rejection.message, field=rejection.field)
     return with_rehearsal(forecast, plan)
 
@@ -148,7 +148,7 @@ async def all_findings(resource: CustomResource, plan: Plan, world: World) -> li
 
 def plan_findings(resource: CustomResource, plan: Plan) -> Iterator[SpecFinding]:
     """Yield the findings of an accepted resource. For a snapshot or restore, they include what it has to wait for."""
-    found = list(verdict.findings(plan.conditions))
+    found = list(verdict.condition_findings(plan.conditions))
     yield from (finding for finding in found if (resource.kind.family, finding.reason) != ("user", PROVISIONING))
     if resource.kind.one_shot is not None and not plan.steps and not found:
         yield from (SpecFinding(reason.code, reason.message, error=False) for reason in plan.reasons[:1])
@@ -165,7 +165,7 @@ def _rejection(resource: CustomResource, plan: Plan) -> SpecFinding | None:
     if not plan.rejects_spec and resource.kind.one_shot is not None and plan.status.get("phase") == "Failed":
         reason = next((condition.reason for condition in plan.conditions if condition.type == "Succeeded"), "Failed")
         return SpecFinding(reason, str(plan.status.get("message") or "It would fail at once"))
-    return verdict.rejection(plan)
+    return verdict.rejection_finding(plan)
 
 
 async def _validate_objects(client: Client, plan: Plan, edit: Edit, resource: CustomResource) -> tuple[str, ...]:

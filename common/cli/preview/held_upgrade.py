@@ -28,7 +28,7 @@ def with_rehearsal(forecast: Forecast, plan: Plan) -> Forecast:
     """Add what the first reconcile reports about the rehearsal."""
     conditions = {condition.type: condition for condition in plan.conditions}
     settings = [condition for condition in plan.conditions if condition.type == verdict.REHEARSAL_CONFIGURED]
-    forecast = replace(forecast, findings=(*forecast.findings, *verdict.findings(settings)))
+    forecast = replace(forecast, findings=(*forecast.findings, *verdict.condition_findings(settings)))
     state = conditions.get(verdict.UPGRADE_REHEARSED)
     if state is None:
         return forecast

@@ -190,4 +190,4 @@ def _reported(stored: Object) -> Forecast:
     conditions = [Condition(*(c.get(name, "") for name in names)) for c in mappings(stored, "status", "conditions")]
     rejections = (c.message for c in conditions if (c.type, c.status) == ("Accepted", "False"))
     messages = tuple(f"The operator rejects it: {message}" for message in rejections)
-    return Forecast(messages=messages, findings=tuple(verdict.findings(conditions)))
+    return Forecast(messages=messages, findings=tuple(verdict.condition_findings(conditions)))

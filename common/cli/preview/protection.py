@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from common.cli.features.forecast import Edit
 from common.control.retention import observe
-from common.control.spec.retained import protected
+from common.control.spec.retained import protect_retained
 from common.json_types import JsonDict
 from common.kube.objects import Object
 from common.kube.resource import PVC, STATEFUL_SET, Resource
@@ -24,7 +24,7 @@ def assume_protection(edit: Edit, resource: CustomResource) -> list[str]:
         return []
     notes = []
     for kind, found in observe.unprotected_workloads(key, resource, world, retained):
-        manifest = protected(observe.as_manifest(kind, found), retained)
+        manifest = protect_retained(observe.as_manifest(kind, found), retained)
         spec = msgspec.Raw(msgspec.json.encode(decode_spec(found, JsonDict) | manifest["spec"]))
         metadata = replace(found.metadata, annotations=manifest["metadata"]["annotations"])
         _overwrite(edit, kind, replace(found, metadata=metadata, spec=spec))

@@ -21,7 +21,7 @@ from common.replicated.resize import resize_application
 def accepted_template(app: ReplicatedApplication, edit: Edit, observed: ClusterObservation) -> Template | None:
     """Build the pod template of the spec in effect before the edit, if the cluster runs."""
     live = edit.before.resource(edit.key)
-    accepted = live and (accepted_spec.fallback(live) or live)
+    accepted = live and (accepted_spec.accepted_fallback(live) or live)
     if accepted is None or accepted.spec is None or observed.workload is None:
         return None
     template: Template = objects.stateful_set(app, replace(observed, resource=accepted), 0)["spec"]["template"]

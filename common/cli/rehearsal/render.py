@@ -39,7 +39,7 @@ def _summary_rows(status: Object, now: float) -> Iterator[tuple[str, str]]:
         yield "Version:", " -> ".join(versions)
     if backup := status.get("backup"):
         taken = seconds(status.get("backupTime", ""))
-        age = f"{units.duration(now - taken)} old" if taken else "of unknown age"
+        age = f"{units.format_duration(now - taken)} old" if taken else "of unknown age"
         yield "Backup:", f"{backup}, {age}"
 
 

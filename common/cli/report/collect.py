@@ -12,7 +12,7 @@ from common.cli.doctor.findings import as_data
 from common.cli.doctor.operators import deployment_name, installations, installed
 from common.cli.doctor.profile import profile_of
 from common.cli.doctor.run import run_checks
-from common.cli.doctor.survey import Namespace, Survey, Unreadable, event_time, fields, name_of
+from common.cli.doctor.survey import Namespace, Survey, Unreadable, all_fields, event_time, name_of
 from common.cli.errors import CommandError
 from common.cli.features.cluster import Cluster
 from common.cli.report import logs
@@ -27,7 +27,7 @@ from common.resources.kind import Kind
 from common.resources.schema import Schema, structural_schema
 from common.text import timestamp
 from common.version import VERSION
-from common.workload.names import APPLICATION
+from common.workload.names import APPLICATION_LABEL
 
 if TYPE_CHECKING:
     from common.cli.api import Object
@@ -137,7 +137,7 @@ class Report:
             if kind.family == "cluster" and not dependent:
                 related = any(c.object["metadata"]["uid"] == found["metadata"]["uid"] for c in clusters)
             else:
-                values = [name_of(found), *(value for _, value in fields(found.get("spec")))]
+                values = [name_of(found), *(value for _, value in all_fields(found.get("spec")))]
                 related = dependent or any(cluster.name in values for cluster in clusters)
             if related or not self._survey.reference:
                 self._documents["namespaces", namespace.name, kind.key, name_of(found)] = redacted
@@ -161,7 +161,7 @@ class Report:
                     images.setdefault(name, []).append(found.container["image"])
                     with_logs = self._learn_secrets(found.namespace)
                     self._add(found.deployment)
-                    pods = survey.by_namespace(kinds.POD, found.namespace, f"{APPLICATION}={name}")
+                    pods = survey.by_namespace(kinds.POD, found.namespace, f"{APPLICATION_LABEL}={name}")
                     for pod in pods.get(found.namespace, ()):
                         self._add(pod)
                         self._logs |= dict.fromkeys(logs.logs_of(pod) if with_logs else (), True)

@@ -13,13 +13,13 @@ from contextlib import suppress
 
 import msgspec
 
-from common.cli.doctor.survey import fields, inflate
+from common.cli.doctor.survey import all_fields, inflate
 from common.cli.preview.merge import LAST_APPLIED
 from common.cli.report import allowlists
 from common.control.spec import accepted_spec
 from common.json_types import JsonDict, JsonMapping
 from common.resources.schema import ANYTHING, Schema
-from common.workload.names import MANAGED_BY
+from common.workload.names import MANAGED_BY_LABEL
 from common.workload.scrubbing import CREDENTIAL, DISTINCTIVE_LENGTH, REDACTED, Scrubber, credentials_in
 
 MAX_DEPTH = 40
@@ -54,7 +54,7 @@ class Redactor:
     def learn_secret(self, secret: JsonMapping) -> None:
         """Remember the values of a Secret, their lines, and the credentials in those that are files."""
         metadata = secret["metadata"]
-        generated = metadata.get("labels", {}).get(MANAGED_BY, "").endswith("-operator")
+        generated = metadata.get("labels", {}).get(MANAGED_BY_LABEL, "").endswith("-operator")
         self._names.add(metadata["namespace"])
         is_binding = generated and secret.get("type", "").startswith("servicebinding.io/")
         for key, encoded in secret.get("data", {}).items():
@@ -113,7 +113,9 @@ class Redactor:
             self._walk("spec", applied.get("spec"), schema)
         stored = status.get(accepted_spec.FIELD) if isinstance(status, dict) else None
         with suppress(zlib.error, ValueError, TypeError):
-            accepted = _parse(inflate(base64.b64decode(stored or annotations.get(accepted_spec.ANNOTATION, ""))))
+            accepted = _parse(
+                inflate(base64.b64decode(stored or annotations.get(accepted_spec.ACCEPTED_SPEC_ANNOTATION, "")))
+            )
             if accepted != found["spec"]:
                 result[accepted_spec.FIELD] = self._walk("spec", accepted, schema)
 
@@ -201,7 +203,7 @@ class Redactor:
         """Withhold a value, and remember it so that it is also removed from messages and logs."""
         if value in (None, "", "true", "false") or isinstance(value, bool):
             return value
-        for name, item in fields({"": value}):
+        for name, item in all_fields({"": value}):
             for leaf in item if isinstance(item, list) else [item]:
                 if isinstance(leaf, str | int) and not isinstance(leaf, bool):
                     self._remember(str(leaf), secret=secret or bool(_CREDENTIAL_NAME.search(name)))

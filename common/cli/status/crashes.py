@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
 from common.cli.features.values import mappings, seconds, value
-from common.cli.status.state import Finding, State
+from common.cli.status.state import ReportedCondition, State
 
 if TYPE_CHECKING:
     from common.cli.api import Object
@@ -21,8 +21,8 @@ _MILDER_STATES = ("Ready", "Standby", "Progressing", "Paused", "Stale")
 class Crashes(NamedTuple):
     """What the pods of a cluster add to its verdict."""
 
-    blockers: tuple[Finding, ...] = ()
-    warnings: tuple[Finding, ...] = ()
+    blockers: tuple[ReportedCondition, ...] = ()
+    warnings: tuple[ReportedCondition, ...] = ()
 
     def applied_to(self, state: State) -> State:
         """Return the state, which a loop makes Degraded at best."""
@@ -45,11 +45,13 @@ def find_crashes(pods: Iterable[Object], now: float) -> Crashes:
             if remedy := _memory_remedy(pod, container["name"], ended):
                 message = f"{subject} ran out of memory {when}; {remedy}"
                 if age < LOOP_SECONDS and restarts >= MEMORY_LOOP_RESTARTS:
-                    blockers.append(Finding("OutOfMemoryLoop", message))
+                    blockers.append(ReportedCondition("OutOfMemoryLoop", message))
                 elif age < RECENT_SECONDS:
-                    warnings.append(Finding("RanOutOfMemory", message))
+                    warnings.append(ReportedCondition("RanOutOfMemory", message))
             elif age < LOOP_SECONDS and restarts >= CRASH_RESTARTS:
-                warnings.append(Finding("RepeatedCrashes", f"{subject} exited with code {ended['exitCode']} {when}"))
+                warnings.append(
+                    ReportedCondition("RepeatedCrashes", f"{subject} exited with code {ended['exitCode']} {when}")
+                )
     return Crashes(tuple(blockers), tuple(warnings))
 
 

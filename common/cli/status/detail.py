@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 from common.cli.clusters import is_ready
 from common.cli.errors import CommandError
 from common.cli.features.cluster import Cluster
-from common.cli.features.status import Facts, known, status_module
+from common.cli.features.status import Facts, known_facts, status_module
 from common.cli.features.values import mappings, value
 from common.cli.status.causes import claim_names, pod_status
 from common.cli.status.crashes import find_crashes
@@ -89,8 +89,8 @@ def describe(api: Api, cluster: Cluster, ask: Callable[[Api, Cluster, Sequence[O
     }
     return {
         **summarize(cluster, None if listed is None else workload, snapshots.result(), find_crashes(pods, api.now())),
-        **known(details),
-        "members": list(map(known, members)),
+        **known_facts(details),
+        "members": list(map(known_facts, members)),
         "forbidden": [*sorted(reader.forbidden), *unlisted_users],
     }
 
@@ -122,4 +122,4 @@ def _rehearsals(api: Api, cluster: Cluster, reader: Reader, runs: Callable[[Reso
 
 def _restore_data(run: Object) -> Data:
     fields = {name: value(run, str, "status", name) for name in ("phase", "progress", "message")}
-    return known({"name": run["metadata"]["name"], **fields})
+    return known_facts({"name": run["metadata"]["name"], **fields})

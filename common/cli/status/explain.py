@@ -11,7 +11,7 @@ from common.cli.applications import applications
 from common.cli.clusters import find_cluster, is_ready, list_clusters, parse_reference
 from common.cli.errors import CommandError
 from common.cli.features.cluster import Cluster
-from common.cli.features.status import known, status_module
+from common.cli.features.status import known_facts, status_module
 from common.cli.features.values import seconds, value
 from common.cli.status import causes
 from common.cli.status.causes import Cause, Events, event_time, is_member
@@ -21,7 +21,7 @@ from common.cli.status.rehearsals import copy_data
 from common.cli.status.state import (
     EDIT_PENDING,
     NOT_RECONCILED,
-    Finding,
+    ReportedCondition,
     State,
     cluster_state,
     run_state,
@@ -97,7 +97,7 @@ def _verdict(resource: Cluster, state: State, events: Events) -> Data:
         "kind": resource.kind.key,
         "reference": str(resource),
         **copy_data(resource),
-        **known({"unchecked": unchecked}),
+        **known_facts({"unchecked": unchecked}),
         "state": state.name,
         "settled": state.settled,
         "blockers": [blocker_data(resource, finding, events) for finding in state.blockers],
@@ -107,7 +107,7 @@ def _verdict(resource: Cluster, state: State, events: Events) -> Data:
     }
 
 
-def blocker_data(resource: Cluster, finding: Finding, events: Events) -> Data:
+def blocker_data(resource: Cluster, finding: ReportedCondition, events: Events) -> Data:
     """Describe a finding with the times that are known.
 
     `lastTransitionTime` is when the condition got its status, perhaps for another reason. An event marks a change to
@@ -122,14 +122,14 @@ def blocker_data(resource: Cluster, finding: Finding, events: Events) -> Data:
     times = {"lastTransitionTime": finding.transition_time, "reasonReportedTime": next(reported, "")}
     if finding.reason in (NOT_RECONCILED, EDIT_PENDING):
         times = {"editTime": causes.edit_time(resource.object)}
-    return _explained(resource, finding) | known({"condition": finding.type, "status": finding.status, **times})
+    return _explained(resource, finding) | known_facts({"condition": finding.type, "status": finding.status, **times})
 
 
 def _is_run(resource: Cluster) -> bool:
     return resource.kind not in (*resource.application.clusters, resource.application.user)
 
 
-def _explained(resource: Cluster, finding: Finding) -> Data:
+def _explained(resource: Cluster, finding: ReportedCondition) -> Data:
     application = resource.application
     is_user = resource.kind == application.user
     explanation = reasons.explain(
@@ -140,7 +140,7 @@ def _explained(resource: Cluster, finding: Finding) -> Data:
         of_user=is_user,
         of_rehearsal=resource.kind == application.rehearsal,
     )
-    return {"reason": finding.reason, "message": finding.message, **known(explanation._asdict())}
+    return {"reason": finding.reason, "message": finding.message, **known_facts(explanation._asdict())}
 
 
 def _arguments(resource: Cluster) -> reasons.Arguments:
@@ -153,7 +153,7 @@ def _arguments(resource: Cluster) -> reasons.Arguments:
     return reasons.Arguments(f"-n {cluster_namespace} {name}", namespace)
 
 
-def _notable_warnings(resource: Cluster, state: State) -> list[Finding]:
+def _notable_warnings(resource: Cluster, state: State) -> list[ReportedCondition]:
     return [w for w in warnings(resource, state) if w.reason not in status_module(resource).ADVISORY_REASONS]
 
 
@@ -189,6 +189,6 @@ def _grouped(found: Iterable[Cause]) -> list[Data]:
     """Merge the causes that differ only in their object."""
     groups: dict[tuple[str, str], Data] = {}
     for cause in found:
-        first = known({"reason": cause.reason, "message": cause.message, "remedy": cause.remedy})
+        first = known_facts({"reason": cause.reason, "message": cause.message, "remedy": cause.remedy})
         groups.setdefault((cause.reason, cause.message), {"objects": [], **first})["objects"].append(cause.object)
     return list(groups.values())

@@ -14,11 +14,11 @@ from common.cli.features.status import status_module
 from common.cli.features.values import mappings, seconds, value
 from common.cli.status.crashes import Crashes, find_crashes
 from common.cli.status.rehearsals import copy_data
-from common.cli.status.state import Finding, cluster_state, conditions, warnings
-from common.control.verdict import OPERATIONS
+from common.cli.status.state import ReportedCondition, cluster_state, conditions_by_type, warnings
+from common.control.verdict import OPERATIONS_IN_PROGRESS
 from common.kube.errors import Forbidden
 from common.kube.resource import POD, STATEFUL_SET, Resource
-from common.workload.names import INSTANCE
+from common.workload.names import INSTANCE_LABEL
 
 if TYPE_CHECKING:
     from common.cli.api import Api, Object
@@ -66,7 +66,7 @@ def overview(api: Api, namespace: str | None, reference: str = "") -> Data:
     with ThreadPoolExecutor() as pool:
         # StatefulSets count their ready pods without an operator. Only the pods show a crash loop.
         stateful_sets = pool.submit(reader.list_, STATEFUL_SET)
-        pods = pool.submit(reader.list_, POD, f"{INSTANCE},{MEMBER_LABEL}")
+        pods = pool.submit(reader.list_, POD, f"{INSTANCE_LABEL},{MEMBER_LABEL}")
         snapshots = {a.package: pool.submit(reader.list_, a.snapshot) for a in applications() if a.has_backups}
         listing = list_clusters(api, namespace, reference)
     workloads = _workloads_by_owner(stateful_sets.result() or ())
@@ -77,7 +77,7 @@ def overview(api: Api, namespace: str | None, reference: str = "") -> Data:
             by_cluster[application.package, run["metadata"]["namespace"], value(run, str, "spec", field)].append(run)
     by_instance: dict[tuple[str, str], list[Object]] = defaultdict(list)
     for pod in pods.result() or ():
-        by_instance[pod["metadata"]["namespace"], pod["metadata"]["labels"][INSTANCE]].append(pod)
+        by_instance[pod["metadata"]["namespace"], pod["metadata"]["labels"][INSTANCE_LABEL]].append(pod)
     items = [
         summarize(
             cluster,
@@ -132,7 +132,7 @@ def summarize(
 
 def _operations(cluster: Cluster) -> list[Data]:
     """The condition of a monitoring.coreos.com kind becomes one entry, with only a message."""
-    if (condition := conditions(cluster).get(OPERATIONS)) is not None:
+    if (condition := conditions_by_type(cluster).get(OPERATIONS_IN_PROGRESS)) is not None:
         return [{"message": condition.message}]
     return list(mappings(cluster.object, "status", "operations"))
 
@@ -143,7 +143,7 @@ def _deployed_version(pod: Object | None) -> str:
     return value(pod, str, "metadata", "labels", "app.kubernetes.io/version") or tag.removeprefix("v")
 
 
-def _finding_data(finding: Finding) -> Data:
+def _finding_data(finding: ReportedCondition) -> Data:
     return {"reason": finding.reason, "message": finding.message}
 
 
@@ -178,11 +178,11 @@ def _last_drill(cluster: Cluster, snapshots: Sequence[Object]) -> Data:
     return {} if worst is None else {"lastDrill": worst}
 
 
-def schedule_warnings(cluster: Cluster, snapshots: Sequence[Object]) -> Iterable[Finding]:
+def schedule_warnings(cluster: Cluster, snapshots: Sequence[Object]) -> Iterable[ReportedCondition]:
     """Report the failing schedules that are resources of their own."""
     for run in snapshots:
         if value(run, str, "spec", "schedule"):
             name = f"{cluster.application.snapshot.kind} {run['metadata']['name']}"
             failing = (c for c in mappings(run, "status", "conditions") if c["status"] == "False")
             if first := next(failing, None):
-                yield Finding(first["reason"], f"{name}: {first.get('message', '')}")
+                yield ReportedCondition(first["reason"], f"{name}: {first.get('message', '')}")

@@ -24,7 +24,7 @@ MAX_RESPONSE_BYTES = 16 << 20
 MAX_CONCURRENT_PODS = 16
 
 
-def get(api: Api, namespace: str, pod: str, endpoint: Endpoint, path: str) -> bytes:
+def get_from_pod(api: Api, namespace: str, pod: str, endpoint: Endpoint, path: str) -> bytes:
     """Return the body of a response. Raises CommandError."""
     errors: list[str] = []
     credentials = base64.b64encode(f"{endpoint.user}:".encode() + endpoint.password).decode()
@@ -47,7 +47,7 @@ def scrape(api: Api, pods: Sequence[Object], endpoint: Endpoint, names: Sequence
 
     def one(pod: Object) -> dict[str, float] | CommandError:
         try:
-            page = get(api, pod["metadata"]["namespace"], pod["metadata"]["name"], endpoint, "/metrics")
+            page = get_from_pod(api, pod["metadata"]["namespace"], pod["metadata"]["name"], endpoint, "/metrics")
         except CommandError as error:
             return error
         return parse_values(page, names)

@@ -7,7 +7,7 @@ from collections.abc import Iterable
 import msgspec
 
 from common.cli.features.cluster import Cluster
-from common.cli.features.status import known
+from common.cli.features.status import known_facts
 from common.cli.features.values import value
 from common.json_types import JsonDict
 from common.kube.objects import ObjectMeta
@@ -20,7 +20,7 @@ def copy_data(cluster: Cluster) -> JsonDict:
     metadata = cluster.object["metadata"]
     uid = value(metadata, str, "annotations", REHEARSAL_UID)
     if not uid or not is_rehearsal_copy(msgspec.convert(metadata, ObjectMeta)):
-        return known({"copyOf": value(metadata, str, "annotations", COPY_OF)})
+        return known_facts({"copyOf": value(metadata, str, "annotations", COPY_OF)})
     owners = (owner["name"] for owner in metadata.get("ownerReferences", ()) if owner["uid"] == uid)
     return {"copy": {"rehearsal": next(owners, "")}}
 
@@ -48,4 +48,4 @@ def is_unfinished(run: JsonDict) -> bool:
 
 def _summary(run: JsonDict) -> JsonDict:
     fields = {name: value(run, str, "status", name) for name in ("phase", "message")}
-    return known({"name": run["metadata"]["name"], **fields})
+    return known_facts({"name": run["metadata"]["name"], **fields})

@@ -12,7 +12,7 @@ from common.cli.features.values import seconds, value
 from common.cli.status.overview import Data
 from common.cli.status.rehearsals import copy_note
 from common.cli.terminal import MIN_PROSE_WIDTH, Line, Part, Styled, plain, table
-from common.cli.units import duration, size
+from common.cli.units import format_duration, format_size
 
 CERTIFICATE_WARNING_SECONDS = 14 * 86400
 _GOOD = ("Ready", "Succeeded", "Scheduled")
@@ -24,7 +24,7 @@ _MEMBER_COLUMNS: dict[str, tuple[str, Callable[[Any], Part]]] = {
     "restarts": ("RESTARTS", str),
     "version": ("VERSION", str),
     "shards": ("SHARDS", str),
-    "dataBytes": ("DATA", size),
+    "dataBytes": ("DATA", format_size),
     "volume": ("VOLUME", str),
     "diskPercent": ("DISK USED", "{}%".format),
     "node": ("NODE", str),
@@ -46,7 +46,7 @@ def overview_lines(items: Sequence[Data], now: float, *, namespaces: bool, width
             item["version"] or "-",
             _last_backup(item, now),
             *([_last_drill(item, now)] if drill_column else []),
-            duration(now - seconds(item["created"])),
+            format_duration(now - seconds(item["created"])),
         )[first_column:]
         for item in items
     ]
@@ -146,13 +146,15 @@ def _operation(operation: Data) -> Line:
 
 
 def _ago(timestamp: str, now: float) -> str:
-    return f"{duration(now - seconds(timestamp))} ago"
+    return f"{format_duration(now - seconds(timestamp))} ago"
 
 
 def _when(timestamp: str, now: float) -> str:
     if not seconds(timestamp):
         return timestamp
-    relative = _ago(timestamp, now) if seconds(timestamp) <= now + 1 else f"in {duration(seconds(timestamp) - now)}"
+    relative = (
+        _ago(timestamp, now) if seconds(timestamp) <= now + 1 else f"in {format_duration(seconds(timestamp) - now)}"
+    )
     return f"{relative} ({time.strftime('%Y-%m-%dT%H:%M:%SZ', time.gmtime(seconds(timestamp)))})"
 
 
@@ -161,7 +163,7 @@ def _last_backup(item: Data, now: float) -> str:
         return "-"
     point = item.get("recoveryPoint") or {"time": item["lastBackup"]}
     if "lagSeconds" in point:
-        return f"{duration(point['lagSeconds']) if point['lagSeconds'] else '<10s'} behind"
+        return f"{format_duration(point['lagSeconds']) if point['lagSeconds'] else '<10s'} behind"
     return _ago(point["time"], now) if point["time"] else "none"
 
 
@@ -235,7 +237,13 @@ def _window(backup: Data) -> str:
         f"{value(backup, int, f'{end}Revision')} ({value(backup, str, f'{end}Time')})" for end in ("first", "last")
     )
     behind = value(backup, int, "lagSeconds")
-    lag = "not reporting" if "lagSeconds" not in backup else f"{duration(behind)} behind" if behind else "up to date"
+    lag = (
+        "not reporting"
+        if "lagSeconds" not in backup
+        else f"{format_duration(behind)} behind"
+        if behind
+        else "up to date"
+    )
     return f"revisions {first} to {last}; {lag}; {schedule}, timeline {value(backup, str, 'timeline')}"
 
 

@@ -35,7 +35,7 @@ _USER_WAITS = frozenset({"Provisioning", "ClusterNotFound", "ClusterStopped"})
 _FAILED = "ReconcileFailed"
 
 
-class Finding(NamedTuple):
+class ReportedCondition(NamedTuple):
     """A condition. One that the command concludes itself has no type."""
 
     reason: str = ""
@@ -49,23 +49,23 @@ class State(NamedTuple):
     """A word for the state, and the findings behind it, the most important first."""
 
     name: StateName
-    blockers: tuple[Finding, ...] = ()
+    blockers: tuple[ReportedCondition, ...] = ()
     settled: bool = False
     """Whether the current generation is fully in effect. Replica shards may be unallocated, as with `Ready`."""
 
     def __str__(self) -> str:
-        first = self.blockers[0] if self.blockers else Finding()
+        first = self.blockers[0] if self.blockers else ReportedCondition()
         return ": ".join(filter(None, (self.name, first.message or first.reason)))
 
 
 def cluster_state(cluster: Cluster, ready_pods: int | None = None) -> State:
     """Return the state of a cluster, whose `str` is one line. `ready_pods` exposes a status that is out of date."""
-    by_type = conditions(cluster)
+    by_type = conditions_by_type(cluster)
     if (stale := _not_current(cluster, by_type)) is not None:
         return stale
     if (hibernation := _hibernation(by_type)) is not None:
         return hibernation
-    if by_type.get(STANDBY, Finding()).status == by_type.get("Ready", Finding()).status == "True":
+    if by_type.get(STANDBY, ReportedCondition()).status == by_type.get("Ready", ReportedCondition()).status == "True":
         return State("Standby", (by_type[STANDBY],), settled=True)
     found = list(_problems(cluster, by_type))
     desired = status_module(cluster).summary(cluster).desired
@@ -75,11 +75,11 @@ def cluster_state(cluster: Cluster, ready_pods: int | None = None) -> State:
         return State(found[0][0], _distinct([finding for _, finding in found]), settled)
     if pods_missing:
         message = f"{ready_pods} of {desired} pods are ready, but the status reports no problem"
-        return State("Stale", (Finding(PODS_DISAGREE, message),))
+        return State("Stale", (ReportedCondition(PODS_DISAGREE, message),))
     return State("Ready", settled=True)
 
 
-def _hibernation(by_type: dict[str, Finding]) -> State | None:
+def _hibernation(by_type: dict[str, ReportedCondition]) -> State | None:
     """Return the state of a cluster whose pods are stopped on purpose, unless something else is wrong."""
     own = by_type.get(HIBERNATED)
     if own is None or own.reason != by_type.get("Available", _TRUE).reason:
@@ -88,15 +88,15 @@ def _hibernation(by_type: dict[str, Finding]) -> State | None:
         return State("Rejected", (accepted, own))
     if _FAILED in by_type:
         return State("Degraded", (by_type[_FAILED], own))
-    if (degraded := by_type.get("Degraded", Finding())).status == "True":
+    if (degraded := by_type.get("Degraded", ReportedCondition())).status == "True":
         return State("Degraded", (degraded, own))
     return State("Hibernated" if own.status == "True" else "Progressing", (own,))
 
 
 def run_state(run: Cluster) -> State:
     """Return the state of a snapshot or restore."""
-    by_type = conditions(run)
-    result = by_type.get("Succeeded", Finding())
+    by_type = conditions_by_type(run)
+    result = by_type.get("Succeeded", ReportedCondition())
     periodic = value(run.object, bool, "status", "periodic")  # an EtcdBackup, whose result is that of its last run
     if result.status == "True" and not periodic:  # later edits have no effect
         return State("Succeeded", settled=True)
@@ -117,57 +117,59 @@ def run_state(run: Cluster) -> State:
 
 def user_state(user: Cluster) -> State:
     """Return the state of a user resource."""
-    by_type = conditions(user)
+    by_type = conditions_by_type(user)
     if (stale := _not_current(user, by_type)) is not None:
         return stale
     if (accepted := by_type.get("Accepted", _TRUE)).status == "False":
         return State("Rejected", (accepted,))
-    ready = by_type.get("Ready", Finding("NotObserved", "The status has no Ready condition"))
+    ready = by_type.get("Ready", ReportedCondition("NotObserved", "The status has no Ready condition"))
     if ready.status == "True":
         return State("Ready", settled=True)
     return State("Progressing" if ready.reason in _USER_WAITS else "Degraded", (ready,))
 
 
-def warnings(cluster: Cluster, state: State) -> list[Finding]:
+def warnings(cluster: Cluster, state: State) -> list[ReportedCondition]:
     """Return the conditions that report a problem without blocking anything."""
     blocking = {finding.reason for finding in state.blockers}
-    found = conditions(cluster).values()
+    found = conditions_by_type(cluster).values()
     return [c for c in found if c.reason not in blocking and reports_problem(c.type, c.status, c.reason)]
 
 
-def conditions(resource: Cluster) -> dict[str, Finding]:
+def conditions_by_type(resource: Cluster) -> dict[str, ReportedCondition]:
     """Return the conditions by type."""
     found = map(_finding, mappings(resource.object, "status", "conditions"))
     return {condition.type: condition for condition in found}
 
 
-_TRUE = Finding(status="True")
+_TRUE = ReportedCondition(status="True")
 
 
-def _finding(condition: JsonDict) -> Finding:
+def _finding(condition: JsonDict) -> ReportedCondition:
     fields = (condition.get(name) for name in ("reason", "message", "type", "status", "lastTransitionTime"))
-    return Finding._make([field if isinstance(field, str) else "" for field in fields])
+    return ReportedCondition._make([field if isinstance(field, str) else "" for field in fields])
 
 
-def _not_current(resource: Cluster, by_type: dict[str, Finding]) -> State | None:
+def _not_current(resource: Cluster, by_type: dict[str, ReportedCondition]) -> State | None:
     metadata = resource.object["metadata"]
     if "deletionTimestamp" in metadata:
         finalizers = ", ".join(metadata.get("finalizers", ())) or "none"
-        return State("Deleting", (Finding("BeingDeleted", f"The deletion waits for finalizers: {finalizers}"),))
+        return State(
+            "Deleting", (ReportedCondition("BeingDeleted", f"The deletion waits for finalizers: {finalizers}"),)
+        )
     # prometheus-operator records the generation only in conditions.
     places = [value(resource.object, dict, "status"), *mappings(resource.object, "status", "conditions")]
     observed = next((value(p, int, "observedGeneration") for p in places if "observedGeneration" in p), 0)
     if observed != metadata["generation"] and _FAILED in by_type:
         return State("Degraded", (by_type[_FAILED],))
     if not by_type or not observed:
-        return State("Stale", (Finding(NOT_RECONCILED, "No operator has reconciled this resource yet"),))
+        return State("Stale", (ReportedCondition(NOT_RECONCILED, "No operator has reconciled this resource yet"),))
     if observed != metadata["generation"]:  # an imported status can be ahead
         message = f"The status describes generation {observed}, but the spec is at generation {metadata['generation']}"
-        return State("Stale", (Finding(EDIT_PENDING, message),))
+        return State("Stale", (ReportedCondition(EDIT_PENDING, message),))
     return None
 
 
-def _problems(cluster: Cluster, by_type: dict[str, Finding]) -> Iterator[tuple[StateName, Finding]]:
+def _problems(cluster: Cluster, by_type: dict[str, ReportedCondition]) -> Iterator[tuple[StateName, ReportedCondition]]:
     """Yield what keeps a cluster from being Ready, in order of importance."""
     available = by_type.get("Available")
     accepted = by_type.get("Accepted", _TRUE)
@@ -180,7 +182,7 @@ def _problems(cluster: Cluster, by_type: dict[str, Finding]) -> Iterator[tuple[S
     if _FAILED in by_type:
         yield "Degraded", by_type[_FAILED]
     elif available is None and accepted.status != "False":
-        yield "Unknown", Finding("NotObserved", "The status has no Available condition")
+        yield "Unknown", ReportedCondition("NotObserved", "The status has no Available condition")
     if available is not None and available.status == "Unknown":
         yield "Unknown", available
     if (rehearsal := by_type.get(UPGRADE_REHEARSED, _TRUE)).status == "False":
@@ -190,9 +192,11 @@ def _problems(cluster: Cluster, by_type: dict[str, Finding]) -> Iterator[tuple[S
         yield "Degraded" if "Stalled" in by_type else "Progressing", ready
 
 
-def _store_problems(by_type: dict[str, Finding]) -> Iterator[tuple[StateName, Finding]]:
+def _store_problems(by_type: dict[str, ReportedCondition]) -> Iterator[tuple[StateName, ReportedCondition]]:
     """Read the conditions of etcd and Elasticsearch."""
-    available, degraded, progress = (by_type.get(t, Finding()) for t in ("Available", "Degraded", "Progressing"))
+    available, degraded, progress = (
+        by_type.get(t, ReportedCondition()) for t in ("Available", "Degraded", "Progressing")
+    )
     creating = progress.status == "True" and degraded.status != "True"
     if available.status == "False" and not creating:
         yield "Unavailable", available
@@ -207,11 +211,13 @@ def _store_problems(by_type: dict[str, Finding]) -> Iterator[tuple[StateName, Fi
         yield "Progressing", degraded
 
 
-def _is_restart(progress: Finding, degraded: Finding) -> bool:
+def _is_restart(progress: ReportedCondition, degraded: ReportedCondition) -> bool:
     return degraded.reason == "MembersDown" and progress.reason in ("Rolling", "Upgrading", "Downgrading")
 
 
-def _server_problems(cluster: Cluster, by_type: dict[str, Finding]) -> Iterator[tuple[StateName, Finding]]:
+def _server_problems(
+    cluster: Cluster, by_type: dict[str, ReportedCondition]
+) -> Iterator[tuple[StateName, ReportedCondition]]:
     """Read the conditions of the monitoring.coreos.com kinds."""
     available = by_type.get("Available", _TRUE)
     reconciled = by_type["Reconciled"]
@@ -223,13 +229,13 @@ def _server_problems(cluster: Cluster, by_type: dict[str, Finding]) -> Iterator[
     elif reconciled.status == "Unknown" and reconciled.reason != MAINTENANCE_PENDING:
         yield "Paused" if reconciled.reason == "Paused" else "Progressing", reconciled
     elif updated < pods:
-        yield "Progressing", Finding("UpdatingPods", f"{updated} of {pods} pods are up to date")
+        yield "Progressing", ReportedCondition("UpdatingPods", f"{updated} of {pods} pods are up to date")
     if available.status not in ("True", "Unknown"):
         yield "Degraded", available
 
 
-def _distinct(findings: list[Finding]) -> tuple[Finding, ...]:
-    first: dict[str, Finding] = {}
+def _distinct(findings: list[ReportedCondition]) -> tuple[ReportedCondition, ...]:
+    first: dict[str, ReportedCondition] = {}
     for finding in findings:
         first.setdefault(finding.reason, finding)
     return tuple(first.values())

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from common.cli.features.cluster import Cluster
-from common.cli.features.status import known
+from common.cli.features.status import known_facts
 from common.cli.features.values import mappings, value
 from common.cli.status.overview import Data, Reader
 from common.cli.status.state import user_state
@@ -40,4 +40,4 @@ def read_users(api: Api, cluster: Cluster) -> tuple[list[Data], list[str]]:
 def _user_data(user: Cluster) -> Data:
     state = user_state(user)
     reason = state.blockers[0].reason if state.blockers else ""
-    return known({"namespace": user.namespace, "name": user.name, "state": state.name, "reason": reason})
+    return known_facts({"namespace": user.namespace, "name": user.name, "state": state.name, "reason": reason})

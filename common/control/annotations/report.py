@@ -17,7 +17,7 @@ CONDITION = "AnnotationsValid"
 def report_annotations(resource: CustomResource) -> Plan | None:
     """Report them in one condition."""
     found = check_metadata(resource.kind, resource.metadata)
-    return Plan(conditions=(verdict.failing(CONDITION, found),)) if found else None
+    return Plan(conditions=(verdict.failing_condition(CONDITION, found),)) if found else None
 
 
 def refuse_missed_restore(key: Key, resource: CustomResource, world: World) -> None:

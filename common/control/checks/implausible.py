@@ -37,7 +37,7 @@ def report_mistakes(resource: CustomResource) -> Plan | None:
     runs_once = resource.kind.one_shot is not None
     spec = msgspec.json.encode(resource.spec) if runs_once else accepted_spec.json_in_effect(resource)
     found = [_finding(mistake, error=runs_once and mistake.fatal) for mistake in _mistakes(resource, spec)]
-    return Plan(conditions=(verdict.failing(CONDITION, found),)) if found else None
+    return Plan(conditions=(verdict.failing_condition(CONDITION, found),)) if found else None
 
 
 def _mistakes(resource: CustomResource, spec: bytes) -> list[Mistake]:

@@ -16,7 +16,9 @@ _EXTERNAL_TYPES = ("LoadBalancer", "NodePort")
 def has_predecessor(cluster: ObjectMeta) -> bool:
     """Whether a cluster was exported, restored or copied from another, whose settings it may keep."""
     return (
-        inventory.ANNOTATION in cluster.annotations or core_keys.RESTORE_UID in cluster.annotations or is_copy(cluster)
+        inventory.INVENTORY_ANNOTATION in cluster.annotations
+        or core_keys.RESTORE_UID in cluster.annotations
+        or is_copy(cluster)
     )
 
 

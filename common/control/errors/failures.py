@@ -11,9 +11,9 @@ from common.control.plan import Call, Condition, Plan, Reason, Step, Tolerated, 
 from common.kube.errors import NOT_YET_KNOWN, ApiError, Conflict, Forbidden, Invalid, NameTaken
 from common.limits.errors import RESPONSE_TOO_LARGE, ResponseTooLarge
 
-FAILED = "ReconcileFailed"
+RECONCILE_FAILED = "ReconcileFailed"
 INCOMPLETE = "RecordsIncomplete"
-CONDITIONS = frozenset({FAILED, INCOMPLETE})
+CONDITIONS = frozenset({RECONCILE_FAILED, INCOMPLETE})
 """These exist only while they are True."""
 NAME_TAKEN = "NameTaken"
 FORBIDDEN = "Forbidden"
@@ -95,7 +95,10 @@ def summarize(failures: Iterable[Failure]) -> Reason:
 
 def failure_conditions(failures: Sequence[Failure]) -> list[Condition]:
     """Return ReconcileFailed and RecordsIncomplete, each only if it has a failure to report."""
-    groups = {FAILED: [f for f in failures if not f.tolerated], INCOMPLETE: [f for f in failures if f.tolerated]}
+    groups = {
+        RECONCILE_FAILED: [f for f in failures if not f.tolerated],
+        INCOMPLETE: [f for f in failures if f.tolerated],
+    }
     reasons = {type_: summarize(group) for type_, group in groups.items() if group}
     return [Condition(type_, "True", reason.code, reason.message) for type_, reason in reasons.items()]
 

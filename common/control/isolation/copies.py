@@ -10,7 +10,7 @@ from common.kube.resource import STATEFUL_SET
 from common.resources.kind import CustomResource
 from common.text import format_names
 from common.workload.copies import original_of
-from common.workload.names import APPLICATION, INSTANCE, MANAGED_BY
+from common.workload.names import APPLICATION_LABEL, INSTANCE_LABEL, MANAGED_BY_LABEL
 from common.workload.network.policies import EGRESS, INGRESS, Labels, Policy, policy_manifest
 
 _SUFFIX = "-like-original"
@@ -27,7 +27,7 @@ def copy_protections(
     """Yield the protections that a copy needs, given the specs of its StatefulSets and the original's by name."""
     meta = copy.metadata
     others = [policy for policy in policies if not is_copy_policy(policy, copy)]
-    own_pods = {"podSelector": {"matchLabels": {INSTANCE: meta.name, MANAGED_BY: operator}}}
+    own_pods = {"podSelector": {"matchLabels": {INSTANCE_LABEL: meta.name, MANAGED_BY_LABEL: operator}}}
     for name, spec in stateful_sets.items():
         labels = _pod_labels(spec)
         counterparts = _counterparts(copy, name, labels, originals)
@@ -74,7 +74,7 @@ def _counterparts(
         if _renames(stateful_set, name, original, other):
             return [_pod_labels(spec)]
     derived = {key: original if value == name else value for key, value in labels.items()}
-    derived[APPLICATION] = labels.get(APPLICATION, "").removesuffix("-copy")
+    derived[APPLICATION_LABEL] = labels.get(APPLICATION_LABEL, "").removesuffix("-copy")
     return [_pod_labels(spec) for spec in originals.values()] or [derived]
 
 

@@ -44,7 +44,7 @@ class Relabeler:
 
     async def relabel(self, key: Key, resource: CustomResource, plan: Plan) -> None:
         """Patch the objects. This precedes the steps, because an apply cannot remove a key that a patch has added."""
-        in_effect = accepted_spec.fallback(resource) if plan.rejects_spec else resource
+        in_effect = accepted_spec.accepted_fallback(resource) if plan.rejects_spec else resource
         if in_effect is None or accepted_spec.is_paused(resource):
             return
         if (entries := requested_entries(in_effect, self._world)) is None:

@@ -17,7 +17,7 @@ from common.kube.resource import CERTIFICATE, CRON_JOB, JOB, POD_MONITOR, SERVIC
 from common.resources.kind import CustomResource
 from common.workload.common_metadata import Entries, merge_entries, recorded_entries, with_defaults, with_entries
 from common.workload.monitor_labels import without_reserved
-from common.workload.names import MANAGED_BY
+from common.workload.names import MANAGED_BY_LABEL
 from common.workload.payload import decode_spec
 from common.workload.pod_template import as_mapping
 
@@ -48,7 +48,7 @@ class Labeler:
     def manifest(self, manifest: Manifest) -> Manifest:
         """Return the manifest with the entries. Without any, it is unchanged."""
         meta = manifest["metadata"]
-        if not meta.get("ownerReferences") and MANAGED_BY not in as_mapping(meta.get("labels")):
+        if not meta.get("ownerReferences") and MANAGED_BY_LABEL not in as_mapping(meta.get("labels")):
             return manifest  # an Event, or the cluster that a restore creates for the user
         entries = self._entries_for(manifest)
         if manifest["kind"] == JOB.kind:

@@ -22,7 +22,7 @@ from common.workload.manifests import decode_or_none
 if TYPE_CHECKING:
     from common.control.operator import World
 
-ANNOTATION = core_keys.INVENTORY
+INVENTORY_ANNOTATION = core_keys.INVENTORY
 IMPORT_TIMEOUT_SECONDS = 120
 POLL_SECONDS = 2.0
 _RESOURCES = {resource.kind: resource for resource in (PVC, CONFIG_MAP, SECRET)}
@@ -46,32 +46,32 @@ def encode(resource: CustomResource, state: Iterable[tuple[Resource, Object]]) -
     return msgspec.json.encode(Inventory(meta.name, meta.uid, objects)).decode() if objects else ""
 
 
-def recorded(annotations: Mapping[str, str]) -> Inventory | None:
+def recorded_inventory(annotations: Mapping[str, str]) -> Inventory | None:
     """Return the inventory in a resource's annotations, or None if it is missing or invalid."""
-    return decode_or_none(annotations[ANNOTATION], Inventory) if ANNOTATION in annotations else None
+    return decode_or_none(annotations[INVENTORY_ANNOTATION], Inventory) if INVENTORY_ANNOTATION in annotations else None
 
 
 def recorded_pvcs(annotations: Mapping[str, str]) -> set[str] | None:
     """Return the names of the PVCs in the inventory, or None if there is no inventory."""
-    inventory = recorded(annotations)
+    inventory = recorded_inventory(annotations)
     return None if inventory is None else set(inventory.objects.get(PVC.kind, ()))
 
 
 def record_pvcs(annotations: Mapping[str, str], names: Iterable[str]) -> Plan | None:
     """Add PVCs to an existing inventory, which otherwise changes only while the cluster is available."""
-    inventory = recorded(annotations)
+    inventory = recorded_inventory(annotations)
     if inventory is None:
         return None
     known = set(inventory.objects.get(PVC.kind, ()))
     if (complete := known.union(names)) == known:
         return None
     inventory = msgspec.structs.replace(inventory, objects={**inventory.objects, PVC.kind: sorted(complete)})
-    return Plan(annotations={ANNOTATION: msgspec.json.encode(inventory).decode()})
+    return Plan(annotations={INVENTORY_ANNOTATION: msgspec.json.encode(inventory).decode()})
 
 
 def _exported(resource: CustomResource) -> Inventory | None:
     meta = resource.metadata
-    inventory = recorded(meta.annotations)
+    inventory = recorded_inventory(meta.annotations)
     return inventory if inventory is not None and inventory.uid != meta.uid and inventory.name == meta.name else None
 
 
@@ -108,7 +108,7 @@ def await_import(resource: CustomResource, world: World) -> Plan | None:
     reason = Reason(
         "AwaitingImport",
         f"This resource was imported. Waiting up to {IMPORT_TIMEOUT_SECONDS} s for {', '.join(absent[:10])}. "
-        f"Remove the annotation {ANNOTATION} to continue without them.",
+        f"Remove the annotation {INVENTORY_ANNOTATION} to continue without them.",
     )
     conditions = (
         Condition("Available", "Unknown", reason.code, reason.message),

@@ -16,7 +16,7 @@ from common.kube.ownership import write_owned
 from common.kube.resource import SECRET, Resource, resource_of
 from common.resources.kind import CustomResource
 from common.workload.manifests import owner_reference
-from common.workload.names import MANAGED_BY
+from common.workload.names import MANAGED_BY_LABEL
 
 log = logging.getLogger(__name__)
 
@@ -60,4 +60,4 @@ async def find_unmanaged(
             found = await lookup.get(resource, namespace, name, Object)
         except LookupForbidden:
             return None
-    return None if found is None or MANAGED_BY in found.metadata.labels else found
+    return None if found is None or MANAGED_BY_LABEL in found.metadata.labels else found

@@ -25,7 +25,7 @@ from common.kube.ownership import identifying_labels
 from common.kube.resource import CONFIG_MAP, DISRUPTION_BUDGET, NETWORK_POLICY, SECRET, SERVICE, Resource, resource_of
 from common.manifests.document import value_at
 from common.resources.kind import CustomResource
-from common.workload.names import MANAGED_BY
+from common.workload.names import MANAGED_BY_LABEL
 from common.workload.rehearsal_copy import is_rehearsal_copy
 
 log = logging.getLogger(__name__)
@@ -86,7 +86,7 @@ class Releaser:
     """
 
     def __init__(self, operator: str, world: World, client: Client, recorder: EventRecorder) -> None:
-        self._selector = f"{MANAGED_BY}={operator}"
+        self._selector = f"{MANAGED_BY_LABEL}={operator}"
         self._world = world
         self._client = client
         self._recorder = recorder

@@ -29,13 +29,13 @@ from common.resources.decode import decode
 from common.resources.kind import CustomResource
 from common.text import epoch, timestamp
 from common.workload.move_record import pending_move_record, recorded_moves
-from common.workload.names import MANAGED_BY
+from common.workload.names import MANAGED_BY_LABEL
 from common.workload.pvc import observe_pvc
 from common.workload.pvc_annotations import annotate_pvc
 
 log = logging.getLogger(__name__)
 
-ANNOTATIONS = frozenset({accepted_spec.ANNOTATION, inventory.ANNOTATION, one_shot.ANNOTATION})
+ANNOTATIONS = frozenset({accepted_spec.ACCEPTED_SPEC_ANNOTATION, inventory.INVENTORY_ANNOTATION, one_shot.ANNOTATION})
 """The annotations that the core writes on custom resources. They must not propagate to owned objects."""
 REJECTION_TTL_SECONDS = 30.0  # an admission policy may change
 
@@ -126,7 +126,7 @@ class Bookkeeper:
             resource = await self._record_result(resource, status)
         if any((c.type, c.status) == ("Available", "True") for c in plan.conditions):
             listed = inventory.encode(resource, self._operator.state(resource_key(resource), self._world))
-            resource = await self._annotate(resource, inventory.ANNOTATION, listed or None)
+            resource = await self._annotate(resource, inventory.INVENTORY_ANNOTATION, listed or None)
         return resource, status
 
     async def protect(self, key: Key) -> None:
@@ -180,8 +180,10 @@ class Bookkeeper:
             if plan.accepted_json:  # unlike the submitted spec, it could not be recorded again after an interruption
                 both = accepted_spec.status_with_both_specs(resource, encoded, self._world.now)
                 resource = await self._patch_status(resource, both)
-            resource = await self._annotate_all(resource, {**plan.annotations, accepted_spec.ANNOTATION: encoded})
-            if resource.metadata.annotations.get(accepted_spec.ANNOTATION) != encoded:
+            resource = await self._annotate_all(
+                resource, {**plan.annotations, accepted_spec.ACCEPTED_SPEC_ANNOTATION: encoded}
+            )
+            if resource.metadata.annotations.get(accepted_spec.ACCEPTED_SPEC_ANNOTATION) != encoded:
                 return resource, status
         return resource, accepted_spec.status_with_spec(resource, status, encoded, self._world.now)
 
@@ -205,13 +207,13 @@ class Bookkeeper:
         expired = sorted(entries, key=entries.__getitem__, reverse=True)[one_shot.HISTORY_ENTRIES - 1 :]
         namespace = resource.metadata.namespace
         name = one_shot.history_name(resource.kind)
-        metadata = {"namespace": namespace, "name": name, "labels": {MANAGED_BY: self._operator.name}}
+        metadata = {"namespace": namespace, "name": name, "labels": {MANAGED_BY_LABEL: self._operator.name}}
         manifest = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": {identity: completed}}
         try:
             found = await self._client.get_as(CONFIG_MAP, namespace, name, Object)
             if found is None:
                 response = await self._client.create(Labeler(resource, self._world).manifest(manifest))
-            elif found.metadata.labels.get(MANAGED_BY) == self._operator.name:
+            elif found.metadata.labels.get(MANAGED_BY_LABEL) == self._operator.name:
                 data = {**dict.fromkeys(expired), identity: completed}
                 patch = {"metadata": {"uid": found.metadata.uid}, "data": data}
                 response = await self._client.merge_patch(CONFIG_MAP, namespace, name, patch)

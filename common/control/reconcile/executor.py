@@ -28,7 +28,7 @@ from common.kube.resource import (
     STATEFUL_SET,
     resource_of,
 )
-from common.workload.names import MANAGED_BY
+from common.workload.names import MANAGED_BY_LABEL
 
 OPTIONAL_KINDS = frozenset(r.kind for r in (CRON_JOB, DEPLOYMENT, DISRUPTION_BUDGET, NETWORK_POLICY, SERVICE))
 """No later step depends on these kinds, so a name conflict on one must not block the replacement of a member."""
@@ -148,7 +148,7 @@ class Executor:
         if raw is None or store.decode is None:
             return
         live = store.decode(raw)
-        if live.metadata.labels.get(MANAGED_BY) == self._operator.name:
+        if live.metadata.labels.get(MANAGED_BY_LABEL) == self._operator.name:
             store.put(live)
             raise Conflict(409, "Changed", f"{resource.kind} {meta['name']} already exists")
 

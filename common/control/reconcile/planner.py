@@ -119,7 +119,7 @@ async def _plan_with_fallback(
     else:
         rejection = accepted_spec.Rejection.of(resource)
         plan = await world.hold.plan(key, resource, analyze)
-    previous = accepted_spec.fallback(resource) if plan.rejects_spec and conflict is None else None
+    previous = accepted_spec.accepted_fallback(resource) if plan.rejects_spec and conflict is None else None
     if previous is None:
         return plan
     world.rejections[key] = rejection

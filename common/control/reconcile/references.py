@@ -47,7 +47,9 @@ class ReferenceIndex:
         submitted = world.custom[key.kind].get(key.namespace, key.name)
         if submitted is None:
             return ()
-        valid = (r for r in (submitted, accepted_spec.fallback(submitted)) if r is not None and r.spec is not None)
+        valid = (
+            r for r in (submitted, accepted_spec.accepted_fallback(submitted)) if r is not None and r.spec is not None
+        )
         return tuple({name for resource in valid for name in self._references(key, resource)})
 
 

@@ -14,7 +14,7 @@ from common.control.condition import changed_conditions
 from common.control.errors.failures import DENIALS, REQUEST_FAILED, STEP_FAILED
 from common.control.plan import Apply, Call, Condition, Delete, Plan, Step
 from common.control.reporting.status import plan_conditions
-from common.control.verdict import INFORMATIONAL, OPERATIONS
+from common.control.verdict import INFORMATIONAL, OPERATIONS_IN_PROGRESS
 from common.kube.client import Client
 from common.kube.errors import ApiError
 from common.kube.objects import ObjectMeta
@@ -166,7 +166,7 @@ def record_conditions(recorder: EventRecorder, resource: CustomResource, plan: P
     for condition in changed:
         if (condition.type == "Accepted" and condition.status == "True") or condition.reason in _HAVE_OWN_EVENT:
             continue
-        if condition.type == OPERATIONS:  # their steps have events
+        if condition.type == OPERATIONS_IN_PROGRESS:  # their steps have events
             continue
         bad = is_warning(condition, before.get(condition.type))
         if condition.type in OUTAGE_CONDITIONS:  # one Warning when an incident begins or gets worse

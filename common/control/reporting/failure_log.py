@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from typing import NamedTuple
 
-from common.control.errors.failures import FAILED, Failure, summarize
+from common.control.errors.failures import RECONCILE_FAILED, Failure, summarize
 from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Step
@@ -56,7 +56,7 @@ class FailureLog:
         if (resource := self._world.resource(key)) is None:
             return
         now = self._world.now
-        restarted = key not in self and bool(resource.condition(FAILED))
+        restarted = key not in self and bool(resource.condition(RECONCILE_FAILED))
         before = self._entries.setdefault(key, {}).get(subject, _Entry("", now, None))
         since = before.since if before.reason == failure.reason else now - seconds
         if restarted:  # the status must not clear while the new process waits for the failure to last

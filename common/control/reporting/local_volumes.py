@@ -10,7 +10,7 @@ from contextlib import suppress
 from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Plan, SpecFinding
-from common.control.verdict import VOLUMES_REACHABLE, failing
+from common.control.verdict import VOLUMES_REACHABLE, failing_condition
 from common.kube.lookup import LookupForbidden
 from common.kube.objects import PersistentVolumeClaim, Pod
 from common.kube.resource import POD, PVC
@@ -36,7 +36,9 @@ async def report_lost_volumes(key: Key, world: World) -> Plan | None:
             requeue_after = POLL_SECONDS
             if all(_is_down(node, world.now) for node in nodes.existing):
                 findings.append(SpecFinding(VOLUME_NODE_LOST, _message(pod, pvc, nodes), error=False))
-    return Plan(conditions=(failing(VOLUMES_REACHABLE, findings),) if findings else (), requeue_after=requeue_after)
+    return Plan(
+        conditions=(failing_condition(VOLUMES_REACHABLE, findings),) if findings else (), requeue_after=requeue_after
+    )
 
 
 def _suspects(key: Key, world: World) -> list[tuple[Pod, PersistentVolumeClaim]]:

@@ -19,11 +19,11 @@ from common.keys import core_keys, user_keys
 from common.kube.resource import CONFIG_MAP, PVC
 from common.resources.kind import CustomResource, Kind
 from common.workload.manifests import decode_or_none
-from common.workload.names import INSTANCE
+from common.workload.names import INSTANCE_LABEL
 from common.workload.payload import stored_data
 
 ANNOTATION = core_keys.RUN_RECORD
-RUN = user_keys.RUN
+RUN_ANNOTATION = user_keys.RUN
 """Annotation set by users: a new value makes the same manifest a new run."""
 FINAL_PHASES = frozenset({"Succeeded", "Failed"})
 HISTORY_ENTRIES = 1000  # for each namespace and application
@@ -32,7 +32,7 @@ _VELERO = "velero.io/restore-name"
 _TOOL_MARKERS = frozenset(
     {
         _VELERO,
-        INSTANCE,  # Argo CD's tracking label before 3.0
+        INSTANCE_LABEL,  # Argo CD's tracking label before 3.0
         "argocd.argoproj.io/instance",
         "argocd.argoproj.io/tracking-id",
         "kustomize.toolkit.fluxcd.io/name",
@@ -75,21 +75,23 @@ def blocked(resource: CustomResource, world: World) -> Plan | None:
         return _result(record.status)
     if one_shot.overwrites is None or (record is not None and record.uid == meta.uid):
         return None
-    run = meta.annotations.get(RUN, "")
+    run = meta.annotations.get(RUN_ANNOTATION, "")
     if (record.run == run) if record is not None else (_VELERO in meta.labels and not run):
-        return block("Imported", f"{resource.kind.resource.kind} {meta.name} was imported and may have run before")
+        return block_repeat(
+            "Imported", f"{resource.kind.resource.kind} {meta.name} was imported and may have run before"
+        )
     finished = history(resource, world).get(identity(resource))
     deliberate = one_shot.reuses_name and not is_tool_managed(resource)
     if finished is None or deliberate or not _has_data(one_shot.overwrites(resource), meta.namespace, world):
         return None
-    return block("AlreadyRestored", f"A restore with this name and spec already succeeded at {finished}")
+    return block_repeat("AlreadyRestored", f"A restore with this name and spec already succeeded at {finished}")
 
 
-def block(code: str, finding: str) -> Plan:
+def block_repeat(code: str, finding: str) -> Plan:
     """Return the plan that blocks a repeated restore and explains how to repeat it deliberately."""
     message = (
         f"{finding}. It is blocked because it would overwrite newer data. "
-        f'To run it again, set the annotation {RUN} to a new value, such as "2". Otherwise delete it.'
+        f'To run it again, set the annotation {RUN_ANNOTATION} to a new value, such as "2". Otherwise delete it.'
     )
     return Plan(
         conditions=(Condition("Succeeded", "Unknown", code, message), Condition("Accepted", "False", code, message)),
@@ -112,14 +114,16 @@ def annotation(resource: CustomResource, status: Mapping[str, object]) -> str | 
     digest = identity(resource)
     if before is not None and (before.uid, before.identity, before.status is not None) == (meta.uid, digest, final):
         return None
-    record = RunRecord(meta.name, meta.uid, digest, meta.annotations.get(RUN, ""), dict(status) if final else None)
+    record = RunRecord(
+        meta.name, meta.uid, digest, meta.annotations.get(RUN_ANNOTATION, ""), dict(status) if final else None
+    )
     return msgspec.json.encode(record).decode()
 
 
 def identity(resource: CustomResource) -> str:
     """Return a digest that copies of a manifest share. It omits defaults, so that a new field does not change it."""
     meta = resource.metadata
-    parts = [resource.kind.key, meta.name, meta.annotations.get(RUN, ""), _without_defaults(resource.spec)]
+    parts = [resource.kind.key, meta.name, meta.annotations.get(RUN_ANNOTATION, ""), _without_defaults(resource.spec)]
     return hashlib.sha256(msgspec.json.encode(parts, order="sorted")).hexdigest()[:32]
 
 
@@ -153,7 +157,8 @@ def _has_data(cluster: str, namespace: str, world: World) -> bool:
     """Whether the cluster or one of its PVCs exists. If neither does, a repeated restore overwrites nothing."""
     resources = (store.get(namespace, cluster) for store in world.custom.values())
     return any(found is not None and found.kind.accepted_spec for found in resources) or any(
-        pvc.metadata.namespace == namespace and pvc.metadata.labels.get(INSTANCE) == cluster for pvc in world.store(PVC)
+        pvc.metadata.namespace == namespace and pvc.metadata.labels.get(INSTANCE_LABEL) == cluster
+        for pvc in world.store(PVC)
     )
 
 

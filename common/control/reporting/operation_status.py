@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from common.control.admission import OperationStatus, OperationType
 from common.control.plan import Condition, Plan
-from common.control.verdict import MAX_MESSAGE_LENGTH, OPERATIONS
+from common.control.verdict import MAX_MESSAGE_LENGTH, OPERATIONS_IN_PROGRESS
 from common.resources.kind import CustomResource, Kind
 
 FIELD = "operations"
@@ -26,7 +26,7 @@ def with_operation_status(plan: Plan, kind: Kind) -> Plan:
     running = {operation.type for operation in operations if _is_running(operation)}
     reason = next((type_.value for type_ in OperationType if type_ in running), WAITING)
     message = " ".join(f"{operation.message}." for operation in operations)[:MAX_MESSAGE_LENGTH]
-    return replace(plan, conditions=(*plan.conditions, Condition(OPERATIONS, "True", reason, message)))
+    return replace(plan, conditions=(*plan.conditions, Condition(OPERATIONS_IN_PROGRESS, "True", reason, message)))
 
 
 def is_reported_running(resource: CustomResource, type_: OperationType) -> bool:
@@ -41,7 +41,7 @@ def reported_running(resource: CustomResource) -> frozenset[OperationType]:
     except msgspec.ValidationError:  # an SDK application may have a field of its own with this name
         reported = []
     names = [operation.type for operation in reported if _is_running(operation)]
-    names.append(resource.condition(OPERATIONS).get("reason", ""))
+    names.append(resource.condition(OPERATIONS_IN_PROGRESS).get("reason", ""))
     return frozenset(type_ for type_ in OperationType if type_ in names)
 
 

@@ -11,7 +11,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from common.control.errors.failures import FAILED, FAILED_CREATE, Failure
+from common.control.errors.failures import FAILED_CREATE, RECONCILE_FAILED, Failure
 from common.control.errors.remedies import remedy_for, terminating_pvc_remedy
 from common.control.key import Key
 from common.control.managed import is_managed
@@ -164,7 +164,7 @@ def _prefix(kind: Resource, workload: Workload) -> str:
 
 
 def _reports(resource: CustomResource, kind: Resource, workload: Workload) -> bool:
-    failed = resource.condition(FAILED)
+    failed = resource.condition(RECONCILE_FAILED)
     current = failed.get("observedGeneration") == resource.metadata.generation
     return current and _prefix(kind, workload) in failed.get("message", "")
 

@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from common.control.condition import merge_conditions
-from common.control.errors.failures import FAILED
+from common.control.errors.failures import RECONCILE_FAILED
 from common.control.plan import Condition, Plan
 from common.control.spec import accepted_spec
 from common.control.verdict import HIBERNATED, HIBERNATION_REFUSED, MAINTENANCE_PENDING, STANDBY, UPGRADE_REHEARSED
@@ -84,11 +84,11 @@ def _of_cluster(resource: CustomResource, rules: Readiness, conditions: _Conditi
         return _not_ready(rehearsal, STALLED if rehearsal["status"] == "False" else RECONCILING)
     if (hibernation := conditions.get(HIBERNATED)) is not None:
         return _of_hibernation(hibernation, conditions)
-    if (standby := _find(conditions, STANDBY, "True")) is not None and FAILED not in conditions:
+    if (standby := _find(conditions, STANDBY, "True")) is not None and RECONCILE_FAILED not in conditions:
         return [Condition(READY, "True", standby["reason"], standby["message"])]
     applying = unfinished or resource.status.get("observedGeneration") != resource.metadata.generation
     busy = progress.get("status") == "True" and (applying or progress["reason"] not in rules.routine)
-    cause = (progress if busy else fault) or conditions.get(FAILED) or _prerequisite(resource, rules, plan)
+    cause = (progress if busy else fault) or conditions.get(RECONCILE_FAILED) or _prerequisite(resource, rules, plan)
     if cause is None and applying and plan.unready_pods:
         cause = {"reason": "PodsNotReady", "message": f"Waiting for {format_names(plan.unready_pods)} to become ready"}
     if cause is None and (pending := _find(conditions, MAINTENANCE_PENDING, "True")) is not None:
@@ -119,17 +119,17 @@ def _prerequisite(resource: CustomResource, rules: Readiness, plan: Plan) -> Map
 def _of_hibernation(hibernation: Mapping[str, str], conditions: _Conditions) -> list[Condition]:
     if hibernation["status"] == "True" and (degraded := _find(conditions, "Degraded", "True")):
         return _not_ready(degraded, STALLED)
-    if hibernation["status"] == "True" and FAILED not in conditions:
+    if hibernation["status"] == "True" and RECONCILE_FAILED not in conditions:
         return [Condition(READY, "True", hibernation["reason"], hibernation["message"])]
     refused = hibernation["reason"] == HIBERNATION_REFUSED
-    return _not_ready(conditions.get(FAILED, hibernation), STALLED if refused else RECONCILING)
+    return _not_ready(conditions.get(RECONCILE_FAILED, hibernation), STALLED if refused else RECONCILING)
 
 
 def _following(rules: Readiness, conditions: _Conditions) -> list[Condition]:
     if (stalled := _stalled(rules, conditions)) is not None:
         return _not_ready(stalled, STALLED)
-    if FAILED in conditions:
-        return _not_ready(conditions[FAILED], RECONCILING)
+    if RECONCILE_FAILED in conditions:
+        return _not_ready(conditions[RECONCILE_FAILED], RECONCILING)
     if (done := _find(conditions, rules.follows, "True")) is not None:
         return [Condition(READY, "True", done["reason"], done["message"])]
     return _not_ready(conditions.get(rules.follows, {"reason": "Pending", "message": ""}), RECONCILING)
@@ -151,8 +151,8 @@ def _of_run(rules: Readiness, status: Mapping[str, object], conditions: _Conditi
     """A schedule is Ready whatever its last run did: otherwise the edit that fixes it could never become Ready."""
     if (stalled := _stalled(rules, conditions)) is not None:
         return _not_ready(stalled, STALLED)
-    if FAILED in conditions and not _find(conditions, "Succeeded", "True", "False"):
-        return _not_ready(conditions[FAILED], RECONCILING)
+    if RECONCILE_FAILED in conditions and not _find(conditions, "Succeeded", "True", "False"):
+        return _not_ready(conditions[RECONCILE_FAILED], RECONCILING)
     if rules.scheduled(status):
         return [Condition(READY, "True", "Scheduled", "The schedule is in effect")]
     if (succeeded := _find(conditions, "Succeeded", "True")) is not None:

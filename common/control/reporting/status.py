@@ -12,7 +12,7 @@ from common.control.plan import Condition, Plan
 from common.control.reporting import one_shot
 from common.control.reporting.readiness import READY, RECONCILING, STALLED, after_failed_step, with_readiness
 from common.control.spec import accepted_spec
-from common.control.verdict import OPERATIONS
+from common.control.verdict import OPERATIONS_IN_PROGRESS
 from common.json_types import JsonDict, JsonMapping
 from common.resources.kind import CustomResource
 
@@ -23,7 +23,7 @@ NOT_OBSERVED = "NotObserved"
 _KEEPS_FAILING = "Reconciliation keeps failing; see the ReconcileFailed condition."
 _RECORDS = {
     **dict.fromkeys(
-        ("Accepted", RECONCILING, STALLED, accepted_spec.CONDITION, "EarlierBackupsIgnored"),
+        ("Accepted", RECONCILING, STALLED, accepted_spec.SPEC_RECORDED, "EarlierBackupsIgnored"),
         ("True", "False", "Unknown"),
     ),
     "Succeeded": ("True", "False"),
@@ -89,7 +89,9 @@ def unobserved_status(resource: CustomResource, why: str, now: float) -> JsonDic
     kind = resource.kind
     if not resource.status or not (kind.accepted_spec or kind.one_shot) or one_shot.is_final(kind, resource.status):
         return resource.status
-    before: list[JsonDict] = [c for c in resource.status.get("conditions") or () if c.get("type") != OPERATIONS]
+    before: list[JsonDict] = [
+        c for c in resource.status.get("conditions") or () if c.get("type") != OPERATIONS_IN_PROGRESS
+    ]
     unknown = [condition for c in before if (condition := _unobserved(c, why)) is not None]
     replaced = {c["type"]: c for c in merge_conditions(before, unknown, now, resource.metadata.generation)}
     status = {name: value for name, value in resource.status.items() if name not in resource.kind.live_status}

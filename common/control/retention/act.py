@@ -17,7 +17,7 @@ from common.control.reporting.events import EventRecorder
 from common.control.reporting.failure_log import RETENTION, FailureLog, Subject
 from common.control.reporting.status import merge_patch
 from common.control.retention import observe
-from common.control.spec.retained import WHEN_DELETED, Retained, protected
+from common.control.spec.retained import WHEN_DELETED, Retained, protect_retained
 from common.json_types import JsonDict
 from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict, Forbidden, Invalid, NotFound
@@ -25,7 +25,7 @@ from common.kube.objects import Object, ObjectMeta, StatefulSet
 from common.kube.resource import JOB, POD, PVC, SECRET, STATEFUL_SET, Resource
 from common.resources.kind import CustomResource
 from common.text import format_names
-from common.workload.names import MANAGED_BY
+from common.workload.names import MANAGED_BY_LABEL
 from common.workload.payload import decode_spec
 
 _NOT_IN_EFFECT = "Until this succeeds, data that the spec retains can be deleted."
@@ -60,7 +60,7 @@ class Protector:
         self._failures.retain(key, RETENTION)
         for kind, found in observe.unprotected_workloads(key, resource, self._world, retained):
             with self._reporting(key, kind):
-                await self._update(resource, kind, found.metadata, partial(protected, retained=retained))
+                await self._update(resource, kind, found.metadata, partial(protect_retained, retained=retained))
         with self._reporting(key, PVC):
             await self._protect_pvcs(key, resource)
         with self._reporting(key, SECRET):
@@ -78,7 +78,7 @@ class Protector:
         if (retained := observe.observe_retained(self._operator, key, resource, self._world)) is None:
             return
         meta = ObjectMeta(name=delete.name, namespace=delete.namespace, uid=delete.uid)
-        await self._update(resource, STATEFUL_SET, meta, partial(protected, retained=retained))
+        await self._update(resource, STATEFUL_SET, meta, partial(protect_retained, retained=retained))
         live = await self._client.get_as(STATEFUL_SET, delete.namespace, delete.name, StatefulSet)
         if live is None or live.metadata.uid != delete.uid:
             return
@@ -120,10 +120,10 @@ class Protector:
         if _lacks_pvcs(stateful_set, cached):
             return await self._list_pvcs(key)
         # Only a removed replica can have one. The selector spares each cluster a list of all others' PVCs.
-        managers = sorted({pvc.metadata.labels.get(MANAGED_BY, "") for pvc in cached})
+        managers = sorted({pvc.metadata.labels.get(MANAGED_BY_LABEL, "") for pvc in cached})
         if not managers:
             return cached
-        return [*cached, *await self._list_pvcs(key, f"{MANAGED_BY} notin ({','.join(managers)})")]
+        return [*cached, *await self._list_pvcs(key, f"{MANAGED_BY_LABEL} notin ({','.join(managers)})")]
 
     async def _list_pvcs(self, key: Key, label_selector: str = "") -> list[Object]:
         """A StatefulSet also owns a PVC that a user created in advance, which may lack the watched labels."""
@@ -157,7 +157,7 @@ class Protector:
             pod = known.get(meta.uid) or await self._read(POD, meta)
             if pod is not None:
                 self._streamers.setdefault(key, {})[meta.uid] = pod
-                if protected(pod, retained) != pod:
+                if protect_retained(pod, retained) != pod:
                     outdated.append(meta.name)
         return outdated
 

@@ -13,7 +13,7 @@ from common.control.key import Key
 from common.control.operator import Operator, World
 from common.control.plan import Apply, Manifest, Plan, Refused
 from common.control.spec import accepted_spec
-from common.control.spec.retained import POLICY, Retained, outdated_owners, protected, retained_by
+from common.control.spec.retained import POLICY, Retained, outdated_owners, protect_retained, retained_by
 from common.json_types import JsonDict
 from common.kube.objects import Object, ObjectMeta, RawObject
 from common.kube.ownership import may_delete
@@ -42,7 +42,7 @@ def observe_retained(operator: Operator, key: Key, resource: CustomResource, wor
 
 def _newest_first(resource: CustomResource) -> Iterator[CustomResource]:
     yield resource
-    if (accepted := accepted_spec.fallback(resource)) is not None:
+    if (accepted := accepted_spec.accepted_fallback(resource)) is not None:
         yield accepted
 
 
@@ -90,7 +90,7 @@ def pvc_policy(stateful_set: RawObject) -> JsonDict:
 
 def _keeps_less(kind: Resource, found: RawObject, retained: Retained) -> bool:
     manifest = as_manifest(kind, found)
-    return protected(manifest, retained) != manifest
+    return protect_retained(manifest, retained) != manifest
 
 
 def as_manifest(kind: Resource, found: RawObject) -> Manifest:
@@ -111,10 +111,10 @@ def with_protection(plan: Plan, retained: Retained, world: World) -> Plan:
     for index, step in enumerate(steps):
         if not isinstance(step.action, Apply) or (kind := _WORKLOADS.get(step.action.object["kind"])) is None:
             continue
-        manifest = protected(step.action.object, retained)
+        manifest = protect_retained(step.action.object, retained)
         meta = manifest["metadata"]
         live = world.store(kind).get(meta["namespace"], meta["name"]) if kind in world.stores else None
         if rejected and live is not None:
-            manifest = protected(manifest, retained_by(as_manifest(kind, live)))
+            manifest = protect_retained(manifest, retained_by(as_manifest(kind, live)))
         steps[index] = replace(step, action=replace(step.action, object=manifest))
     return replace(plan, steps=tuple(steps))

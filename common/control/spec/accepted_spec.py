@@ -27,8 +27,8 @@ from common.resources.kind import CustomResource, Kind
 from common.workload.manifests import decode_or_none
 
 FIELD = "lastAcceptedSpec"
-ANNOTATION = core_keys.LAST_ACCEPTED_SPEC
-CONDITION = "SpecRecorded"
+ACCEPTED_SPEC_ANNOTATION = core_keys.LAST_ACCEPTED_SPEC
+SPEC_RECORDED = "SpecRecorded"
 MAX_SPEC_BYTES = 4 << 20  # the API server accepts no request over 3 MiB
 MAX_ENCODED_BYTES = 96 * 1024  # all annotations of an object share 256 KiB
 _OR = ", or: "
@@ -76,7 +76,7 @@ def is_rejected(resource: CustomResource, rejection: Rejection | None) -> bool:
     return invalid and accepted.get("observedGeneration") == resource.metadata.generation
 
 
-def fallback(resource: CustomResource) -> CustomResource | None:
+def accepted_fallback(resource: CustomResource) -> CustomResource | None:
     """Return the resource with its last accepted spec, or None if there is none or it equals the submitted spec.
 
     `paused` follows the submitted spec, so that a user can always stop the operator.
@@ -125,8 +125,8 @@ def differs_only_in_paused(resource: CustomResource) -> bool:
 def stored_spec(resource: CustomResource) -> str:
     """Return the encoded last accepted spec, or "" if there is none or the operator did not write the annotation."""
     if resource.kind.accepted_spec == "annotation":
-        encoded = resource.metadata.annotations.get(ANNOTATION, "")
-        digests = resource.condition(CONDITION).get("message", "").split(_OR)
+        encoded = resource.metadata.annotations.get(ACCEPTED_SPEC_ANNOTATION, "")
+        digests = resource.condition(SPEC_RECORDED).get("message", "").split(_OR)
         return encoded if encoded and _digest(encoded) in digests else ""
     return str(resource.status.get(FIELD) or "") if resource.kind.accepted_spec else ""
 
@@ -147,7 +147,7 @@ def spec_to_store(resource: CustomResource) -> str | None:
 
 def spec_before_edit[SpecT](resource: CustomResource[SpecT]) -> SpecT | None:
     """Return the last accepted spec if the one in effect is about to replace it, or else None."""
-    before = fallback(resource) if resource.submitted is None else None
+    before = accepted_fallback(resource) if resource.submitted is None else None
     return None if before is None else before.spec
 
 
@@ -164,8 +164,8 @@ def status_with_both_specs(resource: CustomResource, encoded: str, now: float) -
 
 
 def _with_digests(resource: CustomResource, status: JsonDict, now: float, *specs: str) -> JsonDict:
-    others = [c for c in status.get("conditions") or [] if c.get("type") != CONDITION]
-    condition = Condition(CONDITION, "True", "Annotated", _OR.join(map(_digest, specs)))
+    others = [c for c in status.get("conditions") or [] if c.get("type") != SPEC_RECORDED]
+    condition = Condition(SPEC_RECORDED, "True", "Annotated", _OR.join(map(_digest, specs)))
     return {**status, "conditions": others + merge_conditions([], [condition], now, resource.metadata.generation)}
 
 
@@ -173,14 +173,14 @@ def carry_over_record(resource: CustomResource, status: JsonDict) -> JsonDict:
     """Copy the accepted spec, or its digest, from the previous status into a new one."""
     if FIELD in resource.status:
         return {**status, FIELD: resource.status[FIELD]}
-    if condition := resource.condition(CONDITION):
-        others = [c for c in status.get("conditions") or [] if c.get("type") != CONDITION]
+    if condition := resource.condition(SPEC_RECORDED):
+        others = [c for c in status.get("conditions") or [] if c.get("type") != SPEC_RECORDED]
         return {**status, "conditions": [*others, condition]}
     return status
 
 
 def _digest(encoded: str) -> str:
-    return f"Annotation {ANNOTATION} has SHA-256 {hashlib.sha256(encoded.encode()).hexdigest()}"
+    return f"Annotation {ACCEPTED_SPEC_ANNOTATION} has SHA-256 {hashlib.sha256(encoded.encode()).hexdigest()}"
 
 
 def _decompressed(encoded: str) -> bytes:

@@ -54,7 +54,7 @@ class Retained:
     """The calls that can give a Secret an owner. They are skipped while an edit is rejected."""
 
 
-def protected(manifest: JsonMapping, retained: Retained) -> JsonMapping:
+def protect_retained(manifest: JsonMapping, retained: Retained) -> JsonMapping:
     """Return a workload with policies and limits that keep at least what is `retained`."""
     kind = manifest["kind"]
     if kind == STATEFUL_SET.kind:

@@ -17,7 +17,7 @@ from msgspec import Struct
 from common.control.combine import combine
 from common.control.plan import Delete, Event, Plan, SpecFinding, Step
 from common.control.stranded.pods import stranded_at, stranded_pod_problem
-from common.control.verdict import failing
+from common.control.verdict import failing_condition
 from common.json_types import JsonDict
 from common.keys import core_keys
 from common.kube.objects import Job, ObjectMeta, Pod
@@ -56,7 +56,7 @@ def release_stranded_pods(pods: Iterable[TerminatingPod], now: float) -> Plan:
         else:
             message = f"Job {job.metadata.name} cannot finish. {stranded_pod_problem([pod], now)}"
             findings.append(SpecFinding(JOB_STRANDED, message, error=False))
-    return combine(*plans, Plan(conditions=(failing(CONDITION, findings),)) if findings else None)
+    return combine(*plans, Plan(conditions=(failing_condition(CONDITION, findings),)) if findings else None)
 
 
 def _delete_job(job: ObjectMeta, pod: Pod) -> Plan:

@@ -9,7 +9,7 @@ from msgspec import Struct
 from common.control.key import Key
 from common.control.plan import Condition, SpecFinding, Step
 from common.features.backups.api import ScheduleWithDrill, SnapshotSchedule
-from common.features.backups.recovery.search import Application, BackupSearch, Origin
+from common.features.backups.recovery.search import BackupSearch, Origin, SearchDriver
 from common.features.backups.schedules.observation import ObservedDrills, ObservedSnapshots, SnapshotEntry
 from common.features.backups.workloads.jobs import JobTemplate, cron_job_name
 
@@ -44,7 +44,7 @@ class Backups[S: SnapshotSchedule, T: SnapshotEntry](Struct, frozen=True, kw_onl
     """Describes a snapshot for an event."""
     has_typed_status: bool = False
     """Whether the application fills in the status fields itself, because a typed status cannot be combined."""
-    application: Application
+    application: SearchDriver
     origin: Callable[[], Origin]
     search: Callable[[Origin], BackupSearch]
     """Returns the search for earlier backups, with the ancestry of the cluster's data."""

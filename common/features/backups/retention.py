@@ -16,7 +16,9 @@ class Timestamped(Protocol):
         """Seconds since the epoch."""
 
 
-def expired[T: Timestamped](good: Sequence[T], count: int | None, max_age: float | None, now: float) -> list[T]:
+def expired_snapshots[T: Timestamped](
+    good: Sequence[T], count: int | None, max_age: float | None, now: float
+) -> list[T]:
     """Return a schedule's snapshots beyond `count` or older than `max_age` seconds, oldest first.
 
     The newest one never expires, so that there is always something to restore.

@@ -11,7 +11,7 @@ from collections.abc import Mapping
 from common.features.certificates.handshake_error import Cause, HandshakeError, find_handshake_error
 from common.features.certificates.observation import ObservedCertificate
 from common.features.certificates.spec import KeyPair
-from common.kube.address import endpoint, timeout_for
+from common.kube.address import host_and_port, timeout_for
 from common.kube.tls import load_certificate, unverified_context
 
 HANDSHAKE_TIMEOUT_SECONDS = 2.0
@@ -41,7 +41,7 @@ async def served_fingerprint(address: str, port: int, client_pair: KeyPair | Non
         if client_pair is not None:
             context.maximum_version = ssl.TLSVersion.TLSv1_2  # 1.3 ends before the server verifies the client
         async with asyncio.timeout(timeout_for(address, HANDSHAKE_TIMEOUT_SECONDS)):
-            _, writer = await asyncio.open_connection(*endpoint(address, port), ssl=context)
+            _, writer = await asyncio.open_connection(*host_and_port(address, port), ssl=context)
     except OSError, TimeoutError:
         return None
     try:
@@ -64,7 +64,9 @@ def probe_client_certificate(address: str, port: int, client_pair: KeyPair | Non
     """
     try:
         with (
-            socket.create_connection(endpoint(address, port), timeout_for(address, ALERT_TIMEOUT_SECONDS)) as plain,
+            socket.create_connection(
+                host_and_port(address, port), timeout_for(address, ALERT_TIMEOUT_SECONDS)
+            ) as plain,
             _context(client_pair).wrap_socket(plain) as secured,
         ):
             secured.recv(1)

@@ -37,7 +37,7 @@ from common.features.certificates.parse import (
     parse_certificate,
     parse_chain,
 )
-from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY
+from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, PRIVATE_KEY
 from common.features.certificates.signers import PREVIOUS_CA_CERTIFICATE, PREVIOUS_CA_KEY, issuing_key_id, key_pairs
 from common.features.certificates.spec import DesiredCertificates, KeyPair
 from common.json_types import JsonDict
@@ -232,7 +232,7 @@ class Issuer:
         self, before: Secret | None, pairs: Sequence[KeyPair], bundle: bytes, state: ObservedCA
     ) -> None:
         *previous, newest = pairs
-        data = {CERTIFICATE: newest.certificate, KEY: newest.key, CA_BUNDLE: bundle}
+        data = {CERTIFICATE: newest.certificate, PRIVATE_KEY: newest.key, CA_BUNDLE: bundle}
         if previous:
             data[PREVIOUS_CA_CERTIFICATE] = as_pem(load_certificates(pair.certificate)[0] for pair in previous)
             data[PREVIOUS_CA_KEY] = b"".join(as_pkcs8(pair.key) for pair in previous)
@@ -251,7 +251,7 @@ class Issuer:
         pair = await asyncio.to_thread(
             issue_certificate, signer, subject, self._world.now, self._desired.lifetime_seconds
         )
-        data = {CERTIFICATE: pair.certificate, KEY: pair.key, CA_BUNDLE: ca.data[CA_BUNDLE]}
+        data = {CERTIFICATE: pair.certificate, PRIVATE_KEY: pair.key, CA_BUNDLE: ca.data[CA_BUNDLE]}
         info = parse_certificate(pair.certificate)
         annotations = secret_annotations.leaf_annotations(info, subject.digest, _state(ca).trust)
         if (company := await self._cross_signer(part)) is not None:
@@ -289,7 +289,7 @@ class Issuer:
     async def _read_ca(self) -> Secret:
         name = self._desired.ca_secret
         found = await self._read(name)
-        if found is None or not {CERTIFICATE, KEY, CA_BUNDLE} <= found.data.keys():
+        if found is None or not {CERTIFICATE, PRIVATE_KEY, CA_BUNDLE} <= found.data.keys():
             raise _conflict(name)
         return found
 
@@ -310,7 +310,7 @@ class Issuer:
 
 
 def _key_pair(ca: Secret) -> KeyPair:
-    return KeyPair(ca.data[CERTIFICATE], ca.data[KEY])
+    return KeyPair(ca.data[CERTIFICATE], ca.data[PRIVATE_KEY])
 
 
 def _signer(ca: Secret, call: IssueCertificates, now: float) -> KeyPair:

@@ -43,7 +43,7 @@ class Certificates(Struct, frozen=True, kw_only=True):
         return rules.may_remove_previous_ca(self.desired, self.observed, self.context)
 
 
-def operation(certificates: Certificates) -> Operation | None:
+def rotation_operation(certificates: Certificates) -> Operation | None:
     """Return the change of the CA that is due or under way. There is none while both CAs are merely trusted."""
     observed = certificates.observed
     due = overlap.due_for_removal(observed, certificates.context.annotations, certificates.context.now)
@@ -71,11 +71,11 @@ def due_change(certificates: Certificates) -> Operation | None:
     return Operation(OperationType.CA_ROTATION, "rotating the CA", obstacle=obstacle, exemptions=tuple(exemptions))
 
 
-def steps(certificates: Certificates, admits: Callable[[Operation], bool]) -> tuple[Step, ...]:
+def admitted_certificate_steps(certificates: Certificates, admits: Callable[[Operation], bool]) -> tuple[Step, ...]:
     """Return the steps for the CA and the certificates. Only a change of the CA has to be admitted."""
     change = due_change(certificates)
     context = replace(certificates.context, defers_restarts=change is not None and not admits(change))
-    return rules.certificate_steps(certificates.desired, certificates.observed, context)
+    return rules.due_certificate_steps(certificates.desired, certificates.observed, context)
 
 
 def publish(certificates: Certificates) -> Plan | None:

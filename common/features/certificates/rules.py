@@ -33,7 +33,7 @@ FIRST_TRUST_REVISION = "1"
 _MISSING = "Issuing missing certificates"
 
 
-def certificate_steps(
+def due_certificate_steps(
     desired: DesiredCertificates, observed: ObservedCertificates, context: RotationContext
 ) -> tuple[Step, ...]:
     """Return the steps for the CA, followed by those for the leaf certificates."""

@@ -8,7 +8,7 @@ from msgspec import Struct
 
 # File names inside the container, regardless of the keys in the Secret.
 CERTIFICATE = "tls.crt"
-KEY = "tls.key"
+PRIVATE_KEY = "tls.key"
 CA_BUNDLE = "ca.crt"
 CA_KEY = "ca.key"
 """The private key of a CA that the user provides."""
@@ -18,7 +18,7 @@ class SecretKeys(Struct, frozen=True):
     """The Secret keys that hold a certificate, its private key and the CA bundle."""
 
     certificate: str = CERTIFICATE
-    key: str = KEY
+    key: str = PRIVATE_KEY
     ca_bundle: str = CA_BUNDLE
 
     @property

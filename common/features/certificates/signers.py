@@ -8,7 +8,7 @@ from msgspec import Struct
 
 from common.features.certificates.parse import InvalidCertificate, parse_certificate, parse_chain
 from common.features.certificates.secret_annotations import ISSUING_KEY_ID
-from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY
+from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, PRIVATE_KEY
 from common.features.certificates.spec import KeyPair, renewal_time
 from common.features.certificates.verify import untrusted_issuer
 from common.kube.objects import Secret
@@ -30,7 +30,7 @@ def key_pairs(ca: Secret) -> dict[str, KeyPair]:
     """Return the trusted CAs whose keys the Secret holds, by key ID and oldest first. Raises InvalidCertificate."""
     certificates = _PEM_BLOCK.findall(ca.data.get(PREVIOUS_CA_CERTIFICATE, b""))
     keys = _PEM_BLOCK.findall(ca.data.get(PREVIOUS_CA_KEY, b""))
-    newest = KeyPair(ca.data.get(CERTIFICATE, b""), ca.data.get(KEY, b""))
+    newest = KeyPair(ca.data.get(CERTIFICATE, b""), ca.data.get(PRIVATE_KEY, b""))
     pairs = map(KeyPair, certificates, keys, strict=False)
     previous = {parse_certificate(pair.certificate).key_id: pair for pair in pairs}
     trusted = {key_id: previous[key_id] for key_id in _trusted_key_ids(ca) if key_id in previous}

@@ -10,7 +10,7 @@ from common.features.rehearsal.selectors import Selector
 from common.json_types import JsonMapping
 from common.kube.resource import SERVICE
 from common.workload.mounts import walk
-from common.workload.names import INSTANCE
+from common.workload.names import INSTANCE_LABEL
 
 Labels = Mapping[str, str]
 _POD_METADATA = (("commonMetadata",), ("podMetadata",), ("podTemplate", "metadata"))
@@ -31,8 +31,8 @@ def new_copy(original: str, template: JsonMapping, generated: Labels, selectors:
             hidden.add(min(keys))
         elif selector.kind == SERVICE:
             blocker = (
-                f"{selector.subject} would send clients to the copy of {original}. Add the label {INSTANCE} of its "
-                "pods to its selector; the restore then continues."
+                f"{selector.subject} would send clients to the copy of {original}. Add the label {INSTANCE_LABEL} of "
+                "its pods to its selector; the restore then continues."
             )
     return NewCopy(original=original, hidden_labels=tuple(sorted(hidden)), blocker=blocker)
 

@@ -15,7 +15,7 @@ from common.kube.objects import ObjectMeta
 from common.workload.copies import hidden_labels
 
 
-def part(parent: JsonDict, *path: str) -> JsonDict:
+def nested_mapping(parent: JsonDict, *path: str) -> JsonDict:
     """Return a nested mapping to change in place, or an empty one that is not part of the spec."""
     for name in path:
         child = parent.get(name)
@@ -23,31 +23,31 @@ def part(parent: JsonDict, *path: str) -> JsonDict:
     return parent
 
 
-def drop(parent: JsonDict, *names: str) -> list[str]:
+def drop_fields(parent: JsonDict, *names: str) -> list[str]:
     """Remove fields, and return the names of those that were set."""
     return [name for name in names if parent.pop(name, None)]
 
 
 def isolate_metadata(metadata: JsonDict, copy: ObjectMeta) -> None:
     """Remove the labels and annotations by which something would take an object for the original's."""
-    labels = part(metadata, "labels")
-    annotations = part(metadata, "annotations")
-    drop(labels, *hidden_labels(copy), *filter(announces, labels))
-    drop(annotations, *filter(announces, annotations))
+    labels = nested_mapping(metadata, "labels")
+    annotations = nested_mapping(metadata, "annotations")
+    drop_fields(labels, *hidden_labels(copy), *filter(announces, labels))
+    drop_fields(annotations, *filter(announces, annotations))
 
 
 def isolate_pod_template(template: JsonDict, copy: ObjectMeta, containers: Collection[str]) -> None:
     """Isolate a `podTemplate`. `containers` names the operator's containers."""
-    isolate_metadata(part(template, "metadata"), copy)
-    separate_pod_spec(part(template, "spec"), containers)
+    isolate_metadata(nested_mapping(template, "metadata"), copy)
+    separate_pod_spec(nested_mapping(template, "spec"), containers)
 
 
 def isolate_cluster(spec: JsonDict, copy: ObjectMeta, *, own_fields: Collection[str] = ()) -> None:
     """Isolate the fields that the core defines. `own_fields` have such a name, but another meaning."""
     shared = {name: value for name, value in spec.items() if name not in own_fields}
     spec["snapshots"] = []  # the application's default may have a schedule
-    drop(part(shared, "rehearsal"), "beforeUpgrade")  # it needs a backup
-    service = part(shared, "service")
-    drop(service, *(name for name in service if name not in INTERNAL_SERVICE_FIELDS))
-    isolate_metadata(part(shared, "commonMetadata"), copy)
-    isolate_metadata(part(shared, "jobs", "podTemplate", "metadata"), copy)
+    drop_fields(nested_mapping(shared, "rehearsal"), "beforeUpgrade")  # it needs a backup
+    service = nested_mapping(shared, "service")
+    drop_fields(service, *(name for name in service if name not in INTERNAL_SERVICE_FIELDS))
+    isolate_metadata(nested_mapping(shared, "commonMetadata"), copy)
+    isolate_metadata(nested_mapping(shared, "jobs", "podTemplate", "metadata"), copy)

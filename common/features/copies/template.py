@@ -6,7 +6,7 @@ The functions change plain values in place, and return the paths of what they ha
 
 from __future__ import annotations
 
-from common.features.copies.spec import drop, part
+from common.features.copies.spec import drop_fields, nested_mapping
 from common.features.rehearsal.isolation import CLAIM_SOURCES
 from common.features.rehearsal.pod_isolation import replace_shared_volumes
 from common.json_types import JsonDict
@@ -14,7 +14,7 @@ from common.json_types import JsonDict
 
 def detach_fields(parent: JsonDict, path: str, *names: str) -> list[str]:
     """Remove fields of the mapping at a path."""
-    return [f"{path}.{name}" for name in drop(parent, *names)]
+    return [f"{path}.{name}" for name in drop_fields(parent, *names)]
 
 
 def detach_claim(claim_spec: JsonDict, path: str) -> list[str]:
@@ -32,7 +32,7 @@ def detach_volumes(pod_spec: JsonDict, path: str) -> list[str]:
 
 def detach_certificates(spec: JsonDict, *secrets: str) -> list[str]:
     """Use a new CA in place of the user's certificates, which name the original and would prove its identity."""
-    tls = part(spec, "tls")
+    tls = nested_mapping(spec, "tls")
     if tls.get("mode") == "Secrets":
         tls["mode"] = "Own"
         return detach_fields(tls, "spec.tls", *secrets)

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from common.control.outcome import REQUEUE_WAIT_SECONDS
 from common.control.plan import Condition, Plan, Reason, SpecFinding
-from common.control.verdict import HIBERNATED, HIBERNATION_REFUSED, failing
+from common.control.verdict import HIBERNATED, HIBERNATION_REFUSED, failing_condition
 from common.features.hibernation.operations import HIBERNATING, hibernation_blocker
 from common.operations.gate import Gate
 from common.operations.settings import Hibernation
@@ -24,7 +24,7 @@ def report_blocked(gate: Gate) -> Plan | None:
     if blocker is None:
         return None
     is_refused = blocker.code == HIBERNATION_REFUSED
-    condition = failing(HIBERNATED, [SpecFinding(blocker.code, blocker.message, error=is_refused)])
+    condition = failing_condition(HIBERNATED, [SpecFinding(blocker.code, blocker.message, error=is_refused)])
     return Plan(conditions=(condition,), requeue_after=None if is_refused else REQUEUE_WAIT_SECONDS)
 
 

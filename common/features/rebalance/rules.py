@@ -15,7 +15,7 @@ from common.operations.settings import Operations
 from common.text import format_names
 from common.workload.manifests import json_digest
 
-ANNOTATION = core_keys.REBALANCED
+REBALANCED_ANNOTATION = core_keys.REBALANCED
 """The situation in which a pod was last restarted, and the pod's UID. The scheduler may put it on the same node."""
 REBALANCING = "Rebalancing"
 
@@ -65,7 +65,7 @@ def due_relocation(
     if imbalance is None or not operations.rebalances:
         return None
     movable = [pod for pod in order if pod in imbalance.movable]
-    situation, _, uid = annotations.get(ANNOTATION, "").partition(" ")
+    situation, _, uid = annotations.get(REBALANCED_ANNOTATION, "").partition(" ")
     if situation == imbalance.situation:
         movable = [pod for pod in movable if imbalance.movable[pod] == uid]
     return Relocation(imbalance, movable[0]) if movable else None
@@ -73,7 +73,7 @@ def due_relocation(
 
 def relocate(relocation: Relocation, annotations: Mapping[str, str], restart: Plan | None) -> Plan:
     """Record the attempt, and return the application's `restart` once the resource has that record."""
-    attempt = {ANNOTATION: f"{relocation.imbalance.situation} {relocation.uid}"}
+    attempt = {REBALANCED_ANNOTATION: f"{relocation.imbalance.situation} {relocation.uid}"}
     recording: Plan = Plan(annotations=attempt, requeue_after=REQUEUE_SOON_SECONDS)
     return combine(recording, restart) if attempt.items() <= annotations.items() else recording
 
@@ -84,7 +84,7 @@ def report_balance(imbalance: Imbalance | None, *, settled: bool, moves: bool, s
     The last attempt is forgotten once the cluster is balanced and `settled`, which means that all its pods are ready.
     """
     if imbalance is None:
-        return Plan(annotations={ANNOTATION: None}) if settled else None
+        return Plan(annotations={REBALANCED_ANNOTATION: None}) if settled else None
     if imbalance.targets is None:
         remedy = "The operator may not read nodes and PersistentVolumes, so it moves none"
     elif not imbalance.movable:

@@ -6,7 +6,7 @@ from typing import Annotated
 
 from msgspec import Meta, Struct, field
 
-from common.features.backups.one_time.kinds import MESSAGE, PHASE
+from common.features.backups.one_time.kinds import MESSAGE_COLUMN, PHASE_COLUMN
 from common.kube.resource import Resource
 from common.resources.fields import (
     CompletionTime,
@@ -18,7 +18,7 @@ from common.resources.fields import (
     StatusMessage,
     doc,
 )
-from common.resources.kind import AGE, Column, Kind, OneShot, Readiness, ValidationRule
+from common.resources.kind import AGE_COLUMN, Column, Kind, OneShot, Readiness, ValidationRule
 
 FAMILY = "rehearsal"
 CHECK_CONTAINER = "check"
@@ -122,11 +122,11 @@ def rehearsal_kind[OptionsT: RehearsalOptions](
         categories=("triad",),
         columns=(
             Column(target.title(), f".spec.{target}Name"),
-            PHASE,
+            PHASE_COLUMN,
             Column("From", ".status.fromVersion"),
             Column("To", ".status.toVersion"),
-            MESSAGE,
-            AGE,
+            MESSAGE_COLUMN,
+            AGE_COLUMN,
         ),
         # Otherwise a result could stand next to an edit that was never rehearsed.
         spec_rules=(

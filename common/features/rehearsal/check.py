@@ -25,7 +25,7 @@ def check_job(operator: str, observed: RehearsalObservation) -> JsonDict:
     check: RehearsalCheck = rehearsal.spec.check
     access = observed.check_access
     assert access is not None  # noqa: S101 - it is observed in this phase
-    labels = names.labels(operator, FAMILY, observed.key.kind, observed.key.name)
+    labels = names.standard_labels(operator, FAMILY, observed.key.kind, observed.key.name)
     template = JobTemplate(
         program=CHECK_CONTAINER,
         namespace=observed.key.namespace,

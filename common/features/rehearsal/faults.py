@@ -58,7 +58,7 @@ def find_faults(observed: RehearsalObservation, failure_reasons: Collection[str]
 
 def _rejection(resource: CustomResource, code: str) -> Iterator[Fault]:
     """A Job that a cluster cannot create does not reject its spec, but the copy has only Jobs that it needs."""
-    for type_, status in (("Accepted", "False"), (failures.FAILED, "True")):
+    for type_, status in (("Accepted", "False"), (failures.RECONCILE_FAILED, "True")):
         condition = resource.condition(type_)
         if condition.get("status") != status:
             continue
@@ -79,7 +79,7 @@ def _shortages_of_original(observed: RehearsalObservation) -> Iterator[tuple[str
         for condition in resource.status.get("conditions") or ():
             message = condition.get("message", "")
             is_new = (condition.get("lastTransitionTime") or "") >= start
-            if condition.get("type") == failures.FAILED and is_new and QUOTA_EXCEEDED in message:
+            if condition.get("type") == failures.RECONCILE_FAILED and is_new and QUOTA_EXCEEDED in message:
                 yield message, 0.0
     for pod in observed.original_pods:
         unscheduled = pod.condition("PodScheduled", "False")

@@ -10,7 +10,7 @@ from common.features.rehearsal.observation import Original, RehearsalObservation
 from common.json_types import JsonDict
 from common.resources.kind import CustomResource
 from common.workload.manifests import owner_reference
-from common.workload.names import APPLICATION
+from common.workload.names import APPLICATION_LABEL
 from common.workload.network.egress import Allowance, describe, dns_openings, reach_openings
 from common.workload.network.policies import (
     EGRESS,
@@ -44,7 +44,10 @@ def copy_network(operator: str, rehearsal: CustomResource, original: Original, p
     policies = [policy_manifest(operator, rehearsal, name, own, rules)]
     openings = reach_openings(original.reach, original.services, allowance)
     if openings:
-        without_check = {**own, "matchExpressions": [{"key": APPLICATION, "operator": "NotIn", "values": [FAMILY]}]}
+        without_check = {
+            **own,
+            "matchExpressions": [{"key": APPLICATION_LABEL, "operator": "NotIn", "values": [FAMILY]}],
+        }
         egress = {EGRESS: [opening.rule for opening in openings]}
         policies.append(policy_manifest(operator, rehearsal, f"{name}-backup", without_check, egress))
     reached = "; ".join(filter(None, ("its own pods", describe((*dns, *openings)))))

@@ -36,7 +36,7 @@ from common.resources.kind import CustomResource, Kind
 from common.text import epoch
 from common.workload.assigned_uids import uses_assigned_uids
 from common.workload.manifests import to_unstructured
-from common.workload.names import INSTANCE, KIND
+from common.workload.names import INSTANCE_LABEL, KIND_LABEL
 from common.workload.payload import decode_spec
 from common.workload.rehearsal_copy import REHEARSAL_UID, copy_name
 
@@ -215,6 +215,6 @@ async def _with_check(
     if job.end is None:
         return observed
     key = observed.key
-    pods = await lookup.live_list(POD, key.namespace, Pod, f"{KIND}={key.kind},{INSTANCE}={key.name}")
+    pods = await lookup.live_list(POD, key.namespace, Pod, f"{KIND_LABEL}={key.kind},{INSTANCE_LABEL}={key.name}")
     own = (pod for pod in pods if _is_owned(pod.metadata, job.metadata))
     return replace(observed, check_exits=await observe_exits(own, lookup))

@@ -20,7 +20,7 @@ from common.kube.lookup import Lookup
 from common.kube.resource import POD, STATEFUL_SET
 from common.resources.kind import CustomResource
 from common.workload.manifests import to_unstructured
-from common.workload.names import APPLICATION
+from common.workload.names import APPLICATION_LABEL
 from common.workload.network.policies import INGRESS, ISOLATED, Policy, pods_in, policy_manifest
 from common.workload.pod_credentials import Trust, trusted_containers
 from common.workload.rehearsal_copy import copy_name
@@ -58,7 +58,7 @@ async def with_access(
 def _operator_peers(app: RehearsalApplication) -> tuple[JsonDict, ...]:
     """An operator that runs outside the cluster has no pod to select."""
     namespace = operator_namespace("")
-    return (pods_in(namespace, {APPLICATION: app.operator_pods or app.operator}),) if namespace else ()
+    return (pods_in(namespace, {APPLICATION_LABEL: app.operator_pods or app.operator}),) if namespace else ()
 
 
 async def _policies(

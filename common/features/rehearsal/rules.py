@@ -46,7 +46,7 @@ def analyze(app: RehearsalApplication, observed: RehearsalObservation) -> Rehear
         return remove_copy(observed)
     if observed.seconds_left <= 0:
         limit = f"spec.deadlineSeconds ({observed.resource.spec.deadline_seconds})"
-        cause = observed.resource.condition(failures.FAILED).get("message") or observed.status.message
+        cause = observed.resource.condition(failures.RECONCILE_FAILED).get("message") or observed.status.message
         message = f"The rehearsal did not finish within {limit}. {cause}"
         return fail(observed, "DeadlineExceeded", message.strip())
     if observed.failure is not None:

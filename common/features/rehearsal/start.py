@@ -25,7 +25,7 @@ from common.kube.resource import NETWORK_POLICY
 from common.resources.kind import MAX_LABEL_LENGTH
 from common.text import format_names
 from common.workload.manifests import object_metadata, owner_reference, to_unstructured
-from common.workload.names import INSTANCE
+from common.workload.names import INSTANCE_LABEL
 from common.workload.pod_template import as_mapping
 from common.workload.rehearsal_copy import REHEARSAL_DEADLINE, REHEARSAL_UID, copy_name
 
@@ -137,7 +137,7 @@ def _refuse_if_harmful(selector: Selector) -> None:
     if selector.kind in HARMFUL_KINDS:
         raise Refused(
             "CopyNotIsolated",
-            f"{selector.subject} would select the pods of the copy. Add the label {INSTANCE} of its pods to its "
+            f"{selector.subject} would select the pods of the copy. Add the label {INSTANCE_LABEL} of its pods to its "
             "selector, and rehearse again.",
         )
 

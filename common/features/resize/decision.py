@@ -27,7 +27,7 @@ from common.json_types import JsonMapping
 
 MEMORY_IN_USE = "MemoryInUse"
 NOT_ADMITTED = "ResourcesNotAdmitted"
-BLOCKED_REASONS = (MEMORY_IN_USE, NOT_ADMITTED)
+RESIZE_BLOCKED_REASONS = (MEMORY_IN_USE, NOT_ADMITTED)
 TIMEOUT_SECONDS = 60.0
 STALE_CONDITION_SECONDS = 5.0
 """For this long, a pod's condition may still be about an earlier request."""

@@ -10,14 +10,14 @@ from common.control.plan import Apply, Plan, Refused
 from common.control.spec import accepted_spec
 from common.features.resize import sizes
 from common.features.resize.application import ResizeApplication
-from common.features.resize.decision import BLOCKED_REASONS, MEMORY_IN_USE
+from common.features.resize.decision import MEMORY_IN_USE, RESIZE_BLOCKED_REASONS
 from common.features.resize.observe import MemoryReader, Workloads, observe_resizes
 from common.features.resize.rules import BLOCKED_POLL_SECONDS
 from common.json_types import JsonDict, JsonMapping
 from common.kube.errors import Forbidden, Invalid
 from common.kube.quantity import QuantityError
 from common.kube.resource import POD, STATEFUL_SET
-from common.workload.names import MANAGED_BY
+from common.workload.names import MANAGED_BY_LABEL
 from common.workload.payload import decode_spec
 
 
@@ -41,7 +41,7 @@ async def refuse_unusable_resources(
         raise Refused(blocker.code, blocker.message, BLOCKED_POLL_SECONDS, field=blocker.field)
     # A pod that is being recreated uses neither memory nor quota, which must not get the edit accepted.
     reason = _earlier_rejection(key, world)
-    if reason in BLOCKED_REASONS and (_lacks_pods(workloads) or (reason == MEMORY_IN_USE and not all(answers))):
+    if reason in RESIZE_BLOCKED_REASONS and (_lacks_pods(workloads) or (reason == MEMORY_IN_USE and not all(answers))):
         message = f"The new resources did not fit, and are checked again when all pods run. Change {app.field}"
         raise Refused(reason, message, BLOCKED_POLL_SECONDS, field=app.field)
 
@@ -58,7 +58,7 @@ async def _resized_templates(key: Key, plan: Plan, world: World) -> dict[str, Js
             continue
         with suppress(QuantityError, Invalid, Forbidden):  # the apply reports these
             if sizes.changes_between(stored[name], manifest["spec"]["template"]):
-                result = await world.lookup.dry_run(manifest, manifest["metadata"]["labels"][MANAGED_BY])
+                result = await world.lookup.dry_run(manifest, manifest["metadata"]["labels"][MANAGED_BY_LABEL])
                 templates[name] = result["spec"]["template"]
     return {name: template for name, template in templates.items() if sizes.changes_between(stored[name], template)}
 

@@ -13,7 +13,7 @@ from common.features.resize import sizes
 from common.features.resize.observation import Candidate, WholeObject
 from common.features.resize.sizes import LIMITS, REQUESTS, Setting
 from common.json_types import JsonMapping
-from common.kube.quantity import parse
+from common.kube.quantity import parse_quantity
 
 _DEFAULTS = {REQUESTS: "defaultRequest", LIMITS: "default"}
 
@@ -54,8 +54,8 @@ class Admission:
         elif not recreated or not successor.total(section, resource):
             return ""
         hard = quota.spec["hard"][entry]
-        needed = parse(quota.status.get("used", {}).get(entry, 0)) + growth
-        if needed <= parse(hard):
+        needed = parse_quantity(quota.status.get("used", {}).get(entry, 0)) + growth
+        if needed <= parse_quantity(hard):
             return ""
         return f"allows {hard} of {entry}, and the namespace would use {format_amount(needed, resource)}"
 
@@ -130,11 +130,13 @@ def _range_problems(successor: _Successor, item: JsonMapping) -> Iterator[str]:
 
 def _violations(item: JsonMapping, resource: str, request: Decimal, limit: Decimal) -> Iterator[str]:
     each = f"for each {item['type'].lower()}"
-    if (least := item.get("min", {}).get(resource)) and request < parse(least):
+    if (least := item.get("min", {}).get(resource)) and request < parse_quantity(least):
         yield f"requires a {resource} request of at least {least} {each}"
-    if (most := item.get("max", {}).get(resource)) and not 0 < limit <= parse(most):
+    if (most := item.get("max", {}).get(resource)) and not 0 < limit <= parse_quantity(most):
         yield f"requires a {resource} limit of at most {most} {each}"
-    if (ratio := item.get("maxLimitRequestRatio", {}).get(resource)) and not 0 < limit <= request * parse(ratio):
+    if (ratio := item.get("maxLimitRequestRatio", {}).get(resource)) and not 0 < limit <= request * parse_quantity(
+        ratio
+    ):
         yield f"requires a {resource} limit of at most {ratio} times the request {each}"
-    if (default := item.get("default", {}).get(resource)) and parse(default) == limit < request:
+    if (default := item.get("default", {}).get(resource)) and parse_quantity(default) == limit < request:
         yield f"sets a default {resource} limit of {default}, which is below the request"

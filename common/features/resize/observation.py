@@ -14,7 +14,7 @@ from common.features.resize.sizes import Setting
 from common.json_types import JsonDict, JsonMapping
 from common.keys import core_keys
 from common.kube.objects import Object, ObjectMeta
-from common.kube.quantity import parse
+from common.kube.quantity import parse_quantity
 from common.workload.manifests import decode_or
 
 RECORD = core_keys.RESIZE
@@ -46,7 +46,7 @@ class Record(Struct, frozen=True, omit_defaults=True):
 
     def __post_init__(self) -> None:
         for _, quantity in self.original:
-            parse(quantity or 0)  # an annotation with anything else is not decoded
+            parse_quantity(quantity or 0)  # an annotation with anything else is not decoded
 
 
 class Candidate(Struct, frozen=True, kw_only=True, dict=True):

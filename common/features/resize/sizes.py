@@ -10,7 +10,7 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from common.json_types import JsonDict, JsonMapping
-from common.kube.quantity import parse
+from common.kube.quantity import parse_quantity
 from common.workload.pod_template import as_mapping, as_mappings
 from common.workload.successor import peak_usage
 
@@ -77,7 +77,7 @@ def sizes_of(pod: JsonMapping) -> dict[Setting, str]:
 
 def amount(sizes: Sizes, setting: Setting) -> Decimal:
     """Return a value, which is zero if it is not set."""
-    return parse(sizes.get(setting) or 0)
+    return parse_quantity(sizes.get(setting) or 0)
 
 
 def differing(desired: Sizes, present: Sizes) -> dict[Setting, str]:

@@ -10,7 +10,7 @@ from common.control.spec.accepted_spec import LastAcceptedSpec
 from common.keys import user_keys
 from common.kube.resource import Resource
 from common.resources.fields import Conditions, Label, ObjectName, ObservedGeneration, doc
-from common.resources.kind import AGE, Column, Kind, Readiness, ValidationRule
+from common.resources.kind import AGE_COLUMN, Column, Kind, Readiness, ValidationRule
 from common.workload.common_metadata import CommonMetadata
 
 ROTATE_CREDENTIALS = user_keys.ROTATE_CREDENTIALS
@@ -88,7 +88,7 @@ def user_kind[UserSpecT: UserSpec](
             Column("Secret", ".status.binding.name"),
             Column("Status", '.status.conditions[?(@.type=="Ready")].reason'),
             Column("Username", ".status.username", priority=1),
-            AGE,
+            AGE_COLUMN,
         ),
         spec_rules=tuple(map(_immutable, ("clusterName", "clusterNamespace", "secretName", *immutable))),
         family="user",

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 
 from common.features.certificates.generate import issue_certificate
 from common.features.certificates.parse import InvalidCertificate, check_key_pair, only_certificates, parse_certificate
-from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY
+from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, PRIVATE_KEY
 from common.features.certificates.signers import client_signer
 from common.features.users import identity
 from common.features.users.api import ROTATE_CREDENTIALS
@@ -71,7 +71,7 @@ class Binding:
         if isinstance(desired, IssuedCertificate) and self.certificate_source and self._certificate_is_due():
             signer = client_signer(self.certificate_source, b"", self.now).signer
             pair = issue_certificate(signer, desired.subject, self.now, desired.lifetime_seconds)
-            data |= {CERTIFICATE: pair.certificate, KEY: pair.key}
+            data |= {CERTIFICATE: pair.certificate, PRIVATE_KEY: pair.key}
         fields = {"type": f"servicebinding.io/{self.type}", "data": encode_data(data)}
         manifest = owned_object(operator, self.user, SECRET, self.name, fields)
         manifest["metadata"]["annotations"] = self._annotations(data)
@@ -90,7 +90,7 @@ class Binding:
         if self.connection.certificate is not None:
             is_copy = isinstance(self.connection.certificate, CopiedCertificate)
             source = self.certificate_source if is_copy else self.current
-            entries |= {key: _value(source, key) for key in (CERTIFICATE, KEY)}
+            entries |= {key: _value(source, key) for key in (CERTIFICATE, PRIVATE_KEY)}
         data = {key: value.encode() if isinstance(value, str) else value for key, value in entries.items()}
         if CA_BUNDLE in data:
             data[CA_BUNDLE] = only_certificates(data[CA_BUNDLE])
@@ -115,7 +115,7 @@ class Binding:
         if client_signer(self.certificate_source, certificate, self.now).reissue or self._pending_rotation():
             return True
         try:
-            check_key_pair(certificate, _value(self.current, KEY))
+            check_key_pair(certificate, _value(self.current, PRIVATE_KEY))
         except InvalidCertificate:
             return True
         return parse_certificate(certificate).common_name != desired.subject.common_name

@@ -15,7 +15,7 @@ from common.keys import core_keys
 from common.kube.objects import ObjectMeta, Secret
 from common.resources.kind import CustomResource
 from common.workload.manifests import has_previous_owner
-from common.workload.names import INSTANCE, KIND
+from common.workload.names import INSTANCE_LABEL, KIND_LABEL
 
 IDENTITY = core_keys.USER_IDENTITY
 ROTATION = core_keys.ROTATION
@@ -33,7 +33,7 @@ def belongs_to(secret: ObjectMeta, user: CustomResource) -> bool:
     """Whether the operator wrote a Secret for a user of this kind and name."""
     if (owner := secret.controller) is not None:
         return (owner.kind, owner.name) == (user.kind.resource.kind, user.metadata.name)
-    return (secret.labels.get(KIND), secret.labels.get(INSTANCE)) == (user.kind.key, user.metadata.name)
+    return (secret.labels.get(KIND_LABEL), secret.labels.get(INSTANCE_LABEL)) == (user.kind.key, user.metadata.name)
 
 
 def is_current(secret: ObjectMeta, user: CustomResource) -> bool:

@@ -106,5 +106,5 @@ def cluster_of(user: CustomResource[UserSpec]) -> tuple[str, str] | None:
 
 
 def _readings[UserSpecT: UserSpec](submitted: CustomResource[UserSpecT]) -> list[CustomResource[UserSpecT]]:
-    candidates = (submitted, accepted_spec.fallback(submitted))
+    candidates = (submitted, accepted_spec.accepted_fallback(submitted))
     return [user for user in candidates if user is not None and user.spec is not None]

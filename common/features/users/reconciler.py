@@ -13,7 +13,7 @@ from common.control.operator import Reconciler, World, oldest_resource
 from common.control.plan import Call, Reason
 from common.control.verdict import HIBERNATED, STANDBY
 from common.features.certificates.parse import InvalidCertificate
-from common.features.certificates.secret_keys import CERTIFICATE, KEY
+from common.features.certificates.secret_keys import CERTIFICATE, PRIVATE_KEY
 from common.features.users import identity
 from common.features.users.accounts import current_secret, observe_account
 from common.features.users.application import IssuedCertificate, UserApplication
@@ -115,7 +115,7 @@ async def _binding(
     if (certificate := connection.certificate) is not None:
         name = certificate.ca_secret if isinstance(certificate, IssuedCertificate) else certificate.secret
         source = await world.secret(cluster.metadata.namespace, name)
-        if source is None or not (source.data.get(CERTIFICATE) and source.data.get(KEY)):
+        if source is None or not (source.data.get(CERTIFICATE) and source.data.get(PRIVATE_KEY)):
             return Reason(PROVISIONING, f"Waiting for a certificate in Secret {cluster.metadata.namespace}/{name}")
     return Binding(
         user=user,

@@ -177,7 +177,7 @@ def unsupported_expansion(volumes: Volumes) -> Reason | None:
     return None
 
 
-def operation(volumes: Volumes, *, stopped: bool) -> Operation | None:
+def expansion_operation(volumes: Volumes, *, stopped: bool) -> Operation | None:
     """Return the expansion that is requested or under way. `stopped` says that hibernation has stopped the pods."""
     all_volumes = each_volume(volumes)
     active = [one for one in all_volumes if one.is_undersized or one.growth_size or one.is_expanding]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from common.control.plan import Condition, Plan, Reason, SpecFinding
-from common.control.verdict import failing
+from common.control.verdict import failing_condition
 from common.features.volumes import expansion, moves
 from common.features.volumes.expansion import Volume
 from common.features.volumes.observation import Volumes
@@ -16,7 +16,7 @@ VOLUMES_AS_ASKED = "VolumesAsAsked"
 VOLUMES_HAVE_ROOM = "VolumesHaveRoom"
 STORAGE_CLASS_EXISTS = "StorageClassExists"
 MAX_SIZE_IN_EFFECT = "MaxSizeInEffect"
-CONDITION_TYPES = (VOLUMES_AS_ASKED, VOLUMES_HAVE_ROOM, STORAGE_CLASS_EXISTS, MAX_SIZE_IN_EFFECT)
+VOLUME_CONDITIONS = (VOLUMES_AS_ASKED, VOLUMES_HAVE_ROOM, STORAGE_CLASS_EXISTS, MAX_SIZE_IN_EFFECT)
 
 
 def report(volumes: Volumes) -> Plan:
@@ -36,7 +36,7 @@ def _unmet_spec(volumes: Volumes) -> Condition | None:
     found = [SpecFinding(problem.code, problem.message, problem.field) for problem in volumes.move_problems]
     if (unsupported := expansion.unsupported_expansion(volumes)) is not None:
         found.append(SpecFinding(unsupported.code, unsupported.message, unsupported.field, error=False))
-    return failing(VOLUMES_AS_ASKED, list(dict.fromkeys(found))) if found else None
+    return failing_condition(VOLUMES_AS_ASKED, list(dict.fromkeys(found))) if found else None
 
 
 def _lack_of_room(all_volumes: Sequence[Volume]) -> Condition | None:
@@ -56,7 +56,7 @@ def _missing_class(volumes: Volumes) -> Condition | None:
         missing = moves.missing_class(group, volumes.classes)
         if missing is not None and group.lacks_volumes and missing not in volumes.move_problems:
             finding = SpecFinding(missing.code, missing.message, missing.field, error=False)
-            return failing(STORAGE_CLASS_EXISTS, [finding])
+            return failing_condition(STORAGE_CLASS_EXISTS, [finding])
     return None
 
 
@@ -69,7 +69,7 @@ def _low_max_size(volumes: Volumes) -> Condition | None:
                 f"{field}: {format_bytes(group.max_size)} is less than the size of {format_bytes(group.volume.size)}, "
                 "so no volume grows. Raise it above the size, or remove it"
             )
-            return failing(MAX_SIZE_IN_EFFECT, [SpecFinding("MaxSizeBelowSize", message, field, error=False)])
+            return failing_condition(MAX_SIZE_IN_EFFECT, [SpecFinding("MaxSizeBelowSize", message, field, error=False)])
     return None
 
 

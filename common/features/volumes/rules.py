@@ -7,9 +7,9 @@ from common.control.plan import Plan
 from common.features.volumes import attributes, expansion, moves
 from common.features.volumes.observation import Volumes
 
-PROGRESS_REASONS = frozenset({expansion.GROWING_VOLUMES, attributes.MODIFYING_VOLUMES, moves.MOVING_VOLUMES})
+VOLUMES_PROGRESS_REASONS = frozenset({expansion.GROWING_VOLUMES, attributes.MODIFYING_VOLUMES, moves.MOVING_VOLUMES})
 """These are a normal part of a requested change."""
-BLOCKED_REASONS = frozenset(
+VOLUMES_BLOCKED_REASONS = frozenset(
     {
         expansion.VOLUMES_CANNOT_GROW,
         expansion.VOLUMES_DO_NOT_GROW,

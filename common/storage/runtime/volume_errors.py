@@ -26,7 +26,7 @@ def translate_volume_errors(directory: Path) -> Iterator[None]:
         ) from None
 
 
-def remove(path: Path) -> None:
+def remove_path(path: Path) -> None:
     """Remove a file or directory if it exists."""
     if path.is_dir() and not path.is_symlink():
         shutil.rmtree(path)

@@ -17,7 +17,7 @@ from common.storage.streams.pipe import piped, read_ahead
 if TYPE_CHECKING:
     from pyrage import x25519
 
-SUFFIX = ".age"
+ENCRYPTED_SUFFIX = ".age"
 ReadRange = Callable[[int, int], bytes]
 """Reads a file, given an offset and a length."""
 _IDENTITY_PREFIX = "AGE-SECRET-KEY-"
@@ -52,11 +52,11 @@ class Keyring:
 
     def decrypt(self, key: str, chunks: Iterable[bytes]) -> Iterable[bytes]:
         """Yield an object's plaintext, each part after it is authenticated. Raises Failure, also if it is truncated."""
-        return self._decrypt(key, chunks) if key.endswith(SUFFIX) else chunks
+        return self._decrypt(key, chunks) if key.endswith(ENCRYPTED_SUFFIX) else chunks
 
     def decrypt_bytes(self, key: str, body: bytes) -> bytes:
         """Like `decrypt`, for a small object."""
-        if not key.endswith(SUFFIX):
+        if not key.endswith(ENCRYPTED_SUFFIX):
             return body
         import pyrage
 
@@ -65,7 +65,7 @@ class Keyring:
 
     def decrypt_ranges(self, key: str, read: ReadRange) -> ReadRange:
         """Return a function that reads parts of an object's plaintext."""
-        if not key.endswith(SUFFIX):
+        if not key.endswith(ENCRYPTED_SUFFIX):
             return read
         from common.storage.streams.age_ranges import RangeReader
 
@@ -128,7 +128,7 @@ def _describe_invalid(names: Sequence[str]) -> str:
 
 def key_suffix(recipients: Sequence[str]) -> str:
     """Return the suffix of the key of an object for these recipients."""
-    return SUFFIX if recipients else ""
+    return ENCRYPTED_SUFFIX if recipients else ""
 
 
 def encrypt(chunks: Iterable[bytes], recipients: Sequence[str]) -> Iterable[bytes]:

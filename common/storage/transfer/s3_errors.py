@@ -17,12 +17,12 @@ _DENIED = frozenset(
         "InvalidToken", "AccountProblem", "AllAccessDisabled", "XAdminInvalidAccessKey",
     }
 )  # fmt: skip
-FULL = re.compile(
+STORAGE_FULL_PATTERN = re.compile(
     r"Quota ?Exceeded|XMinioStorageFull|InsufficientStorage|quota is reached|storage cap exceeded", re.IGNORECASE
 )
 """For a quota, MinIO answers 400 XMinioAdminBucketQuotaExceeded, Ceph and versitygw 403 QuotaExceeded, and Garage and
 Backblaze B2 403 AccessDenied with the cause only in the message. For a full disk, MinIO and versitygw answer 507."""
-FULL_REMEDY = "raise its quota, free space on the S3 server, or lower the schedule's retention"
+STORAGE_FULL_REMEDY = "raise its quota, free space on the S3 server, or lower the schedule's retention"
 _THROTTLED = (429, 503)  # their quota is one on requests
 _LOCKED = re.compile(r"(protected|forbidden) by object lock|WORM protected", re.IGNORECASE)
 _KMS = re.compile(r"^(?i:kms)[.:]|\bkms:(GenerateDataKey|Decrypt)|\bKMS (key|is not configured)")
@@ -88,8 +88,8 @@ def bucket_failure(error: ServerError, about: str, what: str, *, static_keys: bo
     if _KMS.search(error.text) and not _TRANSIENT.search(error.code):
         remedy = "check that the key exists and is enabled, and allow kms:GenerateDataKey and kms:Decrypt on it"
         return Failure(failure.ENCRYPTION_FAILED, f"{about} cannot use the KMS key ({error}); {remedy}")
-    if error.status == 507 or (FULL.search(error.text) and error.status not in _THROTTLED):
-        return Failure(failure.STORAGE_FULL, f"{about} is full ({error}); {FULL_REMEDY}")
+    if error.status == 507 or (STORAGE_FULL_PATTERN.search(error.text) and error.status not in _THROTTLED):
+        return Failure(failure.STORAGE_FULL, f"{about} is full ({error}); {STORAGE_FULL_REMEDY}")
     if error.code == "InvalidObjectState":
         problem = f"{about} has {what or 'the object'} in an archive storage class"
         return Failure(failure.OBJECT_ARCHIVED, f"{problem}; make it readable with `aws s3api restore-object`")

@@ -16,7 +16,7 @@ from common.testing.kubernetes.pods import FakePod
 from common.testing.kubernetes.volumes import claims_of
 from common.testing.kubernetes.workloads import POD_NAME
 from common.text import timestamp
-from common.workload.names import INSTANCE
+from common.workload.names import INSTANCE_LABEL
 
 REQUIRED = (
     "create",
@@ -48,7 +48,7 @@ _DISTANT_WINDOW = {"schedule": "0 0 15 * *", "duration": "1h"}
 def members_of(user: User, cluster: str = "") -> list[FakePod]:
     """Return the scheduled StatefulSet pods of a cluster, by default the user's, sorted by name."""
     pods = (pod for _, pod in sorted(user.kubernetes.pods.items()))
-    return [pod for pod in pods if POD_NAME in pod.labels and pod.labels.get(INSTANCE) == (cluster or user.name)]
+    return [pod for pod in pods if POD_NAME in pod.labels and pod.labels.get(INSTANCE_LABEL) == (cluster or user.name)]
 
 
 def standard_actions(sizes: Sequence[int], versions: Sequence[str]) -> dict[str, UserAction]:
@@ -126,7 +126,9 @@ def _rotate_ca(user: User) -> None:
 
 
 def _ca_annotation(user: User, name: str) -> str:
-    secrets = (one for one in user.kubernetes.api.all(SECRET) if at(one, "metadata", "labels", INSTANCE) == user.name)
+    secrets = (
+        one for one in user.kubernetes.api.all(SECRET) if at(one, "metadata", "labels", INSTANCE_LABEL) == user.name
+    )
     return next(filter(None, (at(secret, *ANNOTATIONS, name) for secret in secrets)), "")
 
 

@@ -26,7 +26,7 @@ from common.testing.kubernetes.kubelet import is_job_pod
 from common.testing.kubernetes.pods import FakePod, Processes
 from common.testing.kubernetes.volumes import claims_of
 from common.testing.kubernetes.workloads import ordinals_of
-from common.workload.names import INSTANCE
+from common.workload.names import INSTANCE_LABEL
 
 JOB_START_SECONDS = 2.0
 WARM_START_SECONDS = 10.0
@@ -143,7 +143,7 @@ class ConformanceAdapter(Processes):
 
     def cluster_of(self, pod: FakePod) -> str:
         """Return the name of a pod's cluster. Restores and rehearsals create others than the user's."""
-        return pod.labels.get(INSTANCE, self.user.name)
+        return pod.labels.get(INSTANCE_LABEL, self.user.name)
 
     def members(self) -> list[FakePod]:
         """Return the scheduled pods of the cluster's StatefulSets."""
@@ -195,7 +195,7 @@ class ConformanceAdapter(Processes):
     def is_snapshot(self, job: JsonDict) -> bool:
         """Whether a Job takes a snapshot of the cluster."""
         labels = job["metadata"].get("labels", {})
-        return labels.get(INSTANCE) == self.user.name and (SCHEDULE_LABEL in labels or ON_DEMAND_LABEL in labels)
+        return labels.get(INSTANCE_LABEL) == self.user.name and (SCHEDULE_LABEL in labels or ON_DEMAND_LABEL in labels)
 
     def running_snapshots(self) -> Collection[str]:
         """Name the snapshots that are being taken."""

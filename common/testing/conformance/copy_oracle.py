@@ -18,7 +18,7 @@ from common.testing.kubernetes.pods import FakePod
 from common.testing.kubernetes.volumes import claims_of
 from common.testing.kubernetes.workloads import POD_NAME
 from common.workload.copies import COPY_OF
-from common.workload.names import INSTANCE
+from common.workload.names import INSTANCE_LABEL
 
 _RECONCILED = ContextVar("reconciled", default="")
 """The name of the resource whose plan the current task carries out."""
@@ -75,7 +75,7 @@ class CopyOracle:
 
 
 def _instance(found: JsonDict) -> str:
-    return str(at(found, "metadata", "labels", INSTANCE) or "")
+    return str(at(found, "metadata", "labels", INSTANCE_LABEL) or "")
 
 
 def _described(found: JsonDict) -> str:

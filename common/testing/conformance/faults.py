@@ -6,7 +6,7 @@ from common.cli.features.application import RESTARTED_AT
 from common.testing.conformance.user import ANNOTATIONS, User
 from common.testing.kubernetes.documents import at
 from common.testing.kubernetes.pods import FakePod, Processes, ProcessExit, Program
-from common.workload.names import INSTANCE
+from common.workload.names import INSTANCE_LABEL
 
 BAD_SETTING = "1970-01-01T00:00:00Z"
 """As the time of the last restart, it stands for any part of a pod template with which a member cannot start."""
@@ -35,7 +35,10 @@ class FaultyProcesses(Processes):
 
     def start(self, pod: FakePod) -> None:
         """Start a member, unless it has the bad setting. The copies of the cluster have no faults."""
-        if pod.labels.get(INSTANCE) == self._cluster and at(pod.manifest, *ANNOTATIONS, RESTARTED_AT) == BAD_SETTING:
+        if (
+            pod.labels.get(INSTANCE_LABEL) == self._cluster
+            and at(pod.manifest, *ANNOTATIONS, RESTARTED_AT) == BAD_SETTING
+        ):
             raise ProcessExit("invalid setting")
         self._model.start(pod)
 

@@ -21,7 +21,7 @@ from common.testing.kubernetes.documents import at, condition_of, is_terminating
 from common.testing.kubernetes.jobs import outcome_of
 from common.testing.kubernetes.pods import FakePod
 from common.testing.kubernetes.workloads import POD_NAME, ordinals_of
-from common.workload.names import INSTANCE
+from common.workload.names import INSTANCE_LABEL
 
 NOTICE_SECONDS = 1.0
 """How long the operator may act on the previous spec."""
@@ -144,7 +144,7 @@ class Oracle:
     def _on_change(self, change: Change) -> None:
         labels = change.object["metadata"].get("labels") or {}
         name = name_of(change.object)
-        if labels.get(INSTANCE) != self._user.name:
+        if labels.get(INSTANCE_LABEL) != self._user.name:
             return
         if change.actor == "user":
             if change.begins_deletion:

@@ -20,7 +20,7 @@ from common.testing.kubernetes.documents import at, name_of, owners_of
 from common.testing.kubernetes.manager import FakeManager
 from common.testing.kubernetes.pods import FakePod
 from common.testing.kubernetes.workloads import POD_NAME
-from common.workload.names import INSTANCE
+from common.workload.names import INSTANCE_LABEL
 from common.workload.network.policies import EGRESS, INGRESS, parse_policy
 from common.workload.rehearsal_copy import copy_name
 
@@ -170,7 +170,7 @@ class RehearsalOracle:
         self._known_versions.add(version)
 
     def _check_hold(self, pod: FakePod) -> None:
-        is_member = POD_NAME in pod.labels and pod.labels.get(INSTANCE) == self._user.name
+        is_member = POD_NAME in pod.labels and pod.labels.get(INSTANCE_LABEL) == self._user.name
         if is_member and self._adapter.version_of(pod) in self._held_versions - self._passed_versions:
             self._fail(Check.NOT_REHEARSED, pod.name, f"gets {self._adapter.version_of(pod)}")
 

@@ -33,7 +33,7 @@ from common.testing.kubernetes.pods import FakePod, ProcessExit, Program
 from common.testing.kubernetes.volumes import Volume
 from common.testing.kubernetes.workloads import POD_NAME
 from common.text import timestamp
-from common.workload.names import INSTANCE
+from common.workload.names import INSTANCE_LABEL
 
 TRANSFER_SECONDS = 20.0
 RETRY_SECONDS = 10.0
@@ -86,9 +86,9 @@ class ReplicatedAdapter(ConformanceAdapter):
     def source_of(self, pod: FakePod) -> FakePod | None:
         """Return the member from which a running one replicates."""
         if self.app.leader is not None:
-            return self.serving(pod.labels[INSTANCE])
+            return self.serving(pod.labels[INSTANCE_LABEL])
         return max(
-            self.kubernetes.endpoints(pod.labels[INSTANCE]), key=lambda peer: len(peer.volume.data), default=None
+            self.kubernetes.endpoints(pod.labels[INSTANCE_LABEL]), key=lambda peer: len(peer.volume.data), default=None
         )
 
     def manifest(self) -> JsonDict:
@@ -189,7 +189,7 @@ class ReplicatedAdapter(ConformanceAdapter):
 
     def _snapshot_source(self, job: FakePod) -> FakePod | None:
         name = job.option("host").partition(".")[0]
-        if name == job.labels[INSTANCE]:
+        if name == job.labels[INSTANCE_LABEL]:
             return self.serving(name)
         member = self.kubernetes.pods.get(name)
         return member if member is not None and member.running and member.volume.data is not None else None

@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from common.control.admission import OperationType
 from common.control.key import Key
 from common.control.plan import Plan
-from common.control.verdict import OPERATIONS
+from common.control.verdict import OPERATIONS_IN_PROGRESS
 from common.kube.resource import PVC, STATEFUL_SET
 from common.operations import table
 from common.testing.conformance.forecasts import key_of
@@ -38,7 +38,7 @@ class Reports:
     def listed(self) -> str:
         """Return the operations in the status, as text."""
         cluster = self._user.cluster
-        condition = condition_of(cluster, OPERATIONS)
+        condition = condition_of(cluster, OPERATIONS_IN_PROGRESS)
         listed = [condition] if condition.get("status") == "True" else at(cluster, "status", "operations") or ()
         return "; ".join(entry["message"] for entry in listed)
 

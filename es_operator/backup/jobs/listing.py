@@ -20,10 +20,10 @@ from common.features.backups.formats.listing import (
     PARTIAL,
     StoredSnapshot,
     newest_first,
-    select,
+    select_snapshot,
 )
 from common.features.backups.formats.manifest import Owner
-from common.features.backups.lineage.decision import latest
+from common.features.backups.lineage.decision import decide_latest
 from common.features.backups.lineage.store import OWNER_MARKER, read_inventory
 from common.features.backups.programs.entrypoint import retry_failures
 from common.features.backups.programs.list_program import ListRequest, list_parser, run_list_program
@@ -79,12 +79,12 @@ def read_snapshots(bucket: Storage, request: ListRequest) -> list[StoredSnapshot
     if not request.select:
         return found
     if request.select == LATEST:
-        sources = latest(read_inventory(bucket, request.prefix, found), request.owner_uid).sources
+        sources = decide_latest(read_inventory(bucket, request.prefix, found), request.owner_uid).sources
         selected = next((source.newest for source in sources if source.newest.state == COMPLETE), None)
     else:
         # A copy of the namespace writes next to the cluster's own repository, and its snapshots have the same names.
         own = [s for s in found if request.owner_uid and s.owner_uid == request.owner_uid]
-        selected = select(own, request.select) or select(found, request.select)
+        selected = select_snapshot(own, request.select) or select_snapshot(found, request.select)
     if selected is None:
         return []
     data = _repository_data(bucket, selected.prefix)

@@ -8,7 +8,7 @@ from itertools import pairwise
 
 from common.features.backups.coverage import Coverage, Part, Piece, irreplaceable
 from common.features.backups.formats.manifest import Owner
-from common.features.backups.retention import expired
+from common.features.backups.retention import expired_snapshots
 from common.sdk import Failure
 from common.storage.failure import OBJECT_MISSING
 from common.storage.transfer.object_lock import Lock
@@ -81,7 +81,7 @@ def snapshots_to_delete(
     if all(s.empty or s.state == "FAILED" for s in owned):
         return _superseded(owned, count, max_age, now)
     successful = [s for s in owned if s.state == "SUCCESS"]
-    empty = [s for s in expired(successful, count, max_age, now) if s.empty]
+    empty = [s for s in expired_snapshots(successful, count, max_age, now) if s.empty]
     return _superseded([s for s in owned if not s.empty], count, max_age, now) + empty
 
 
@@ -99,11 +99,11 @@ def _superseded(
     incomplete = [s for s in owned if s.state in ("FAILED", "PARTIAL")]
     since = [s for s in incomplete if s.taken >= newest]
     if not since:
-        return expired(good, count, max_age, now) + incomplete
+        return expired_snapshots(good, count, max_age, now) + incomplete
     partial = [s for s in since if s.state == "PARTIAL"]
     last_of_a_shard = {one.snapshot for one, after in pairwise(partial) if _failed_shards(after) - _failed_shards(one)}
-    gone = [s for s in expired(partial, count, max_age, now) if s.snapshot not in last_of_a_shard]
-    return expired(good, count, max_age, now) + gone if all(map(_lacked_only_room, since)) else gone
+    gone = [s for s in expired_snapshots(partial, count, max_age, now) if s.snapshot not in last_of_a_shard]
+    return expired_snapshots(good, count, max_age, now) + gone if all(map(_lacked_only_room, since)) else gone
 
 
 def _lacked_only_room(one: SnapshotInfo) -> bool:

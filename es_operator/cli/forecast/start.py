@@ -119,7 +119,7 @@ async def _observe_before(edit: Edit) -> Observation | None:
     found = world.custom[key.kind].get(key.namespace, key.name)
     if found is None:
         return None
-    resource = world.reading(key, accepted_spec.fallback(found) or found)
+    resource = world.reading(key, accepted_spec.accepted_fallback(found) or found)
     if resource.spec is None or not (accepted_spec.stored_spec(found) or _is_reconciled(found)):
         return None
     observed = await with_repositories(await observe_security(key, resource, world), world)

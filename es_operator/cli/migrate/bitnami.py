@@ -52,10 +52,10 @@ def read(context: Context, sets: list[SourceNodes]) -> None:
             context.block(
                 f"Only Bitnami's image reads the variable {name}. Put its effect in config or secureSettings."
             )
-    if (chart := sets[0].labels.get(names.APPLICATION)) != APPLICATION:
+    if (chart := sets[0].labels.get(names.APPLICATION_LABEL)) != APPLICATION:
         context.block(
-            f"Because of an alias or nameOverride, the source selects its pods by {names.APPLICATION}={chart}. The "
-            "operator needs that label for itself, and a selector cannot change. Restore a snapshot instead."
+            f"Because of an alias or nameOverride, the source selects its pods by {names.APPLICATION_LABEL}={chart}. "
+            "The operator needs that label for itself, and a selector cannot change. Restore a snapshot instead."
         )
     _share_host_names(context, sets)
     context.lose(

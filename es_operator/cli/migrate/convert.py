@@ -6,7 +6,7 @@ from common.cli.api import Api, Object
 from common.cli.errors import CommandError
 from common.cli.migration import Migration
 from common.sdk import STATEFUL_SET
-from common.workload.names import APPLICATION, KIND
+from common.workload.names import APPLICATION_LABEL, KIND_LABEL
 from es_operator.api.v1 import RESOURCE
 from es_operator.api.versions import image_tag, parse_version
 from es_operator.cli.migrate import bitnami, eck, elastic
@@ -57,7 +57,7 @@ def _find_sets(context: Context, name: str) -> list[SourceNodes]:
         own_name = found["metadata"]["name"]
         labels = found["metadata"].get("labels") or {}
         pod = found.get("spec", {}).get("template", {}).get("spec", {})
-        if KIND in labels or (origin := origin_of(labels, pod)) is None:
+        if KIND_LABEL in labels or (origin := origin_of(labels, pod)) is None:
             continue
         key = _cluster_key(found, origin)
         clusters.setdefault(key, []).append((found, origin))
@@ -81,7 +81,7 @@ def _cluster_key(stateful_set: Object, origin: Origin) -> object:
     if origin.tool == "Elastic":
         variables = node_variables(stateful_set)
         return variables.get("cluster.name"), variables.get("discovery.seed_hosts")
-    return origin, stateful_set["metadata"]["labels"].get(APPLICATION)
+    return origin, stateful_set["metadata"]["labels"].get(APPLICATION_LABEL)
 
 
 def _read_chart(context: Context, sets: list[SourceNodes]) -> None:

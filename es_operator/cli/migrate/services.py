@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from common.cli.api import Object
 from common.kube.resource import DISRUPTION_BUDGET
 from common.sdk import SERVICE
-from common.workload.names import APPLICATION, INSTANCE, MANAGED_BY
+from common.workload.names import APPLICATION_LABEL, INSTANCE_LABEL, MANAGED_BY_LABEL
 from es_operator.cli.migrate.ledger import ANY, discard, take
 from es_operator.cli.migrate.node_set import TEMPLATE_HASH
 from es_operator.cli.migrate.source import Context, SourceNodes, without_empty
@@ -16,7 +16,7 @@ from es_operator.takeover.observation import ECK_CLUSTER_LABEL
 _SERVICE_DEFAULTS = {
     "metadata": {
         "finalizers": ["service.kubernetes.io/load-balancer-cleanup"],
-        "labels": dict.fromkeys((APPLICATION, INSTANCE, MANAGED_BY), ANY),
+        "labels": dict.fromkeys((APPLICATION_LABEL, INSTANCE_LABEL, MANAGED_BY_LABEL), ANY),
     },
     "spec": {
         "type": "ClusterIP",
@@ -28,7 +28,11 @@ _SERVICE_DEFAULTS = {
         "ipFamilies": ANY,
     },
 }
-_ORIGIN_LABELS = {"ECK": (ECK_CLUSTER_LABEL,), "Elastic": ("release", "chart"), "Bitnami": (INSTANCE, "helm.sh/chart")}
+_ORIGIN_LABELS = {
+    "ECK": (ECK_CLUSTER_LABEL,),
+    "Elastic": ("release", "chart"),
+    "Bitnami": (INSTANCE_LABEL, "helm.sh/chart"),
+}
 
 
 def is_of_source(found: Object, sets: list[SourceNodes]) -> bool:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Collection, Iterable
 
-from common.features.backups.formats.listing import COMPLETE, LATEST, StoredSnapshot, select
+from common.features.backups.formats.listing import COMPLETE, LATEST, StoredSnapshot, select_snapshot
 from common.features.backups.formats.report import Check
 from common.features.backups.programs.copy_writer import COPY_DIFFERS
 from common.features.backups.programs.copying import VERIFIED_EARLIER, Copier
@@ -77,7 +77,7 @@ class RepositoryCopy:
     def _add_all(self) -> None:
         self._resolve_reused_names()
         due = self._due()
-        latest = select(self._described(due), LATEST)
+        latest = select_snapshot(self._described(due), LATEST)
         if len(due) > 1 and latest is not None and due.isdisjoint(self._listed):
             due = {uuid for uuid in due if self._snapshots[uuid] is latest}
         self._add(due)

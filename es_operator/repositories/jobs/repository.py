@@ -13,7 +13,7 @@ from functools import partial
 from pathlib import Path
 
 from common.features.backups.workloads.jobs import SECRETS_DIRECTORY as SECRETS
-from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY
+from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, PRIVATE_KEY
 from common.sdk import Failure, Provider
 from common.storage.failure import OBJECT_MISSING
 from common.storage.transfer.storage import BucketConfig
@@ -173,7 +173,7 @@ def read_mounted_credentials(folder: Path, host: str) -> Credentials | None:
     trust = folder / TRUST_MOUNT
     http_secret = {name: (trust / name).read_bytes() for name in (CA_BUNDLE, CERTIFICATE)} if trust.is_dir() else None
     if http_secret is not None and (admin := folder / ADMIN_MOUNT).is_dir():
-        key_pair = {name: (admin / name).read_bytes() for name in (CERTIFICATE, KEY)}
+        key_pair = {name: (admin / name).read_bytes() for name in (CERTIFICATE, PRIVATE_KEY)}
         return parse_admin_credentials(http_secret, key_pair, host)
     return parse_credentials(http_secret, {"password": (folder / USER_MOUNT / "password").read_bytes()}, host)
 

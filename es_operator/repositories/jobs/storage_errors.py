@@ -6,7 +6,7 @@ import re
 
 from common.sdk import Failure
 from common.storage import failure
-from common.storage.transfer.s3_errors import FULL, FULL_REMEDY
+from common.storage.transfer.s3_errors import STORAGE_FULL_PATTERN, STORAGE_FULL_REMEDY
 from es_operator.client.snapshots import PLUGIN_MISSING, REQUEST_REJECTED
 
 SNAPSHOT_FAILED = "SnapshotFailed"
@@ -24,7 +24,7 @@ _FROM_NODES = frozenset(
 )
 _BY_NODE = re.compile(r"_exception: |Exception\[|^Snapshot \S+ (lacks|ended as)")
 """Tells the errors of the nodes from those of the Job's own S3 client, which already have a remedy."""
-BUCKET_FULL = rf"(?i)^(?!.*(Status Code: (429|503)|Disk quota)).*({FULL.pattern}|Status Code: 507)"
+BUCKET_FULL = rf"(?i)^(?!.*(Status Code: (429|503)|Disk quota)).*({STORAGE_FULL_PATTERN.pattern}|Status Code: 507)"
 """The nodes' S3 client may leave out the error code. A node's own full disk has no status code."""
 _REMEDIES = (
     (
@@ -105,7 +105,7 @@ _REMEDIES = (
         failure.ENCRYPTION_FAILED,
         "Check that the KMS key exists and is enabled, and allow the nodes kms:GenerateDataKey and kms:Decrypt on it.",
     ),
-    (BUCKET_FULL, failure.STORAGE_FULL, f"The bucket is full; {FULL_REMEDY}."),
+    (BUCKET_FULL, failure.STORAGE_FULL, f"The bucket is full; {STORAGE_FULL_REMEDY}."),
     (r"NoSuchBucket|bucket does not exist", failure.BUCKET_MISSING, "Create the bucket."),
     (
         r"InvalidAccessKeyId|SignatureDoesNotMatch|Access ?Denied|Status Code: 403",

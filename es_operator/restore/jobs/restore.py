@@ -12,7 +12,7 @@ from msgspec.structs import replace
 from common.features.backups.coverage import Coverage
 from common.features.backups.formats.listing import PARTIAL, StoredSnapshot
 from common.features.backups.lineage import store
-from common.features.backups.lineage.decision import latest
+from common.features.backups.lineage.decision import decide_latest
 from common.features.backups.lineage.model import encode_ancestry
 from common.features.backups.lineage.store import OWNER_MARKER
 from common.features.backups.programs.entrypoint import request_from, run_restore_job
@@ -141,7 +141,7 @@ def with_sources(bucket: Storage, request: RestoreRequest, prefix: str) -> Resto
         return request if path is None else replace(request, base_path=path, sources=(SourceRepository(path),))
     if not found:
         return request
-    decision = latest(store.read_inventory(bucket, prefix, found), request.cluster_id, request.closed_since)
+    decision = decide_latest(store.read_inventory(bucket, prefix, found), request.cluster_id, request.closed_since)
     if not decision.sources:
         return request
     others = (other.newest for other in decision.left_out)

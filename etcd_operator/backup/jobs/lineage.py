@@ -10,9 +10,9 @@ from msgspec.structs import replace
 
 from common.features.backups.formats.listing import RecoverableWindow, StoredSnapshot, describe_manifest
 from common.features.backups.formats.manifest import Manifest, Owner
-from common.features.backups.lineage.decision import latest
+from common.features.backups.lineage.decision import decide_latest
 from common.features.backups.lineage.graph import Lineage
-from common.features.backups.lineage.messages import describe
+from common.features.backups.lineage.messages import describe_source
 from common.features.backups.lineage.model import Ancestry, Branch, Fork, Inventory
 from common.features.backups.lineage.store import LINEAGE_FOLDER, read_inventory
 from common.features.backups.programs.catalog import Catalog
@@ -70,7 +70,7 @@ def other_branches(store: StreamStore, own_id: str) -> OtherBranches:
         return OtherBranches()
     windows = [window for timeline in store.timeline_ids() for window in store.windows(timeline)]
     inventory = stream_inventory(store, snapshots, windows)
-    decision = latest(inventory, own_id)
+    decision = decide_latest(inventory, own_id)
     if not decision.sources:
         return OtherBranches()
     lineage = Lineage(inventory)
@@ -80,7 +80,7 @@ def other_branches(store: StreamStore, own_id: str) -> OtherBranches:
     excluded = frozenset[str]().union(*later) - selected
     if not decision.left_out:
         return OtherBranches(excluded)
-    left_out = format_names([describe(source) for source in decision.left_out], 2)
+    left_out = format_names([describe_source(source) for source in decision.left_out], 2)
     return OtherBranches(excluded, f"The data in {left_out} is not restored")
 
 

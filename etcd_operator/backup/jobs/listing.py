@@ -8,7 +8,14 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from common.features.backups.formats.listing import COMPLETE, LATEST, Listing, StoredSnapshot, newest_first, select
+from common.features.backups.formats.listing import (
+    COMPLETE,
+    LATEST,
+    Listing,
+    StoredSnapshot,
+    newest_first,
+    select_snapshot,
+)
 from common.features.backups.formats.manifest import MANIFEST_SUFFIX
 from common.features.backups.lineage.model import Inventory
 from common.features.backups.programs.catalog import HOLD_SUFFIX, index_objects
@@ -50,7 +57,7 @@ def read_snapshots(bucket: Storage, request: ListRequest) -> list[StoredSnapshot
     if request.select == LATEST:
         excluded = other_branches(StreamStore(bucket, prefix), request.owner_uid).excluded
         found = [snapshot for snapshot in found if snapshot.owner_uid not in excluded]
-    return list(filter(None, [select(found, request.select)])) if request.select else newest_first(found)
+    return list(filter(None, [select_snapshot(found, request.select)])) if request.select else newest_first(found)
 
 
 def _coreos_backup(stored: StoredObject, prefix: str) -> StoredSnapshot | None:

@@ -82,7 +82,7 @@ def _live(edit: Edit) -> CustomResource | None:
 
 def _accepted(edit: Edit) -> CustomResource | None:
     live = _live(edit)
-    return None if live is None else edit.before.reading(edit.key, accepted_spec.fallback(live) or live)
+    return None if live is None else edit.before.reading(edit.key, accepted_spec.accepted_fallback(live) or live)
 
 
 async def _effects(edit: Edit, resource: CustomResource, observed: Observation, before: Observation | None) -> Forecast:

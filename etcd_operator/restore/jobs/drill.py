@@ -10,7 +10,7 @@ import msgspec
 from common.features.backups.programs.catalog import Catalog
 from common.sdk import Failure
 from common.storage.failure import CHECKSUM_MISMATCH
-from common.storage.runtime.volume_errors import remove, translate_volume_errors
+from common.storage.runtime.volume_errors import remove_path, translate_volume_errors
 from common.storage.transfer.storage import Storage
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.auth.observation import ROOT
@@ -29,7 +29,7 @@ _PASSWORD_FILE = "root-password"  # noqa: S105 - the name of a file
 
 def download(bucket: Storage, prefix: str, selected: SelectedSnapshot, folder: Path) -> None:
     """Write the snapshot that a restore would load, and what to compare the restored etcd with. Raises Failure."""
-    remove(folder / DATA_FOLDER)  # left by an earlier attempt if the pod restarted
+    remove_path(folder / DATA_FOLDER)  # left by an earlier attempt if the pod restarted
     _reject_newer_corrupt(bucket, prefix, selected)
     file = folder / SNAPSHOT_FILE
     with translate_volume_errors(folder):

@@ -19,7 +19,7 @@ from msgspec import Struct
 
 from common.sdk import Failure
 from common.storage.backends import open_storage
-from common.storage.runtime.volume_errors import remove, translate_volume_errors
+from common.storage.runtime.volume_errors import remove_path, translate_volume_errors
 from common.storage.transfer.storage import BucketConfig
 from etcd_operator.restore.jobs.volume import MemberDataDir, download_verified
 from etcd_operator.restore.result import RESTORE_NOT_PENDING, VOLUME_TOO_SMALL, Replay
@@ -84,8 +84,8 @@ def fetch_snapshot(volume: MemberDataDir, snapshot: SnapshotObject, *, needed: b
 
 def _download_and_replay(volume: MemberDataDir, snapshot: SnapshotObject) -> None:
     if not (volume.snapshot.exists() and _sha256(volume.snapshot) == snapshot.sha256):
-        remove(volume.snapshot)
-        remove(volume.snapshot.with_suffix(".part"))
+        remove_path(volume.snapshot)
+        remove_path(volume.snapshot.with_suffix(".part"))
         ensure_free_space(volume, snapshot.size + (snapshot.replay.size if snapshot.replay else 0))
         log.info("Fetching", extra={"key": snapshot.key, "bytes": snapshot.size})
         download_verified(open_storage(snapshot.place), snapshot.key, snapshot.sha256, volume.snapshot)

@@ -20,7 +20,7 @@ from pathlib import Path
 
 from common.sdk import Failure
 from common.storage import failure
-from common.storage.runtime.volume_errors import fsync_path, remove
+from common.storage.runtime.volume_errors import fsync_path, remove_path
 from common.storage.transfer.storage import Storage
 from etcd_operator.backup.jobs.background_hash import BackgroundSha256
 
@@ -54,17 +54,17 @@ class MemberDataDir:
         """Prepare a new attempt by deleting the partial results of earlier ones."""
         for left in self.folder.glob("restore-*"):
             if left != self.scratch:
-                remove(left)
-        remove(self.real)
-        remove(self.sealed)
-        remove(self.restored)
+                remove_path(left)
+        remove_path(self.real)
+        remove_path(self.sealed)
+        remove_path(self.restored)
         self.scratch.mkdir(exist_ok=True)
 
     def remove_earlier_copies(self) -> None:
         """Delete the data from before earlier restores, which a cleanup Job may have failed to remove."""
         for left in self.folder.glob("before-*"):
             if left != self.before:
-                remove(left)
+                remove_path(left)
 
     def swap(self) -> None:
         """Replace the old data with the restored data, unless the placeholder was restored.
@@ -81,7 +81,7 @@ class MemberDataDir:
                 self.before.mkdir()
             fsync_path(self.folder)
         if self.restored.exists():
-            remove(self.data)
+            remove_path(self.data)
             self.restored.rename(self.data)
             fsync_path(self.folder)
         if not self.data.exists():
@@ -92,8 +92,8 @@ class MemberDataDir:
     def end(self) -> None:
         """Delete the scratch directory, and a standby's copy once the volume is restored."""
         if self.done:
-            remove(self.folder / STANDBY_FOLDER)
-        remove(self.scratch)
+            remove_path(self.folder / STANDBY_FOLDER)
+        remove_path(self.scratch)
 
 
 def back_up_data(volume: MemberDataDir) -> bool:
@@ -105,9 +105,9 @@ def back_up_data(volume: MemberDataDir) -> bool:
     """
     if volume.done:
         return True
-    remove(volume.scratch)  # a partial copy from an earlier attempt uses space
+    remove_path(volume.scratch)  # a partial copy from an earlier attempt uses space
     if volume.before.exists():
-        remove(volume.data)
+        remove_path(volume.data)
         _copy_atomically(volume, volume.before, volume.data)
         return True
     if not volume.data.exists() or not _has_space_for_copy(volume):
@@ -115,7 +115,7 @@ def back_up_data(volume: MemberDataDir) -> bool:
     try:
         _copy_atomically(volume, volume.data, volume.before)
     except OSError:  # an unreadable file or a quota; etcd may still be able to start
-        remove(volume.scratch)
+        remove_path(volume.scratch)
         return False
     return True
 
@@ -152,7 +152,7 @@ def remove_old_data(folder: Path) -> list[str]:
     """Delete the old data and scratch directories, and return their names. Markers are kept."""
     left = [p for p in folder.iterdir() if p.name.startswith(("before-", "restore-", STANDBY_FOLDER))]
     for path in left:
-        remove(path)
+        remove_path(path)
     return sorted(p.name for p in left)
 
 
@@ -175,7 +175,7 @@ def download_verified(
     write_file(part, chunks(), sync=False)
     if (found := checksum.digest().hex()) != sha256:
         size = part.stat().st_size
-        remove(part)
+        remove_path(part)
         message = f"{bucket.name}/{key} has changed since it was selected"
         raise Failure(failure.CHECKSUM_MISMATCH, f"{message}: {size} bytes, SHA-256 {found}")
     part.rename(file)

@@ -19,7 +19,7 @@ from aetcd import rpc
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.storage.runtime.volume_errors import fsync_path, remove
+from common.storage.runtime.volume_errors import fsync_path, remove_path
 from common.storage.transfer.storage import Storage
 from etcd_operator.backup.jobs.snapshot_file import BoltReader, Element, translate_format_errors
 from etcd_operator.restore.jobs.replay.database import history_of, is_tombstone, last_changes, lease_ttls
@@ -146,7 +146,7 @@ class LocalCopy:
                 buckets = {name: [] if name in _EMPTIED else list(reader.items(name)) for name in reader.bucket_names()}
                 ttls = lease_ttls(reader)
         finally:
-            remove(file)
+            remove_path(file)
         generation = Generation(
             base=base,
             cluster_id=cluster_id,
@@ -208,7 +208,7 @@ class LocalCopy:
         used = () if self.state is None else ("head", str(self.state[1].generation))
         for path in self._folder.iterdir():
             if path.stem not in used:
-                remove(path)
+                remove_path(path)
 
     def _file(self, generation: int, suffix: str) -> Path:
         return self._folder / f"{generation}.{suffix}"

@@ -14,7 +14,7 @@ from itertools import takewhile
 
 from common.sdk import Failure
 from common.storage.failure import OBJECT_MISSING
-from common.storage.runtime.volume_errors import fsync_path, remove
+from common.storage.runtime.volume_errors import fsync_path, remove_path
 from common.storage.transfer.storage import Storage
 from etcd_operator.backup.jobs.snapshot_file import COMPACT_REVISION_KEYS, BoltReader, translate_format_errors
 from etcd_operator.restore.jobs.replay.bolt_writer import write_snapshot
@@ -101,7 +101,7 @@ def join(volume: MemberDataDir) -> None:
             keys = writer.branches([(leaf.first_key, leaf.start) for leaf in reached[:-1]] + writer.leaves(rest))
             writer.finish([(n, keys if n == b"key" else writer.tree(small.items(n))) for n in small.bucket_names()])
     part = database.with_suffix(".part")
-    remove(part)
+    remove_path(part)
     try:
         part.hardlink_to(log.file)
     except OSError:  # the file system has no hard links

@@ -10,7 +10,7 @@ from functools import partial
 from pathlib import Path
 
 from common.sdk import Failure
-from common.storage.runtime.volume_errors import remove
+from common.storage.runtime.volume_errors import remove_path
 from common.storage.streams.tar import TarEntry, tar_stream
 from prom_operator.backup.jobs.tsdb import BLOCK_FILE, CHANGED, LOG_FILE, NOT_BLOCKS, BlockMeta, decode_meta
 
@@ -65,7 +65,7 @@ def unpack(
                 and is_selected is not None
                 and not is_selected(decode_meta(ulid, (into / name).read_bytes()))
             ):
-                remove(into / ulid)
+                remove_path(into / ulid)
                 skipped.add(ulid)
     except tarfile.TarError as error:
         raise Failure(NOT_BLOCKS, f"The snapshot is not a valid tar archive: {error}") from None

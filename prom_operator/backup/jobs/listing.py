@@ -8,8 +8,15 @@ from functools import partial
 
 import msgspec
 
-from common.features.backups.formats.listing import COMPLETE, CORRUPT, LATEST, StoredSnapshot, newest_first, select
-from common.features.backups.lineage.decision import latest
+from common.features.backups.formats.listing import (
+    COMPLETE,
+    CORRUPT,
+    LATEST,
+    StoredSnapshot,
+    newest_first,
+    select_snapshot,
+)
+from common.features.backups.lineage.decision import decide_latest
 from common.features.backups.lineage.store import read_inventory
 from common.features.backups.programs.catalog import index_objects
 from common.features.backups.programs.list_program import (
@@ -36,9 +43,9 @@ def read_snapshots(bucket: Storage, request: ListRequest) -> list[StoredSnapshot
     if not request.select:
         return found
     if request.select == LATEST:
-        sources = latest(read_inventory(bucket, request.prefix, found), request.owner_uid).sources
+        sources = decide_latest(read_inventory(bucket, request.prefix, found), request.owner_uid).sources
         found = [snapshot for snapshot in found if any(source.includes(snapshot) for source in sources)]
-    selected = select(found, request.select)
+    selected = select_snapshot(found, request.select)
     if selected is None:
         return []
     return restored_together(selected, found) if selected.state == COMPLETE else [selected]

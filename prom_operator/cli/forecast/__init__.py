@@ -216,9 +216,9 @@ async def _baseline(edit: Edit) -> Desired | None:
     if accepted_spec.is_paused(live) or accepted_spec.is_rejected(live, None):
         if not accepted_spec.stored_spec(live):
             return None
-        live = accepted_spec.fallback(live) or live
+        live = accepted_spec.accepted_fallback(live) or live
     elif _is_waiting(live):
-        live = accepted_spec.fallback(live) or live
+        live = accepted_spec.accepted_fallback(live) or live
     else:
         live = edit.before.hold.in_effect(edit.key, live)
     if live.spec is None:

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.cli.units import size
+from common.cli.units import format_size
 from common.engine.forecast.result import DataLoss
 from common.sdk import Apply, Delete, JsonMapping
 from prom_operator.api.thanos_ruler import ThanosRulerSpec
@@ -60,7 +60,7 @@ def growth_messages(before: Desired | None, after: Desired) -> Iterator[str]:
     limit = after.observed.operations.max_size
     changed = limit != (0 if before is None else before.observed.operations.max_size)
     if limit and changed and isinstance(observed, Observation) and observed.pvc_template is not None:
-        yield f"A PVC that is over {NEARLY_FULL:.0%} full is expanded, up to {size(limit)}."
+        yield f"A PVC that is over {NEARLY_FULL:.0%} full is expanded, up to {format_size(limit)}."
 
 
 def defaults_messages(before: Desired | None, after: Desired) -> Iterator[str]:
@@ -68,10 +68,11 @@ def defaults_messages(before: Desired | None, after: Desired) -> Iterator[str]:
     observed = after.observed
     is_new = before is None and not observed.shards
     if is_new and observed.defaults.volume and not observed.claims:
-        requested = size(requested_bytes(observed.pvc_template) or 0)
+        requested = format_size(requested_bytes(observed.pvc_template) or 0)
         yield f"Each pod gets a PVC of {requested} from the default StorageClass, or an emptyDir if there is none."
     if observed.size_limit and (is_new or (before is not None and before.observed.size_limit != observed.size_limit)):
-        yield f"The oldest samples are deleted beyond {size(observed.size_limit)}, so that the volume does not fill up."
+        limit = format_size(observed.size_limit)
+        yield f"The oldest samples are deleted beyond {limit}, so that the volume does not fill up."
 
 
 def budget_messages(observed: Workload) -> Iterator[str]:

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 import msgspec
 from msgspec.structs import replace
 
-from common.cli.units import duration
+from common.cli.units import format_duration
 from common.engine.forecast import wording
 from common.engine.forecast.result import DataLoss, Forecast, Restart
 from common.features.volumes.moves import planned_moves
@@ -202,7 +202,7 @@ class _Prediction:
             old = None if self.before is None else self.before.observed
             if old is not None and shard.number >= old.shard_count and retention_seconds(old) == period:
                 return
-            when = f" after {duration(period)}" if period else ""
+            when = f" after {format_duration(period)}" if period else ""
             self.messages.append(
                 f"Shard {shard.name} keeps running without targets{when and ', and is deleted'}{when}."
             )

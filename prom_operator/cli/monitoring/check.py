@@ -10,7 +10,7 @@ from functools import cached_property
 
 from msgspec.structs import replace
 
-from common.cli.doctor.findings import Finding, some
+from common.cli.doctor.findings import Finding, join_first
 from common.cli.doctor.operators import deployment_name, installations
 from common.cli.doctor.survey import Namespace, Survey, Unreadable, guarded
 from common.cli.features.cluster import Cluster
@@ -30,7 +30,7 @@ def check_monitoring(survey: Survey) -> Iterator[Finding]:
             for finding in _collected(monitoring.check(namespace, cluster)):
                 affected.setdefault(finding, []).append(str(cluster))
         for finding, clusters in affected.items():
-            yield replace(finding, namespace=namespace.name, message=f"{some(clusters)}: {finding.message}")
+            yield replace(finding, namespace=namespace.name, message=f"{join_first(clusters)}: {finding.message}")
 
 
 class _Monitoring:

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from common.cli.doctor.operators import Installation
 from common.cli.doctor.profile import profile_of
-from common.cli.doctor.survey import Namespace, Survey, containers, name_of, owns
+from common.cli.doctor.survey import Namespace, Survey, all_containers, name_of, owns
 from common.cli.features.cluster import Cluster
 from common.cli.features.values import mappings, value
 from common.kube import resource as kinds
@@ -108,7 +108,9 @@ class Catalog:
 
     def _monitors_of(self, workload: Object) -> Iterator[CustomResource]:
         labels = _pod_labels(workload)
-        ports = [port for found in containers(workload["spec"]["template"]["spec"]) for port in found.get("ports", ())]
+        ports = [
+            port for found in all_containers(workload["spec"]["template"]["spec"]) for port in found.get("ports", ())
+        ]
         for monitor in self._decoded(POD_MONITOR_KIND):
             if _scrapes(monitor.spec, labels, ports):
                 yield monitor

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 
 from common.cli.connection.resource import resource_in_effect
 from common.cli.doctor.findings import Check, Finding
-from common.cli.doctor.permissions import Account, Permission, denied, describe, where
+from common.cli.doctor.permissions import Account, Permission, denied_permissions, describe_permissions, describe_scope
 from common.cli.doctor.survey import Survey, Unreadable
 from common.cli.errors import CommandError
 from common.cli.features.cluster import Cluster
@@ -71,7 +71,7 @@ class Server:
         for scope, needed in discovery_permissions([config], self.cluster.namespace).items():
             if missing := self._denied(scope, tuple(needed)):
                 yield MONITORING.warning(
-                    f"{self} may not {describe(missing)} {where(scope)}",
+                    f"{self} may not {describe_permissions(missing)} {describe_scope(scope)}",
                     f"Bind a {'Role' if scope else 'ClusterRole'} with these permissions to {self._account}.",
                 )
 
@@ -131,7 +131,7 @@ class Server:
         return Account(self.cluster.namespace, self.spec.service_account_name or "default")
 
     def _review(self, scope: str | None, needed: tuple[Permission, ...]) -> list[Permission]:
-        return denied(self.survey.api, needed, scope, self._account)
+        return denied_permissions(self.survey.api, needed, scope, self._account)
 
     @cached_property
     def _stateful_sets(self) -> list[Object]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 
-from common.kube.quantity import QuantityError, parse
+from common.kube.quantity import QuantityError, parse_quantity
 from prom_operator.api.monitors import Histograms, ScrapeSpec
 from prom_operator.config.errors import ConfigError, crd_name
 from prom_operator.config.prometheus.context import PrometheusContext
@@ -80,7 +80,7 @@ def parse_number(quantity: int | str | None, path: str) -> float | None:
     if quantity is None:
         return None
     try:
-        value = float(parse(quantity))
+        value = float(parse_quantity(quantity))
     except QuantityError as error:
         raise ConfigError.at("InvalidNumber", path, f"{error}") from None
     if math.isinf(value):

@@ -11,7 +11,7 @@ from collections.abc import Collection
 
 from msgspec.structs import replace
 
-from common.kube.quantity import parse
+from common.kube.quantity import parse_quantity
 from common.sdk import JsonDict, JsonMapping, Version
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.config.syntax import duration_ms
@@ -31,7 +31,7 @@ def retention_section(
 
     `running` has the versions of the existing pods. `needed_by_pods` is true if some of them may have no flags.
     """
-    percentage = float(parse(spec.retention_percentage or 0))
+    percentage = float(parse_quantity(spec.retention_percentage or 0))
     if not needed_by_pods:
         if version < RETENTION_IN_FILE_SINCE:
             return None

@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from common.features.backups.coverage import Coverage, Piece, TimeRange, assemble
 from common.features.backups.formats.listing import COMPLETE, StoredSnapshot
 from common.features.backups.formats.manifest import MANIFEST_SUFFIX
-from common.features.backups.lineage.decision import Source, latest
+from common.features.backups.lineage.decision import Source, decide_latest
 from common.features.backups.lineage.graph import Lineage
 from common.features.backups.lineage.model import Ancestry, Inventory
 from common.features.backups.lineage.store import read_inventory
@@ -146,7 +146,7 @@ class Recovery:
         if source.ids and backups:
             line = [Source(destination=bucket.name, newest=backups[0], ids=frozenset(source.ids), until=source.until)]
         else:
-            decision = latest(replace(inventory, backups=backups), self._request.owner_uid)
+            decision = decide_latest(replace(inventory, backups=backups), self._request.owner_uid)
             line = list(decision.sources)
             self._unrelated += (other.newest.key for other in decision.left_out)
         for backup in backups:

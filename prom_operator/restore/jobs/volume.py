@@ -9,7 +9,7 @@ from pathlib import Path
 import msgspec
 
 from common.sdk import Failure
-from common.storage.runtime.volume_errors import fsync_path, remove
+from common.storage.runtime.volume_errors import fsync_path, remove_path
 from prom_operator.backup.job_results import RestoreResult
 from prom_operator.backup.jobs.archive import write_file
 from prom_operator.backup.jobs.tsdb import BLOCK_NAME, WAL, WBL, wal_segments
@@ -110,6 +110,6 @@ class TargetVolume:
         fsync_path(self._data)
         for path in self._data.iterdir():
             if path.name not in (*FILESYSTEM_ENTRIES, IN_PROGRESS_FILE, DONE_FILE):
-                remove(path)
+                remove_path(path)
         fsync_path(self._data)
-        remove(self._data / DONE_FILE)
+        remove_path(self._data / DONE_FILE)

@@ -6,7 +6,7 @@ The API server refuses to evict a pod that two budgets select, so the operator's
 from __future__ import annotations
 
 from common.control.annotations.check import invalid_value
-from common.control.verdict import failing
+from common.control.verdict import failing_condition
 from common.kube.resource import DISRUPTION_BUDGET
 from common.sdk import Apply, Condition, Delete, Manifest, Plan, Step, format_names
 from common.workload.manifests import disruption_budget, owner_reference
@@ -55,7 +55,7 @@ def _condition(observed: Workload, value: str) -> Condition | None:
     if value == "false":
         return None
     if (invalid := invalid_value(BUDGET_ANNOTATION, observed.meta.annotations)) is not None:
-        return failing(BUDGETED, [invalid])
+        return failing_condition(BUDGETED, [invalid])
     if BUDGET_ANNOTATION not in observed.meta.annotations:  # the default gives way to another budget without a warning
         return None
     if foreign := {name: other for name, other in observed.budgets.foreign.items() if name in observed.stateful_sets}:

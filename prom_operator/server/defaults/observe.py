@@ -14,7 +14,7 @@ from common.features.volumes.default_class import provisions_by_default
 from common.kube.errors import Forbidden
 from common.resources.decode import with_recorded_fields
 from common.sdk import POD, PVC, STATEFUL_SET, CustomResource, Key, Object, ObjectMeta, World
-from common.workload.names import KIND
+from common.workload.names import KIND_LABEL
 from common.workload.payload import WorkloadSpec, decode_spec
 from common.workload.rehearsal_copy import is_rehearsal_copy
 from prom_operator.api.safe_defaults import ANNOTATION, SafeDefaults, recorded_defaults
@@ -76,7 +76,7 @@ async def _observe_defaults(key: Key, resource: CustomResource, world: World) ->
         return SafeDefaults()
     if stateful_sets := world.owned(key, STATEFUL_SET):
         first = stateful_sets[0]
-        is_ours = KIND in decode_spec(first, WorkloadSpec).template.metadata.labels
+        is_ours = KIND_LABEL in decode_spec(first, WorkloadSpec).template.metadata.labels
         return recorded_defaults(first.metadata.annotations if is_ours else {})
     pvcs = await _pvcs(key, resource.spec, world)
     has_pods = any(pod.metadata.deletion_timestamp is None for pod in world.owned(key, POD))
@@ -95,7 +95,11 @@ async def _observe_defaults(key: Key, resource: CustomResource, world: World) ->
 def _has_run(resource: CustomResource) -> bool:
     """Whether an operator has applied a spec. This one writes the record along with the first."""
     reconciled = resource.condition("Reconciled").get("status") == "True"
-    return accepted_spec.ANNOTATION in resource.metadata.annotations or reconciled or has_status_of_0_1_0(resource)
+    return (
+        accepted_spec.ACCEPTED_SPEC_ANNOTATION in resource.metadata.annotations
+        or reconciled
+        or has_status_of_0_1_0(resource)
+    )
 
 
 async def _new_defaults(

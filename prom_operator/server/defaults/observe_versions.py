@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from common.control.spec import accepted_spec
 from common.sdk import POD, STATEFUL_SET, CustomResource, Key, PodSpec, StatefulSet, World
-from common.workload.names import KIND
+from common.workload.names import KIND_LABEL
 from common.workload.payload import WorkloadSpec, decode_spec
 from prom_operator.api import alertmanager, thanos, v1
 from prom_operator.api.thanos import ThanosSidecar
@@ -93,7 +93,7 @@ def _templates(stateful_sets: Iterable[StatefulSet], spec: ServerSpec) -> Iterat
         if number.isdecimal() and int(number) < shards:
             template = decode_spec(item, WorkloadSpec).template
             labels = template.metadata.labels
-            annotated = item.metadata.annotations.get(names.VERSION_ANNOTATION) if KIND in labels else ""
+            annotated = item.metadata.annotations.get(names.VERSION_ANNOTATION) if KIND_LABEL in labels else ""
             yield template.spec, annotated or _label(labels, spec)
 
 
@@ -106,7 +106,7 @@ def _previous_version(container: str, resource: CustomResource) -> str:
     """Return the version of a container that has neither a pod, a StatefulSet nor a record; "" if it never ran."""
     if has_status_of_0_1_0(resource):
         return versions.DEFAULTS_OF_0_1_0[container]
-    accepted = None if resource.submitted is not None else accepted_spec.fallback(resource)
+    accepted = None if resource.submitted is not None else accepted_spec.accepted_fallback(resource)
     return "" if accepted is None else _spec_version(accepted.spec, container) or ""
 
 

@@ -11,7 +11,7 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from common.control.errors.failures import FAILED
+from common.control.errors.failures import RECONCILE_FAILED
 from common.operations.report import operation_waits
 from common.sdk import Apply, Exemption, Manifest, Operation, OperationType, Plan, Reason, Step, admitted_steps
 from prom_operator.config.version import parse
@@ -160,7 +160,7 @@ def _restarting_pod(observed: Workload, shard: Shard) -> str:
 
 def _next_ordinals(observed: Workload, shard: Shard) -> set[int]:
     """Return the pods that the controller recreates or deletes at once. It may have done so ahead of the cache."""
-    is_rejected = any(condition.type == FAILED for condition in observed.reported)
+    is_rejected = any(condition.type == RECONCILE_FAILED for condition in observed.reported)
     if is_rejected or not all(pod.ready for pod in shard.pods):
         return set()
     missing = set(range(shard.desired)) - {pod.ordinal for pod in shard.pods}

@@ -37,7 +37,7 @@ def with_routine_operations(observe: Observe) -> Observe:
         shards = tuple([await with_pinned_pods(key, shard, world) for shard in observed.shards])
         observed = replace(observed, shards=shards, operations=operations, runs=runs, new=new)
         observed = await _observe_balance(await _with_storage_classes(observed, world), world)
-        accepted = accepted_spec.fallback(resource) if resource.submitted is None else None
+        accepted = accepted_spec.accepted_fallback(resource) if resource.submitted is None else None
         if accepted is None or observed.spec.paused or observed.gate.admits(RESTARTING_EDIT):
             return observed
         previous = await observe(key, _with_immediate_fields(accepted, observed), world)

@@ -12,7 +12,7 @@ from common.kube.compare import covers
 from common.sdk import Manifest, Plan, Reason, Refused, proceed, wait
 from common.workload.copies import COPY_OF
 from common.workload.manifests import json_digest
-from common.workload.names import APPLICATION
+from common.workload.names import APPLICATION_LABEL
 from prom_operator.server.names import RESTORED_COPY, SERVER, TEMPLATE_ANNOTATION
 from prom_operator.server.observation import Workload
 from prom_operator.server.workload.observation import Shard, is_on_delete
@@ -95,7 +95,7 @@ def recreate_next(observed: Workload, changed: Mapping[str, str]) -> Plan | None
 
 def _has_other_application(observed: Workload, shard: Shard) -> bool:
     """Whether a copy has become a replacement, or the reverse. The label is part of the immutable selector."""
-    deployed = shard.template.get("metadata", {}).get("labels", {}).get(APPLICATION)
+    deployed = shard.template.get("metadata", {}).get("labels", {}).get(APPLICATION_LABEL)
     return {deployed, observed.names.application} == {SERVER.application, RESTORED_COPY.application}
 
 

@@ -6,7 +6,7 @@ from msgspec import Struct, field
 
 from common.features.rebalance.placement import PodConstraints
 from common.sdk import POD, PVC, STATEFUL_SET, Client, Conflict, Object, World
-from common.workload.names import APPLICATION, MANAGED_BY
+from common.workload.names import APPLICATION_LABEL, MANAGED_BY_LABEL
 from prom_operator.server import calls, names
 from prom_operator.server.full_disks.observation import ROOM_APPLICATION
 from prom_operator.server.volumes import move_observation
@@ -31,7 +31,7 @@ class _Pod(PodConstraints, kw_only=True):
     @property
     def is_own_job(self) -> bool:
         labels = self.metadata.labels
-        return labels.get(MANAGED_BY) == names.OPERATOR and labels.get(APPLICATION) in _JOB_APPLICATIONS
+        return labels.get(MANAGED_BY_LABEL) == names.OPERATOR and labels.get(APPLICATION_LABEL) in _JOB_APPLICATIONS
 
     @property
     def finished(self) -> bool:

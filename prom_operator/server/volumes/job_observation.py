@@ -7,7 +7,7 @@ from msgspec import Struct
 from common.keys import label_keys
 from common.sdk import BaseResult, ObservedJob
 
-KIND_LABEL = label_keys.MOVED_KIND
+SERVER_KIND_LABEL = label_keys.MOVED_KIND
 """Job pods have it in place of the usual label, with which they would count as pods of the server."""
 
 

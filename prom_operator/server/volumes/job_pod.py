@@ -9,10 +9,10 @@ from common.features.backups.workloads.jobs import JobTemplate, build_job
 from common.sdk import JsonMapping, Manifest
 from common.workload.assigned_uids import ID_FIELDS
 from common.workload.manifests import owner_reference, pod_security
-from common.workload.names import APPLICATION, INSTANCE, KIND, MANAGED_BY
+from common.workload.names import APPLICATION_LABEL, INSTANCE_LABEL, KIND_LABEL, MANAGED_BY_LABEL
 from prom_operator.server.names import OPERATOR, RULER
 from prom_operator.server.observation import ServerSpec, Workload
-from prom_operator.server.volumes.job_observation import KIND_LABEL
+from prom_operator.server.volumes.job_observation import SERVER_KIND_LABEL
 from prom_operator.server.workload.pod import GROUP, USER, is_distroless, pod_overrides
 
 # The users of the upstream images, which apply if a custom securityContext has no runAsUser.
@@ -51,7 +51,12 @@ def volume_job(
 ) -> Manifest:
     """Build a Job of a server that runs one of the operator's commands for at most `seconds`."""
     kind = observed.key.kind
-    labels = {MANAGED_BY: OPERATOR, APPLICATION: application, INSTANCE: observed.name, KIND_LABEL: kind}
+    labels = {
+        MANAGED_BY_LABEL: OPERATOR,
+        APPLICATION_LABEL: application,
+        INSTANCE_LABEL: observed.name,
+        SERVER_KIND_LABEL: kind,
+    }
     job = JobTemplate(
         program=command[0],
         namespace=observed.meta.namespace,
@@ -64,4 +69,4 @@ def volume_job(
         pod_patch={"spec": pod_spec},
     )
     manifest = build_job(name, job)
-    return {**manifest, "metadata": {**manifest["metadata"], "labels": {**labels, KIND: kind}}}
+    return {**manifest, "metadata": {**manifest["metadata"], "labels": {**labels, KIND_LABEL: kind}}}

@@ -14,7 +14,7 @@ from typing import NamedTuple
 from common.features.backups.programs.entrypoint import add_termination_log_option, run_restore_job
 from common.sdk import BaseResult, Failure
 from common.storage.failure import CHECKSUM_MISMATCH, VOLUME_TOO_SMALL
-from common.storage.runtime.volume_errors import fsync_path, remove, translate_volume_errors
+from common.storage.runtime.volume_errors import fsync_path, remove_path, translate_volume_errors
 from prom_operator.server.full_disks.jobs import segment_sizes
 
 MARKER_FILE = ".triad-move"
@@ -58,7 +58,7 @@ def prepare_target(target: Path, move: str) -> None:
     if paths and not (marker.exists() and marker.read_text() == move):
         raise Failure(NOT_EMPTY, f"The new volume already contains {paths[0].name}; provide an empty one")
     for path in paths:
-        remove(path)
+        remove_path(path)
     marker.write_text(move)
     fsync_path(marker)
     fsync_path(target)

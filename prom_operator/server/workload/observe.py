@@ -18,7 +18,7 @@ from common.sdk import (
     StatefulSet,
     World,
 )
-from common.workload.names import KIND
+from common.workload.names import KIND_LABEL
 from common.workload.payload import decode_spec
 from common.workload.pod import observe_pod
 from common.workload.volume_refresh import parse_refresh
@@ -103,7 +103,7 @@ def observe_shards(key: Key, world: World) -> Iterator[Shard]:
 def _adopted_template(annotations: Mapping[str, str], template: JsonDict) -> AdoptedTemplate | None:
     """Return None if the template is ours. Its labels decide, because StatefulSet annotations survive a takeover."""
     input_hash = annotations.get(INPUT_HASH)
-    if input_hash is None or KIND in (template.get("metadata", {}).get("labels") or {}):
+    if input_hash is None or KIND_LABEL in (template.get("metadata", {}).get("labels") or {}):
         return None
     recorded, _, valid_for = annotations.get(ADOPTION_ANNOTATION, "").partition(" ")
     return AdoptedTemplate(input_hash, valid_for if recorded == input_hash else "", mounted_objects(template))

@@ -11,7 +11,7 @@ from common.testing.conformance.rehearsal_actions import rehearsal_actions
 from common.testing.conformance.violations import Check
 from common.testing.kubernetes.documents import at, condition_of, name_of
 from common.testing.kubernetes.jobs import outcome_of
-from common.workload.names import INSTANCE
+from common.workload.names import INSTANCE_LABEL
 from es_operator.backup.objects import VERIFICATION_LABEL
 from es_operator.cli import APPLICATION
 from es_operator.restore.objects import RESTORE_LABEL
@@ -146,6 +146,6 @@ class ElasticsearchAdapter(ConformanceAdapter):
         running = (
             job
             for job in self.api.all(JOB)
-            if not outcome_of(job) and job["metadata"]["labels"][INSTANCE] == self.user.name
+            if not outcome_of(job) and job["metadata"]["labels"][INSTANCE_LABEL] == self.user.name
         )
         return [name_of(job) for job in running if RESTORE_LABEL in job["metadata"]["labels"]]

@@ -7,7 +7,7 @@ from common.features.backups.lineage.model import Ancestry, Fork, encode_ancestr
 from common.testing.conformance.bucket import FakeCatalog
 from common.testing.kubernetes.pods import ProcessExit
 from common.text import timestamp
-from common.workload.names import INSTANCE
+from common.workload.names import INSTANCE_LABEL
 from es_operator.backup.observation import SnapshotEntry, SnapshotResult
 from es_operator.repositories.jobs.repository import CONNECT_TIMEOUT_SECONDS
 from es_operator.repositories.observation import ACCESS_ANNOTATION
@@ -30,11 +30,11 @@ class Jobs:
 
     def run(self, pod):
         program = pod.container["name"]
-        if program == listing.PROGRAM and pod.labels[INSTANCE] != NAME:
+        if program == listing.PROGRAM and pod.labels[INSTANCE_LABEL] != NAME:
             return self._catalog.search(pod, list(self.bucket))
         if program not in ("snapshot", "restore"):
             return "{}"  # the search for the backups of an earlier cluster finds none
-        nodes = self._clusters[pod.labels[INSTANCE]]
+        nodes = self._clusters[pod.labels[INSTANCE_LABEL]]
         yield from _connect(nodes, pod)
         if program == "restore":
             return (yield from self._restore(nodes, pod))
@@ -61,7 +61,7 @@ class Jobs:
         yield RETRY_SECONDS
         yield from _transfer(nodes, [shard])
         name = "archived"
-        if pod.labels[INSTANCE] != NAME:
+        if pod.labels[INSTANCE_LABEL] != NAME:
             keys = [key for key in self.bucket if key.endswith(pod.option("key"))]
             if not keys:
                 raise _failure("SnapshotMissing", "There is no snapshot")

@@ -7,7 +7,7 @@ from common.features.backups.formats.manifest import Manifest, Owner
 from common.testing.conformance.bucket import FakeCatalog
 from common.testing.kubernetes.pods import ProcessExit
 from common.text import timestamp
-from common.workload.names import INSTANCE
+from common.workload.names import INSTANCE_LABEL
 from etcd_operator.backup.result import SnapshotResult, encode_snapshot_result, summarize_manifest
 from etcd_operator.restore.objects import RESTORE_PART_LABEL
 from etcd_operator.restore.result import RestoreResult, SelectedSnapshot
@@ -42,7 +42,7 @@ class Jobs:
         if part == "choose":
             yield SELECTION_SECONDS
             return _encode(RestoreResult(chosen=self._choose(pod)))
-        if pod.container["name"] == listing.PROGRAM and pod.labels[INSTANCE] != NAME:
+        if pod.container["name"] == listing.PROGRAM and pod.labels[INSTANCE_LABEL] != NAME:
             return self._catalog.search(pod, list(self.bucket))
         if part == "rebuild":
             return _encode(RestoreResult(revision=_force_new_cluster(pod.volume.data)))
@@ -66,7 +66,7 @@ class Jobs:
             raise ProcessExit(_encode(SnapshotResult(reason="EtcdUnreachable", message="No member responds")))
         values = values_of(process.data)
         yield SNAPSHOT_SECONDS
-        if process not in self._clusters[pod.labels[INSTANCE]].ensemble:
+        if process not in self._clusters[pod.labels[INSTANCE_LABEL]].ensemble:
             raise ProcessExit(_encode(SnapshotResult(reason="EtcdUnreachable", message=f"{process.pod} stopped")))
         manifest = self.store(pod, process, values)
         result = SnapshotResult(bucket=BUCKET, taken=summarize_manifest(manifest))
@@ -92,7 +92,7 @@ class Jobs:
         folder = pod.option("tls")
         paths = [folder and f"{folder}/{file}" for file in ("ca.crt", "tls.crt")]
         files = [read_file(self._kubernetes.api, secret_file(pod, path)) for path in paths]
-        members = self._clusters[pod.labels[INSTANCE]]
+        members = self._clusters[pod.labels[INSTANCE_LABEL]]
         usable = (name for name in names if members.serves(name) and members.ports[name].client.accepts(*files))
         return members.ensemble.by_pod.get(max(usable, default=""))
 

@@ -15,7 +15,7 @@ from common.testing.conformance.user import ANNOTATIONS, UserAction
 from common.testing.conformance.violations import Check
 from common.testing.kubernetes.documents import at, condition_of, is_terminating, name_of
 from common.testing.kubernetes.pods import data_of
-from common.workload.names import APPLICATION as APPLICATION_LABEL
+from common.workload.names import APPLICATION_LABEL
 from prom_operator.cli import APPLICATION
 from prom_operator.server.names import SHARD, SNAPSHOT_APPLICATION
 from tests.conformance.prom.server import STORAGE, Server

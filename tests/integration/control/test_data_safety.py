@@ -96,11 +96,11 @@ def test_an_invalid_edit_does_not_stop_healing_after_a_restart(user, operator, s
 
 def test_a_planted_annotation_is_never_reconciled(user, operator):
     user.create(FOREIGN.resource, "other", spec={"size": 7})
-    user.await_reason(FOREIGN, "other", accepted_spec.CONDITION, "Annotated")
-    planted = user.get(FOREIGN.resource, "other")["metadata"]["annotations"][accepted_spec.ANNOTATION]
+    user.await_reason(FOREIGN, "other", accepted_spec.SPEC_RECORDED, "Annotated")
+    planted = user.get(FOREIGN.resource, "other")["metadata"]["annotations"][accepted_spec.ACCEPTED_SPEC_ANNOTATION]
     user.create(FOREIGN.resource, "db", spec={"size": 3})
     user.await_replicas(FOREIGN, 3)
-    user.create(FOREIGN.resource, "db", annotations={accepted_spec.ANNOTATION: planted}, spec={"size": 4})
+    user.create(FOREIGN.resource, "db", annotations={accepted_spec.ACCEPTED_SPEC_ANNOTATION: planted}, spec={"size": 4})
     user.await_reason(FOREIGN, "db", "Accepted", "EvenSize")
     assert user.get(STATEFUL_SET, "db")["spec"]["replicas"] == 3
     assert user.condition(FOREIGN, "db", "Available")["status"] == "Unknown"
@@ -120,7 +120,7 @@ def test_imported_result_is_restored_without_a_new_run(user, operator, kind):
 @pytest.mark.parametrize(("kind", "labels"), [(RESTORE, {}), (LEGACY_RESTORE, ARGO)], ids=["v1", "legacy"])
 def test_a_restore_recreated_from_git_is_blocked_until_it_is_confirmed(user, operator, kind, labels):
     user.create(VAULT.resource, "db", spec={})
-    for annotations in ({}, {one_shot.RUN: "2"}):
+    for annotations in ({}, {one_shot.RUN_ANNOTATION: "2"}):
         user.run(kind, "db", labels=labels, annotations=annotations)
         user.delete(kind.resource, "db")
         uid = user.create(kind.resource, "db", labels, annotations, spec={})
@@ -155,7 +155,7 @@ def test_pvcs_are_protected_from_pruning_and_keep_the_users_own_setting(user, op
     user.create(VAULT.resource, "db", spec={})
     own = {"argocd.argoproj.io/sync-options": "Prune=confirm"}
     spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
-    user.create(PVC, "data-db-0", names.labels(NAME, "vault", VAULT.key, "db"), own, spec=spec)
+    user.create(PVC, "data-db-0", names.standard_labels(NAME, "vault", VAULT.key, "db"), own, spec=spec)
     expected = (PRUNE_PROTECTION | own).items()
     eventually(lambda: user.get(PVC, "data-db-0")["metadata"]["annotations"].items() >= expected)
 

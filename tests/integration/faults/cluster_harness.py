@@ -168,7 +168,10 @@ class ClusterHarness(ABC):
         status = seen.get("status") or {}
         if status.get("observedGeneration") != seen["metadata"]["generation"]:
             return "the latest generation has not been observed"
-        if any((c["type"], c["status"]) == (search.CONDITION, "Unknown") for c in status.get("conditions", ())):
+        if any(
+            (c["type"], c["status"]) == (search.EARLIER_BACKUPS_IGNORED, "Unknown")
+            for c in status.get("conditions", ())
+        ):
             return "the search for earlier backups has not finished"
         return self.pending_in_status(seen["spec"], status) or await self._pending_objects(self.pods_of(seen["spec"]))
 

@@ -13,7 +13,7 @@ from common.kube.client import Client
 from common.kube.errors import Forbidden
 from common.kube.resource import DISRUPTION_BUDGET, NAMESPACE, POD, SERVICE_ACCOUNT
 from common.workload.manifests import container_security, disruption_budget, pod_security
-from common.workload.names import labels, selector
+from common.workload.names import selector_labels, standard_labels
 
 
 @pytest.fixture
@@ -49,7 +49,7 @@ async def test_restricted_pod_security_admits_our_pods(client: Client, namespace
 
 
 async def test_disruption_budget_is_accepted(client: Client, namespace: str) -> None:
-    ours = labels("etcd-operator", "etcd", "EtcdCluster.data.triad.dev", "a")
+    ours = standard_labels("etcd-operator", "etcd", "EtcdCluster.data.triad.dev", "a")
     metadata = {"name": "a", "namespace": namespace, "labels": ours}
-    budget = disruption_budget(metadata, selector("etcd", "EtcdCluster.data.triad.dev", "a"), 1)
+    budget = disruption_budget(metadata, selector_labels("etcd", "EtcdCluster.data.triad.dev", "a"), 1)
     assert await client.create(budget, DISRUPTION_BUDGET)

@@ -19,7 +19,7 @@ from msgspec import Struct
 from yarl import URL
 
 from common.kube.config import ClientConfig
-from common.workload.names import INSTANCE
+from common.workload.names import INSTANCE_LABEL
 from tests.support.faults.injector import FaultInjector
 from tests.support.faults.request_info import RequestInfo, parse_request
 from tests.support.faults.responses import CutOff, UpstreamResponse, after, before, end
@@ -154,7 +154,7 @@ class Proxy:
         The live read of one cluster that precedes a dependent step is never stale either.
         """
         path = request.path_qs
-        if INSTANCE in request.query.get("labelSelector", ""):
+        if INSTANCE_LABEL in request.query.get("labelSelector", ""):
             return answer
         first = self._first_lists.setdefault(path, answer)
         stale = path not in self._listed and any(isinstance(fault, Stale) for fault in faults)

@@ -27,7 +27,7 @@ from common.resources.fields import (
     matching,
     rule,
 )
-from common.resources.kind import AGE, Column, Kind, Scale, ValidationRule
+from common.resources.kind import AGE_COLUMN, Column, Kind, Scale, ValidationRule
 
 
 class Mode(enum.Enum):
@@ -111,7 +111,7 @@ KIND = Kind(
         Column("Size", ".spec.size", "integer", "Desired number of members."),
         Column("Phase", ".status.phase"),
         Column("Mode", ".spec.mode", priority=1),
-        AGE,
+        AGE_COLUMN,
     ),
     scale=Scale(),
     spec_rules=(ValidationRule("!has(self.maxSize) || self.size <= self.maxSize", "size must not exceed maxSize"),),

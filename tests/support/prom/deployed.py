@@ -76,7 +76,7 @@ class Deployed(Cluster):
         """Record the spec, as the core does."""
         found = self.world.resource(self.key)
         encoded = accepted_spec.spec_to_store(found)
-        self.annotations[accepted_spec.ANNOTATION] = encoded
+        self.annotations[accepted_spec.ACCEPTED_SPEC_ANNOTATION] = encoded
         self.status = accepted_spec.status_with_spec(found, self.status, encoded, self.time)
         self.write_resource()
 

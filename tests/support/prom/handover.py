@@ -8,7 +8,7 @@ from typing import Any
 
 from common.control.plan import Apply, Delete, Plan
 from common.kube.resource import STATEFUL_SET
-from common.workload.names import KIND
+from common.workload.names import KIND_LABEL
 from prom_operator.server.calls import PatchAdoptedStatefulSet, ReadReferences, RemoveForeignKeys
 from prom_operator.server.names import MANAGED_BY_LABEL
 from prom_operator.server.observation import ADOPTION_ANNOTATION, INPUT_HASH
@@ -155,7 +155,7 @@ def _reconciled_status(generation: int) -> dict[str, Any]:
 
 
 def _is_upstream(stateful_set: Manifest) -> bool:
-    return KIND not in stateful_set["spec"]["template"]["metadata"]["labels"]
+    return KIND_LABEL not in stateful_set["spec"]["template"]["metadata"]["labels"]
 
 
 def _as_upstream(manifest: Manifest) -> Manifest:
@@ -164,11 +164,11 @@ def _as_upstream(manifest: Manifest) -> Manifest:
         **manifest["metadata"],
         "labels": {**manifest["metadata"]["labels"], MANAGED_BY_LABEL: "prometheus-operator"},
     }
-    del metadata["labels"][KIND]
+    del metadata["labels"][KIND_LABEL]
     if manifest["kind"] != "StatefulSet":
         return {**manifest, "metadata": metadata}
     template = manifest["spec"]["template"]
-    labels = {name: value for name, value in template["metadata"]["labels"].items() if name != KIND}
+    labels = {name: value for name, value in template["metadata"]["labels"].items() if name != KIND_LABEL}
     pods = {**template, "metadata": {**template["metadata"], "labels": labels}}
     return {
         **manifest,

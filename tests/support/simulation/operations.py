@@ -70,7 +70,7 @@ def export_and_import(world):
     """
     annotations = world.resource.metadata.annotations
     deleting = any(pvc.metadata.deletion_timestamp for pvc in world.api.of(PVC).values())
-    if world.ephemeral or world.arrivals or deleting or inventory.ANNOTATION not in annotations:
+    if world.ephemeral or world.arrivals or deleting or inventory.INVENTORY_ANNOTATION not in annotations:
         return
     world.trace.log("!! the namespace is exported, deleted and imported")
     server = world.api.server

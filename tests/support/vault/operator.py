@@ -112,7 +112,7 @@ def _owned(resource, kind, name, **payload):
     metadata = {
         "name": name,
         "namespace": meta.namespace,
-        "labels": names.labels(NAME, "vault", resource.kind.key, meta.name),
+        "labels": names.standard_labels(NAME, "vault", resource.kind.key, meta.name),
         "ownerReferences": [owner_reference(resource.kind.resource, meta)],
     }
     return {"apiVersion": kind.api_version, "kind": kind.kind, "metadata": metadata, **payload}
@@ -122,7 +122,7 @@ OPERATOR = Operator(
     name=NAME,
     kinds=(VAULT, FOREIGN, SNAPSHOT, RESTORE, LEGACY_RESTORE),
     watches=tuple(
-        Watch(resource, view, f"{names.MANAGED_BY}={NAME}", owner_key)
+        Watch(resource, view, f"{names.MANAGED_BY_LABEL}={NAME}", owner_key)
         for resource, view in ((CONFIG_MAP, RawObject), (STATEFUL_SET, StatefulSet), (PVC, PersistentVolumeClaim))
     ),
     observe=observe,

@@ -10,7 +10,7 @@ from common.control.operator import World
 from common.control.spec import accepted_spec
 from common.kube.objects import Object, ObjectMeta
 from common.kube.resource import NODE, SECRET
-from common.workload.names import MANAGED_BY
+from common.workload.names import MANAGED_BY_LABEL
 from es_operator.api import v1_snapshot
 from es_operator.operator import OPERATOR
 from es_operator.watches import affected_keys
@@ -45,7 +45,7 @@ def test_secret_change_affects_the_clusters_that_reference_it() -> None:
         assert names(secret("cert"), caches, changed=changed) == {"own"}
         assert names(secret("registry"), caches, changed=changed) == {"pulls"}
         assert names(secret("another"), caches, changed=changed) == set()
-    assert names(secret("password", **{MANAGED_BY: "es-operator"}), caches) == set()
+    assert names(secret("password", **{MANAGED_BY_LABEL: "es-operator"}), caches) == set()
 
 
 def test_node_zone_change_affects_all_clusters() -> None:

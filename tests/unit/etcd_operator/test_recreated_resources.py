@@ -47,7 +47,7 @@ async def runs(source, annotations, finished=JANUARY, original_exists=False):
     resource = there.world.resource(db)
     started = kinds(plan) == ["Job"]
     assert bool(pending_requests(db, resource, there.world, resource.spec.snapshots, {})) == started
-    assert started or one_shot.RUN in plan.status["message"]
+    assert started or one_shot.RUN_ANNOTATION in plan.status["message"]
     return started
 
 
@@ -55,7 +55,7 @@ async def runs(source, annotations, finished=JANUARY, original_exists=False):
 async def test_restore_that_0_1_0_finished_is_blocked_when_a_tool_creates_it_again(source):
     assert not await runs(source, ARGO)
     assert await runs(source, {})
-    assert await runs(source, {**ARGO, one_shot.RUN: "2"})
+    assert await runs(source, {**ARGO, one_shot.RUN_ANNOTATION: "2"})
     assert await runs(source, ARGO, original_exists=True)
 
 
@@ -132,7 +132,7 @@ def test_credentials_live_as_long_as_the_volumes(storage, kept):
 
 
 def ran_before(observed):
-    return replace(observed, meta=replace(META, annotations={inventory.ANNOTATION: "{}"}))
+    return replace(observed, meta=replace(META, annotations={inventory.INVENTORY_ANNOTATION: "{}"}))
 
 
 def test_cluster_that_ran_before_starts_empty_only_after_a_live_read():

@@ -92,7 +92,7 @@ async def test_only_elasticsearch_pods_get_requests():
     world = await with_allocation_restricted()
     pods = world.operator.world.store(POD)
     ready = next(pod for pod in pods if pod.ready)
-    labels = {**ready.metadata.labels, names.APPLICATION: "kibana"}
+    labels = {**ready.metadata.labels, names.APPLICATION_LABEL: "kibana"}
     for number in range(MAX_ENDPOINTS):
         metadata = replace(ready.metadata, name=f"a-kibana-{number}", labels=labels)
         pods.put(replace(ready, metadata=metadata, status=replace(ready.status, pod_ip=f"192.0.2.{number}")))

@@ -65,7 +65,7 @@ def copy_cron_job(copies: ObservedCopies, copy: DesiredCopy, image: str, *, susp
         suspend=suspend or copy.spec.suspend,
         time_zone=copy.time_zone,
     )
-    labels = {**pod.labels, names.APPLICATION: COPY_APPLICATION, COPY_LABEL: copy.name}
+    labels = {**pod.labels, names.APPLICATION_LABEL: COPY_APPLICATION, COPY_LABEL: copy.name}
     cron_job["metadata"]["labels"] = labels
     cron_job["spec"]["jobTemplate"]["metadata"] = {"labels": labels, "annotations": {DESTINATION_ANNOTATION: copy.url}}
     return cron_job

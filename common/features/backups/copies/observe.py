@@ -89,7 +89,7 @@ def with_copies[T: SnapshotEntry](
 
 
 def _is_copy(meta: ObjectMeta) -> bool:
-    return meta.labels.get(names.APPLICATION) == COPY_APPLICATION
+    return meta.labels.get(names.APPLICATION_LABEL) == COPY_APPLICATION
 
 
 def _cron_jobs(key: Key, world: World) -> Iterator[CopyCronJob]:

@@ -8,7 +8,7 @@ import msgspec
 from msgspec.structs import replace
 
 from common.control.plan import Apply, Condition, Delete, Event, Plan, SpecFinding, Step
-from common.control.verdict import MAX_MESSAGE_LENGTH, failing
+from common.control.verdict import MAX_MESSAGE_LENGTH, failing_condition
 from common.features.backups.api import CopyStatus
 from common.features.backups.copies.gaps import COPY_MISSES_SNAPSHOTS, gap_finding
 from common.features.backups.copies.objects import copy_cron_job, identity_conflict
@@ -60,7 +60,7 @@ def report_copies[T: SnapshotEntry](snapshots: ObservedSnapshots[T], *, idle: bo
     events = tuple(_events(copies))
     if not problems and not active:
         return Plan(events=events)
-    condition = failing(COPIES_CONDITION, problems) if problems else _progress(copies, active)
+    condition = failing_condition(COPIES_CONDITION, problems) if problems else _progress(copies, active)
     condition = with_risks(condition, list(_risks(snapshots)))
     metrics = {} if idle else _metrics(active, failed=condition.status == "False") | _schedule_metrics(snapshots)
     return Plan(conditions=(condition,), events=events, metrics=metrics)

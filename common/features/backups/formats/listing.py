@@ -153,7 +153,7 @@ def newest_first(snapshots: Iterable[StoredSnapshot]) -> list[StoredSnapshot]:
     return sorted(snapshots, key=lambda s: (s.taken, s.revision or 0, bool(s.timeline), s.name), reverse=True)
 
 
-def select(snapshots: Iterable[StoredSnapshot], selector: str) -> StoredSnapshot | None:
+def select_snapshot(snapshots: Iterable[StoredSnapshot], selector: str) -> StoredSnapshot | None:
     """Return the snapshot with this name or key, or for `latest` the newest complete one."""
     if selector == LATEST:
         complete = [s for s in newest_first(snapshots) if s.state == COMPLETE and not s.safety]

@@ -9,7 +9,14 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from common.features.backups.coverage import Piece, assemble
-from common.features.backups.formats.listing import COMPLETE, LATEST, PARTIAL, StoredSnapshot, newest_first, select
+from common.features.backups.formats.listing import (
+    COMPLETE,
+    LATEST,
+    PARTIAL,
+    StoredSnapshot,
+    newest_first,
+    select_snapshot,
+)
 from common.features.backups.lineage.graph import Cluster, Descent, Lineage
 from common.features.backups.lineage.model import Ancestry, Branch, Inventory
 from common.text import epoch, timestamp
@@ -137,7 +144,7 @@ def decide(intent: Intent, destinations: Mapping[str, Inventory | None], now: st
     return replace(decision, action=Action.WAIT) if diverged or promotion is not None else decision
 
 
-def latest(inventory: Inventory, own_id: str = "", now: str = "") -> Decision:
+def decide_latest(inventory: Inventory, own_id: str = "", now: str = "") -> Decision:
     """Return the decision for a restore, drill or listing that asks one destination for its latest backup.
 
     A cluster that has backups with data there gets its own. The caller asked explicitly, so it uses the sources even if
@@ -288,4 +295,4 @@ def _newest_source(lineage: Lineage, cluster: Cluster, read: Mapping[str, Invent
 def _usable(backups: Sequence[StoredSnapshot]) -> StoredSnapshot | None:
     """Return the latest backup, or else the newest partial one: one red index can make all of them partial."""
     partial = newest_first(backup for backup in backups if backup.state == PARTIAL and not backup.safety)
-    return select(backups, LATEST) or next(iter(partial), None)
+    return select_snapshot(backups, LATEST) or next(iter(partial), None)

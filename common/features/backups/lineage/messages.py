@@ -14,7 +14,7 @@ IGNORE_PROMOTION = user_keys.IGNORE_PROMOTION
 SUPERSEDED = "Superseded"
 
 
-def describe(source: Source, url: str = "") -> str:
+def describe_source(source: Source, url: str = "") -> str:
     """Name the backups of one cluster."""
     newest = source.newest
     details = [newest.owner[:100], url, f"up to {newest.time}"]

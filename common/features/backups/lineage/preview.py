@@ -7,16 +7,16 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from common.features.backups.formats.listing import ARCHIVED, CORRUPT, Listing, RecoveredParts, StoredSnapshot
-from common.features.backups.lineage.decision import Decision, latest, pieces
+from common.features.backups.lineage.decision import Decision, decide_latest, pieces
 from common.features.backups.lineage.graph import Lineage
-from common.features.backups.lineage.messages import describe
+from common.features.backups.lineage.messages import describe_source
 from common.features.backups.lineage.model import Inventory
 from common.text import format_names
 
 
 def with_recovery(listing: Listing, inventory: Inventory, own_uid: str) -> Listing:
     """Add to a complete listing which part a recovery takes from which snapshot."""
-    decision = latest(inventory, own_uid)
+    decision = decide_latest(inventory, own_uid)
     recovery = tuple(
         RecoveredParts(
             snapshot=piece.backup.name,
@@ -34,7 +34,7 @@ def with_left_out(listing: Listing, inventory: Inventory) -> Listing:
     """Add to the listing of the latest snapshot what the other backups have beyond it."""
     if not listing.snapshots:
         return listing
-    decision = latest(inventory, listing.snapshots[0].owner_uid)
+    decision = decide_latest(inventory, listing.snapshots[0].owner_uid)
     left_out = (*_other_parts(decision, inventory, listing.snapshots), *_other_data(decision, inventory))
     return replace(listing, left_out=left_out)
 
@@ -64,7 +64,7 @@ def _other_parts(decision: Decision, inventory: Inventory, selected: Sequence[St
 
 def _other_data(decision: Decision, inventory: Inventory) -> Iterator[str]:
     for source in decision.left_out:
-        yield f"the data of {describe(source)}"
+        yield f"the data of {describe_source(source)}"
     if decision.promotion is not None:
         yield f"the writes to standby {decision.promotion.owner}, promoted at {decision.promotion.ancestry.time}"
     for source in decision.sources[:1]:

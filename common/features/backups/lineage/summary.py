@@ -12,7 +12,14 @@ import msgspec
 from msgspec.structs import replace
 
 from common.features.backups.coverage import assemble
-from common.features.backups.formats.listing import COMPLETE, LATEST, PARTIAL, StoredSnapshot, newest_first, select
+from common.features.backups.formats.listing import (
+    COMPLETE,
+    LATEST,
+    PARTIAL,
+    StoredSnapshot,
+    newest_first,
+    select_snapshot,
+)
 from common.features.backups.lineage.graph import Lineage
 from common.features.backups.lineage.model import Branch, Inventory
 from common.limits.compression import decompress
@@ -38,7 +45,7 @@ def summarize(inventory: Inventory) -> Inventory:
         needed = (*shards, *(piece.backup for piece in assemble(series)))
         size = max((backup.size or 0 for backup in needed), default=0)
         volume_bytes = max((backup.volume_bytes for backup in needed), default=0)
-        best = select(group, LATEST) or next((backup for backup in group if backup.state == PARTIAL), None)
+        best = select_snapshot(group, LATEST) or next((backup for backup in group if backup.state == PARTIAL), None)
         for backup in filter(None, (group[0], best, *streams[:1], *complete[-1:], group[-1])):
             brief = replace(backup, key="", coverage=None, indices=(), samples_from="", samples_until="")
             kept.append(replace(brief, size=size, volume_bytes=volume_bytes))
@@ -49,7 +56,7 @@ def pack(inventory: Inventory) -> tuple[str, str]:
     """Return the summary as text, and the time of the newest backup that had to be dropped for it to fit, if any."""
     summary = summarize(_without_shard_ids(inventory))
     dropped = ""
-    indispensable = select(summary.backups, LATEST)
+    indispensable = select_snapshot(summary.backups, LATEST)
     while len(text := base64.b85encode(zlib.compress(msgspec.json.encode(summary), 9))) > MAX_SUMMARY_BYTES:
         backups = sorted(newest_first(summary.backups), key=lambda backup: backup != indispensable)
         branches = sorted(summary.branches, key=partial(_relevant_at, backups), reverse=True)

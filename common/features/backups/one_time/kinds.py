@@ -10,7 +10,7 @@ from common.features.backups.api import Destination
 from common.features.backups.job_settings import CLUSTER_JOB_RESOURCES, JOB_RESOURCES
 from common.kube.resource import Resource
 from common.resources.fields import CompletionTime, Conditions, ObservedGeneration, StartTime, doc
-from common.resources.kind import AGE, Column, Kind, OneShot, Readiness
+from common.resources.kind import AGE_COLUMN, Column, Kind, OneShot, Readiness
 
 SnapshotDestination = Annotated[
     Destination | None, doc("Where to store it. Defaults to the destination of the cluster's first schedule.")
@@ -22,10 +22,10 @@ CopyOf = Annotated[
         "the new one's name. An empty string creates an ordinary cluster."
     ),
 ]
-PHASE = Column("Phase", ".status.phase")
-SIZE = Column("Size", ".status.size", "integer", "Size in bytes.")
-KEY = Column("Key", ".status.key", priority=1)
-MESSAGE = Column("Message", ".status.message", priority=1)
+PHASE_COLUMN = Column("Phase", ".status.phase")
+SIZE_COLUMN = Column("Size", ".status.size", "integer", "Size in bytes.")
+KEY_COLUMN = Column("Key", ".status.key", priority=1)
+MESSAGE_COLUMN = Column("Message", ".status.message", priority=1)
 
 
 class BaseRunStatus(Struct, rename="camel", frozen=True, kw_only=True):
@@ -58,7 +58,7 @@ def run_kind[SpecT](
         resource.kind.lower(),
         short_names,
         categories=("triad",),
-        columns=(Column(target.title(), f".spec.{target}Name"), *columns, AGE),
+        columns=(Column(target.title(), f".spec.{target}Name"), *columns, AGE_COLUMN),
         family=family,
         doc=doc,
         revision=revision,

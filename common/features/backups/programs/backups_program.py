@@ -15,7 +15,7 @@ from typing import NamedTuple
 
 import msgspec
 
-from common.features.backups.formats.listing import LATEST, StoredSnapshot, select, to_log
+from common.features.backups.formats.listing import LATEST, StoredSnapshot, select_snapshot, to_log
 from common.features.backups.formats.report import (
     CHECKS_SKIPPED,
     DOWNLOAD_PORT,
@@ -121,7 +121,9 @@ def run_backups_program(operator: str, backups: BackupFormat, arguments: Sequenc
         elif options.action == "copy" and snapshots:
             report = _copy(backups, _copier(storage, request, options), snapshots)
         else:
-            report = _download(backups, storage, select(snapshots, request.select or LATEST), snapshots, options)
+            report = _download(
+                backups, storage, select_snapshot(snapshots, request.select or LATEST), snapshots, options
+            )
         if not report.checks:
             requested = f"snapshot {request.select}" if request.select not in ("", LATEST) else "snapshots"
             raise Failure(SNAPSHOT_MISSING, f"Found no {requested} in {storage.name}/{request.prefix}")
@@ -192,7 +194,7 @@ def _scheduled_copy(
     warnings = list(copier.warnings)
     if skipped := [check for check in checks if check.result == "Skipped"]:
         warnings.insert(0, f"{CHECKS_SKIPPED}: {_describe(skipped)}")
-    newest = select(copies, LATEST)
+    newest = select_snapshot(copies, LATEST)
     return CopyResult(newest=newest.time if newest else "", warning=shorten("; ".join(warnings), MAX_MESSAGE_LENGTH))
 
 

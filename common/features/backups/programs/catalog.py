@@ -29,7 +29,7 @@ from common.features.backups.programs.cleanup import (
     snapshot_keys,
 )
 from common.features.backups.programs.entrypoint import UploadRequest
-from common.features.backups.retention import expired
+from common.features.backups.retention import expired_snapshots
 from common.storage import failure
 from common.storage.failure import OBJECT_MISSING, Failure, Unavailable
 from common.storage.streams.encryption import encrypt, key_suffix
@@ -145,7 +145,9 @@ class Catalog:
         keep = {*keep, *(piece.backup.key for piece in needed)}
         newest = max((m.taken for m in good), default=0.0)
         empty = [m for key, m in own if m.empty and key == m.key + MANIFEST_SUFFIX and m.taken < newest]
-        deleted = self.delete([m for m in (*expired(good, count, max_age, now), *empty) if m.key not in keep], now)
+        deleted = self.delete(
+            [m for m in (*expired_snapshots(good, count, max_age, now), *empty) if m.key not in keep], now
+        )
         for key, manifest in own:
             unlisted = key == manifest.key + MANIFEST_SUFFIX and manifest.key not in self._index.objects
             if unlisted and self._bucket.size(manifest.key) is None:  # it may have been written during the listing

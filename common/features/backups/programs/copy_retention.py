@@ -14,7 +14,7 @@ from msgspec.structs import replace
 from common.features.backups.coverage import Coverage, Part, irreplaceable
 from common.features.backups.formats.listing import COMPLETE, StoredSnapshot, newest_first
 from common.features.backups.lineage.graph import Cluster, Lineage
-from common.features.backups.retention import expired
+from common.features.backups.retention import expired_snapshots
 
 
 class CopyRetention(Struct, frozen=True, kw_only=True):
@@ -46,9 +46,9 @@ class CopyRetention(Struct, frozen=True, kw_only=True):
         needed = {piece.backup.key for piece in irreplaceable(good, self.released_until)}
         needed.add(next((one for one in good if not one.empty), good[0]).key)
         limits = (self.count, self.max_age, min(good[0].taken, now))  # a node with a wrong clock may have taken it
-        found = expired(good, *limits)
+        found = expired_snapshots(good, *limits)
         # An incomplete snapshot displaces no other, and expires when it would as a complete one.
-        found += (one for one in series if one.state != COMPLETE and one in expired([*good, one], *limits))
+        found += (one for one in series if one.state != COMPLETE and one in expired_snapshots([*good, one], *limits))
         return {one.key for one in found if not self._may_be_last_copy(one, good)} - needed
 
     def _may_be_last_copy(self, snapshot: StoredSnapshot, good: list[StoredSnapshot]) -> bool:

@@ -25,7 +25,7 @@ from common.features.backups.formats.listing import (
 )
 from common.features.backups.formats.manifest import MANIFEST_SUFFIX, Owner
 from common.features.backups.formats.result import BaseResult
-from common.features.backups.lineage.decision import latest
+from common.features.backups.lineage.decision import decide_latest
 from common.features.backups.lineage.model import Inventory
 from common.features.backups.lineage.preview import with_left_out, with_recovery, without_part_names
 from common.features.backups.lineage.store import OWNER_MARKER, backup_folders, hand_over_prefix, read_inventory
@@ -131,7 +131,7 @@ def search_result(inventory: Inventory, prefix: str, owner_uid: str = "", runnin
     if not inventory.backups and not inventory.branches:
         return NewestBackup()
     summary, omitted_until = pack(inventory)
-    sources = latest(inventory).sources
+    sources = decide_latest(inventory).sources
     if not sources and inventory.backups:
         message = f"No snapshot under {prefix} is complete. `triad backups` lists them; restore one, or delete them."
         raise Failure(NO_COMPLETE_SNAPSHOT, message)

@@ -11,7 +11,7 @@ from common.features.backups.formats.report import Check
 from common.features.backups.programs.catalog import read_manifest_at
 from common.storage import failure
 from common.storage.failure import Failure
-from common.storage.streams.encryption import SUFFIX
+from common.storage.streams.encryption import ENCRYPTED_SUFFIX
 from common.storage.transfer.parallel import MAX_SNAPSHOTS, in_parallel
 from common.storage.transfer.storage import HashingStream, Storage, StoredObject
 
@@ -37,7 +37,7 @@ def checked_contents(storage: Storage, key: str, inspect: Contents | None = None
 def check_contents(storage: Storage, key: str, manifest: Manifest | None, inspect: Contents | None = None) -> str:
     """Read a snapshot, and return the details for its check. Raises Failure unless it is intact."""
     size = sum(map(len, _contents(storage, key, manifest, inspect)))
-    return f"{size} bytes, decrypted" if key.endswith(SUFFIX) else f"{size} bytes"
+    return f"{size} bytes, decrypted" if key.endswith(ENCRYPTED_SUFFIX) else f"{size} bytes"
 
 
 def _contents(storage: Storage, key: str, manifest: Manifest | None, inspect: Contents | None) -> Iterator[bytes]:

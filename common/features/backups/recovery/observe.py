@@ -15,7 +15,7 @@ from common.features.backups.formats.result import decode_result
 from common.features.backups.one_time.restore import CREATED_BY_RESTORE
 from common.features.backups.recovery.search import (
     APPLICATION,
-    CONDITION,
+    EARLIER_BACKUPS_IGNORED,
     BackupSearch,
     Location,
     NewestBackup,
@@ -45,7 +45,7 @@ def observe_search(key: Key, resource: CustomResource, world: World, locations: 
     by_job: dict[str, Location] = {}
     for location in locations:
         by_job.setdefault(location.job_name(meta), location)
-    own = (job for job in world.owned(key, JOB) if job.metadata.labels.get(names.APPLICATION) == APPLICATION)
+    own = (job for job in world.owned(key, JOB) if job.metadata.labels.get(names.APPLICATION_LABEL) == APPLICATION)
     young = not resource.status or world.now - epoch(meta.creation_timestamp) < RECENT_SECONDS
     return BackupSearch(
         key=key,
@@ -98,8 +98,12 @@ def _has_earlier_objects(key: Key, resource: CustomResource, world: World) -> bo
 
 
 def _reported(resource: CustomResource) -> Condition | None:
-    found = resource.condition(CONDITION)
-    return Condition(CONDITION, found["status"], found.get("reason", ""), found.get("message", "")) if found else None
+    found = resource.condition(EARLIER_BACKUPS_IGNORED)
+    return (
+        Condition(EARLIER_BACKUPS_IGNORED, found["status"], found.get("reason", ""), found.get("message", ""))
+        if found
+        else None
+    )
 
 
 def _observe_job(job: Job, location: Location | None, world: World) -> SearchJob:
@@ -129,7 +133,7 @@ def _pods(job: Job, location: Location, world: World) -> list[Pod]:
     """Return the pods of this Job, and not those of an earlier attempt with the same name."""
     labels = location.pod_labels
     meta = job.metadata
-    pods: list[Pod] = world.owned(Key(labels[names.KIND], meta.namespace, labels[names.INSTANCE]), POD)
+    pods: list[Pod] = world.owned(Key(labels[names.KIND_LABEL], meta.namespace, labels[names.INSTANCE_LABEL]), POD)
     return [pod for pod in pods if any(owner.uid == meta.uid for owner in pod.metadata.owner_references)]
 
 

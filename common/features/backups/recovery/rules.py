@@ -17,10 +17,10 @@ from common.features.backups.recovery.search import (
     APPLICATION,
     AWAITED_RETRY_SECONDS,
     BACKUPS_EXIST,
-    CONDITION,
     DEADLINE_SECONDS,
     DISMISS_ANNOTATION,
     DIVERGED,
+    EARLIER_BACKUPS_IGNORED,
     IGNORED_METRIC,
     LEFT_OUT,
     PROMOTED,
@@ -28,11 +28,11 @@ from common.features.backups.recovery.search import (
     SEARCH_FAILED,
     SEARCHING,
     SELECTED,
-    Application,
     BackupSearch,
     Found,
     Location,
     Origin,
+    SearchDriver,
     listing_template,
 )
 from common.features.backups.workloads.job_pods import Manifest
@@ -43,7 +43,7 @@ from common.workload import names
 
 STALE_SECONDS = 2 * DEADLINE_SECONDS
 """The age at which a result is refreshed while the cluster waits."""
-_HAS_DATA = Condition(CONDITION, "False", "NotStartedEmpty", "The cluster has restored or existing data")
+_HAS_DATA = Condition(EARLIER_BACKUPS_IGNORED, "False", "NotStartedEmpty", "The cluster has restored or existing data")
 
 
 def await_search(search: BackupSearch) -> Plan:
@@ -51,7 +51,7 @@ def await_search(search: BackupSearch) -> Plan:
     return _wait(_progress(search))
 
 
-def await_choice(search: BackupSearch, application: Application) -> Plan:
+def await_choice(search: BackupSearch, application: SearchDriver) -> Plan:
     """Return the plan of a new cluster that asks for no restore, while it may not start empty."""
     return _wait(_choice(search, application))
 
@@ -60,7 +60,7 @@ def _wait(condition: Condition) -> Plan:
     return Plan(reasons=(Reason(condition.reason, condition.message),), requeue_after=REQUEUE_WAIT_SECONDS)
 
 
-def report_search(search: BackupSearch, application: Application, origin: Origin) -> Plan:
+def report_search(search: BackupSearch, application: SearchDriver, origin: Origin) -> Plan:
     """Return the steps, condition and metric of the search. Put the steps last, so that a rejected Job blocks none."""
     if origin == "undecided":
         return _report(search.reported)
@@ -91,7 +91,7 @@ def _report(condition: Condition | None) -> Plan:
     return Plan(conditions=conditions, metrics={IGNORED_METRIC: 1.0} if needs_attention else {})
 
 
-def _condition(search: BackupSearch, application: Application, origin: Origin, *, awaited: bool) -> Condition | None:
+def _condition(search: BackupSearch, application: SearchDriver, origin: Origin, *, awaited: bool) -> Condition | None:
     if origin == "unspecified":
         return _choice(search, application)
     if awaited:
@@ -104,19 +104,19 @@ def _condition(search: BackupSearch, application: Application, origin: Origin, *
     if reported is not None and reported.status == "True" and not dismissed:
         was_used = reported.reason == SELECTED and (has_data or search.followed)
         if was_used or reported.reason == LEFT_OUT:
-            return Condition(CONDITION, "True", LEFT_OUT, reported.message)
+            return Condition(EARLIER_BACKUPS_IGNORED, "True", LEFT_OUT, reported.message)
     if has_data:
         return _HAS_DATA if dismissed else _other_backups(search)
     if dismissed:
-        return Condition(CONDITION, "False", "EarlierBackupsDismissed", f"{DISMISS_ANNOTATION} is set")
+        return Condition(EARLIER_BACKUPS_IGNORED, "False", "EarlierBackupsDismissed", f"{DISMISS_ANNOTATION} is set")
     if search.awaits_choice and skips_initial_restore(search.meta):
-        return Condition(CONDITION, "False", "EarlierBackupsDismissed", f"{SKIP_INITIAL_RESTORE} is set")
+        return Condition(EARLIER_BACKUPS_IGNORED, "False", "EarlierBackupsDismissed", f"{SKIP_INITIAL_RESTORE} is set")
     if search.concluded or not search.locations:
         return reported if search.concluded else None
     return _progress(search) if search.decision.unreadable else _unused_backups(search, application)
 
 
-def _choice(search: BackupSearch, application: Application) -> Condition:
+def _choice(search: BackupSearch, application: SearchDriver) -> Condition:
     """Return why a cluster that asks for no restore does not start, and how the user lets it."""
     decision = search.decision
     start_empty = f"To start empty, set the annotation {SKIP_INITIAL_RESTORE}={search.meta.uid}."
@@ -131,7 +131,10 @@ def _choice(search: BackupSearch, application: Application) -> Condition:
         found = f"{_urls(search)} records that a standby has replaced an earlier one"
     restore = f"To restore the data, set {application.restore_request}."
     return Condition(
-        CONDITION, "Unknown", BACKUPS_EXIST, f"The cluster does not start, because {found}. {restore} {start_empty}"
+        EARLIER_BACKUPS_IGNORED,
+        "Unknown",
+        BACKUPS_EXIST,
+        f"The cluster does not start, because {found}. {restore} {start_empty}",
     )
 
 
@@ -148,7 +151,7 @@ def _other_backups(search: BackupSearch) -> Condition:
     others = (source for source in (*decision.sources[:1], *decision.left_out) if source.ids.isdisjoint(ancestors))
     if unused := [source for source in others if not source.newest.empty]:
         message = f"The cluster was restored from a backup of {forks[0].until}. {_left_out(search, unused)}"
-        return Condition(CONDITION, "True", LEFT_OUT, message)
+        return Condition(EARLIER_BACKUPS_IGNORED, "True", LEFT_OUT, message)
     return _HAS_DATA
 
 
@@ -162,11 +165,11 @@ def _selection(search: BackupSearch) -> Condition:
     if omitted := max((job.result.omitted_until for job in search.jobs.values() if job.result), default=""):
         message += f". Backups up to {omitted} were not considered"
     if not decision.left_out or search.dismissed:
-        return Condition(CONDITION, "False", SELECTED, message)
-    return Condition(CONDITION, "True", SELECTED, f"{message}. {_left_out(search, decision.left_out)}")
+        return Condition(EARLIER_BACKUPS_IGNORED, "False", SELECTED, message)
+    return Condition(EARLIER_BACKUPS_IGNORED, "True", SELECTED, f"{message}. {_left_out(search, decision.left_out)}")
 
 
-def _unused_backups(search: BackupSearch, application: Application) -> Condition:
+def _unused_backups(search: BackupSearch, application: SearchDriver) -> Condition:
     """Return what a cluster that did not wait for the search has missed."""
     decision = search.decision
     if search.followed:
@@ -174,16 +177,18 @@ def _unused_backups(search: BackupSearch, application: Application) -> Condition
         followed = {source.ids for source in decision.sources if source.destination == search.followed}
         if unused := [source for source in unused if source.ids not in followed]:
             message = f"The cluster follows the backup of its primary. {_left_out(search, unused)}"
-            return Condition(CONDITION, "True", LEFT_OUT, message)
-        return Condition(CONDITION, "False", "NotStartedEmpty", "The cluster follows the backup of its primary")
+            return Condition(EARLIER_BACKUPS_IGNORED, "True", LEFT_OUT, message)
+        return Condition(
+            EARLIER_BACKUPS_IGNORED, "False", "NotStartedEmpty", "The cluster follows the backup of its primary"
+        )
     if decision.sources:
         warning = _warning(search.key, search.found(decision.sources[0]), application)
-        return Condition(CONDITION, "True", BACKUPS_EXIST, warning)
-    return Condition(CONDITION, "False", "NoEarlierBackups", f"There were no backups in {_urls(search)}")
+        return Condition(EARLIER_BACKUPS_IGNORED, "True", BACKUPS_EXIST, warning)
+    return Condition(EARLIER_BACKUPS_IGNORED, "False", "NoEarlierBackups", f"There were no backups in {_urls(search)}")
 
 
 def _left_out(search: BackupSearch, sources: Sequence[Source]) -> str:
-    described = format_names([messages.describe(source, _url(search, source)) for source in sources], 3)
+    described = format_names([messages.describe_source(source, _url(search, source)) for source in sources], 3)
     return (
         f"It does not have the data in {described}. `triad backups` lists those backups, and `triad restore` "
         f"restores one. If you do not need them, set the annotation {DISMISS_ANNOTATION}=true."
@@ -194,12 +199,12 @@ def _conflict(search: BackupSearch) -> Condition:
     """Return the choice that the user has to make."""
     decision = search.decision
     if decision.promotion is not None:
-        return Condition(CONDITION, "Unknown", PROMOTED, messages.superseded_backup(decision.promotion))
-    options = [messages.describe(one, _url(search, one)) for one in (*decision.sources[:1], *decision.left_out)]
+        return Condition(EARLIER_BACKUPS_IGNORED, "Unknown", PROMOTED, messages.superseded_backup(decision.promotion))
+    options = [messages.describe_source(one, _url(search, one)) for one in (*decision.sources[:1], *decision.left_out)]
     message = messages.diverged(options)
     if search.followed and any(source.destination == search.followed for source in decision.left_out):
         message += " A standby loads only its primary's newest timeline. For another, use spec.restoreFrom instead."
-    return Condition(CONDITION, "Unknown", DIVERGED, message)
+    return Condition(EARLIER_BACKUPS_IGNORED, "Unknown", DIVERGED, message)
 
 
 def _url(search: BackupSearch, source: Source) -> str:
@@ -211,13 +216,17 @@ def _progress(search: BackupSearch) -> Condition:
         message = "The optional restore searches the destinations of the snapshot schedules, but there is no schedule"
         message += ". Add one, or remove the optional restore."
         return Condition(
-            CONDITION, "Unknown", SEARCH_FAILED, message, (SpecFinding(SEARCH_FAILED, message, "spec.restoreFrom"),)
+            EARLIER_BACKUPS_IGNORED,
+            "Unknown",
+            SEARCH_FAILED,
+            message,
+            (SpecFinding(SEARCH_FAILED, message, "spec.restoreFrom"),),
         )
     for name, location in search.locations.items():
         job = search.jobs.get(name)
         unreadable = f"Cannot tell whether {location.url} has earlier backups: "
         if job is not None and job.problem:
-            return Condition(CONDITION, "Unknown", SEARCH_FAILED, unreadable + job.problem)
+            return Condition(EARLIER_BACKUPS_IGNORED, "Unknown", SEARCH_FAILED, unreadable + job.problem)
         retrying = job is None or job.result is None
         if retrying and search.reported is not None and search.reported.message.startswith(unreadable):
             return search.reported
@@ -225,14 +234,14 @@ def _progress(search: BackupSearch) -> Condition:
         return _conflict(search)
     if search.reported is not None and (search.reported.reason in (DIVERGED, PROMOTED) or search.awaits_choice):
         return search.reported  # the search is only being repeated
-    return Condition(CONDITION, "Unknown", SEARCHING, f"Searching {_urls(search)} for earlier backups")
+    return Condition(EARLIER_BACKUPS_IGNORED, "Unknown", SEARCHING, f"Searching {_urls(search)} for earlier backups")
 
 
 def _urls(search: BackupSearch) -> str:
     return ", ".join(dict.fromkeys(location.url for location in search.locations.values()))
 
 
-def _warning(key: Key, found: Found, application: Application) -> str:
+def _warning(key: Key, found: Found, application: SearchDriver) -> str:
     backup = found.backup
     source = f"--from {backup.name}" if backup.name else f"--to latest --timeline {backup.timeline}"
     command = (
@@ -246,7 +255,7 @@ def _warning(key: Key, found: Found, application: Application) -> str:
     )
 
 
-def _search_steps(search: BackupSearch, application: Application, *, awaited: bool) -> tuple[tuple[Step, ...], float]:
+def _search_steps(search: BackupSearch, application: SearchDriver, *, awaited: bool) -> tuple[tuple[Step, ...], float]:
     """Return the steps and the requeue delay. No watch reports that a bucket has become readable."""
     steps = []
     delay = AWAITED_RETRY_SECONDS if awaited else RETRY_SECONDS
@@ -267,7 +276,7 @@ def _delete(search: BackupSearch, name: str, why: str) -> Step:
     return Step(Delete("batch/v1", "Job", search.key.namespace, name, search.jobs[name].uid), why, quiet=True)
 
 
-def _search_job(name: str, at: Location, search: BackupSearch, application: Application, *, awaited: bool) -> Manifest:
+def _search_job(name: str, at: Location, search: BackupSearch, application: SearchDriver, *, awaited: bool) -> Manifest:
     key = search.key
     meta = search.meta
     takes_over = awaited and application.takes_over_prefix and at.role == "schedule"
@@ -279,7 +288,9 @@ def _search_job(name: str, at: Location, search: BackupSearch, application: Appl
     }
     template = listing_template(at, application.package, key.namespace, search.image, query, DEADLINE_SECONDS)
     job = build_job(name, msgspec.structs.replace(template, owner=search.owner))
-    job["metadata"]["labels"] = names.labels(at.pod_labels[names.MANAGED_BY], APPLICATION, key.kind, key.name)
+    job["metadata"]["labels"] = names.standard_labels(
+        at.pod_labels[names.MANAGED_BY_LABEL], APPLICATION, key.kind, key.name
+    )
     if search.dismissed:
         job["metadata"]["annotations"] = {core_keys.DISMISSED_BEFORE: "true"}
     return job

@@ -35,7 +35,7 @@ from common.keys import user_keys
 from common.kube.objects import ObjectMeta
 from common.text import timestamp
 
-CONDITION = "EarlierBackupsIgnored"
+EARLIER_BACKUPS_IGNORED = "EarlierBackupsIgnored"
 IGNORED_METRIC = "earlier_backups_ignored"
 DISMISS_ANNOTATION = user_keys.IGNORE_EARLIER_BACKUPS
 APPLICATION = "backup-search"
@@ -244,7 +244,7 @@ class BackupSearch(Struct, frozen=True, kw_only=True, dict=True):
         return self.reported is not None and self.reported.reason not in unfinished and not self.awaits_choice
 
 
-class Application(Struct, frozen=True, kw_only=True):
+class SearchDriver(Struct, frozen=True, kw_only=True):
     """What differs between the applications."""
 
     package: str

@@ -103,7 +103,9 @@ def observe_snapshot_jobs[T: SnapshotEntry](
     """Observe the snapshots, snapshot Jobs and CronJobs of a resource."""
     runs = observe_runs(key, world, job_format)
     reported = _reported_snapshots(resource, job_format)
-    pods = (p for p in world.owned(key, POD) if p.metadata.labels.get(names.APPLICATION) == job_format.application)
+    pods = (
+        p for p in world.owned(key, POD) if p.metadata.labels.get(names.APPLICATION_LABEL) == job_format.application
+    )
     return ObservedSnapshots(
         catalogue=merge_catalog(reported, runs),
         runs=runs,
@@ -177,7 +179,7 @@ def observe_cron_jobs(key: Key, world: World, application: str) -> tuple[Observe
             times=cron_times(c),
         )
         for c in world.owned(key, CRON_JOB)
-        if c.metadata.labels.get(names.APPLICATION) == application
+        if c.metadata.labels.get(names.APPLICATION_LABEL) == application
     )
 
 
@@ -270,10 +272,10 @@ def jobs_with_pods(key: Key, world: World, application: str) -> Iterator[tuple[J
     """Yield the resource's Jobs with this application label, each with its pods."""
     pods: dict[str, list[Pod]] = {}
     for pod in world.owned(key, POD):
-        if pod.metadata.labels.get(names.APPLICATION) == application:
+        if pod.metadata.labels.get(names.APPLICATION_LABEL) == application:
             pods.setdefault(pod.metadata.labels.get(JOB_NAME, ""), []).append(pod)
     for job in world.owned(key, JOB):
-        if job.metadata.labels.get(names.APPLICATION) == application:
+        if job.metadata.labels.get(names.APPLICATION_LABEL) == application:
             yield job, pods.get(job.metadata.name, [])
 
 

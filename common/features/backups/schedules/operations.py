@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from common.control.admission import Operation, OperationType
-from common.control.errors.failures import FAILED
+from common.control.errors.failures import RECONCILE_FAILED
 from common.control.plan import Reason
 from common.features.backups.schedules.observation import ObservedRun, SnapshotEntry
 from common.kube.objects import ObjectMeta
@@ -45,7 +45,7 @@ def snapshot_operations[T: SnapshotEntry](
 def reported_obstacle(request: CustomResource, now: float) -> str:
     """Return what keeps a snapshot or restore resource from starting, apart from its turn, by its own status."""
     reason = request.condition("Succeeded").get("reason")
-    failing = request.condition(FAILED) or request.condition("Accepted").get("status") == "False"
+    failing = request.condition(RECONCILE_FAILED) or request.condition("Accepted").get("status") == "False"
     if failing or reason not in (None, STARTING, OPERATION_WAITS, CLUSTER_HIBERNATED):
         return "a precondition that its own status names"
     if reason is None and now > epoch(request.metadata.creation_timestamp) + FIRST_STATUS_TIMEOUT_SECONDS:

@@ -11,7 +11,7 @@ from msgspec.structs import replace
 
 from common.control.checks.risks import consent_hint
 from common.control.plan import Condition, SpecFinding
-from common.control.verdict import MAX_MESSAGE_LENGTH, failing
+from common.control.verdict import MAX_MESSAGE_LENGTH, failing_condition
 from common.features.backups.api import StorageLocation
 from common.features.backups.schedules.observation import ObservedSnapshots, SnapshotEntry
 from common.features.backups.schedules.reclaim import VOLUME_NOT_CHECKED, reclaim_finding
@@ -62,6 +62,6 @@ def with_risks(condition: Condition, found: Sequence[SpecFinding]) -> Condition:
         return condition
     known = [finding for finding in found if finding.reason != VOLUME_NOT_CHECKED]
     if known and condition.status != "False":
-        return failing(condition.type, list(dict.fromkeys((*known, *found))))
+        return failing_condition(condition.type, list(dict.fromkeys((*known, *found))))
     message = "; ".join((condition.message, *(finding.message for finding in found)))
     return replace(condition, message=message[:MAX_MESSAGE_LENGTH], findings=(*condition.findings, *found))

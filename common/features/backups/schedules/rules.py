@@ -9,7 +9,7 @@ import msgspec
 from msgspec import Struct
 
 from common.control.plan import Condition, Delete, Event, Manifest, SpecFinding, Step
-from common.control.verdict import MAX_MESSAGE_LENGTH, failing
+from common.control.verdict import MAX_MESSAGE_LENGTH, failing_condition
 from common.features.backups.api import Destination, ScheduleWithDrill, SnapshotSchedule
 from common.features.backups.coverage import COVERAGE_SHRANK, LOG_DAMAGED
 from common.features.backups.schedules.backup_volumes import volume_problem
@@ -73,7 +73,7 @@ def snapshot_condition[T: SnapshotEntry](
     active = [s for s in schedules if not s.suspend]
     if not problems and not active:
         return None
-    condition = failing(SNAPSHOTS_CONDITION, problems) if problems else _last_result(snapshots, active)
+    condition = failing_condition(SNAPSHOTS_CONDITION, problems) if problems else _last_result(snapshots, active)
     return with_risks(condition, risks)
 
 
@@ -85,7 +85,9 @@ def _last_result[T: SnapshotEntry](snapshots: ObservedSnapshots[T], active: Sequ
     warnings = {s.name: warning for s in active if (warning := retention_warning(snapshots.last_finished_run(s.name)))}
     shrunk = [f"Schedule {name}: {one.note}" for name, one in warnings.items() if one.reason == COVERAGE_SHRANK]
     if shrunk:
-        return failing(SNAPSHOTS_CONDITION, [SpecFinding(COVERAGE_SHRANK, note, error=False) for note in shrunk])
+        return failing_condition(
+            SNAPSHOTS_CONDITION, [SpecFinding(COVERAGE_SHRANK, note, error=False) for note in shrunk]
+        )
     if not warnings:
         return Condition(SNAPSHOTS_CONDITION, "True", "Verified", taken)
     message = "; ".join((taken, *(f"Schedule {name}: {warning.note}" for name, warning in warnings.items())))
@@ -287,7 +289,7 @@ def drill_condition(drills: ObservedDrills, schedules: Sequence[ScheduleWithDril
         if s.drill is not None and (problem := schedule_error(s.drill, s.time_zone))
     ]
     if invalid:
-        return msgspec.structs.replace(failing(DRILL_CONDITION, invalid), status="Unknown")
+        return msgspec.structs.replace(failing_condition(DRILL_CONDITION, invalid), status="Unknown")
     if not any(s.drill is not None for s in schedules):
         return None
     last = drills.last

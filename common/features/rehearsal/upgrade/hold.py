@@ -160,7 +160,7 @@ class UpgradeHold(SpecHold):
         resource = upgrade.releases.resource
         creation, obstacle = self._creation(key, upgrade)
         # An edit that the operator rejects anyway needs no rehearsal.
-        rejection = verdict.rejection(await analyze(resource)) if creation else None
+        rejection = verdict.rejection_finding(await analyze(resource)) if creation else None
         plan = await (analyze(upgrade.without_upgrade) if upgrade.is_blocked else _plan_start(upgrade, analyze))
         if upgrade.is_blocked or upgrade.releases.awaits_deployment:
             plan = replace(plan, accepted_json=upgrade.without_upgrade.spec_json)

@@ -9,7 +9,7 @@ from common.features.backups.formats.manifest import Manifest, Owner
 from common.features.backups.programs.catalog import Catalog
 from common.features.backups.programs.cleanup import abort_uploads
 from common.features.backups.programs.entrypoint import BaseSnapshotRequest
-from common.features.backups.retention import expired
+from common.features.backups.retention import expired_snapshots
 from common.storage.transfer.storage import STREAM_FOLDER, Storage
 from common.text import epoch
 from etcd_operator.stream.jobs.format.store import Segment, StreamStore
@@ -44,8 +44,8 @@ def expired_stream_snapshots(
 
     They never count towards the schedule's limit, so a burst of them displaces no scheduled snapshot.
     """
-    among_own = {manifest.key for manifest in expired(own, count, max_age, now)}
-    return [m for m in own if m.key in among_own or m in expired([*scheduled, m], count, max_age, now)]
+    among_own = {manifest.key for manifest in expired_snapshots(own, count, max_age, now)}
+    return [m for m in own if m.key in among_own or m in expired_snapshots([*scheduled, m], count, max_age, now)]
 
 
 def prune_stream_snapshots(

@@ -11,7 +11,7 @@ from common.features.backups.formats.report import Check
 from common.features.backups.programs.copying import Copier
 from common.sdk import Failure
 from common.storage.failure import CHECKSUM_MISMATCH, OBJECT_ARCHIVED, OBJECT_MISSING, Ignoring
-from common.storage.streams.encryption import SUFFIX
+from common.storage.streams.encryption import ENCRYPTED_SUFFIX
 from common.storage.transfer.parallel import in_parallel, transfer_slot
 from common.storage.transfer.storage import Storage, StoredObject
 from prom_operator.backup.jobs.blocks.index import INDEX_SUFFIX, BlockFile, decode_index, read_index_body
@@ -70,7 +70,7 @@ class BlockCopy:
 
     def _copy_object(self, source: BlockStore, target: BlockStore, file: BlockFile) -> str:
         for stored in source.objects(file):
-            key = target.new_key(file, SUFFIX if stored.key.endswith(SUFFIX) else "")
+            key = target.new_key(file, ENCRYPTED_SUFFIX if stored.key.endswith(ENCRYPTED_SUFFIX) else "")
             if self._copier.object(stored.key, stored.size, key):
                 return key
         raise source.absent(file)

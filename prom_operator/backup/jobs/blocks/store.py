@@ -15,7 +15,7 @@ from common.features.backups.formats.manifest import MANIFEST_SUFFIX
 from common.features.backups.programs.cleanup import snapshot_keys
 from common.sdk import Failure
 from common.storage.failure import CHECKSUM_MISMATCH, OBJECT_MISSING, Ignoring, Unavailable
-from common.storage.streams.encryption import SUFFIX
+from common.storage.streams.encryption import ENCRYPTED_SUFFIX
 from common.storage.transfer.storage import HashingStream, Storage, StoredObject
 from prom_operator.backup.jobs.blocks.index import INDEX_SUFFIX, BlockFile, BlockIndex, decode_index, flat_path
 from prom_operator.backup.jobs.tsdb import BLOCK_NAME, WAL, WBL
@@ -52,7 +52,7 @@ class StoredFile(NamedTuple):
 
     def has_size(self, size: int) -> bool:
         """Whether the object can hold a file of this size. An age header has a random length."""
-        if not self.stored.key.endswith(SUFFIX):
+        if not self.stored.key.endswith(ENCRYPTED_SUFFIX):
             return self.stored.size == size
         return self.stored.size >= _AGE_MIN_HEADER_BYTES + size + size // _AGE_CHUNK_BYTES * _AGE_TAG_BYTES
 

@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 
-from common.storage.runtime.volume_errors import remove
+from common.storage.runtime.volume_errors import remove_path
 from prom_operator.backup.jobs.archive import read_file, write_file
 from prom_operator.backup.jobs.tsdb import WAL, WBL, read_blocks, replay_start, wal_segments, wbl_segments
 from prom_operator.backup.jobs.wal import records
@@ -33,11 +33,11 @@ def merge_heads(data: Path, older: Sequence[Path]) -> None:
         segments = wal_segments(directory)
         _move_samples(data / WBL, [*segments, *wbl_segments(directory)], offset)
         offset = _declare_series(wal, segments, offset)
-        remove(directory)
+        remove_path(directory)
     # These come last, because a server forgets the samples of a series when it is declared again.
     for segment in own:
         segment.rename(_next_segment(wal))
-    remove(data / WAL)
+    remove_path(data / WAL)
     wal.rename(data / WAL)
 
 

@@ -5,7 +5,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from common.kube.quantity import QuantityError, parse, to_bytes, to_millis
+from common.kube.quantity import QuantityError, parse_quantity, to_bytes, to_millis
 from common.resources.fields import Quantity
 
 
@@ -30,4 +30,4 @@ def test_invalid_quantity_is_an_error(quantity: str) -> None:
 
 @given(st.from_regex(r"[0-9]{1,4}(\.[0-9]{1,3})?([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9])?", fullmatch=True))
 def test_every_quantity_that_the_schema_accepts_is_parsed(quantity: str) -> None:
-    assert parse(msgspec.convert(quantity, Quantity)) >= 0
+    assert parse_quantity(msgspec.convert(quantity, Quantity)) >= 0

@@ -13,9 +13,9 @@ from common.limits.memory import (
     GUARANTEED_BYTES,
     MAX_NAMESPACE_BYTES,
     MAX_TOTAL_BYTES,
-    charge,
     decoded_size,
     memory_account,
+    reserve_memory,
 )
 from common.resources.decode import decode
 from tests.support.kube.api_server import ApiServer, until
@@ -25,27 +25,27 @@ from tests.unit.common.control.reconcile.test_controller import KEY, RECONCILED,
 
 def test_accounts_of_a_namespace_share_its_limit_until_they_end():
     with memory_account("a"):
-        charge(MAX_NAMESPACE_BYTES, "pod")
+        reserve_memory(MAX_NAMESPACE_BYTES, "pod")
         with memory_account("a"), pytest.raises(ResponseTooLarge, match="one namespace"):
-            charge(1, "pod")
+            reserve_memory(1, "pod")
     with memory_account("a"):
-        charge(MAX_NAMESPACE_BYTES, "pod")
+        reserve_memory(MAX_NAMESPACE_BYTES, "pod")
 
 
 def test_namespace_keeps_its_guarantee_when_others_use_the_total():
     with memory_account("a"):
-        charge(MAX_NAMESPACE_BYTES, "pod")
+        reserve_memory(MAX_NAMESPACE_BYTES, "pod")
         with memory_account("b"):
-            charge(MAX_TOTAL_BYTES - MAX_NAMESPACE_BYTES, "pod")
+            reserve_memory(MAX_TOTAL_BYTES - MAX_NAMESPACE_BYTES, "pod")
             with memory_account("c"):
-                charge(GUARANTEED_BYTES, "pod")
+                reserve_memory(GUARANTEED_BYTES, "pod")
                 with pytest.raises(ResponseTooLarge, match="other namespaces"):
-                    charge(1, "pod")
+                    reserve_memory(1, "pod")
 
 
 async def test_task_that_outlives_its_account_leaves_no_charge():
     async def poll():
-        charge(MAX_NAMESPACE_BYTES, "pod")
+        reserve_memory(MAX_NAMESPACE_BYTES, "pod")
 
     with memory_account("a"):
         tasks = [asyncio.create_task(poll()) for _ in range(2)]
@@ -71,8 +71,8 @@ def test_estimate_covers_the_decoded_json(value):
 
 async def test_controller_sums_the_responses_of_an_observation_and_reports_the_excess(monkeypatch):
     async def observe(*_):
-        charge(MAX_NAMESPACE_BYTES, "first")
-        charge(1, "second")
+        reserve_memory(MAX_NAMESPACE_BYTES, "first")
+        reserve_memory(1, "second")
 
     monkeypatch.setattr(failure_log, "TRANSIENT_SECONDS", 0)
     api = ApiServer()

@@ -8,11 +8,11 @@ from common.kube.objects import ObjectMeta
 from common.kube.resource import Resource
 from common.resources.kind import MAX_LABEL_LENGTH, InvalidResource
 from common.workload.manifests import owner_reference
-from common.workload.names import MAX_NAME_LENGTH, check_name, labels, selector
+from common.workload.names import MAX_NAME_LENGTH, check_name, selector_labels, standard_labels
 
 
 def test_labels_identify_the_cluster() -> None:
-    assert labels("etcd-operator", "etcd", "EtcdCluster.data.triad.dev", "main") == {
+    assert standard_labels("etcd-operator", "etcd", "EtcdCluster.data.triad.dev", "main") == {
         "app.kubernetes.io/managed-by": "etcd-operator",
         "app.kubernetes.io/name": "etcd",
         "app.kubernetes.io/instance": "main",
@@ -21,7 +21,7 @@ def test_labels_identify_the_cluster() -> None:
 
 
 def test_selectors_are_part_of_the_labels() -> None:
-    assert selector("etcd", "k", "main").items() <= labels("o", "etcd", "k", "main").items()
+    assert selector_labels("etcd", "k", "main").items() <= standard_labels("o", "etcd", "k", "main").items()
 
 
 @pytest.mark.parametrize("name", ["a", "etcd-1", "a" * MAX_NAME_LENGTH])

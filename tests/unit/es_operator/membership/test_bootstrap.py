@@ -10,7 +10,7 @@ from common.kube.objects import ObjectMeta, OwnerReference, RawObject, StatefulS
 from common.kube.objects import PersistentVolumeClaim as KubeClaim
 from common.kube.objects import Pod as KubePod
 from common.kube.resource import CONFIG_MAP, POD, PVC, STATEFUL_SET
-from common.workload.names import APPLICATION as APPLICATION_LABEL
+from common.workload.names import APPLICATION_LABEL
 from es_operator.analyze import analyze
 from es_operator.api.versions import Version
 from es_operator.cluster.calls import DeleteUnstartedMasters

@@ -3,7 +3,7 @@
 import pytest
 from msgspec.structs import replace
 
-from common.control.verdict import rejection
+from common.control.verdict import rejection_finding
 from common.sdk import Apply, Refused
 from es_operator.analyze import analyze
 from es_operator.cluster.calls import SetAwareness
@@ -30,7 +30,7 @@ UNAVAILABLE = [(labels("a", "b", None), "NodeLabelMissing"), (UNREADABLE, "Nodes
 
 
 def rejected(observed):
-    finding = rejection(analyze(observed))
+    finding = rejection_finding(analyze(observed))
     return finding and finding.reason
 
 
@@ -43,8 +43,8 @@ def test_attribute_can_be_added_to_a_running_cluster():
 @pytest.mark.parametrize(("node_labels", "reason"), UNAVAILABLE)
 def test_unavailable_label_is_rejected_before_any_template_changes(node_labels, reason):
     plan = analyze(replaced(asks_for(deployed(spec_of()), ZONED), node_labels=node_labels))
-    assert rejection(plan).reason == reason
-    assert rejection(plan).field == "spec.nodeSets[0].nodeAttributes"
+    assert rejection_finding(plan).reason == reason
+    assert rejection_finding(plan).field == "spec.nodeSets[0].nodeAttributes"
     assert not any(isinstance(step.action, Apply) for step in plan.steps)
 
 

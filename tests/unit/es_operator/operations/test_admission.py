@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from common.control.admission import Operation, OperationType
 from common.control.plan import Apply
 from common.features.backups.schedules.observation import ObservedCronJob, ObservedRun, ObservedSnapshots
-from common.features.rebalance.rules import ANNOTATION
+from common.features.rebalance.rules import REBALANCED_ANNOTATION
 from es_operator.analyze import analyze
 from es_operator.cluster import calls
 from tests.support.es.observations import (
@@ -80,7 +80,10 @@ BEGINNINGS = {
     "upgrade": (asks_for(running(), spec_of(version="8.19.4")), lambda o: applied_versions(o) == {"8.19.4"}),
     "snapshot before an upgrade": (before_upgrade(), admissions),
     "volume move": (before_next_volume(), lambda observed: recorded(observed).draining),
-    "rebalancing": (crowded(rebalancing="Move"), lambda observed: ANNOTATION in analyze(observed).annotations),
+    "rebalancing": (
+        crowded(rebalancing="Move"),
+        lambda observed: REBALANCED_ANNOTATION in analyze(observed).annotations,
+    ),
     "hibernation": (running(spec_of(hibernated=True)), lambda observed: replicas(observed) == [0]),
 }
 

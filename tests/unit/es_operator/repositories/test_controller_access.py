@@ -8,7 +8,7 @@ import pytest
 from common.kube.objects import Job, Pod
 from common.kube.resource import JOB, POD
 from common.text import timestamp
-from common.workload.names import labels
+from common.workload.names import standard_labels
 from es_operator.api import v1, v1_restore, v1_snapshot
 from es_operator.operator import OPERATOR
 from es_operator.workload.names import APPLICATION
@@ -101,7 +101,7 @@ async def test_job_waits_a_while_for_a_pod_that_starts(caches, kind, age, starts
     metadata = {
         "name": "c-es-all-0",
         "namespace": "ns",
-        "labels": labels(OPERATOR.name, APPLICATION, v1.KIND.key, "c"),
+        "labels": standard_labels(OPERATOR.name, APPLICATION, v1.KIND.key, "c"),
         "creationTimestamp": timestamp(caches.world.now - age),
     }
     caches.world.store(POD).put(msgspec.convert({"metadata": metadata}, Pod))

@@ -96,7 +96,7 @@ def test_pvc_that_is_deleted_meanwhile_is_reported():
 
 def last_available_with(observed, pvcs):
     listed = inventory.Inventory("c", "u-1", {"PersistentVolumeClaim": [pvc.name for pvc in pvcs]})
-    return with_annotations(observed, {inventory.ANNOTATION: msgspec.json.encode(listed).decode()})
+    return with_annotations(observed, {inventory.INVENTORY_ANNOTATION: msgspec.json.encode(listed).decode()})
 
 
 def test_node_that_an_earlier_release_added_meanwhile_has_no_pvc_to_miss():

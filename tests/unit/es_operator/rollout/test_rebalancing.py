@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.features.rebalance.rules import ANNOTATION, Imbalance
+from common.features.rebalance.rules import REBALANCED_ANNOTATION, Imbalance
 from es_operator.analyze import analyze
 from es_operator.cluster.calls import RestartNode
 from tests.support.es.observations import (
@@ -40,7 +40,10 @@ def test_attempt_is_recorded_before_a_master_that_is_not_elected_restarts():
 def test_restart_waits_for_the_usual_predicates():
     marked = recorded(crowded(rebalancing="Move"))
     assert next_calls(with_cluster(marked, snapshots=("nightly",))) == []
-    assert ANNOTATION not in analyze(with_cluster(crowded(rebalancing="Move"), health=health("red"))).annotations
+    assert (
+        REBALANCED_ANNOTATION
+        not in analyze(with_cluster(crowded(rebalancing="Move"), health=health("red"))).annotations
+    )
 
 
 def test_pod_that_returns_to_its_node_is_not_restarted_again():

@@ -2,7 +2,7 @@
 
 import pytest
 
-from common.control.verdict import findings
+from common.control.verdict import condition_findings
 from common.sdk import Key, Reason
 from es_operator.api.v1_config import KIND
 from es_operator.config.observation import COMPONENT, SETTING, TEMPLATE, ConfigObservation, Item
@@ -28,7 +28,7 @@ HOSTS = "cluster.routing.allocation.exclude._host"
 def test_item_gets_a_warning(item, body, reasons):
     absent = Reason("ClusterNotReady", "")
     plan = analyze(ConfigObservation(key=Key(KIND.key, "ns", "shop"), desired={item: body}, unavailable=absent))
-    found = [(finding.reason, finding.field, finding.error) for finding in findings(plan.conditions)]
+    found = [(finding.reason, finding.field, finding.error) for finding in condition_findings(plan.conditions)]
     assert found == [(reason, str(item), False) for reason in reasons]
 
 

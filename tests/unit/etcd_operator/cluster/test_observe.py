@@ -15,7 +15,7 @@ from common.kube.lookup import Lookup
 from common.kube.objects import ObjectMeta, Pod, RawObject
 from common.kube.resource import CONFIG_MAP, POD, PVC, SERVICE, STORAGE_CLASS, Resource
 from common.resources.decode import decode
-from common.workload.names import labels
+from common.workload.names import standard_labels
 from etcd_operator.analyze import analyze
 from etcd_operator.api import coreos_v1beta2, v1
 from etcd_operator.client.members import ClusterReport
@@ -41,7 +41,7 @@ async def complaint(waiting: dict[str, Any], ended: dict[str, Any] | None = None
     pod = {
         "metadata": {
             "name": "db-0", "namespace": "default", "uid": "p",
-            "labels": labels("etcd-operator", "etcd", KEY.kind, "db"),
+            "labels": standard_labels("etcd-operator", "etcd", KEY.kind, "db"),
         },
         "status": {
             "phase": "Running", "containerStatuses": [container],
@@ -71,7 +71,11 @@ async def test_stuck_terminating_pod_is_reported_with_advice() -> None:
     there = Cluster()
     there.add(v1.KIND, "db", {"version": "3.6.16"})
     for name, ends in (("db-0", "2026-11-25T09:45:00Z"), ("db-1", "2026-11-25T09:46:30Z")):
-        metadata = {"name": name, "namespace": "default", "labels": labels("etcd-operator", "etcd", KEY.kind, "db")}
+        metadata = {
+            "name": name,
+            "namespace": "default",
+            "labels": standard_labels("etcd-operator", "etcd", KEY.kind, "db"),
+        }
         pod = {"metadata": {**metadata, "deletionTimestamp": ends}, "spec": {"nodeName": "rack-7"}}
         there.world.store(POD).put(msgspec.convert(pod, Pod))
     resource = there.world.resource(KEY)
@@ -254,7 +258,7 @@ class TestRecreatedResource:
         return {
             "metadata": {
                 "name": name, "namespace": "default", "uid": name, "creationTimestamp": self.BEFORE,
-                "ownerReferences": owners, "labels": labels("etcd-operator", "etcd", KEY.kind, "db"),
+                "ownerReferences": owners, "labels": standard_labels("etcd-operator", "etcd", KEY.kind, "db"),
             },
             **fields,
         }  # fmt: skip

@@ -9,7 +9,7 @@ import yaml
 from hypothesis import given
 from hypothesis import strategies as st
 
-from common.control.verdict import findings
+from common.control.verdict import condition_findings
 from etcd_operator.analyze import analyze
 from etcd_operator.live_import.differences import differences
 from etcd_operator.workload.flags import env_var_name
@@ -56,7 +56,7 @@ def test_random_settings_are_on_the_new_pods_or_reported(settings, fields):
     for name in map(env_var_name, settings):
         assert ({"name": name, "value": "300"} in running) != (name in reported)
     assert {prefix + name for name in fields for prefix in ("", "/", "initContainers/")} <= reported
-    assert reported <= {finding.message.partition(":")[0] for finding in findings(plan.conditions)}
+    assert reported <= {finding.message.partition(":")[0] for finding in condition_findings(plan.conditions)}
 
 
 def test_remedies_resolve_the_differences():
@@ -108,4 +108,4 @@ def test_values_are_compared_by_their_meaning(name, theirs, ours, blocks):
 def test_source_without_pods_is_imported_but_not_checked():
     plan = analyze(checking())
     assert plan.steps
-    assert ("SourceNotChecked", False) in [(found.reason, found.error) for found in findings(plan.conditions)]
+    assert ("SourceNotChecked", False) in [(found.reason, found.error) for found in condition_findings(plan.conditions)]

@@ -17,7 +17,7 @@ from common.kube.objects import ObjectMeta, Pod, RawObject
 from common.kube.resource import CONFIG_MAP, POD
 from common.resources.decode import decode
 from common.resources.kind import Kind
-from common.workload.names import labels
+from common.workload.names import standard_labels
 from etcd_operator.api import coreos_v1beta2, coreos_v1beta2_restore, v1, v1_restore
 from etcd_operator.restore.controller import EtcdRestoreObservation, analyze, shape_status
 from etcd_operator.restore.objects import JobContext
@@ -213,7 +213,7 @@ async def test_blocker_is_reported_before_the_snapshot_is_read() -> None:
     hanging = {
         "metadata": {
             "name": "db-1", "namespace": "default", "deletionTimestamp": "2026-11-25T09:00:00Z",
-            "labels": labels("etcd-operator", "etcd", v1.KIND.key, "db"),
+            "labels": standard_labels("etcd-operator", "etcd", v1.KIND.key, "db"),
         },
         "spec": {"nodeName": "rack-7"},
     }  # fmt: skip

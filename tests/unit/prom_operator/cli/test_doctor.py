@@ -2,7 +2,7 @@
 
 import pytest
 
-from common.cli.doctor.permissions import describe
+from common.cli.doctor.permissions import describe_permissions
 from prom_operator.cli.doctor import discovery_permissions
 
 OWN = {"namespaces": {"own_namespace": True}}
@@ -26,4 +26,4 @@ def test_scrape_jobs_and_alertmanagers(discovery, expected):
     jobs = [{"kubernetes_sd_configs": [discovery]}]
     for config in ({"scrape_configs": jobs}, {"alerting": {"alertmanagers": jobs}}):
         needs = discovery_permissions([config, "not a mapping"], "own")
-        assert {scope: describe(needed) for scope, needed in needs.items()} == expected
+        assert {scope: describe_permissions(needed) for scope, needed in needs.items()} == expected

@@ -2,7 +2,7 @@
 
 import pytest
 
-from common.control.verdict import findings
+from common.control.verdict import condition_findings
 from prom_operator.config.errors import ConfigError, ResourceRef
 from tests.support.prom.observations import EVERYTHING, Cluster, prometheus, rules
 
@@ -10,7 +10,7 @@ from tests.support.prom.observations import EVERYTHING, Cluster, prometheus, rul
 def test_field_of_a_skipped_rule_can_have_a_key_that_the_user_chose():
     broken = rules("r", {"alert": "A", "expr": "up == 0", "annotations": {"runbook-url": "{{ nothing }}"}})
     plan = Cluster(prometheus(**EVERYTHING), broken).plan()
-    (finding,) = (found for found in findings(plan.conditions) if found.reason == "InvalidTemplate")
+    (finding,) = (found for found in condition_findings(plan.conditions) if found.reason == "InvalidTemplate")
     assert finding.field == "spec.groups[0].rules[0].annotations.runbook-url"
 
 

@@ -127,4 +127,4 @@ def test_an_edit_is_not_accepted_unchecked_while_the_namespace_is_being_deleted(
 def test_the_records_of_the_core_do_not_reach_owned_objects(kind):
     world = Deployed(kind, storage=STORAGE)
     world.accept()
-    assert accepted_spec.ANNOTATION not in json.dumps(applied(world.next_plan()))
+    assert accepted_spec.ACCEPTED_SPEC_ANNOTATION not in json.dumps(applied(world.next_plan()))

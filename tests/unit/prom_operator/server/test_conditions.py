@@ -180,7 +180,7 @@ def test_spec_in_effect_is_reported_while_an_edit_is_rejected(mistake: dict[str,
     encoded = accepted_spec.spec_to_store(accepted)
     assert encoded
     edited = {**prometheus(later=1, **mistake), "status": accepted_spec.status_with_spec(accepted, {}, encoded, 0)}
-    edited["metadata"]["annotations"] = {accepted_spec.ANNOTATION: encoded}
+    edited["metadata"]["annotations"] = {accepted_spec.ACCEPTED_SPEC_ANNOTATION: encoded}
     assert ignored(edited) == "spec.earlier"
 
 

@@ -2,11 +2,11 @@ from types import SimpleNamespace
 
 from common.cli.doctor.copies import check_leftovers
 from common.workload.copies import COPY_OF
-from common.workload.names import INSTANCE, MANAGED_BY
+from common.workload.names import INSTANCE_LABEL, MANAGED_BY_LABEL
 
 
 def claim(cluster, **annotations):
-    labels = {MANAGED_BY: "etcd-operator", INSTANCE: cluster}
+    labels = {MANAGED_BY_LABEL: "etcd-operator", INSTANCE_LABEL: cluster}
     return {"metadata": {"name": f"data-{cluster}-0", "labels": labels, "annotations": annotations}}
 
 

@@ -7,7 +7,7 @@ import re
 import pytest
 
 from common.cli.applications import applications
-from common.cli.doctor.survey import fields
+from common.cli.doctor.survey import all_fields
 from common.cli.report.redaction import Redactor
 from common.resources.schema import structural_schema
 
@@ -25,7 +25,7 @@ def redacted(spec, schema=None, redactor=None):
 
 def test_every_declared_string_that_may_be_a_credential_is_withheld():
     """A new field with such a name fails here until the allowlist or this test knows it."""
-    maps = [v for kind in KINDS for name, v in fields(structural_schema(kind.spec)) if name == "properties"]
+    maps = [v for kind in KINDS for name, v in all_fields(structural_schema(kind.spec)) if name == "properties"]
     strings = {name for found in maps for name, schema in found.items() if schema.get("type") == "string"}
     suspicious = {n for n in strings if re.search("(?i)pass|secret|token|key|cred|auth", n)}
     schema = {"properties": {name: {"type": "string"} for name in suspicious}}

@@ -6,7 +6,7 @@ from common.cli.status.causes import Events
 from common.cli.status.explain import blocker_data
 from common.cli.status.overview import summarize
 from common.cli.status.render import detail_lines, overview_lines, why_lines
-from common.cli.status.state import Finding, cluster_state
+from common.cli.status.state import ReportedCondition, cluster_state
 from common.cli.terminal import plain
 from etcd_operator.cli.status import facts
 from tests.support.cli.samples import CREATED, sample
@@ -153,6 +153,6 @@ def test_suggested_command_names_the_cluster_of_the_resource(kind, spec, reason,
     kinds = (*etcd.application.feature("status").RUN_KINDS, etcd.application.user)
     found = {"metadata": etcd.object["metadata"] | {"name": "one"}, "spec": {"clusterName": "db", **spec}}
     resource = Cluster(etcd.application, next(k for k in kinds if k.resource.kind == kind), found)
-    blocker = blocker_data(resource, Finding(reason, "The message of any release"), Events([]))
+    blocker = blocker_data(resource, ReportedCondition(reason, "The message of any release"), Events([]))
     assert command in blocker["remedy"]
     assert blocker["message"] == "The message of any release"

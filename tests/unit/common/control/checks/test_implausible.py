@@ -75,7 +75,7 @@ def reconcile(cluster, manifest):
     stored = cluster.world.resource(key)
     status = build_status(cluster.operator, stored, planned, cluster.time)
     spec = accepted_spec.spec_to_store(stored)
-    metadata = manifest["metadata"] | {"annotations": {accepted_spec.ANNOTATION: spec}}
+    metadata = manifest["metadata"] | {"annotations": {accepted_spec.ACCEPTED_SPEC_ANNOTATION: spec}}
     return manifest | {"metadata": metadata, "status": accepted_spec.status_with_spec(stored, status, spec, 0)}
 
 

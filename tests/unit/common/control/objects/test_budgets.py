@@ -15,7 +15,7 @@ from common.workload.manifests import disruption_budget
 from es_operator.operator import OPERATOR
 
 KEY = Key(OPERATOR.kinds[0].key, "default", "db")
-LABELS = {names.KIND: KEY.kind, names.INSTANCE: "db"}
+LABELS = {names.KIND_LABEL: KEY.kind, names.INSTANCE_LABEL: "db"}
 APPLY = Step(Apply(disruption_budget({"name": "db", "namespace": "default"}, LABELS, 1)), "Applying")
 
 

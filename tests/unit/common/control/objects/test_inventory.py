@@ -7,7 +7,7 @@ from tests.support.vault.builders import plan_of, resource, world_with
 from tests.support.vault.operator import VAULT
 
 PVC = PersistentVolumeClaim(metadata=ObjectMeta(name="data-db-0", namespace="a"))
-LISTED = {inventory.ANNOTATION: inventory.encode(resource(VAULT, uid="old"), [(PVC_RESOURCE, PVC)])}
+LISTED = {inventory.INVENTORY_ANNOTATION: inventory.encode(resource(VAULT, uid="old"), [(PVC_RESOURCE, PVC)])}
 
 
 async def test_an_imported_resource_creates_nothing_until_its_objects_are_back():
@@ -23,7 +23,12 @@ async def test_an_imported_resource_creates_nothing_until_its_objects_are_back()
 
 @pytest.mark.parametrize(
     ("metadata", "age"),
-    [({}, 120), ({"uid": "old"}, 0), ({"name": "clone"}, 0), ({"annotations": {inventory.ANNOTATION: "{"}}, 0)],
+    [
+        ({}, 120),
+        ({"uid": "old"}, 0),
+        ({"name": "clone"}, 0),
+        ({"annotations": {inventory.INVENTORY_ANNOTATION: "{"}}, 0),
+    ],
     ids=["timeout", "not imported", "renamed copy", "corrupt annotation"],
 )
 async def test_other_resources_do_not_wait_for_an_import(metadata, age):

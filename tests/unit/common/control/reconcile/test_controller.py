@@ -25,7 +25,7 @@ from common.kube.informer import Watch
 from common.kube.objects import RawObject
 from common.kube.resource import CONFIG_MAP, SERVICE
 from common.resources.decode import decode
-from common.workload.names import MANAGED_BY
+from common.workload.names import MANAGED_BY_LABEL
 from tests.support.kube.api_server import ApiServer, config_map, until
 from tests.support.kube.in_memory import NOW
 from tests.toy.operator import BOX, OLD_BOX, OPERATOR, Ring, rung
@@ -103,7 +103,7 @@ async def test_a_recreated_resource_replaces_the_cached_one() -> None:
 async def test_a_resource_that_adopts_objects_does_not_overwrite_one_that_the_cache_lacks() -> None:
     """After an import, the resource has no status, and a ConfigMap may hold state that cannot be rebuilt."""
     api = ApiServer()
-    labels = {MANAGED_BY: OPERATOR.name, "triad.dev/kind": BOX.key}
+    labels = {MANAGED_BY_LABEL: OPERATOR.name, "triad.dev/kind": BOX.key}
 
     def manifest(name: str, state: str, **metadata: Any) -> dict[str, Any]:
         found = config_map(name, state=state)

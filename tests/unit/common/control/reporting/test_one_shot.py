@@ -4,7 +4,7 @@ import pytest
 from common.control.reporting import one_shot
 from common.kube.objects import ObjectMeta, PersistentVolumeClaim, RawObject
 from common.kube.resource import CONFIG_MAP, PVC
-from common.workload.names import INSTANCE
+from common.workload.names import INSTANCE_LABEL
 from tests.support.vault.builders import plan_of, resource, world_with
 from tests.support.vault.operator import LEGACY_RESTORE, RESTORE, SNAPSHOT, VAULT
 
@@ -41,18 +41,18 @@ async def test_a_record_cannot_plant_an_unfinished_status():
 async def test_a_restore_exported_while_running_is_blocked_until_confirmed():
     annotations = exported(RESTORE, {"phase": "Running"})
     assert await outcome(resource(RESTORE, annotations=annotations)) == "Imported"
-    assert await outcome(resource(RESTORE, annotations={**annotations, one_shot.RUN: "2"})) == "runs"
+    assert await outcome(resource(RESTORE, annotations={**annotations, one_shot.RUN_ANNOTATION: "2"})) == "runs"
 
 
 async def test_an_imported_confirmation_is_ignored():
-    annotations = exported(RESTORE, {"phase": "Running"}, **{one_shot.RUN: "2"})
+    annotations = exported(RESTORE, {"phase": "Running"}, **{one_shot.RUN_ANNOTATION: "2"})
     assert await outcome(resource(RESTORE, annotations=annotations)) == "Imported"
 
 
 async def test_a_confirmation_added_after_the_run_does_not_repeat_it():
     finished = {"phase": "Succeeded"}
-    earlier = resource(RESTORE, uid="old", annotations={**exported(RESTORE, finished), one_shot.RUN: "2"})
-    annotations = {one_shot.RUN: "2", one_shot.ANNOTATION: one_shot.annotation(earlier, finished)}
+    earlier = resource(RESTORE, uid="old", annotations={**exported(RESTORE, finished), one_shot.RUN_ANNOTATION: "2"})
+    annotations = {one_shot.RUN_ANNOTATION: "2", one_shot.ANNOTATION: one_shot.annotation(earlier, finished)}
     assert await outcome(resource(RESTORE, annotations=annotations)) == "Succeeded"
 
 
@@ -71,7 +71,7 @@ async def test_the_history_blocks_only_while_there_is_data_to_overwrite():
     world = with_history(world_with(restore), restore)
     assert await outcome(restore, world) == "runs"
     world.store(PVC).put(
-        PersistentVolumeClaim(metadata=ObjectMeta(name="data-db-0", namespace="a", labels={INSTANCE: "db"}))
+        PersistentVolumeClaim(metadata=ObjectMeta(name="data-db-0", namespace="a", labels={INSTANCE_LABEL: "db"}))
     )
     assert await outcome(restore, world) == "AlreadyRestored"
     assert not one_shot.may_run(restore, world)

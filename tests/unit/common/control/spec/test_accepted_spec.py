@@ -48,7 +48,9 @@ async def test_an_annotation_is_a_fallback_only_if_the_status_vouches_for_it(ann
         return accepted_spec.spec_to_store(resource(FOREIGN, {"size": size}))
 
     status = accepted_spec.status_with_spec(resource(FOREIGN), {}, encoded(3), 0)
-    edited = resource(FOREIGN, {"size": 4}, status, annotations={accepted_spec.ANNOTATION: encoded(annotated)})
+    edited = resource(
+        FOREIGN, {"size": 4}, status, annotations={accepted_spec.ACCEPTED_SPEC_ANNOTATION: encoded(annotated)}
+    )
     assert replicas(await plan_of(edited)) == expected
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from common.control.spec.retained import Retained, outdated_owners, protected, retained_by
+from common.control.spec.retained import Retained, outdated_owners, protect_retained, retained_by
 from common.kube.objects import ObjectMeta, OwnerReference
 
 STATEFUL_SET = OwnerReference("apps/v1", "StatefulSet", "db", "set")
@@ -32,10 +32,10 @@ def pod(*arguments):
 
 
 def test_limits_are_raised_or_removed_but_never_added():
-    assert protected(pod("--keep=2", "--x=1"), retained_by(pod("--keep=10"))) == pod("--keep=10", "--x=1")
-    assert protected(pod("--keep=2"), retained_by(pod("--keep=1"))) == pod("--keep=2")
-    assert protected(pod("--keep=2"), retained_by(pod("--max-age=60"))) == pod()
+    assert protect_retained(pod("--keep=2", "--x=1"), retained_by(pod("--keep=10"))) == pod("--keep=10", "--x=1")
+    assert protect_retained(pod("--keep=2"), retained_by(pod("--keep=1"))) == pod("--keep=2")
+    assert protect_retained(pod("--keep=2"), retained_by(pod("--max-age=60"))) == pod()
 
 
 def test_workload_of_a_removed_schedule_is_unchanged():
-    assert protected(pod("--keep=2"), Retained()) == pod("--keep=2")
+    assert protect_retained(pod("--keep=2"), Retained()) == pod("--keep=2")

@@ -33,8 +33,8 @@ def certificates(ca=CA, annotations=None, *, all_trust=True, at_rest=True, stale
 
 
 def test_a_requested_rotation_is_listed_before_the_members_are_at_rest():
-    assert lifecycle.operation(certificates()) is None
-    rotation = lifecycle.operation(certificates(CA, REQUEST, at_rest=False))
+    assert lifecycle.rotation_operation(certificates()) is None
+    rotation = lifecycle.rotation_operation(certificates(CA, REQUEST, at_rest=False))
     assert (rotation.started, rotation.obstacle) == (False, "healthy members with no restart pending")
 
 
@@ -48,13 +48,15 @@ def test_a_requested_rotation_is_listed_before_the_members_are_at_rest():
     ],
 )
 def test_only_some_rotations_ignore_a_closed_window(declared, exemptions):
-    assert lifecycle.operation(declared).exemptions == exemptions
+    assert lifecycle.rotation_operation(declared).exemptions == exemptions
 
 
 def test_a_rotation_starts_only_if_it_is_admitted():
     declared = certificates(CA, REQUEST)
-    assert lifecycle.steps(declared, lambda change: False) == ()
-    assert [step.action for step in lifecycle.steps(declared, lambda change: True)] == [RotateCa("db-ca", "a", "1")]
+    assert lifecycle.admitted_certificate_steps(declared, lambda change: False) == ()
+    assert [step.action for step in lifecycle.admitted_certificate_steps(declared, lambda change: True)] == [
+        RotateCa("db-ca", "a", "1")
+    ]
 
 
 @pytest.mark.parametrize(
@@ -70,10 +72,10 @@ def test_a_rotation_starts_only_if_it_is_admitted():
 )
 def test_a_started_rotation_waits_for_the_members(members, message):
     declared = certificates(ROTATING, **members)
-    assert lifecycle.operation(declared).started
+    assert lifecycle.rotation_operation(declared).started
     assert [reason.message for reason in lifecycle.await_rotation(declared).reasons] == [message]
 
 
 def test_the_overlap_is_no_operation():
     declared = certificates(replace(ROTATING, issuing="b"), all_trust=False)
-    assert (lifecycle.operation(declared), lifecycle.await_rotation(declared)) == (None, None)
+    assert (lifecycle.rotation_operation(declared), lifecycle.await_rotation(declared)) == (None, None)

@@ -83,7 +83,7 @@ async def test_overlap_is_a_warning_and_no_operation(db):
     db.trusts["db-1"] = "down"
     observed = await db.see()
     assert (ca_operation(observed), await_ca_rotation(observed)) == (None, None)
-    (finding,) = verdict.findings([(await reported(db))[0]])
+    (finding,) = verdict.condition_findings([(await reported(db))[0]])
     assert not finding.error
 
 

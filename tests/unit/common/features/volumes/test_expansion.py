@@ -2,7 +2,7 @@
 
 import pytest
 
-from common.features.volumes.expansion import expand, operation
+from common.features.volumes.expansion import expand, expansion_operation
 from common.features.volumes.observation import Usage, Volumes
 from tests.support.volumes import FIXED, GI, group, moving, nearly_full
 
@@ -34,7 +34,7 @@ def test_pending_expansion_is_awaited_and_reported(type_, code):
 
 def test_request_that_the_spec_has_withdrawn_delays_nothing():
     assert expansions(Volumes(groups=[group((800, 8), 8, size=16)])) == {"db-1": "16Gi"}
-    assert operation(Volumes(groups=[group((800, 8), 8)]), stopped=False) is None
+    assert expansion_operation(Volumes(groups=[group((800, 8), 8)]), stopped=False) is None
 
 
 @pytest.mark.parametrize("first", [8, (16, 8)])
@@ -129,5 +129,5 @@ def test_new_volume_gets_the_size_of_its_predecessor(max_size, expected):
     ],
 )
 def test_operation_names_its_obstacle(volumes, stopped, obstacle):
-    found = operation(volumes, stopped=stopped)
+    found = expansion_operation(volumes, stopped=stopped)
     assert (found.description, found.obstacle) == ("the expansion of PVC db-0", obstacle)

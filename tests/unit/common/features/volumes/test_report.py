@@ -2,7 +2,7 @@
 
 import pytest
 
-from common.control.verdict import findings
+from common.control.verdict import condition_findings
 from common.features.volumes.moves import move_problem
 from common.features.volumes.observation import StorageClasses, Volumes
 from common.features.volumes.report import report
@@ -12,7 +12,7 @@ MISSING = StorageClasses(missing=frozenset({"fast"}))
 
 
 def verdict(volumes):
-    return [(finding.reason, finding.error) for finding in findings(report(volumes).conditions)]
+    return [(finding.reason, finding.error) for finding in condition_findings(report(volumes).conditions)]
 
 
 @pytest.mark.parametrize(

@@ -140,7 +140,7 @@ def test_a_server_of_an_earlier_release_keeps_what_it_has(kind, evidence):
     world.edit(storage=None)
     if evidence == "accepted spec":
         world.accept()
-    assert (accepted_spec.ANNOTATION in world.annotations) == (evidence == "accepted spec")
+    assert (accepted_spec.ACCEPTED_SPEC_ANNOTATION in world.annotations) == (evidence == "accepted spec")
     assert world.next_plan().annotations[ANNOTATION] == "none"
     world.annotate({ANNOTATION: "none"})
     world.orphan_pods()

@@ -81,7 +81,7 @@ def test_an_alertmanager_says_that_it_waits_for_its_silences(readings, obstacle)
 def test_a_pvc_that_is_deleted_during_hibernation_is_reported():
     world = hibernated()
     recorded = inventory.encode(world.world.resource(world.key), world.operator.state(world.key, world.world))
-    world.annotate({inventory.ANNOTATION: recorded})
+    world.annotate({inventory.INVENTORY_ANNOTATION: recorded})
     assert "Degraded" not in [item.type for item in world.edit(replicas=3).conditions]
     pvc = world.delete_pvc()
     world.remove_pvc(pvc)

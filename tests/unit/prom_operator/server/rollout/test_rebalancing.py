@@ -7,7 +7,7 @@ import pytest
 
 from common.cli.features.forecast import Edit
 from common.control.plan import Delete
-from common.features.rebalance.rules import ANNOTATION
+from common.features.rebalance.rules import REBALANCED_ANNOTATION
 from common.kube.resource import POD
 from prom_operator.cli.forecast import forecast
 from tests.support.prom.deployed import CLOSED, SPECS, Deployed, actions, condition
@@ -50,7 +50,7 @@ def deleted(plan):
 
 def test_by_default_a_crowded_node_is_only_reported():
     plan = placed().next_plan()
-    assert (condition(plan, "Balanced").reason, plan.annotations.get(ANNOTATION)) == ("NodeCrowded", None)
+    assert (condition(plan, "Balanced").reason, plan.annotations.get(REBALANCED_ANNOTATION)) == ("NodeCrowded", None)
 
 
 @pytest.mark.parametrize("world", [{"nodes": "ab"}, {"free": ""}, {"nodes": "abab", "shards": 2}])
@@ -63,7 +63,9 @@ def test_one_pod_is_restarted_once_after_the_attempt_is_recorded(kind):
     world = placed(kind=kind)
     plan = world.annotate(MOVE)
     assert deleted(plan) == []
-    assert deleted(world.annotate({ANNOTATION: plan.annotations[ANNOTATION]})) == [f"{world.name}-1"]
+    assert deleted(world.annotate({REBALANCED_ANNOTATION: plan.annotations[REBALANCED_ANNOTATION]})) == [
+        f"{world.name}-1"
+    ]
     pod = world.pods[f"{world.name}-1"]
     world.put({**pod, "metadata": {**pod["metadata"], "uid": "on-the-same-node"}})
     assert deleted(world.next_plan()) == []
@@ -72,7 +74,7 @@ def test_one_pod_is_restarted_once_after_the_attempt_is_recorded(kind):
 def test_the_restart_waits_for_the_window():
     plan = placed().annotate(MOVE | CLOSED)
     assert "off node a" in condition(plan, "MaintenancePending").message
-    assert (plan.annotations.get(ANNOTATION), condition(plan, "Reconciled").status) == (None, "True")
+    assert (plan.annotations.get(REBALANCED_ANNOTATION), condition(plan, "Reconciled").status) == (None, "True")
 
 
 @pytest.mark.parametrize(

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from common.cli.preview.retention import retention_losses
 from common.control.plan import Apply, Delete
-from common.control.spec.retained import Retained, protected
+from common.control.spec.retained import Retained, protect_retained
 from common.features.backups.api import SnapshotSchedule
 from common.features.backups.schedules.limits import schedule_limits
 from common.kube.objects import CronJob
@@ -150,6 +150,6 @@ def keeping(count):
 async def test_a_longer_retention_protects_in_every_state_and_a_shorter_one_is_predicted():
     there = Cluster()
     manifest = cron_job(await there.plan(add(there)))
-    assert "--keep=7" in str(protected(manifest, Retained(backups=schedule_limits(keeping(7)))))
+    assert "--keep=7" in str(protect_retained(manifest, Retained(backups=schedule_limits(keeping(7)))))
     (loss,) = retention_losses("EtcdCluster", "db", keeping(3), keeping(2))
     assert "the copy of schedule hourly deletes its snapshots beyond the newest 2" in str(loss)

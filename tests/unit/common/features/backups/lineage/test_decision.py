@@ -5,7 +5,7 @@ from msgspec.structs import replace
 
 from common.features.backups.coverage import Coverage, Part
 from common.features.backups.formats.listing import CORRUPT, PARTIAL
-from common.features.backups.lineage.decision import Action, Intent, decide, latest, pieces
+from common.features.backups.lineage.decision import Action, Intent, decide, decide_latest, pieces
 from common.features.backups.lineage.earlier_formats import derived_branches
 from common.features.backups.lineage.model import Branch, OwnerRecord
 from tests.support.lineage.records import at, backup, branch, holding, owner
@@ -107,8 +107,8 @@ def test_owner_marker_of_a_release_without_records_gives_the_ancestry():
 
 def test_running_cluster_gets_its_own_latest_backup_and_not_that_of_its_copy():
     inventory = holding(backup("a", 1), branch("b", 2, "a", 1), backup("b", 3))
-    assert latest(inventory, "a").sources[0].newest.name == "a-1"
-    assert latest(inventory, "new").sources[0].newest.name == "b-3"
+    assert decide_latest(inventory, "a").sources[0].newest.name == "a-1"
+    assert decide_latest(inventory, "new").sources[0].newest.name == "b-3"
 
 
 def test_late_write_to_the_old_primary_does_not_make_its_promoted_standby_follow_again():

@@ -5,7 +5,7 @@ import pytest
 
 from common.features.backups.programs.list_program import search_result
 from common.features.backups.recovery.rules import report_search
-from common.features.backups.recovery.search import Application, BackupSearch, Location, SearchJob
+from common.features.backups.recovery.search import BackupSearch, Location, SearchDriver, SearchJob
 from common.sdk import Destination, JobSettings
 from tests.support.lineage.records import at, backup, branch, holding
 from tests.unit.common.features.backups.recovery.test_search import Scenario
@@ -81,7 +81,7 @@ def test_named_source_does_not_hide_the_backups_of_the_cluster_that_it_filled_be
     location = Location("daily", Destination(bucket="backups"), "ns/db", {}, {}, JobSettings())
     job = SearchJob(uid="job", ended=1, result=search_result(holding(*records), "ns/db"))
     search = BackupSearch(locations={"job": location}, jobs={"job": job}, ancestry=branch("c", 4, "a", 1).ancestry)
-    (condition,) = report_search(search, Application(package="db", reference="db"), "data").conditions
+    (condition,) = report_search(search, SearchDriver(package="db", reference="db"), "data").conditions
     assert condition.reason == reason
 
 

@@ -12,7 +12,7 @@ from common.control.spec import accepted_spec
 from common.kube.objects import StatefulSet
 from common.kube.resource import STATEFUL_SET
 from common.resources.decode import decode
-from common.workload.names import labels
+from common.workload.names import standard_labels
 from etcd_operator.api import v1, v1_rehearsal
 from etcd_operator.operator import OPERATOR
 
@@ -30,7 +30,7 @@ def world_with(edit=NEW, *, accepted=OLD, deployed=OLD, status=None):
     spec = {"rehearsal": {"beforeUpgrade": True, "check": CHECK}, **edit}
     cluster = {"metadata": META, "spec": spec, "status": {"lastAcceptedSpec": stored, **(status or {})}}
     world.custom[KEY.kind].put(decode(v1.KIND, cluster))
-    own = labels(OPERATOR.name, "etcd", KEY.kind, "db")
+    own = standard_labels(OPERATOR.name, "etcd", KEY.kind, "db")
     meta = {**META, "labels": own, "annotations": {"triad.dev/etcd-version": deployed["version"]}}
     world.store(STATEFUL_SET).put(msgspec.convert({"metadata": meta}, StatefulSet))
     return world

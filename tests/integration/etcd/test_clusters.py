@@ -126,6 +126,8 @@ def test_a_missing_secret_is_waited_for_and_named(etcds: Etcds) -> None:
 def test_volume_move_waits_for_a_quorum(etcds: Etcds) -> None:
     etcds.create("volumes", size=1, version="3.6.16", storage={"size": "2Gi", "storageClassName": MANUAL_CLASS})
     made = etcds.complete("volumes")["StatefulSet/volumes"]["metadata"]["uid"]
+    other_class = {"metadata": {"name": "another"}, "provisioner": "example.com/disks"}
+    etcds.cluster.apply({"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", **other_class})
 
     def recorded():
         return etcds.read("volumes")["metadata"]["annotations"].get("triad.dev/volume-moves", "")

@@ -187,6 +187,7 @@ nav:
       - Run the example: repository/deploy/examples/postgres/README.md
       - Recover an application: sdk/recovery.md
       - Add rehearsals: sdk/rehearsal.md
+      - Build on the engine: sdk/engine.md
       - Test an operator: sdk/testing.md
   - Limits:
       - Limits: limits.md

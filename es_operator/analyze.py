@@ -8,13 +8,11 @@ from typing import override
 
 from msgspec.structs import replace
 
-from common.control.combine import combine
-from common.control.plan import as_remediation, in_lane
-from common.engine.application import Application, Cluster, Outcome, State
-from common.engine.pipeline import plan_cluster
-from common.features.certificates.lifecycle import Certificates
-from common.features.volumes.observation import Volumes
 from common.sdk import Apply, Gate, OperationType, Plan, Reason, Step, apply_all, wait
+from common.sdk.certificates import Certificates
+from common.sdk.control import as_remediation, in_lane
+from common.sdk.engine import Application, Cluster, Outcome, State, combine, plan_cluster
+from common.sdk.volumes import Volumes
 from es_operator.auth.rules import await_password, load_users, sync_mounted_secrets, user_steps
 from es_operator.backup.schedules import elasticsearch_backups, repository_steps
 from es_operator.cluster import report, status, validation

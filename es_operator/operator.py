@@ -2,12 +2,10 @@
 
 from __future__ import annotations
 
-from common.control.operator import owned_state
-from common.engine.operator import with_shared_features
-from common.kube import informer
-from common.kube import resource as kinds
-from common.kube.objects import Deployment
 from common.sdk import (
+    CONFIG_MAP,
+    PVC,
+    SECRET,
     Object,
     Operator,
     RawObject,
@@ -16,6 +14,9 @@ from common.sdk import (
     Watch,
     watch_owned,
 )
+from common.sdk.control import owned_state
+from common.sdk.engine import with_shared_features
+from common.sdk.kube import DEPLOYMENT, NETWORK_POLICY, NODE, STORAGE_CLASS, Deployment, fallback_unknown
 from es_operator.analyze import analyze
 from es_operator.api import v1_config, v1_restore, v1_snapshot
 from es_operator.api.upgrade_policy import UPGRADE_POLICY
@@ -51,17 +52,17 @@ _DECLARED = Operator(
     name=NAME,
     kinds=ROLES.kinds,
     watches=(
-        watch_owned(NAME, kinds.DEPLOYMENT, Deployment),
-        watch_owned(NAME, kinds.NETWORK_POLICY, RawObject),
-        Watch(kinds.STORAGE_CLASS, StorageClass, fallback=informer.fallback_unknown),
-        Watch(CSI_DRIVER, Object, only_metadata=True, fallback=informer.fallback_unknown),
-        Watch(kinds.NODE, Object, only_metadata=True, fallback=informer.fallback_unknown),
+        watch_owned(NAME, DEPLOYMENT, Deployment),
+        watch_owned(NAME, NETWORK_POLICY, RawObject),
+        Watch(STORAGE_CLASS, StorageClass, fallback=fallback_unknown),
+        Watch(CSI_DRIVER, Object, only_metadata=True, fallback=fallback_unknown),
+        Watch(NODE, Object, only_metadata=True, fallback=fallback_unknown),
     ),
     observe=ROLES.observe,
     analyze=ROLES.analyze,
     act=ROLES.act,
     affected=affected_keys,
-    state=owned_state(kinds.PVC, kinds.SECRET, kinds.CONFIG_MAP),
+    state=owned_state(PVC, SECRET, CONFIG_MAP),
     on_shutdown=enable_allocation_on_shutdown,
     retained=retained,
     blocker=cached_blocker,

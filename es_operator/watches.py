@@ -4,13 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from common.control.reconcile.references import ReferenceIndex
-from common.features.backups.schedules.observation import ON_DEMAND_LABEL
-from common.features.backups.schedules.observe import pending_resource_keys
-from common.helm.record import RECORD_PREFIX
-from common.kube.resource import NODE, STORAGE_CLASS
 from common.sdk import JOB, POD, SECRET, CustomResource, Key, Object, Resource, World
-from common.workload.names import MANAGED_BY_LABEL
+from common.sdk.backups import ON_DEMAND_LABEL, pending_resource_keys
+from common.sdk.control import ReferenceIndex
+from common.sdk.helm import RECORD_PREFIX
+from common.sdk.kube import NODE, STORAGE_CLASS
+from common.sdk.workload import MANAGED_BY_LABEL
 from es_operator.api import v1_restore, v1_snapshot
 from es_operator.api.secret_references import referenced_secrets
 from es_operator.cluster.environment import CSI_DRIVER

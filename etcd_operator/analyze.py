@@ -9,15 +9,12 @@ from typing import override
 
 from msgspec.structs import replace
 
-from common.control.combine import combine
-from common.control.objects.closed_service import ServiceState
-from common.control.plan import as_remediation, in_lane
-from common.engine.application import Application, Cluster, Outcome, State
-from common.engine.pipeline import plan_cluster
-from common.features.certificates.lifecycle import Certificates
-from common.features.volumes.observation import Volumes
-from common.kube.resource import DEPLOYMENT
 from common.sdk import Apply, Call, Gate, OperationType, Plan, Reason, Refused, Step
+from common.sdk.certificates import Certificates
+from common.sdk.control import ServiceState, as_remediation, in_lane
+from common.sdk.engine import Application, Cluster, Outcome, State, combine, plan_cluster
+from common.sdk.kube import DEPLOYMENT
+from common.sdk.volumes import Volumes
 from etcd_operator.auth import opening
 from etcd_operator.auth.rules import sync_auth, validate_auth, warn_operator_denied
 from etcd_operator.backup.rules import etcd_backups

@@ -5,13 +5,6 @@ from __future__ import annotations
 from functools import partial
 from typing import Any
 
-from common.control.metrics import CLUSTER_METRICS
-from common.engine.operator import with_shared_features
-from common.features.rehearsal.reconciler import rehearsal_reconciler
-from common.features.users.reconciler import user_reconciler
-from common.kube import informer
-from common.kube import resource as kinds
-from common.kube.objects import Deployment
 from common.sdk import (
     CustomResource,
     Object,
@@ -21,6 +14,11 @@ from common.sdk import (
     Watch,
     watch_owned,
 )
+from common.sdk.control import CLUSTER_METRICS
+from common.sdk.engine import with_shared_features
+from common.sdk.kube import CERTIFICATE, CRD, DEPLOYMENT, POD_MONITOR, Deployment, fallback_crds
+from common.sdk.rehearsal import rehearsal_reconciler
+from common.sdk.users import user_reconciler
 from etcd_operator.analyze import analyze
 from etcd_operator.api import (
     coreos_v1beta1,
@@ -51,7 +49,7 @@ from etcd_operator.workload.names import OPERATOR as NAME
 
 CLUSTER_METRICS.add_gauges(SPACE_METRIC_HELP | STANDBY_METRIC_HELP)
 
-_OPTIONAL_KINDS = (kinds.POD_MONITOR, kinds.CERTIFICATE)
+_OPTIONAL_KINDS = (POD_MONITOR, CERTIFICATE)
 _STATUS_CONVERTERS = {
     coreos_v1beta1.KIND.key: coreos_v1beta1.shape_status,
     coreos_v1beta2.KIND.key: coreos_v1beta2.shape_status,
@@ -79,8 +77,8 @@ _DECLARED = Operator(
     name=NAME,
     kinds=ROLES.kinds,
     watches=(
-        watch_owned(NAME, kinds.DEPLOYMENT, Deployment),
-        Watch(kinds.CRD, Object, only_metadata=True, fallback=partial(informer.fallback_crds, _OPTIONAL_KINDS)),
+        watch_owned(NAME, DEPLOYMENT, Deployment),
+        Watch(CRD, Object, only_metadata=True, fallback=partial(fallback_crds, _OPTIONAL_KINDS)),
     ),
     observe=ROLES.observe,
     analyze=ROLES.analyze,

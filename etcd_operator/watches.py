@@ -7,11 +7,10 @@ from typing import Any
 
 from msgspec import Struct
 
-from common.control.reconcile.references import ReferenceIndex
-from common.features.backups.schedules.observation import ON_DEMAND_LABEL
-from common.features.backups.schedules.observe import pending_resource_keys
-from common.kube.resource import CRD
 from common.sdk import JOB, POD, SECRET, SERVICE, STATEFUL_SET, CustomResource, Key, Resource, World
+from common.sdk.backups import ON_DEMAND_LABEL, pending_resource_keys
+from common.sdk.control import ReferenceIndex
+from common.sdk.kube import CRD
 from etcd_operator.api import coreos_v1beta2_backup, v1_snapshot
 from etcd_operator.api.hub import spec_of
 from etcd_operator.backup.observe_requests import legacy_backups

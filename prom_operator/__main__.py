@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from common.control.commands.entry_point import run_package
 from common.sdk import JobCommand
+from common.sdk.control import run_package
 
 PROGRAMS = (
     JobCommand(

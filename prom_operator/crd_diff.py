@@ -10,11 +10,11 @@ from pathlib import Path
 import msgspec
 import yaml
 
-from common.control.commands.plan_command import print_error, write_output
-from common.kube.resource import CRD
-from common.resources.decode import format_validation_error
 from common.sdk import Refused
-from common.workload.yaml_loader import Loader
+from common.sdk.control import print_error, write_output
+from common.sdk.kube import CRD
+from common.sdk.resources import format_validation_error
+from common.sdk.workload import Loader
 from prom_operator.api.drift import CrdSpec, Difference, differences
 from prom_operator.api.ignored import SHAPES
 from prom_operator.api.v1 import PROMETHEUS

@@ -10,10 +10,10 @@ import re
 from collections.abc import Sequence
 from contextlib import suppress
 
-from common.control.commands.flags import add_flag, add_switch
-from common.kube.quantity import QuantityError, parse_quantity
-from common.resources.fields import SUBDOMAIN_PATTERN
 from common.sdk import Flags
+from common.sdk.control import add_flag, add_switch
+from common.sdk.kube import QuantityError, parse_quantity
+from common.sdk.resources import SUBDOMAIN_PATTERN
 from prom_operator.api.shared import LabelSelector, SelectorRequirement
 from prom_operator.kubelet.flags import add_kubelet_flags, read_kubelet_flags
 from prom_operator.settings import DEFAULTS, KindSettings, Settings

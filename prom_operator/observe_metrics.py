@@ -10,9 +10,9 @@ from prometheus_client import Counter, Gauge
 from prometheus_client.core import GaugeMetricFamily
 from prometheus_client.registry import Collector
 
-from common.control.metrics import REGISTRY
-from common.kube.errors import Gone, NotFound
 from common.sdk import Conflict, Instrumentation, Key, Plan, Resource
+from common.sdk.control import REGISTRY
+from common.sdk.kube import Gone, NotFound
 from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.server import names
 from prom_operator.server.observe_managed_pods import MANAGED_PODS

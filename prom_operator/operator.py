@@ -6,13 +6,14 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any
 
-from common.features.rehearsal.application import RehearsalApplication
-from common.features.rehearsal.reconciler import rehearsal_reconciler
-from common.features.rehearsal.upgrade.hold import with_upgrade_hold
-from common.kube import informer
-from common.kube import resource as kinds
-from common.kube.objects import CronJob
 from common.sdk import (
+    CONFIG_MAP,
+    JOB,
+    POD,
+    PVC,
+    SECRET,
+    SERVICE,
+    STATEFUL_SET,
     Job,
     Kind,
     Object,
@@ -26,7 +27,18 @@ from common.sdk import (
     Watch,
     watch_owned,
 )
-from common.workload.names import MANAGED_BY_LABEL
+from common.sdk.kube import (
+    CRON_JOB,
+    DISRUPTION_BUDGET,
+    NAMESPACE,
+    POD_MONITOR,
+    SERVICE_MONITOR,
+    CronJob,
+    fallback_namespaces,
+    identities,
+)
+from common.sdk.rehearsal import RehearsalApplication, rehearsal_reconciler, with_upgrade_hold
+from common.sdk.workload import MANAGED_BY_LABEL
 from prom_operator.alertmanager.analyze import analyze as analyze_alertmanager
 from prom_operator.alertmanager.observe import observe as observe_alertmanager
 from prom_operator.api import alertmanager, thanos_ruler, v1_rehearsal, v1_restore, v1_snapshot
@@ -88,24 +100,24 @@ def _namespace(observed: Object) -> str:
 
 
 WATCHES: tuple[Watch[Any], ...] = (
-    Watch(kinds.STATEFUL_SET, StatefulSet, label_selector=_MANAGED, key_of=workload_owner),
-    Watch(kinds.POD, PodView, label_selector=_MANAGED, key_of=workload_owner),
-    watch_owned(names.OPERATOR, kinds.JOB, Job),
-    watch_owned(names.OPERATOR, kinds.CRON_JOB, CronJob),
-    Watch(kinds.PVC, PersistentVolumeClaim, label_selector=_MANAGED, key_of=workload_owner),
-    watch_owned(names.OPERATOR, kinds.SECRET, RawObject),
-    watch_owned(names.OPERATOR, kinds.CONFIG_MAP, RawObject),
-    watch_owned(names.OPERATOR, kinds.SERVICE, RawObject),
-    Watch(kinds.DISRUPTION_BUDGET, RawObject, key_of=_namespace),
-    Watch(kinds.SERVICE_MONITOR, ServiceMonitorView, key_of=_namespace),
-    Watch(kinds.POD_MONITOR, PodMonitorView, key_of=_namespace),
+    Watch(STATEFUL_SET, StatefulSet, label_selector=_MANAGED, key_of=workload_owner),
+    Watch(POD, PodView, label_selector=_MANAGED, key_of=workload_owner),
+    watch_owned(names.OPERATOR, JOB, Job),
+    watch_owned(names.OPERATOR, CRON_JOB, CronJob),
+    Watch(PVC, PersistentVolumeClaim, label_selector=_MANAGED, key_of=workload_owner),
+    watch_owned(names.OPERATOR, SECRET, RawObject),
+    watch_owned(names.OPERATOR, CONFIG_MAP, RawObject),
+    watch_owned(names.OPERATOR, SERVICE, RawObject),
+    Watch(DISRUPTION_BUDGET, RawObject, key_of=_namespace),
+    Watch(SERVICE_MONITOR, ServiceMonitorView, key_of=_namespace),
+    Watch(POD_MONITOR, PodMonitorView, key_of=_namespace),
     Watch(PROBE, ProbeView, key_of=_namespace),
     Watch(SCRAPE_CONFIG, ScrapeConfigView, key_of=_namespace),
     Watch(PROMETHEUS_RULE, PrometheusRuleView, key_of=_namespace),
     Watch(V1ALPHA1.resource, AlertmanagerConfigView, key_of=_namespace),
-    Watch(kinds.NAMESPACE, Object, only_metadata=True, fallback=informer.fallback_namespaces),
-    informer.identities(REFERENCED_SECRET, _UNMANAGED),
-    informer.identities(REFERENCED_CONFIG_MAP, _UNMANAGED),
+    Watch(NAMESPACE, Object, only_metadata=True, fallback=fallback_namespaces),
+    identities(REFERENCED_SECRET, _UNMANAGED),
+    identities(REFERENCED_CONFIG_MAP, _UNMANAGED),
 )
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 
 from common.sdk import CustomResource, World
-from common.workload.rehearsal_copy import copy_name, is_rehearsal_copy
+from common.sdk.rehearsal import copy_name, is_rehearsal_copy
 from prom_operator.api import alertmanager, thanos_ruler, v1
 from prom_operator.server.selection.selectors import matches
 from prom_operator.settings import CONTROLLER_ID, copy_controller_id, settings_of

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from common.control.key import owner_key
-from common.kube.resource import CRON_JOB, DISRUPTION_BUDGET, NAMESPACE
 from common.sdk import JOB, SERVICE, STATEFUL_SET, Key, Object, ObjectMeta, RawObject, Resource, World
-from common.workload.copies import is_copy
-from common.workload.names import APPLICATION_LABEL, INSTANCE_LABEL
+from common.sdk.control import owner_key
+from common.sdk.kube import CRON_JOB, DISRUPTION_BUDGET, NAMESPACE
+from common.sdk.rehearsal import is_copy
+from common.sdk.workload import APPLICATION_LABEL, INSTANCE_LABEL
 from prom_operator.api import alertmanager, v1, v1_snapshot
 from prom_operator.api.alertmanager import AlertmanagerSpec
 from prom_operator.api.alertmanager_config import V1ALPHA1

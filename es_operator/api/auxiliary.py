@@ -6,8 +6,8 @@ from typing import Annotated
 
 from msgspec import Meta, Struct, field
 
-from common.resources.fields import Image, Text
 from common.sdk import Embedded, Resources, ServiceSettings, doc
+from common.sdk.resources import Image, Text
 
 PodCount = Annotated[int, Meta(ge=0, le=1000)]
 

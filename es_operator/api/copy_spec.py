@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.features.copies.spec import drop_fields, isolate_cluster, isolate_pod_template, nested_mapping
 from common.sdk import JsonDict, ObjectMeta
+from common.sdk.rehearsal import drop_fields, isolate_cluster, isolate_pod_template, nested_mapping
 
 IDENTITY_SETTINGS = (
     "cluster.name",

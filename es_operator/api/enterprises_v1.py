@@ -6,10 +6,10 @@ the image tag. `Scheduler` and the top-level `type` are internals of the origina
 
 from __future__ import annotations
 
-from common.features.backups.workloads.arguments import without_empty
-from common.resources import fields
-from common.resources.kind import AGE_COLUMN
 from common.sdk import Column, CustomResource, Destination, Kind, LegacyAPI, Resource
+from common.sdk import Resources as ContainerResources
+from common.sdk.backups import without_empty
+from common.sdk.resources import AGE_COLUMN
 from es_operator.api.auxiliary import HttpService
 from es_operator.api.enterprises_v1_storage import ignored_storage_fields
 from es_operator.api.enterprises_v1_types import (
@@ -161,8 +161,8 @@ def _storage(legacy: ClusterSpec, size: int | str) -> HubStorage:
     return HubStorage(size=size or DEFAULT_SIZE, storage_class_name=legacy.storage.storage_class or None)
 
 
-def _resources(legacy: Resources) -> fields.Resources:
-    return fields.Resources(requests=_quantities(legacy.requests), limits=_quantities(legacy.limits))
+def _resources(legacy: Resources) -> ContainerResources:
+    return ContainerResources(requests=_quantities(legacy.requests), limits=_quantities(legacy.limits))
 
 
 def _quantities(amounts: MemoryAndCpu) -> dict[str, int | str]:

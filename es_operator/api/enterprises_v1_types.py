@@ -6,10 +6,10 @@ from typing import Annotated
 
 from msgspec import Meta, Struct, field
 
-from common.control.spec.accepted_spec import LastAcceptedSpec
-from common.features.backups.api import ENDPOINT_PATTERN, LastSnapshotTime
-from common.resources.fields import CertificatesExpire, EmbeddedList, Text
 from common.sdk import Conditions, Embedded, ObservedGeneration, doc, matching
+from common.sdk.backups import ENDPOINT_PATTERN, LastSnapshotTime
+from common.sdk.control import LastAcceptedSpec
+from common.sdk.resources import CertificatesExpire, EmbeddedList, Text
 from es_operator.api.snapshots import SnapshotSummary
 
 Amount = Annotated[

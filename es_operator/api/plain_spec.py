@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from common.sdk import JsonDict
-from common.workload.manifests import to_unstructured
+from common.sdk.workload import to_unstructured
 from es_operator.api.v1 import DefaultRoles, ElasticsearchClusterSpec
 
 

@@ -1,10 +1,9 @@
 """How the reasons of an Elasticsearch cluster affect its Ready condition."""
 
-from common.control.verdict import RESIZED_IN_PLACE
-from common.features.resize.decision import RESIZE_BLOCKED_REASONS
-from common.features.volumes.report import VOLUMES_AS_ASKED
-from common.features.volumes.rules import VOLUMES_BLOCKED_REASONS
 from common.sdk import Readiness
+from common.sdk.control import RESIZED_IN_PLACE
+from common.sdk.resize import RESIZE_BLOCKED_REASONS
+from common.sdk.volumes import VOLUMES_AS_ASKED, VOLUMES_BLOCKED_REASONS
 
 CLUSTER_READINESS = Readiness(
     stalled=frozenset(

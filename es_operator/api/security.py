@@ -7,9 +7,9 @@ from typing import Annotated, Literal
 from msgspec import Meta, Struct, field
 from msgspec.structs import force_setattr
 
-from common.features.users.api import AllowedNamespace
-from common.resources.fields import EmbeddedList, ObjectName, PasswordSource, Period, Text, go_duration, keyed
 from common.sdk import doc
+from common.sdk.resources import EmbeddedList, ObjectName, PasswordSource, Period, Text, go_duration, keyed
+from common.sdk.users import AllowedNamespace
 from es_operator.api.user_permissions import ClusterPrivileges, IndexGrants, Permissions, RoleNames, UserName
 
 Names = Annotated[list[Text], Meta(max_length=128)]

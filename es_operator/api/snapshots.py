@@ -6,15 +6,15 @@ from typing import Annotated
 
 from msgspec import Meta, Struct, field
 
-from common.features.backups.api import (
+from common.sdk import Destination, Label, doc, matching
+from common.sdk.backups import (
     OptionalRestore,
     ScheduleName,
     ScheduleWithDrill,
     SnapshotTime,
     reject_source_with_optional,
 )
-from common.resources.fields import CronSchedule, ObjectName, Timestamp
-from common.sdk import Destination, Label, doc, matching
+from common.sdk.resources import CronSchedule, ObjectName, Timestamp
 
 IndexPattern = Annotated[str, Meta(min_length=1, max_length=255)]
 Indices = Annotated[

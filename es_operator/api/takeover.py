@@ -6,8 +6,8 @@ from typing import Annotated
 
 from msgspec import Meta, Struct
 
-from common.resources.fields import ObjectName
 from common.sdk import Embedded, Label, doc, matching
+from common.sdk.resources import ObjectName
 
 ClusterName = Annotated[str, matching(r"[^:$\x00-\x1f]+", "a name without a colon, such as logs"), Meta(max_length=255)]
 

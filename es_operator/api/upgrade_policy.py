@@ -1,7 +1,7 @@
 """Which fields of an ElasticsearchCluster apply while its upgrade waits for a rehearsal."""
 
-from common.features.rehearsal.upgrade.policy import STANDARD_IMMEDIATE_FIELDS, UpgradePolicy
-from common.keys import core_keys
+from common.sdk.rehearsal import STANDARD_IMMEDIATE_FIELDS, UpgradePolicy
+from common.sdk.resources import core_keys
 from es_operator.api import v1
 from es_operator.api.plain_spec import plain_spec
 

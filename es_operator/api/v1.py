@@ -6,12 +6,6 @@ from typing import Annotated, Literal
 
 from msgspec import Meta, Struct, field
 
-from common.control.spec.accepted_spec import LastAcceptedSpec
-from common.features.backups.api import CopyStatuses, DrillStatus, LastSnapshotTime
-from common.features.backups.job_settings import JOB_RESOURCES
-from common.operations.api import Hibernated, MaintenanceWindows, Rebalancing
-from common.resources.fields import CertificatesExpire, Image, ObjectName, Text, keyed
-from common.resources.kind import AGE_COLUMN
 from common.sdk import (
     Column,
     CommonMetadata,
@@ -31,6 +25,10 @@ from common.sdk import (
     doc,
     matching,
 )
+from common.sdk.backups import JOB_RESOURCES, CopyStatuses, DrillStatus, LastSnapshotTime
+from common.sdk.control import LastAcceptedSpec
+from common.sdk.operations import Hibernated, MaintenanceWindows, Rebalancing
+from common.sdk.resources import AGE_COLUMN, CertificatesExpire, Image, ObjectName, Text, keyed
 from es_operator.api.auxiliary import DisruptionBudget, Exporter, HttpService, Kibana, KibanaStatus
 from es_operator.api.copy_spec import isolate_copy
 from es_operator.api.distribution import DistributionName

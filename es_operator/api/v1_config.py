@@ -6,8 +6,8 @@ from typing import Annotated
 
 from msgspec import Meta, Struct
 
-from common.resources.kind import AGE_COLUMN
 from common.sdk import Column, Conditions, Embedded, Kind, Label, ObservedGeneration, Readiness, Resource, doc
+from common.sdk.resources import AGE_COLUMN
 
 _ATOMIC = Meta(extra_json_schema={"x-kubernetes-map-type": "atomic"})
 """Otherwise server-side apply turns a map that an edit has emptied into null, and then rejects that."""

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from common.features.rehearsal.api import rehearsal_kind
 from common.sdk import Label, RehearsalOptions, Resource, doc
+from common.sdk.rehearsal import rehearsal_kind
 from es_operator.api.v1 import ElasticsearchClusterSpec
 
 

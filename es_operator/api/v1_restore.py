@@ -6,9 +6,9 @@ from typing import Annotated
 
 from msgspec import Meta, Struct
 
-from common.features.backups.one_time.kinds import KEY_COLUMN, MESSAGE_COLUMN, PHASE_COLUMN, CopyOf, run_kind
-from common.resources.fields import CompletionTime, StartTime, StatusMessage
 from common.sdk import Column, Conditions, Label, ObservedGeneration, Resource, doc
+from common.sdk.backups import KEY_COLUMN, MESSAGE_COLUMN, PHASE_COLUMN, CopyOf, run_kind
+from common.sdk.resources import CompletionTime, StartTime, StatusMessage
 from es_operator.api.snapshots import (
     FeatureStates,
     IncludeGlobalState,

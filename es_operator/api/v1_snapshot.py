@@ -6,22 +6,23 @@ from typing import Annotated
 
 from msgspec import Struct
 
-from common.features.backups.api import SnapshotPhase, StatusBucket
-from common.features.backups.one_time.kinds import (
-    KEY_COLUMN,
-    PHASE_COLUMN,
-    SIZE_COLUMN,
-    BaseRunStatus,
-    SnapshotDestination,
-    run_kind,
-)
-from common.resources.fields import StatusMessage
 from common.sdk import (
     Column,
     Label,
     Resource,
     doc,
 )
+from common.sdk.backups import (
+    KEY_COLUMN,
+    PHASE_COLUMN,
+    SIZE_COLUMN,
+    BaseRunStatus,
+    SnapshotDestination,
+    SnapshotPhase,
+    StatusBucket,
+    run_kind,
+)
+from common.sdk.resources import StatusMessage
 from es_operator.api.snapshots import Indices
 
 

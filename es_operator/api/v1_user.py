@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from msgspec import field
 
-from common.features.users.api import UserSpec, user_kind
 from common.sdk import Resource
+from common.sdk.users import UserSpec, user_kind
 from es_operator.api.user_permissions import ClusterPrivileges, IndexGrants, Permissions, RoleNames
 
 

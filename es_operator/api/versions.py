@@ -5,14 +5,14 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 
-from common.workload import version as base
+from common.sdk import Version as BaseVersion
 from es_operator.api.release_dates import RELEASE_DATES, is_in_release_order
 
 # An image tag may have a suffix, as in docker-elasticsearch-kubernetes:6.1.3_0 or elasticsearch:8.19.0-amd64.
 _VERSION = re.compile(r"^v?(\d{1,2})\.(\d{1,3})\.(\d{1,3})(?![\d.])")
 
 
-class Version(base.Version):
+class Version(BaseVersion):
     """A version of Elasticsearch or OpenSearch, and the features that it has."""
 
     __slots__ = ()

@@ -17,12 +17,12 @@ from functools import partial
 import msgspec
 from msgspec.structs import replace
 
-from common.control.objects.ownership import set_secret_owner, write_object
-from common.features.users.accounts import observe_accounts
-from common.features.users.accounts import read_password as read_account_password
-from common.kube.secrets import read_secret, secret_version
 from common.sdk import SECRET, Client, Conflict, CustomResource, JsonDict, Key, Secret, World
-from common.workload.manifests import encode_data, json_digest
+from common.sdk.control import set_secret_owner, write_object
+from common.sdk.kube import read_secret, secret_version
+from common.sdk.users import observe_accounts
+from common.sdk.users import read_password as read_account_password
+from common.sdk.workload import encode_data, json_digest
 from es_operator.api.versions import parse_version
 from es_operator.auth import security_config
 from es_operator.auth.objects import (

@@ -8,8 +8,8 @@ from collections.abc import Mapping
 import msgspec
 from msgspec import Struct
 
-from common.resources.fields import PasswordSource
-from common.workload.manifests import decode_or
+from common.sdk.resources import PasswordSource
+from common.sdk.workload import decode_or
 from es_operator.api.security import Auth, ElasticsearchRole, IndexPrivileges
 from es_operator.auth import security_config
 from es_operator.auth.observation import DASHBOARDS_USER, ELASTIC_USER, EXPORTER_USER, KIBANA_USER, OPERATOR_USER

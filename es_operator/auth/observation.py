@@ -6,7 +6,7 @@ from collections.abc import Mapping
 
 from msgspec import Struct
 
-from common.control.prediction import InertCall
+from common.sdk.forecast import InertCall
 from es_operator.users.observation import UserResources
 
 ELASTIC_USER = "elastic"

@@ -6,11 +6,11 @@ from collections.abc import Mapping
 
 from msgspec.structs import replace
 
-from common.features.certificates.parse import InvalidCertificate
-from common.keys import es_keys
-from common.kube.secrets import secret_version
 from common.sdk import SECRET, CustomResource, Key, Secret, World
-from common.workload.manifests import json_digest
+from common.sdk.certificates import InvalidCertificate
+from common.sdk.kube import secret_version
+from common.sdk.resources import es_keys
+from common.sdk.workload import json_digest
 from es_operator.auth.objects import FileRealm, RealmUser, desired_realm
 from es_operator.auth.observation import DASHBOARDS_USER, ELASTIC_USER, EXPORTER_USER, KIBANA_USER, AuthObservation
 from es_operator.auth.security_config import REQUIRED_DOCUMENTS

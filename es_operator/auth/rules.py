@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 
 from common.sdk import Plan, Step, format_names, wait
-from common.workload.volume_refresh import schedule_refreshes
+from common.sdk.workload import schedule_refreshes
 from es_operator.auth.observation import SECURITY_INDEX, LoadUsers
 from es_operator.auth.security_config import REQUIRED_DOCUMENTS
 from es_operator.cluster.calls import RefreshPods, WriteUsers

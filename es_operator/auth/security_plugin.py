@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from common.features.certificates.rules import FIRST_TRUST_REVISION
-from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, PRIVATE_KEY, certificate_volume
-from common.keys import es_keys
 from common.sdk import JsonDict
-from common.workload.manifests import json_digest
+from common.sdk.certificates import CA_BUNDLE, CERTIFICATE, FIRST_TRUST_REVISION, PRIVATE_KEY, certificate_volume
+from common.sdk.resources import es_keys
+from common.sdk.workload import json_digest
 from es_operator.api.distribution import DISABLE_SECURITY_PLUGIN, DISTRIBUTIONS
 from es_operator.api.security_plugin import ADMIN_ROLE, OLDEST_WITH_HOT_RELOAD
 from es_operator.api.versions import Version

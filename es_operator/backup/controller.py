@@ -4,12 +4,15 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.features.backups.one_time.on_demand import analyze_on_demand_snapshot
-from common.features.backups.schedules.observation import OnDemandSnapshot
-from common.features.backups.schedules.observe import observe_snapshot_request, observe_snapshot_run
-from common.features.backups.workloads.arguments import default_destination
-from common.features.backups.workloads.jobs import JobTemplate
 from common.sdk import CustomResource, Destination, Key, Plan, SnapshotOutcome, World
+from common.sdk.backups import (
+    JobTemplate,
+    OnDemandSnapshot,
+    analyze_on_demand_snapshot,
+    default_destination,
+    observe_snapshot_request,
+    observe_snapshot_run,
+)
 from es_operator.api.snapshots import SnapshotSummary
 from es_operator.backup.objects import repository_for, snapshot_task
 from es_operator.backup.observation import SnapshotJobSpec

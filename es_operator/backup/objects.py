@@ -6,24 +6,28 @@ import hashlib
 import json
 from collections.abc import Mapping
 
-from common.features.backups.schedules.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
-from common.features.backups.workloads.arguments import (
+from common.sdk import Destination, Key
+from common.sdk.backups import (
+    ON_DEMAND_LABEL,
+    SCHEDULE_LABEL,
+    JobTemplate,
+    Manifest,
+    SecretMount,
     bucket_options,
+    build_job,
+    cron_job_name,
     default_destination,
     format_args,
+    inherited_patch,
+    job_name,
     lineage_options,
     s3_mounts,
+    with_container_user,
     without_empty,
 )
-from common.features.backups.workloads.job_pods import Manifest, inherited_patch, with_container_user
-from common.features.backups.workloads.jobs import JobTemplate, SecretMount, build_job, cron_job_name, job_name
-from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE
-from common.keys import label_keys
-from common.sdk import Destination, Key
-from common.workload import names
-from common.workload.assigned_uids import without_fixed_ids
-from common.workload.manifests import owner_reference
-from common.workload.pod_template import as_mapping, merge_pod_template
+from common.sdk.certificates import CA_BUNDLE, CERTIFICATE
+from common.sdk.resources import label_keys
+from common.sdk.workload import as_mapping, merge_pod_template, owner_reference, standard_labels, without_fixed_ids
 from es_operator.api import enterprises_v1
 from es_operator.api.snapshots import IndexSchedule
 from es_operator.api.v1 import ElasticsearchClusterSpec, NodeSet
@@ -83,7 +87,7 @@ def job_template(
     return JobTemplate(
         program=program,
         namespace=key.namespace,
-        labels=names.standard_labels(OPERATOR, application, key.kind, key.name) | without_empty(labels),
+        labels=standard_labels(OPERATOR, application, key.kind, key.name) | without_empty(labels),
         owner=target.owner,
         image=target.image,
         arguments=["es_operator", program, *format_args({"host": target.host, **options})],

@@ -6,11 +6,10 @@ from collections.abc import Mapping, Sequence
 
 from msgspec import Struct
 
-from common.features.backups.schedules import observation
-from common.sdk import BaseSnapshotResult, Destination, JobSettings, Key, Retention
+from common.sdk import BaseSnapshotResult, Destination, JobSettings, Key, ObservedSnapshots, Retention
 from es_operator.api.snapshots import SnapshotSummary
 
-BackupObservation = observation.ObservedSnapshots[SnapshotSummary]
+BackupObservation = ObservedSnapshots[SnapshotSummary]
 # The directories in which a Job mounts the Secrets.
 USER_MOUNT = "user"
 TRUST_MOUNT = "trust"

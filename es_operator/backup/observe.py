@@ -6,22 +6,24 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from common.features.backups.copies.observe import with_copies
-from common.features.backups.formats.result import decode_result
-from common.features.backups.one_time.restore import CREATED_BY_RESTORE, initial_restore_name
-from common.features.backups.recovery.observe import observe_search, schedule_locations
-from common.features.backups.recovery.search import BackupSearch
-from common.features.backups.schedules.observation import SCHEDULE_LABEL, ObservedDrill, ObservedDrills
-from common.features.backups.schedules.observe import (
+from common.sdk import CopyPod, CustomResource, Job, Key, ObjectMeta, ObservedSnapshots, Pod, SnapshotOutcome, World
+from common.sdk.backups import (
+    CREATED_BY_RESTORE,
+    SCHEDULE_LABEL,
+    ObservedDrill,
+    ObservedDrills,
     SnapshotJobFormat,
     end_time,
+    initial_restore_name,
     jobs_with_pods,
     observe_cron_jobs,
     observe_job,
     snapshot_outcome,
+    with_copies,
 )
-from common.sdk import CopyPod, CustomResource, Job, Key, ObjectMeta, ObservedSnapshots, Pod, SnapshotOutcome, World
-from common.workload import names
+from common.sdk.jobs import decode_result
+from common.sdk.recovery import BackupSearch, observe_search, schedule_locations
+from common.sdk.workload import standard_labels
 from es_operator.api import v1, v1_restore, v1_snapshot
 from es_operator.api.snapshots import RestoreSource, SnapshotSummary
 from es_operator.backup.objects import RESTORE_APPLICATION, SNAPSHOT_APPLICATION, job_pod_template, with_node_user
@@ -88,7 +90,7 @@ def with_scheduled_copies(
     world: World,
 ) -> ObservedSnapshots[SnapshotSummary]:
     """Add the copies. The nodes must be able to read what a Job writes to a PVC."""
-    labels = names.standard_labels(OPERATOR, SNAPSHOT_APPLICATION, resource.kind.key, resource.metadata.name)
+    labels = standard_labels(OPERATOR, SNAPSHOT_APPLICATION, resource.kind.key, resource.metadata.name)
     destinations = [to for s in hub.snapshots if s.copy is not None for to in (s.destination, s.copy.destination)]
     pod = job_pod_template(hub) if destinations else {}
     for destination in destinations:
@@ -102,7 +104,7 @@ def observe_backup_search(
     """The prefix without a UID covers the repositories of earlier clusters. The legacy kind has no such prefix."""
     if key.kind != v1.KIND.key:
         return BackupSearch()
-    labels = names.standard_labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
+    labels = standard_labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
     pod = CopyPod("es_operator", labels, job_pod_template(hub) if hub.snapshots else {}, hub.jobs)
     locations = (
         replace(at, pod_template=with_node_user(pod.pod_template, at.destination))

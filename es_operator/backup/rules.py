@@ -2,12 +2,7 @@
 
 from __future__ import annotations
 
-from common.features.backups.schedules.rules import (
-    PendingSnapshot,
-    require_snapshot,
-)
-from common.features.backups.workloads.arguments import default_destination
-from common.features.backups.workloads.jobs import job_name
+from common.sdk.backups import PendingSnapshot, default_destination, job_name, require_snapshot
 from es_operator.api.versions import Version
 from es_operator.backup.objects import snapshot_job
 from es_operator.cluster.observation import Observation

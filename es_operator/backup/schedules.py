@@ -8,16 +8,10 @@ from typing import Literal
 
 from msgspec.structs import replace
 
-from common.control.verdict import failing_condition
-from common.features.backups.driver import Backups
-from common.features.backups.schedules.observation import SNAPSHOTS_CONDITION
-from common.features.backups.schedules.rules import (
-    SNAPSHOT_RETRY_SECONDS,
-    schedule_finding,
-)
-from common.features.backups.workloads.jobs import JobTemplate
 from common.sdk import Apply, Condition, Delete, SpecFinding, Step
-from common.workload.schedule import schedule_error
+from common.sdk.backups import SNAPSHOT_RETRY_SECONDS, SNAPSHOTS_CONDITION, Backups, JobTemplate, schedule_finding
+from common.sdk.control import failing_condition
+from common.sdk.operations import schedule_error
 from es_operator.api.snapshots import IndexSchedule, SnapshotSummary
 from es_operator.backup.objects import (
     cron_job_prefix,

@@ -4,18 +4,24 @@ from __future__ import annotations
 
 import msgspec
 
-from common.cli.api import Api, Object
-from common.cli.connection.endpoint import choose_pod, read_endpoint
-from common.cli.errors import CommandError
-from common.cli.features.backup import Backup, JobPod, Place, RestoreRequest, Row, Subject
-from common.cli.status.probe import get_from_pod
-from common.features.copies.spec import nested_mapping
-from common.features.copies.template import detach_certificates, detach_fields, detach_volumes
-from common.kube.errors import Forbidden
 from common.sdk import CustomResource, Destination, JobSettings, Key, format_names
-from common.workload import names
-from common.workload.assigned_uids import without_fixed_ids
-from common.workload.copies import original_of
+from common.sdk.cli import (
+    Api,
+    Backup,
+    CommandError,
+    JobPod,
+    Object,
+    Place,
+    RestoreRequest,
+    Row,
+    Subject,
+    choose_pod,
+    get_from_pod,
+    read_endpoint,
+)
+from common.sdk.kube import Forbidden
+from common.sdk.rehearsal import detach_certificates, detach_fields, detach_volumes, nested_mapping, original_of
+from common.sdk.workload import standard_labels, without_fixed_ids
 from es_operator.api import enterprises_v1, v1, v1_snapshot
 from es_operator.api.copy_spec import IDENTITY_SETTINGS, drop_settings
 from es_operator.api.snapshots import NO_FEATURE_STATES
@@ -68,7 +74,7 @@ class ElasticsearchBackups(Backup):
         template = job_pod_template(hub) if hub else {}
         template = without_fixed_ids(template) if assigned_uids else template
         return JobPod(
-            names.standard_labels(es_names.OPERATOR, SNAPSHOT_APPLICATION, subject.kind.key, subject.name),
+            standard_labels(es_names.OPERATOR, SNAPSHOT_APPLICATION, subject.kind.key, subject.name),
             with_node_user(template, place.destination),
             hub.jobs if hub else JobSettings(),
         )

@@ -5,11 +5,9 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from common.cli.connection.endpoint import Endpoint, deployed_stateful_set, read_data
-from common.cli.connection.resource import resource_in_effect
-from common.cli.features.cluster import Cluster
-from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE
 from common.sdk import Key
+from common.sdk.certificates import CA_BUNDLE, CERTIFICATE
+from common.sdk.cli import Cluster, Endpoint, deployed_stateful_set, read_data, resource_in_effect
 from es_operator.api import enterprises_v1, v1
 from es_operator.auth.objects import desired_realm
 from es_operator.auth.observation import ELASTIC_USER
@@ -18,7 +16,7 @@ from es_operator.cluster.state import TLS_ANNOTATION, decode_tls_config
 from es_operator.workload.names import SERVING_LABEL, layout_of
 
 if TYPE_CHECKING:
-    from common.cli.api import Api
+    from common.sdk.cli import Api
 
 
 def endpoint(api: Api, cluster: Cluster) -> Endpoint:

@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from common.cli.doctor.permissions import permissions
-from common.cli.doctor.profile import Alerts, Profile
-from common.kube.resource import CRON_JOB
 from common.sdk import JOB, POD, PVC
+from common.sdk.doctor import Alerts, Profile, permissions
+from common.sdk.kube import CRON_JOB
 from es_operator.api.secret_references import referenced_secrets
 from es_operator.workload.names import AUXILIARY_LABEL
 

@@ -7,16 +7,13 @@ from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from typing import TYPE_CHECKING
 
-from common.cli.errors import CommandError
-from common.cli.features.cluster import Cluster
-from common.cli.features.status import Facts, Summary, known_facts
-from common.cli.features.values import mappings, value
-from common.keys import label_keys
 from common.sdk import ClusterKind
+from common.sdk.cli import Cluster, CommandError, Facts, Summary, known_facts, mappings, value
+from common.sdk.resources import label_keys
 from es_operator.cli import APPLICATION
 
 if TYPE_CHECKING:
-    from common.cli.api import Api, Object
+    from common.sdk.cli import Api, Object
 
 ADVISORY_REASONS = frozenset(
     {"NoMemoryLimit", "NotActedOn", "OlderThanTested", "TooFewMasters", "TurnedOff", "VersionWithout"}
@@ -56,8 +53,7 @@ def facts(cluster: Cluster, pods: Sequence[Object]) -> Facts:
 
 def live_facts(api: Api, cluster: Cluster, running: Sequence[Object]) -> Facts:
     """Ask one node for the master, the shards and the disks, which change too often for a status."""
-    from common.cli.connection.endpoint import choose_pod, read_endpoint
-    from common.cli.status.probe import get_from_pod
+    from common.sdk.cli import choose_pod, get_from_pod, read_endpoint
 
     endpoint = read_endpoint(api, cluster)
     pod = choose_pod(api, cluster, endpoint)

@@ -17,9 +17,9 @@ from urllib.parse import quote, urlencode
 
 from msgspec import Struct
 
-from common.features.certificates.handshake_error import HandshakeError, describe_handshake_errors
-from common.kube.address import host_and_port, timeout_for
-from common.text import epoch
+from common.sdk.certificates import HandshakeError, describe_handshake_errors
+from common.sdk.kube import host_and_port, timeout_for
+from common.sdk.resources import epoch
 from es_operator.api.versions import Version
 from es_operator.client.credentials import Credentials
 from es_operator.cluster.elasticsearch import CLOSED, NO_CLUSTER_UUID, Health, Node, ShardCopy, VotingConfiguration

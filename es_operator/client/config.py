@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from urllib.parse import quote
 
-from common.workload.pod_template import as_mapping
+from common.sdk.workload import as_mapping
 from es_operator.client.cluster import LONG_TIMEOUT_SECONDS, Client
 from es_operator.client.config_errors import describe_error
 from es_operator.config.observation import (

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from common.sdk import JsonMapping
-from common.workload.pod_template import as_mapping
+from common.sdk.workload import as_mapping
 from es_operator.config.observation import MAX_ERROR_LENGTH
 
 _GAP = " ... "

@@ -7,11 +7,16 @@ import ssl
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.features.certificates.handshake import load_key_pair
-from common.features.certificates.parse import parse_certificate
-from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, PRIVATE_KEY
-from common.features.certificates.spec import KeyPair, matches_hostname
 from common.sdk import Data
+from common.sdk.certificates import (
+    CA_BUNDLE,
+    CERTIFICATE,
+    PRIVATE_KEY,
+    KeyPair,
+    load_key_pair,
+    matches_hostname,
+    parse_certificate,
+)
 from es_operator.auth.observation import OPERATOR_USER
 
 PASSWORD_KEY = "password"  # noqa: S105 - the key of a Secret

@@ -11,7 +11,7 @@ from msgspec import Struct, field
 from msgspec.structs import replace
 
 from common.sdk import Failure, JsonDict
-from common.storage import failure
+from common.sdk.storage import ACCESS_DENIED, BUCKET_MISSING, ENDPOINT_UNREACHABLE, OBJECT_MISSING
 from es_operator.api.versions import Version
 from es_operator.client.cluster import Client, Unreachable
 from es_operator.restore.observation import SnapshotContents, data_stream_of, is_user_index
@@ -30,20 +30,20 @@ _REASON_BY_ERROR_TEXT = (
     ("concurrent_snapshot_execution", BUSY),
     ("repository that is currently used", BUSY),
     ("trying to modify or unregister repository", BUSY),
-    ("repository_missing", failure.OBJECT_MISSING),
-    ("snapshot_missing", failure.OBJECT_MISSING),
-    ("NoSuchBucket", failure.BUCKET_MISSING),
-    ("bucket does not exist", failure.BUCKET_MISSING),
-    ("InvalidAccessKeyId", failure.ACCESS_DENIED),
-    ("SignatureDoesNotMatch", failure.ACCESS_DENIED),
-    ("AccessDenied", failure.ACCESS_DENIED),
-    ("Access Denied", failure.ACCESS_DENIED),
-    ("Status Code: 403", failure.ACCESS_DENIED),
+    ("repository_missing", OBJECT_MISSING),
+    ("snapshot_missing", OBJECT_MISSING),
+    ("NoSuchBucket", BUCKET_MISSING),
+    ("bucket does not exist", BUCKET_MISSING),
+    ("InvalidAccessKeyId", ACCESS_DENIED),
+    ("SignatureDoesNotMatch", ACCESS_DENIED),
+    ("AccessDenied", ACCESS_DENIED),
+    ("Access Denied", ACCESS_DENIED),
+    ("Status Code: 403", ACCESS_DENIED),
     ("master_not_discovered_exception", UNREACHABLE),
     ("SERVICE_UNAVAILABLE/", UNREACHABLE),
-    ("UnknownHostException", failure.ENDPOINT_UNREACHABLE),
-    ("ConnectException", failure.ENDPOINT_UNREACHABLE),
-    ("Unable to execute HTTP request", failure.ENDPOINT_UNREACHABLE),
+    ("UnknownHostException", ENDPOINT_UNREACHABLE),
+    ("ConnectException", ENDPOINT_UNREACHABLE),
+    ("Unable to execute HTTP request", ENDPOINT_UNREACHABLE),
 )
 """Maps error text from Elasticsearch and its S3 client to a reason. The first match wins."""
 
@@ -138,7 +138,7 @@ class SnapshotClient:
         try:
             return dict((await self.request("GET", f"/_snapshot/{_quote(name)}"))[name])
         except Failure as missing:
-            if missing.reason != failure.OBJECT_MISSING:
+            if missing.reason != OBJECT_MISSING:
                 raise
             return None
 

@@ -8,8 +8,8 @@ from typing import Any
 import aiohttp
 from elastic_transport import AiohttpHttpNode, BaseNode, NodeSelector, TransportError
 
-from common.features.certificates.handshake_error import HandshakeError, find_handshake_error
-from common.limits.http import read_body
+from common.sdk.certificates import HandshakeError, find_handshake_error
+from common.sdk.kube import read_body
 
 MAX_RESPONSE_BYTES = 32 << 20  # a shard takes up to 250 bytes of the shard list
 

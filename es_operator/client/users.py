@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from urllib.parse import quote
 
-from common.features.users.identity import is_generated
 from common.sdk import JsonDict
+from common.sdk.users import is_generated
 from es_operator.auth.observation import ELASTIC_USER
 from es_operator.client.cluster import LONG_TIMEOUT_SECONDS, TIMEOUT_SECONDS, Client, RequestFailed
 

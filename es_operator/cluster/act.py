@@ -6,12 +6,11 @@ import asyncio
 import json
 from contextlib import suppress
 
-from common.control.objects.storage import orphan_stateful_set
-from common.control.operator import require_resource
-from common.control.reconcile.executor import execute_delete
-from common.kube.client import annotate_pod
 from common.sdk import STATEFUL_SET, Call, Conflict, CustomResource, Key, StatefulSet, World
 from common.sdk import Client as Kubernetes
+from common.sdk.control import execute_delete, require_resource
+from common.sdk.kube import annotate_pod
+from common.sdk.volumes import orphan_stateful_set
 from es_operator.api.v1_restore import KIND as RESTORE
 from es_operator.auth.act import FileRealmWriter, load_users, set_secret_owners
 from es_operator.auth.observation import LoadUsers

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.operator import require_resource
 from common.sdk import POD, PVC, Conflict, Key, Object, PersistentVolumeClaim, Pod, Resource, World
 from common.sdk import Client as Kubernetes
-from common.workload.names import selector_labels
+from common.sdk.control import require_resource
+from common.sdk.workload import selector_labels
 from es_operator.api.versions import Version, parse_versions
 from es_operator.client.cluster import Client
 from es_operator.cluster.elasticsearch import ClusterState

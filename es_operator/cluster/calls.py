@@ -6,8 +6,8 @@ from typing import ClassVar, Literal
 
 from msgspec.structs import replace
 
-from common.control.prediction import InertCall, PredictedCall, SimulatedCluster
-from common.workload.volume_refresh import VolumeRefresh
+from common.sdk.forecast import InertCall, PredictedCall, SimulatedCluster
+from common.sdk.workload import VolumeRefresh
 from es_operator.cluster.elasticsearch import ClusterState, VotingConfiguration
 from es_operator.cluster.observation import Observation
 from es_operator.cluster.state import InitialRestore, RefusedSettings

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.control.verdict import failing_condition
-from common.features.backups.recovery.search import DISMISS_ANNOTATION
 from common.sdk import Condition, SpecFinding, format_names
+from common.sdk.control import failing_condition
+from common.sdk.recovery import DISMISS_ANNOTATION
 from es_operator.api import v1
 from es_operator.api.enterprises_v1 import DEFAULT_IMAGE
 from es_operator.api.privileges import unknown_privileges

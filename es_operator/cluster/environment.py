@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from msgspec import Struct, field
 
-from common.features.volumes.observation import StorageClasses
 from common.sdk import Object, RawObject, Resource, SpecFinding
-from common.workload.registry import Registry
+from common.sdk.volumes import StorageClasses
+from common.sdk.workload import Registry
 from es_operator.api.versions import Version
 
 CSI_DRIVER = Resource("storage.k8s.io", "v1", "CSIDriver", "csidrivers", namespaced=False)

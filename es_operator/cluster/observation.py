@@ -6,12 +6,12 @@ from functools import cached_property
 
 from msgspec import Struct, field
 
-from common.features.backups.recovery.search import BackupSearch
-from common.features.backups.schedules.observation import ObservedDrills
-from common.features.rebalance.rules import REBALANCED_ANNOTATION, Imbalance
-from common.features.resize.observation import Resizes
 from common.sdk import Key, ObjectMeta, Operation, Operations, OperationType, Resource
-from common.workload.move_record import Move, recorded_moves
+from common.sdk.backups import ObservedDrills
+from common.sdk.operations import REBALANCED_ANNOTATION, Imbalance
+from common.sdk.recovery import BackupSearch
+from common.sdk.resize import Resizes
+from common.sdk.volumes import Move, recorded_moves
 from es_operator.api.v1 import ElasticsearchClusterSpec
 from es_operator.api.versions import (
     OLDEST_OPENSEARCH,

@@ -7,13 +7,13 @@ from functools import partial
 
 from msgspec.structs import replace
 
-from common.control.objects.ownership import find_unmanaged
-from common.features.rebalance.observe import observe_imbalance
-from common.features.resize.observe import Workloads, observe_resizes
-from common.features.volumes.observe import observe_classes
-from common.kube.address import pod_address
 from common.sdk import PVC, SECRET, STATEFUL_SET, CustomResource, Key, Reason, World
-from common.workload.names import MANAGED_BY_LABEL
+from common.sdk.control import find_unmanaged
+from common.sdk.kube import pod_address
+from common.sdk.operations import observe_imbalance
+from common.sdk.resize import Workloads, observe_resizes
+from common.sdk.volumes import observe_classes
+from common.sdk.workload import MANAGED_BY_LABEL
 from es_operator.api.security import TLS
 from es_operator.auth.observe import observe_auth, read_credentials, with_security_index
 from es_operator.backup.observe import source_cluster_name

@@ -7,22 +7,51 @@ from collections.abc import Iterable, Iterator
 import msgspec
 from msgspec.structs import replace
 
-from common.control.checks.missing_mounts import missing_pod_secrets
-from common.control.objects.closed_service import ServiceState, service_state
-from common.control.operator import oldest_resource, resource_keys
-from common.control.reporting.operation_status import reported_running
-from common.control.spec.accepted_spec import spec_before_edit
-from common.features.backups.schedules.observe import observe_snapshot_jobs
-from common.kube import objects as kube
-from common.kube import resource as kinds
-from common.kube.config import operator_namespace
-from common.operations.observe import observe_operations
-from common.sdk import CustomResource, Destination, Key, World
-from common.text import epoch
-from common.workload.assigned_uids import uses_assigned_uids, without_fixed_ids
-from common.workload.manifests import decode_or, has_previous_owner
-from common.workload.names import APPLICATION_LABEL, MANAGED_BY_LABEL
-from common.workload.pvc import observe_pvc
+from common.sdk import (
+    CONFIG_MAP,
+    POD,
+    PVC,
+    SECRET,
+    SERVICE,
+    STATEFUL_SET,
+    CustomResource,
+    Destination,
+    Key,
+    Object,
+    PersistentVolumeClaim,
+    Pod,
+    RawObject,
+    World,
+)
+from common.sdk.backups import observe_snapshot_jobs
+from common.sdk.control import (
+    ServiceState,
+    missing_pod_secrets,
+    oldest_resource,
+    resource_keys,
+    service_state,
+    spec_before_edit,
+)
+from common.sdk.kube import (
+    DEPLOYMENT,
+    DISRUPTION_BUDGET,
+    NETWORK_POLICY,
+    NODE,
+    STORAGE_CLASS,
+    Deployment,
+    operator_namespace,
+)
+from common.sdk.operations import observe_operations, reported_running
+from common.sdk.resources import epoch
+from common.sdk.volumes import observe_pvc
+from common.sdk.workload import (
+    APPLICATION_LABEL,
+    MANAGED_BY_LABEL,
+    decode_or,
+    has_previous_owner,
+    uses_assigned_uids,
+    without_fixed_ids,
+)
 from es_operator.api import enterprises_v1, v1
 from es_operator.api.enterprises_v1_storage import class_parameters
 from es_operator.api.enterprises_v1_types import ClusterSpec
@@ -68,13 +97,13 @@ CLUSTER_KINDS = (v1.KIND, enterprises_v1.KIND)
 def observe_cached(key: Key, resource: CustomResource, world: World) -> Observation:
     """Observe a cluster without querying its nodes or reading Secret data."""
     hub = effective_spec(key, resource, world)
-    workloads = [parse_stateful_set(s) for s in world.owned(key, kinds.STATEFUL_SET)]
-    deployments = world.owned(key, kinds.DEPLOYMENT)
+    workloads = [parse_stateful_set(s) for s in world.owned(key, STATEFUL_SET)]
+    deployments = world.owned(key, DEPLOYMENT)
     workloads += [parse_deployment(d) for d in deployments if names.AUXILIARY_LABEL not in d.metadata.labels]
     layout = with_extra_node(names.layout_of(key, resource, hub), decode_progress(resource.metadata.annotations))
     snapshots = observe_snapshot_jobs(key, resource, world, s3_secret_names(hub), SNAPSHOT_JOBS)
     snapshots = with_scheduled_copies(snapshots, resource, hub, world)
-    record = _parse_record(world.store(kinds.CONFIG_MAP).get(key.namespace, layout.config_map))
+    record = _parse_record(world.store(CONFIG_MAP).get(key.namespace, layout.config_map))
     return Observation(
         key=key,
         resource=resource.kind.resource,
@@ -89,12 +118,12 @@ def observe_cached(key: Key, resource: CustomResource, world: World) -> Observat
         record=record,
         workloads=tuple(workloads),
         pods=tuple(map(parse_pod, node_pods(key, world))),
-        claims=tuple(parse_pvc(c, layout.claim) for c in world.owned(key, kinds.PVC)),
+        claims=tuple(parse_pvc(c, layout.claim) for c in world.owned(key, PVC)),
         auxiliary_objects=tuple(_auxiliary_objects(key, hub, layout, world)),
         environment=_observe_environment(key, resource, hub, layout, world),
         node_labels=observe_node_labels(hub, record, workloads, world),
-        legacy_options=observe_legacy_options(resource, layout, world.store(kinds.STORAGE_CLASS)),
-        keystore=_keystore_state(world.store(kinds.SECRET).get(key.namespace, layout.keystore)),
+        legacy_options=observe_legacy_options(resource, layout, world.store(STORAGE_CLASS)),
+        keystore=_keystore_state(world.store(SECRET).get(key.namespace, layout.keystore)),
         s3_secrets=key_source_versions(key, (schedule.destination for schedule in hub.snapshots), world),
         keys_to_move=_outdated_s3_secret(resource, world),
         wrongly_owned=secrets_with_wrong_owner(key, resource, layout, world),
@@ -111,7 +140,7 @@ def observe_cached(key: Key, resource: CustomResource, world: World) -> Observat
         reported_version=max(
             parse_versions(str(resource.status.get(name, "")) for name in ("version", "newestVersion")), default=None
         ),
-        operations=observe_operations(resource, world.owned(key, kinds.STATEFUL_SET), world),
+        operations=observe_operations(resource, world.owned(key, STATEFUL_SET), world),
         edited=resource.submitted is None
         and 0 < (resource.status.get("observedGeneration") or 0) < resource.metadata.generation,
         has_unaccepted_edit=spec_before_edit(resource) is not None,
@@ -129,20 +158,20 @@ def _auxiliary_objects(
     key: Key, hub: ElasticsearchClusterSpec, layout: Layout, world: World
 ) -> Iterator[AuxiliaryObject]:
     """Yield the optional objects, which include the PodDisruptionBudget once the spec disables it."""
-    disabled = None if hub.pod_disruption_budget.enabled else (kinds.DISRUPTION_BUDGET, layout.budget)
-    for kind in (kinds.DEPLOYMENT, kinds.SERVICE, kinds.CONFIG_MAP, kinds.NETWORK_POLICY, kinds.DISRUPTION_BUDGET):
+    disabled = None if hub.pod_disruption_budget.enabled else (DISRUPTION_BUDGET, layout.budget)
+    for kind in (DEPLOYMENT, SERVICE, CONFIG_MAP, NETWORK_POLICY, DISRUPTION_BUDGET):
         for found in world.owned(key, kind):
             if names.AUXILIARY_LABEL in found.metadata.labels or (kind, found.metadata.name) == disabled:
                 plain = AuxiliaryObject(kind.api_version, kind.kind, found.metadata.name, found.metadata.uid)
-                yield parse_companion(found) if isinstance(found, kube.Deployment) else plain
+                yield parse_companion(found) if isinstance(found, Deployment) else plain
 
 
-def node_pods(key: Key, world: World) -> list[kube.Pod]:
+def node_pods(key: Key, world: World) -> list[Pod]:
     """Return the cluster's Elasticsearch pods, without those of Jobs and companions."""
-    return [p for p in world.owned(key, kinds.POD) if p.metadata.labels.get(APPLICATION_LABEL) == names.APPLICATION]
+    return [p for p in world.owned(key, POD) if p.metadata.labels.get(APPLICATION_LABEL) == names.APPLICATION]
 
 
-def _parse_record(found: kube.RawObject | None) -> state.ClusterRecord | None:
+def _parse_record(found: RawObject | None) -> state.ClusterRecord | None:
     if found is None or not isinstance(found.data, msgspec.Raw):
         return None
     data = msgspec.json.decode(found.data, type=dict[str, str])
@@ -165,7 +194,7 @@ def _parse_record(found: kube.RawObject | None) -> state.ClusterRecord | None:
     )
 
 
-def parse_pvc(found: kube.PersistentVolumeClaim, template: str) -> Pvc:
+def parse_pvc(found: PersistentVolumeClaim, template: str) -> Pvc:
     """Convert a PVC. `template` is the usual name of the volume claim template."""
     name = found.metadata.name
     group = found.metadata.labels.get(names.GROUP_LABEL, "")
@@ -173,7 +202,7 @@ def parse_pvc(found: kube.PersistentVolumeClaim, template: str) -> Pvc:
     if not group or not name.endswith(f"-{node}"):
         node = name.removeprefix(f"{template}-")
     created = epoch(found.metadata.creation_timestamp)
-    of_pod = any(owner.kind == kinds.POD.kind for owner in found.metadata.owner_references)
+    of_pod = any(owner.kind == POD.kind for owner in found.metadata.owner_references)
     drained = found.metadata.annotations.get(names.DRAINED_ANNOTATION) == found.metadata.uid
     record = found.metadata.annotations.get(names.CLUSTER_RECORD_ANNOTATION, "")
     volume = msgspec.structs.asdict(observe_pvc(found))
@@ -189,12 +218,12 @@ def parse_pvc(found: kube.PersistentVolumeClaim, template: str) -> Pvc:
     )
 
 
-def _keystore_state(found: kube.Object | None) -> state.KeystoreState | None:
+def _keystore_state(found: Object | None) -> state.KeystoreState | None:
     return state.decode_keystore_state(found.metadata.annotations) if found is not None else None
 
 
 def _secret_versions(key: Key, secrets: Iterable[str], world: World) -> tuple[tuple[str, str], ...]:
-    found = ((name, world.store(kinds.SECRET).get(key.namespace, name)) for name in secrets)
+    found = ((name, world.store(SECRET).get(key.namespace, name)) for name in secrets)
     return tuple((name, secret.metadata.resource_version) for name, secret in found if secret is not None)
 
 
@@ -211,7 +240,7 @@ def _outdated_s3_secret(resource: CustomResource, world: World) -> str | None:
     if not (legacy and enterprises_v1.has_s3_keys(resource.spec) and enterprises_v1.snapshots_enabled(resource.spec)):
         return None
     name = enterprises_v1.s3_secret_name(meta.name)
-    found = world.store(kinds.SECRET).get(meta.namespace, name)
+    found = world.store(SECRET).get(meta.namespace, name)
     present = found is not None and found.metadata.annotations.get(KEYS_GENERATION_ANNOTATION) == str(meta.generation)
     return None if present else name
 
@@ -222,13 +251,13 @@ def _previous_cluster_objects(key: Key, resource: CustomResource, layout: Layout
     Neither are the PVCs of a cluster that this resource has already reported, or of orphaned pods, which are adopted
     and would keep a terminating PVC forever.
     """
-    record = world.store(kinds.CONFIG_MAP).get(key.namespace, layout.config_map)
-    existing = [found.metadata for found in (*world.owned(key, kinds.STATEFUL_SET), record) if found is not None]
+    record = world.store(CONFIG_MAP).get(key.namespace, layout.config_map)
+    existing = [found.metadata for found in (*world.owned(key, STATEFUL_SET), record) if found is not None]
     terminating = [found.name for found in existing if has_previous_owner(found, resource.metadata)]
     if not existing and not resource.status.get("clusterUUID"):
         pods = (pod.metadata for pod in node_pods(key, world))
         orphaned = {p.name for p in pods if not (p.owner_references or p.deletion_timestamp)}
-        pvcs = [c.metadata for c in world.owned(key, kinds.PVC) if parse_pvc(c, layout.claim).node not in orphaned]
+        pvcs = [c.metadata for c in world.owned(key, PVC) if parse_pvc(c, layout.claim).node not in orphaned]
         terminating = [pvc.name for pvc in pvcs if pvc.deletion_timestamp or pvc.owner_references]
     return tuple(terminating)
 
@@ -238,7 +267,7 @@ def _observe_environment(
 ) -> Environment:
     if world.offline:
         return Environment(offline=True, registry=world.registry)
-    secrets, nodes, drivers, classes = map(world.store, (kinds.SECRET, kinds.NODE, CSI_DRIVER, kinds.STORAGE_CLASS))
+    secrets, nodes, drivers, classes = map(world.store, (SECRET, NODE, CSI_DRIVER, STORAGE_CLASS))
     return Environment(
         registry=world.registry,
         operator_namespace=operator_namespace("") if hub.network_policy is not None else "",
@@ -251,13 +280,13 @@ def _observe_environment(
         service_closed=_is_service_closed(key, layout, world),
         has_kibana_keys=secrets.get(key.namespace, layout.secrets.kibana_keys) is not None,
         has_retained_volumes=any(
-            c.metadata.creation_timestamp < resource.metadata.creation_timestamp for c in world.owned(key, kinds.PVC)
+            c.metadata.creation_timestamp < resource.metadata.creation_timestamp for c in world.owned(key, PVC)
         ),
     )
 
 
 def _is_service_closed(key: Key, layout: Layout, world: World) -> bool:
-    service = world.store(kinds.SERVICE).get(key.namespace, layout.http_service)
+    service = world.store(SERVICE).get(key.namespace, layout.http_service)
     return service_state(service) is ServiceState.CLOSED
 
 
@@ -273,7 +302,7 @@ def find_cluster(world: World, namespace: str, name: str) -> tuple[Key, CustomRe
 
 def secrets_with_wrong_owner(key: Key, resource: CustomResource, layout: Layout, world: World) -> tuple[str, ...]:
     """Credentials that would not outlive the resource though they should, and Secrets that an import left unowned."""
-    secrets = (secret.metadata for secret in world.owned(key, kinds.SECRET))
+    secrets = (secret.metadata for secret in world.owned(key, SECRET))
     return tuple(sorted(meta.name for meta in secrets if has_wrong_owner(meta, resource, layout)))
 
 
@@ -315,8 +344,8 @@ def effective_spec(key: Key, resource: CustomResource, world: World) -> Elastics
     """Return the hub spec with the defaults that depend on the platform, or on how the cluster was created."""
     hub: ElasticsearchClusterSpec = resource.hub
     node_sets = hub.node_sets
-    stateful_sets = world.owned(key, kinds.STATEFUL_SET)
-    pods = world.owned(key, kinds.POD)
+    stateful_sets = world.owned(key, STATEFUL_SET)
+    pods = world.owned(key, POD)
     # The files of the official OpenSearch image are readable only by UID 1000. Source: opensearch-build#3625.
     any_uid = hub.distribution != "opensearch" or hub.image is not None
     if uses_assigned_uids(resource.metadata, stateful_sets, pods, platform=world.assigns_uids and any_uid):
@@ -329,9 +358,9 @@ def effective_spec(key: Key, resource: CustomResource, world: World) -> Elastics
 def _has_default_memory(key: Key, world: World) -> bool:
     """Whether the cluster is new, or was created with the default. A limit could starve nodes that ran without one."""
     marker = f'"{DEFAULT_MEMORY_ANNOTATION}"'.encode()
-    marked = [isinstance(s.spec, msgspec.Raw) and marker in bytes(s.spec) for s in world.owned(key, kinds.STATEFUL_SET)]
+    marked = [isinstance(s.spec, msgspec.Raw) and marker in bytes(s.spec) for s in world.owned(key, STATEFUL_SET)]
     marked = marked or [
-        DEFAULT_MEMORY_ANNOTATION in p.metadata.annotations for p in world.owned(key, kinds.POD) if p.revision
+        DEFAULT_MEMORY_ANNOTATION in p.metadata.annotations for p in world.owned(key, POD) if p.revision
     ]
-    marked = marked or [DEFAULT_MEMORY_ANNOTATION in c.metadata.annotations for c in world.owned(key, kinds.PVC)]
+    marked = marked or [DEFAULT_MEMORY_ANNOTATION in c.metadata.annotations for c in world.owned(key, PVC)]
     return any(marked) or not marked

@@ -8,7 +8,7 @@ from contextlib import suppress
 
 from msgspec.structs import replace
 
-from common.features.volumes.moves import planned_moves
+from common.sdk.volumes import planned_moves
 from es_operator.api.versions import parse_versions
 from es_operator.client.cluster import Client, RequestFailed, Unreachable, connect
 from es_operator.client.credentials import Credentials

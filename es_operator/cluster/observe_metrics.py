@@ -8,8 +8,8 @@ from prometheus_client import Metric
 from prometheus_client.core import GaugeMetricFamily
 from prometheus_client.registry import Collector
 
-from common.control.metrics import REGISTRY
 from common.sdk import Key, World
+from common.sdk.control import REGISTRY
 from es_operator.cluster.elasticsearch import Health
 
 LABELS = ("kind", "namespace", "cluster")

@@ -6,12 +6,11 @@ from collections.abc import Iterator
 
 from msgspec.structs import astuple, replace
 
-from common.control.spec.retained import WHEN_DELETED, WHEN_SCALED, WHEN_SCALED_DOWN_ANNOTATION
-from common.features.backups.schedules.limits import schedule_limits
-from common.manifests.document import value_at
 from common.sdk import STATEFUL_SET, CustomResource, JsonDict, Key, Retained, StatefulSet, World
-from common.workload.payload import decode_spec
-from common.workload.pod_template import as_mapping, as_mappings
+from common.sdk.backups import schedule_limits
+from common.sdk.cli import value_at
+from common.sdk.control import WHEN_DELETED, WHEN_SCALED, WHEN_SCALED_DOWN_ANNOTATION
+from common.sdk.workload import as_mapping, as_mappings, decode_spec
 from es_operator.api.v1 import ElasticsearchClusterSpec
 from es_operator.cluster.calls import SetSecretOwners
 from es_operator.workload.layout import NodeGroup

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.engine.application import Outcome, State
-from common.features.backups.recovery.search import IGNORED_METRIC
 from common.sdk import Plan
+from common.sdk.engine import Outcome, State
+from common.sdk.recovery import IGNORED_METRIC
 from es_operator.cluster import status, validation
 from es_operator.cluster.conditions import unmigrated_eck_data
 from es_operator.cluster.observation import Observation

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from common.control.checks.risks import has_predecessor, refuse_open_services
+from common.sdk.control import has_predecessor, refuse_open_services
 from es_operator.api import v1
 from es_operator.cluster.observation import Observation
 

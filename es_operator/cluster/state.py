@@ -9,8 +9,8 @@ import msgspec
 from msgspec import Struct, field
 from msgspec.structs import replace
 
-from common.keys import es_keys
-from common.workload.manifests import decode_or, decode_or_none
+from common.sdk.resources import es_keys
+from common.sdk.workload import decode_or, decode_or_none
 from es_operator.api.versions import Version
 
 TLS_KEY = "tls"

@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.control.objects.closed_service import SERVICE_CLOSED, closed_condition
-from common.control.objects.pvc_protection import terminating_pvcs_condition
-from common.features.certificates.calls import PublishCaBundle
-from common.features.volumes.rules import VOLUMES_PROGRESS_REASONS
 from common.sdk import Call, Condition, Plan, Reason, format_names, timestamp, wait
+from common.sdk.certificates import PublishCaBundle
+from common.sdk.control import SERVICE_CLOSED, closed_condition
+from common.sdk.volumes import VOLUMES_PROGRESS_REASONS, terminating_pvcs_condition
 from es_operator.api import enterprises_v1
 from es_operator.cluster.conditions import advisory_conditions
 from es_operator.cluster.observation import Observation

@@ -6,13 +6,11 @@ import re
 from collections import Counter
 from collections.abc import Callable
 
-from common.control.checks.versions import not_a_version
-from common.kube.quantity import QuantityError, to_bytes
-from common.resources.corrections import did_you_mean
-from common.resources.fields import IMAGE_PATTERN, QUANTITY_PATTERN, SUBDOMAIN_PATTERN
-from common.resources.kind import InvalidResource
 from common.sdk import Refused, format_names
-from common.workload.names import MAX_NAME_LENGTH, check_name
+from common.sdk.control import not_a_version
+from common.sdk.kube import QuantityError, to_bytes
+from common.sdk.resources import IMAGE_PATTERN, QUANTITY_PATTERN, SUBDOMAIN_PATTERN, InvalidResource, did_you_mean
+from common.sdk.workload import MAX_NAME_LENGTH, check_name
 from es_operator.api.v1 import KIND, NodeSet
 from es_operator.api.versions import OLDEST_ELASTICSEARCH, OLDEST_OPENSEARCH, Version, product_name
 from es_operator.cluster.observation import Observation

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 import re
 
-from common.resources.fields import SUBDOMAIN_PATTERN, duration_seconds
 from common.sdk import Refused
-from common.text import is_ip_address
+from common.sdk.resources import SUBDOMAIN_PATTERN, duration_seconds, is_ip_address
 from es_operator.api.security_plugin import OLDEST_WITH_HOT_RELOAD, unsupported_auth
 from es_operator.auth.objects import companion_users
 from es_operator.auth.observation import ELASTIC_USER, EXPORTER_USER, KIBANA_USER, OPERATOR_USER

@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from common.sdk import Manifest, Resources
-from common.workload.manifests import container_security
-from common.workload.pod_template import merge_pod_template
+from common.sdk.workload import container_security, merge_pod_template
 from es_operator.api.auxiliary import Exporter
 from es_operator.cluster.observation import Observation
 from es_operator.workload.memory import with_default_resources

@@ -4,11 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from common.keys import es_keys
 from common.sdk import JsonDict, JsonMapping, Manifest, Resources
-from common.workload.client_service import with_service_settings
-from common.workload.manifests import json_digest
-from common.workload.pod_template import merge_pod_template
+from common.sdk.resources import es_keys
+from common.sdk.workload import json_digest, merge_pod_template, with_service_settings
 from es_operator.api.auxiliary import Kibana
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.versions import Version

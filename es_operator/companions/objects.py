@@ -6,13 +6,19 @@ from collections.abc import Iterator, Mapping
 
 from msgspec.structs import replace
 
-from common.keys import es_keys
 from common.sdk import Delete, JsonDict, Manifest, Step
-from common.workload.assigned_uids import has_assigned_uids, without_fixed_ids
-from common.workload.common_metadata import with_pod_metadata
-from common.workload.manifests import container_security, pod_security
-from common.workload.names import INSTANCE_LABEL, MANAGED_BY_LABEL, selector_labels
-from common.workload.pod_template import merge_pod_template
+from common.sdk.resources import es_keys
+from common.sdk.workload import (
+    INSTANCE_LABEL,
+    MANAGED_BY_LABEL,
+    container_security,
+    has_assigned_uids,
+    merge_pod_template,
+    pod_security,
+    selector_labels,
+    with_pod_metadata,
+    without_fixed_ids,
+)
 from es_operator.api.versions import Version, image_tag, parse_version
 from es_operator.auth.security_plugin import CERTIFICATES_ANNOTATION
 from es_operator.cluster.observation import Observation

@@ -5,10 +5,10 @@ from __future__ import annotations
 import msgspec
 from msgspec.structs import replace
 
-from common.control.operator import require_resource
-from common.resources.decode import decode
 from common.sdk import Call, Key, World
 from common.sdk import Client as Kubernetes
+from common.sdk.control import require_resource
+from common.sdk.resources import decode
 from es_operator.client.config import ConfigClient
 from es_operator.cluster.act_preconditions import PreconditionFailed
 from es_operator.config import rules

@@ -9,10 +9,10 @@ from typing import Literal, NamedTuple
 import msgspec
 from msgspec import Struct
 
-from common.control.prediction import InertCall
-from common.keys import es_keys
 from common.sdk import Key, Reason
-from common.workload.manifests import decode_or, decode_or_none, json_digest
+from common.sdk.forecast import InertCall
+from common.sdk.resources import es_keys
+from common.sdk.workload import decode_or, decode_or_none, json_digest
 from es_operator.api.v1_config import ElasticsearchConfigSpec
 from es_operator.settings.observation import (
     ALLOCATION_SETTING,

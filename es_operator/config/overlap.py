@@ -11,7 +11,7 @@ from fnmatch import fnmatchcase
 from itertools import product
 
 from common.sdk import SpecFinding
-from common.workload.pod_template import as_mapping
+from common.sdk.workload import as_mapping
 from es_operator.config.observation import POLICY, TEMPLATE, ConfigObservation, Item
 
 

@@ -6,10 +6,9 @@ import json
 from collections.abc import Iterator, Mapping
 from graphlib import CycleError, TopologicalSorter
 
-from common.control.verdict import MAX_MESSAGE_LENGTH, failing_condition
 from common.sdk import Condition, Plan, Reason, Refused, SpecFinding, Step, format_names
-from common.workload.manifests import json_digest
-from common.workload.pod_template import as_mapping
+from common.sdk.control import MAX_MESSAGE_LENGTH, failing_condition
+from common.sdk.workload import as_mapping, json_digest
 from es_operator.config.observation import (
     COMPONENT,
     MAX_ERROR_LENGTH,

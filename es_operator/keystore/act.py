@@ -8,12 +8,10 @@ from collections.abc import Mapping
 import msgspec
 from msgspec.structs import replace
 
-from common.control.objects.ownership import write_object
-from common.kube.client import annotate_pod
-from common.kube.ownership import write_secret
-from common.kube.secrets import read_secret
 from common.sdk import SECRET, Client, Conflict, CustomResource, JsonDict, Key, Secret, World
-from common.workload.manifests import encode_data, object_metadata, owner_reference, secret_object
+from common.sdk.control import write_object
+from common.sdk.kube import annotate_pod, read_secret, write_secret
+from common.sdk.workload import encode_data, object_metadata, owner_reference, secret_object
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.enterprises_v1_types import ClusterSpec
 from es_operator.cluster import state

@@ -6,10 +6,18 @@ import configparser
 import json
 from collections.abc import Mapping
 
-from common.storage import secret_keys
+from common.sdk.storage import (
+    CREDENTIAL_SETTINGS,
+    KEYS_PROBLEMS,
+    azure_key_name,
+    gcs_key_name,
+    key_names,
+    keys_problem,
+    service_account_problem,
+)
 from es_operator.repositories.observation import KeySource, has_only_ca
 
-_S3_SETTINGS = dict(zip(secret_keys.CREDENTIAL_SETTINGS, ("access_key", "secret_key", "session_token"), strict=True))
+_S3_SETTINGS = dict(zip(CREDENTIAL_SETTINGS, ("access_key", "secret_key", "session_token"), strict=True))
 
 
 def client_settings(source: KeySource, data: Mapping[str, bytes]) -> dict[str, str] | str:
@@ -19,16 +27,16 @@ def client_settings(source: KeySource, data: Mapping[str, bytes]) -> dict[str, s
         if (found := parse_s3_credentials(data)) or has_only_ca(data):
             return found
         needs = "needs the keys access-key and secret-key, or a credentials file with a default profile"
-        return secret_keys.keys_problem(source.secret, present) or f"Secret {source.secret} {needs}"
-    if source.secret and (problem := secret_keys.KEYS_PROBLEMS[source.provider](source.secret, present)):
+        return keys_problem(source.secret, present) or f"Secret {source.secret} {needs}"
+    if source.secret and (problem := KEYS_PROBLEMS[source.provider](source.secret, present)):
         return problem
     if source.provider == "azure":
-        key = secret_keys.azure_key_name(present)
+        key = azure_key_name(present)
         return {"account": source.account} | ({key[0]: _decode(data[key[1]]).removeprefix("?")} if key else {})
-    if (name := secret_keys.gcs_key_name(present)) is None:
+    if (name := gcs_key_name(present)) is None:
         return {}
     text = _decode(data[name])
-    problem = secret_keys.service_account_problem(text) or _private_key_problem(text)
+    problem = service_account_problem(text) or _private_key_problem(text)
     return f"{name} in Secret {source.secret} {problem}" if problem else {"credentials_file": text}
 
 
@@ -48,7 +56,7 @@ def _private_key_problem(service_account: str) -> str:
 
 def parse_s3_credentials(data: Mapping[str, bytes]) -> dict[str, str]:
     """Read S3 credentials from individual keys or an AWS `credentials` file. The result is empty if incomplete."""
-    names = secret_keys.key_names([key for key, value in data.items() if value])
+    names = key_names([key for key, value in data.items() if value])
     found = {_S3_SETTINGS[setting]: _decode(data[key]) for setting, key in names.items()}
     if "credentials" in data and not found:
         found = _parse_aws_file(_decode(data["credentials"]))

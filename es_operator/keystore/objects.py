@@ -9,8 +9,8 @@ from collections.abc import Mapping, Sequence
 
 import msgspec
 
-from common.keys import es_keys
 from common.sdk import Secret
+from common.sdk.resources import es_keys
 from es_operator.api.versions import Version
 from es_operator.cluster.state import SecureSettingsState
 

@@ -6,7 +6,7 @@ While they are in the pod templates, every pod that is recreated, as after a mac
 from __future__ import annotations
 
 from common.sdk import Reason
-from common.workload.manifests import json_digest
+from common.sdk.workload import json_digest
 from es_operator.cluster.observation import Observation
 from es_operator.cluster.state import KeystoreState, RefusedSettings, SecureSettingsState
 

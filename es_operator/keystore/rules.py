@@ -8,9 +8,9 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.features.backups.one_time.on_demand import pending_plan
 from common.sdk import Destination, Plan, Reason, Step
-from common.storage.secret_keys import has_key_pair
+from common.sdk.backups import pending_plan
+from common.sdk.storage import has_key_pair
 from es_operator.cluster.calls import CopyLegacyCredentials, WriteKeystore
 from es_operator.cluster.observation import Observation
 from es_operator.cluster.state import KeystoreState

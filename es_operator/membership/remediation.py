@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from fnmatch import fnmatchcase
 
-from common.control.stranded.pods import STRANDED_SECONDS, describe_stranded, is_overdue
 from common.sdk import Plan, Reason, format_names, step, wait
+from common.sdk.control import STRANDED_SECONDS, describe_stranded, is_overdue
 from es_operator.cluster.calls import ReplaceBrokenPod, ReplaceRejectedNode
 from es_operator.cluster.elasticsearch import ShardCopy
 from es_operator.cluster.observation import Observation

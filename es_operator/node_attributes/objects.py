@@ -12,7 +12,7 @@ from collections import defaultdict
 from collections.abc import Iterable
 
 from common.sdk import JsonDict
-from common.workload.pod_template import as_mapping, as_mappings, merge_pod_template
+from common.sdk.workload import as_mapping, as_mappings, merge_pod_template
 from es_operator.api.v1 import NodeSet
 from es_operator.cluster.observation import Observation
 from es_operator.cluster.state import NODE_LABELS_KEY

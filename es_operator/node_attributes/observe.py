@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from common.kube.resource import NODE
 from common.sdk import World
+from common.sdk.kube import NODE
 from es_operator.api.v1 import ElasticsearchClusterSpec
 from es_operator.cluster.state import ClusterRecord
 from es_operator.node_attributes.objects import labels_by_attribute

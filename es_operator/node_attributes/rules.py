@@ -8,8 +8,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Sequence
 
-from common.control.verdict import failing_condition
 from common.sdk import Condition, Reason, Refused, SpecFinding, format_names
+from common.sdk.control import failing_condition
 from es_operator.cluster.observation import Observation
 from es_operator.node_attributes.objects import labels_by_attribute
 from es_operator.settings.objects import NODE_ATTRIBUTE, node_settings, render_settings

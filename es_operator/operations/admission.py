@@ -9,10 +9,8 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
-from common.features.hibernation.operations import hibernation_operation, resume_operation
-from common.operations.gate import prepared_steps
-from common.operations.report import operation_waits
 from common.sdk import Exemption, Gate, Operation, OperationType, Plan, Reason, format_names
+from common.sdk.operations import hibernation_operation, operation_waits, prepared_steps, resume_operation
 from es_operator.api.versions import Version
 from es_operator.cluster.observation import Observation
 from es_operator.restore.initial_observation import is_closed

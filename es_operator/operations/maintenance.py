@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from common.control.verdict import MAINTENANCE_PENDING
-from common.operations.gate import waits_for_window
 from common.sdk import Operation, OperationType, Reason
+from common.sdk.control import MAINTENANCE_PENDING
+from common.sdk.operations import waits_for_window
 from es_operator.cluster.observation import Observation
 from es_operator.operations.admission import started_upgrade
 

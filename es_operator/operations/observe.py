@@ -6,12 +6,17 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.control.errors.failures import RECONCILE_FAILED
-from common.features.backups.one_time.on_demand import FINAL_PHASES
-from common.features.backups.schedules.observe import job_start_error, jobs_with_pods
-from common.features.backups.schedules.operations import reported_obstacle, run_operation, snapshot_operations
-from common.features.backups.workloads.jobs import on_demand_job_name
 from common.sdk import JOB, CustomResource, Job, Key, Operation, OperationType, World
+from common.sdk.backups import (
+    FINAL_PHASES,
+    job_start_error,
+    jobs_with_pods,
+    on_demand_job_name,
+    reported_obstacle,
+    run_operation,
+    snapshot_operations,
+)
+from common.sdk.control import RECONCILE_FAILED
 from es_operator.api import v1_restore, v1_snapshot
 from es_operator.backup.objects import RESTORE_APPLICATION, VERIFICATION_LABEL
 from es_operator.backup.observation import BackupObservation

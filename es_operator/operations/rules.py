@@ -6,10 +6,10 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.features.certificates import lifecycle
-from common.features.resize.rules import resize_operation, with_resize_obstacle
-from common.features.volumes.moves import planned_moves
 from common.sdk import Gate, Operation, OperationType
+from common.sdk.certificates import rotation_operation
+from common.sdk.resize import resize_operation, with_resize_obstacle
+from common.sdk.volumes import planned_moves
 from es_operator.cluster.observation import Observation
 from es_operator.membership.bootstrap import FIRST_POD_DELAY_SECONDS
 from es_operator.membership.drain import drain_blocker, drain_needs_restart
@@ -150,7 +150,7 @@ def _unrecorded_move(observed: Observation) -> Operation | None:
 
 
 def _ca_rotation(observed: Observation) -> Operation | None:
-    rotation = None if observed.tls.authority is None else lifecycle.rotation_operation(certificates(observed))
+    rotation = None if observed.tls.authority is None else rotation_operation(certificates(observed))
     if rotation is not None and rotation.started and observed.taking_over:
         return replace(rotation, obstacle="the takeover to be committed")
     return rotation

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from common.features.rehearsal.values import NO_BACKUP
 from common.sdk import Refused, format_names
+from common.sdk.rehearsal import NO_BACKUP
 from es_operator.client.cluster import Client
 from es_operator.client.definitions import add_definitions, add_settings, read_definitions
 from es_operator.client.lifecycle import BACKGROUND_JOBS_OFF

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.features.rehearsal.values import Comparison
 from common.sdk import JsonDict, JsonMapping, format_names
-from common.workload.manifests import json_digest
+from common.sdk.rehearsal import Comparison
+from common.sdk.workload import json_digest
 from es_operator.rehearsal.observation import CopyData
 
 MAX_NAMED_INDICES = 200

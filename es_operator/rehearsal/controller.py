@@ -7,12 +7,10 @@ from contextlib import asynccontextmanager
 
 from msgspec.structs import replace
 
-from common.control.reconcile.bookkeeping import resource_key
-from common.features.certificates.secret_keys import CA_BUNDLE
-from common.features.rehearsal.application import RehearsalApplication
-from common.features.rehearsal.reconciler import rehearsal_reconciler
-from common.features.rehearsal.values import CheckAccess
 from common.sdk import CustomResource, JsonDict, JsonMapping, Reason, Refused, World
+from common.sdk.certificates import CA_BUNDLE
+from common.sdk.control import resource_key
+from common.sdk.rehearsal import CheckAccess, RehearsalApplication, rehearsal_reconciler
 from es_operator.api import enterprises_v1, v1, v1_rehearsal
 from es_operator.api.plain_spec import plain_spec
 from es_operator.api.versions import parse_versions

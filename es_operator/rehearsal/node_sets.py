@@ -6,9 +6,9 @@ from collections.abc import Sequence
 from copy import deepcopy
 from math import ceil
 
-from common.features.rehearsal.isolation import Isolation
-from common.kube.quantity import to_bytes
 from common.sdk import JsonDict, JsonMapping, format_names
+from common.sdk.kube import to_bytes
+from common.sdk.rehearsal import Isolation
 from es_operator.api.v1 import ALL_ROLES
 from es_operator.rehearsal.observation import Original
 

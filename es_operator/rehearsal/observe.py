@@ -7,13 +7,12 @@ from contextlib import suppress
 from msgspec import Raw, Struct
 from msgspec.structs import replace
 
-from common.control.reconcile.bookkeeping import resource_key
-from common.features.backups.one_time.restore import initial_restore_name
-from common.features.backups.workloads.arguments import default_destination
-from common.features.rehearsal.values import NO_BACKUP, RestoredBackup
-from common.kube.lookup import LookupForbidden
 from common.sdk import CONFIG_MAP, CustomResource, Destination, JsonDict, Key, Reason, World
-from common.workload.pod_template import as_mappings, find_container
+from common.sdk.backups import default_destination, initial_restore_name
+from common.sdk.control import resource_key
+from common.sdk.kube import LookupForbidden
+from common.sdk.rehearsal import NO_BACKUP, RestoredBackup
+from common.sdk.workload import as_mappings, find_container
 from es_operator.api import v1_restore, v1_snapshot
 from es_operator.api.plain_spec import plain_spec
 from es_operator.api.v1 import ElasticsearchClusterSpec

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import re
 
-from common.features.rehearsal.isolation import Isolation
 from common.sdk import JsonDict, JsonMapping, Refused, format_names
-from common.workload.pod_template import as_mapping, as_mappings, find_container
+from common.sdk.rehearsal import Isolation
+from common.sdk.workload import as_mapping, as_mappings, find_container
 from es_operator.api.copy_spec import EXPORTER_SETTINGS
 from es_operator.api.distribution import Distribution
 from es_operator.rehearsal.observation import Original

@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-from common.features.rehearsal.isolation import CopySpec, Isolation
 from common.sdk import JsonDict, JsonMapping
-from common.workload import names
-from common.workload.manifests import json_digest
-from common.workload.pod_template import find_container
+from common.sdk.rehearsal import CopySpec, Isolation
+from common.sdk.workload import MAX_NAME_LENGTH, find_container, json_digest, standard_labels
 from es_operator.api import v1
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.rehearsal.node_sets import fitting_node_sets, is_reduced
@@ -43,7 +41,7 @@ def isolate(spec: JsonDict, original: Original, isolation: Isolation) -> CopySpe
         _isolate_node_set(node_set, original, isolation)
     _isolate_access(spec, original, isolation)
     _note_differences(original, isolation)
-    labels = names.standard_labels(OPERATOR, APPLICATION, v1.KIND.key, isolation.copy_name)
+    labels = standard_labels(OPERATOR, APPLICATION, v1.KIND.key, isolation.copy_name)
     pod_labels = labels | {MASTER_LABEL: "true", SERVING_LABEL: "true"}
     return CopySpec(spec=spec, annotations=_skipped_rules(isolation), pod_labels=(pod_labels,))
 
@@ -80,7 +78,7 @@ def _fitting_name(node_set: JsonMapping, copy_name: str) -> str:
     """Shorten a name that fits into that of a StatefulSet only with the shorter name of the original."""
     name: str = node_set["name"]
     zone = max(node_set["zones"], key=len, default="")
-    return name if len(f"{copy_name}-es-{name}-{zone}") <= names.MAX_NAME_LENGTH else json_digest(name)[:6]
+    return name if len(f"{copy_name}-es-{name}-{zone}") <= MAX_NAME_LENGTH else json_digest(name)[:6]
 
 
 def _isolate_access(spec: JsonDict, original: Original, isolation: Isolation) -> None:

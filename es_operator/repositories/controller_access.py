@@ -5,11 +5,10 @@ from __future__ import annotations
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.control.operator import require_resource
-from common.features.backups.one_time.on_demand import FINAL_PHASES, pending_plan, waiting_plan
-from common.features.backups.schedules.observe import job_image
 from common.sdk import Admission, Call, Client, CustomResource, Destination, Gate, Key, Operation, Plan, Reason, World
-from common.workload.manifests import owner_reference
+from common.sdk.backups import FINAL_PHASES, job_image, pending_plan, waiting_plan
+from common.sdk.control import require_resource
+from common.sdk.workload import owner_reference
 from es_operator.api import v1_snapshot
 from es_operator.backup.objects import job_target
 from es_operator.backup.observation import JobTarget

@@ -10,8 +10,7 @@ from collections.abc import Iterable
 from msgspec.structs import replace
 
 from common.sdk import Destination
-from common.workload.manifests import decode_or
-from common.workload.pod_template import as_mapping, as_mappings
+from common.sdk.workload import as_mapping, as_mappings, decode_or
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.s3_support import supports_azure_identity, supports_web_identity
 from es_operator.cluster.observation import Observation

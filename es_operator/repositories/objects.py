@@ -8,13 +8,11 @@ from collections.abc import Mapping, Sequence
 import msgspec
 from msgspec.structs import replace
 
-from common.features.backups.recovery.search import Location, listing_template
-from common.features.backups.workloads.job_pods import AZURE_IDENTITY_LABEL, Manifest, backup_volume
-from common.features.backups.workloads.jobs import build_job, job_name
 from common.sdk import BackupVolume, Destination, JsonDict, JsonMapping
-from common.workload import names
-from common.workload.pod_template import as_mapping, as_mappings, merge_pod_template
-from common.workload.rehearsal_copy import is_rehearsal_copy
+from common.sdk.backups import AZURE_IDENTITY_LABEL, Manifest, backup_volume, build_job, job_name
+from common.sdk.recovery import Location, listing_template
+from common.sdk.rehearsal import is_rehearsal_copy
+from common.sdk.workload import as_mapping, as_mappings, merge_pod_template, standard_labels
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.versions import Version
 from es_operator.backup.objects import SNAPSHOT_APPLICATION, job_target, with_node_user
@@ -163,12 +161,12 @@ def volume_probe_job(observed: Observation, destination: Destination) -> Manifes
     """Build a Job that mounts and lists a PVC as the nodes would. That also binds one that waits for a consumer."""
     key = observed.key
     target = job_target(observed)
-    labels = names.standard_labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
+    labels = standard_labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
     at = Location("", destination, "", labels, with_node_user(target.pod_template, destination), target.settings)
     template = listing_template(at, "es_operator", key.namespace, target.image, {"probe": True}, PROBE_SECONDS)
     digest = hashlib.sha256(msgspec.json.encode([target.uid, template], order="sorted")).hexdigest()[:8]
     job = build_job(job_name(key.name, f"volume-{digest}"), replace(template, owner=target.owner))
-    job["metadata"]["labels"] = names.standard_labels(OPERATOR, PROBE_APPLICATION, key.kind, key.name)
+    job["metadata"]["labels"] = standard_labels(OPERATOR, PROBE_APPLICATION, key.kind, key.name)
     job["metadata"]["annotations"] = {PROBED_CLAIM: destination.name}
     job["spec"] |= {"activeDeadlineSeconds": PROBE_SECONDS, "ttlSecondsAfterFinished": PROBE_SECONDS}
     return job

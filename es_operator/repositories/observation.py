@@ -7,9 +7,9 @@ from typing import NamedTuple
 
 from msgspec import Struct
 
-from common.keys import core_keys, es_keys
 from common.sdk import ClaimState, Destination, WebIdentity
-from common.storage.secret_keys import CREDENTIALS_FILE, key_names
+from common.sdk.resources import core_keys, es_keys
+from common.sdk.storage import CREDENTIALS_FILE, key_names
 
 S3_PLUGIN = "repository-s3"
 ACCESS_ANNOTATION = es_keys.S3_ACCESS

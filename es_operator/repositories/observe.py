@@ -7,11 +7,9 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.features.backups.one_time.on_demand import FINAL_PHASES
-from common.features.backups.schedules.observe import jobs_with_pods, observe_volumes, with_destinations
-from common.features.backups.workloads.arguments import default_destination
 from common.sdk import BackupVolume, Destination, Key, Kind, World
-from common.workload.manifests import DIGEST_LENGTH
+from common.sdk.backups import FINAL_PHASES, default_destination, jobs_with_pods, observe_volumes, with_destinations
+from common.sdk.workload import DIGEST_LENGTH
 from es_operator.api import v1_restore, v1_snapshot
 from es_operator.api.snapshots import RestoreSource
 from es_operator.cluster.observation import Observation

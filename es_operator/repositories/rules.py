@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.features.backups.schedules.backup_volumes import volume_problem
-from common.operations.report import OPERATION_WAITS
 from common.sdk import Apply, Destination, Reason, Step, format_names
+from common.sdk.backups import volume_problem
+from common.sdk.operations import OPERATION_WAITS
 from es_operator.api import s3_support
 from es_operator.api.s3_support import DESTINATION_UNSUPPORTED, supports_azure_identity
 from es_operator.api.versions import Version, product_name

@@ -4,25 +4,6 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.errors.failures import RECONCILE_FAILED
-from common.control.outcome import REQUEUE_WAIT_SECONDS
-from common.features.backups.one_time.on_demand import (
-    FINAL_PHASES,
-    final_condition,
-    final_status,
-    in_progress_plan,
-    missing_secret_message,
-    name_too_long,
-    status_with_start_time,
-)
-from common.features.backups.one_time.restore import CREATED_BY_RESTORE, NewCopy, create_cluster_call
-from common.features.backups.schedules.observation import OnDemandObservation
-from common.features.backups.schedules.observe import find_missing_secrets, jobs_with_pods, observe_job
-from common.features.backups.schedules.operations import run_operation, waiting_reason
-from common.features.backups.workloads.arguments import default_destination, without_empty
-from common.features.backups.workloads.jobs import build_job, on_demand_job_name
-from common.features.copies.observe import observe_new_copy
-from common.operations.report import OPERATION_WAITS
 from common.sdk import (
     Apply,
     Condition,
@@ -37,9 +18,32 @@ from common.sdk import (
     World,
     admitted_steps,
 )
-from common.workload import names
-from common.workload.copies import original_of
-from common.workload.rehearsal_copy import is_rehearsal_copy
+from common.sdk.backups import (
+    CREATED_BY_RESTORE,
+    FINAL_PHASES,
+    NewCopy,
+    OnDemandObservation,
+    build_job,
+    create_cluster_call,
+    default_destination,
+    final_condition,
+    final_status,
+    find_missing_secrets,
+    in_progress_plan,
+    jobs_with_pods,
+    missing_secret_message,
+    name_too_long,
+    observe_job,
+    on_demand_job_name,
+    run_operation,
+    status_with_start_time,
+    waiting_reason,
+    without_empty,
+)
+from common.sdk.control import RECONCILE_FAILED, REQUEUE_WAIT_SECONDS
+from common.sdk.operations import OPERATION_WAITS
+from common.sdk.rehearsal import is_rehearsal_copy, observe_new_copy, original_of
+from common.sdk.workload import standard_labels
 from es_operator.api import v1, v1_restore
 from es_operator.api.plain_spec import plain_spec
 from es_operator.api.v1_restore import ElasticsearchRestoreSpec
@@ -118,7 +122,7 @@ async def _observe_alone(key: Key, resource: CustomResource, world: World) -> Re
     observed = RestoreObservation(key=key, meta=resource.metadata, spec=spec, status=resource.status, now=world.now)
     found = find_cluster(world, key.namespace, spec.cluster_name)
     if found is None or found[1].spec is None:
-        labels = names.standard_labels(OPERATOR, APPLICATION, v1.KIND.key, spec.cluster_name)
+        labels = standard_labels(OPERATOR, APPLICATION, v1.KIND.key, spec.cluster_name)
         pod_labels = labels | {MASTER_LABEL: "true", SERVING_LABEL: "true"}
         return replace(observed, new_copy=await observe_new_copy(resource, world, pod_labels))
     cluster_key, cluster = found

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from common.sdk import JsonMapping, StorageLocation
-from common.workload.network.egress import Endpoint
+from common.sdk.workload import Endpoint
 from es_operator.api.versions import parse_version
 from es_operator.settings.observation import flatten_settings
 

@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from common.features.backups.schedules.drill_isolation import drill_step
 from common.sdk import Manifest, Step
-from common.workload.pod_credentials import trusted_containers
-from common.workload.pod_template import as_mapping, as_mappings
+from common.sdk.backups import drill_step
+from common.sdk.workload import as_mapping, as_mappings, trusted_containers
 from es_operator.api.plain_spec import plain_spec
 from es_operator.api.snapshots import IndexSchedule
 from es_operator.cluster.observation import Observation

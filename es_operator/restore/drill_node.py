@@ -10,7 +10,7 @@ import posixpath
 from collections.abc import Iterable, Sequence
 
 from common.sdk import JsonMapping
-from common.workload.pod_template import as_mapping, as_mappings, merge_pod_template
+from common.sdk.workload import as_mapping, as_mappings, merge_pod_template
 from es_operator.api.distribution import DISABLE_SECURITY_PLUGIN, DISTRIBUTIONS
 from es_operator.api.v1 import NodeSet
 from es_operator.api.versions import Version

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from common.features.backups.lineage.model import Ancestry, decode_ancestry
 from common.sdk import OperationType
+from common.sdk.recovery import Ancestry, decode_ancestry
 from es_operator.cluster.observation import Observation
 from es_operator.cluster.state import INITIAL_RESTORE_ANNOTATION, InitialRestore, decode_initial_restore
 

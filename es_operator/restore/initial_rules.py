@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.features.backups.one_time.restore import SKIP_INITIAL_RESTORE, initial_restore_name, skips_initial_restore
-from common.features.backups.recovery.search import EARLIER_BACKUPS_IGNORED
 from common.sdk import OperationType, Plan, Reason, Step
+from common.sdk.backups import SKIP_INITIAL_RESTORE, initial_restore_name, skips_initial_restore
+from common.sdk.recovery import EARLIER_BACKUPS_IGNORED
 from es_operator.cluster.calls import RecordInitialRestore
 from es_operator.cluster.observation import Observation
 from es_operator.cluster.state import InitialRestore

@@ -8,13 +8,19 @@ from collections.abc import Iterable
 import msgspec
 from msgspec.structs import replace
 
-from common.features.backups.schedules.observation import SCHEDULE_LABEL
-from common.features.backups.workloads.arguments import bucket_options, without_empty
-from common.features.backups.workloads.job_pods import Manifest
-from common.features.backups.workloads.jobs import JobTemplate, SecretMount, build_cron_job, drill_name
-from common.features.certificates.secret_keys import CERTIFICATE, PRIVATE_KEY
-from common.keys import label_keys
-from common.workload.manifests import container_security
+from common.sdk.backups import (
+    SCHEDULE_LABEL,
+    JobTemplate,
+    Manifest,
+    SecretMount,
+    bucket_options,
+    build_cron_job,
+    drill_name,
+    without_empty,
+)
+from common.sdk.certificates import CERTIFICATE, PRIVATE_KEY
+from common.sdk.resources import label_keys
+from common.sdk.workload import container_security
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.snapshots import IndexSchedule
 from es_operator.api.v1_restore import ElasticsearchRestoreSpec

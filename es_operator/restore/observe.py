@@ -7,9 +7,9 @@ from collections.abc import Sequence
 import msgspec
 from msgspec.structs import replace
 
-from common.features.backups.workloads.arguments import default_destination
 from common.sdk import CustomResource, Destination, Key, World
-from common.text import epoch
+from common.sdk.backups import default_destination
+from common.sdk.resources import epoch
 from es_operator.api import v1_snapshot
 from es_operator.api.snapshots import IndexSchedule
 from es_operator.api.v1_restore import ElasticsearchRestoreSpec

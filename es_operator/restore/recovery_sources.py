@@ -6,9 +6,9 @@ from collections.abc import Mapping
 
 from msgspec import Struct
 
-from common.keys import es_keys
 from common.sdk import Destination
-from common.workload.manifests import decode_or, json_digest
+from common.sdk.resources import es_keys
+from common.sdk.workload import decode_or, json_digest
 
 SOURCES_ANNOTATION = es_keys.RECOVERY_SOURCES
 

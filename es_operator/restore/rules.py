@@ -5,13 +5,16 @@ from __future__ import annotations
 import msgspec
 from msgspec.structs import replace
 
-from common.features.backups.lineage.model import encode_ancestry
-from common.features.backups.one_time.restore import initial_restore_manifest, initial_restore_name, without_nulls
-from common.features.backups.recovery.rules import await_choice, await_search
-from common.features.backups.recovery.search import Origin, SearchDriver
-from common.features.backups.workloads.arguments import default_destination, without_empty
 from common.sdk import Delete, Plan, Refused, Step, timestamp
-from common.workload.manifests import to_unstructured
+from common.sdk.backups import (
+    default_destination,
+    initial_restore_manifest,
+    initial_restore_name,
+    without_empty,
+    without_nulls,
+)
+from common.sdk.recovery import Origin, SearchDriver, await_choice, await_search, encode_ancestry
+from common.sdk.workload import to_unstructured
 from es_operator.api.snapshots import ALL_FEATURE_STATES, NO_FEATURE_STATES, RestoreFrom
 from es_operator.api.v1_restore import KIND
 from es_operator.api.versions import parse_version

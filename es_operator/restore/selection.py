@@ -10,7 +10,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Sequence
 
-from common.features.backups.coverage import in_scope
+from common.sdk.recovery import in_scope
 from es_operator.api.snapshots import ALL_FEATURE_STATES, NO_FEATURE_STATES
 from es_operator.api.versions import Version
 from es_operator.auth.observation import SECURITY_INDEX

@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from common.control.objects.inventory import record_pvcs, recorded_pvcs
-from common.features.hibernation.operations import hibernation_operation
-from common.operations.repair import start_has_failed
 from common.sdk import Call, Gate, Plan, Step, format_names
-from common.workload.pod_template import as_mappings, find_container
+from common.sdk.control import record_pvcs, recorded_pvcs
+from common.sdk.operations import hibernation_operation, start_has_failed
+from common.sdk.workload import as_mappings, find_container
 from es_operator.cluster.calls import ConfirmStop, EnableAllocation, Flush
 from es_operator.cluster.observation import Observation
 from es_operator.cluster.validation import has_data_role

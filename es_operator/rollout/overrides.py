@@ -6,9 +6,9 @@ rolling upgrades".
 
 from __future__ import annotations
 
-from common.control.outcome import join_names
-from common.keys import user_keys
 from common.sdk import Condition, Reason, format_names
+from common.sdk.control import join_names
+from common.sdk.resources import user_keys
 from es_operator.cluster.observation import Observation
 
 SKIP_ANNOTATION = user_keys.SKIP_RULES

@@ -6,9 +6,8 @@ from collections.abc import Callable, Iterable, Mapping
 
 from msgspec.structs import replace
 
-from common.operations.report import operation_waits
-from common.operations.table import STATES
 from common.sdk import Exemption, Operation, OperationType, Reason, format_names
+from common.sdk.operations import STATES, operation_waits
 from es_operator.api.versions import Version, parse_version
 from es_operator.cluster.elasticsearch import Node
 from es_operator.cluster.observation import Observation

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from common.features.rebalance.rules import Relocation, due_relocation, relocate
 from common.sdk import Gate, Operation, Plan
+from common.sdk.operations import Relocation, due_relocation, relocate
 from es_operator.cluster.observation import Observation
 from es_operator.rollout.predicates import restart_rank
 from es_operator.volumes.move_progress import is_stable

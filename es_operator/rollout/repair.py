@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from common.features.certificates.handshake_error import Cause
-from common.operations.repair import PodState, repair_reason
 from common.sdk import Plan, Step
+from common.sdk.certificates import Cause
+from common.sdk.operations import PodState, repair_reason
 from es_operator.api.security_plugin import OLDEST_WITH_HOT_RELOAD
 from es_operator.cluster.calls import ReplaceRejectedNode
 from es_operator.cluster.observation import Observation

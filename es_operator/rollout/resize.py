@@ -4,9 +4,8 @@ from __future__ import annotations
 
 import re
 
-from common.features.resize.application import ResizeApplication
-from common.features.resize.sizes import Setting
 from common.sdk import JsonMapping
+from common.sdk.resize import ResizeApplication, Setting
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.workload.names import CONTAINER
 

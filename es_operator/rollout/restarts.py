@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from common.features.resize.decision import RESIZE_BLOCKED_REASONS
-from common.operations.report import OPERATION_WAITS
 from common.sdk import Call, Plan, Reason, format_names, step, wait
+from common.sdk.operations import OPERATION_WAITS
+from common.sdk.resize import RESIZE_BLOCKED_REASONS
 from es_operator.cluster.calls import EnableAllocation, ExcludeFromVoting, Flush, RestartNode
 from es_operator.cluster.elasticsearch import ClusterState, Node
 from es_operator.cluster.observation import Observation

@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 
 import msgspec
 
-from common.kube.quantity import to_bytes
+from common.sdk.kube import to_bytes
 from es_operator.api.v1 import DefaultRoles, NodeSet
 from es_operator.api.versions import Version
 from es_operator.auth.security_plugin import plugin_defaults, plugin_settings

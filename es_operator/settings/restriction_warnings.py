@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 
-from common.control.verdict import failing_condition
 from common.sdk import Condition, SpecFinding
-from common.workload.pod_template import as_mapping
+from common.sdk.control import failing_condition
+from common.sdk.workload import as_mapping
 from es_operator.cluster.observation import Observation
 from es_operator.config.observation import COMPONENT, SETTING, TEMPLATE, Item
 from es_operator.settings.observation import ALLOCATION_SETTING, flatten_settings

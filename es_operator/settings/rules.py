@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 
 from common.sdk import Plan, format_names, step
-from common.workload.copies import is_copy
+from common.sdk.rehearsal import is_copy
 from es_operator.cluster import calls
 from es_operator.cluster.elasticsearch import RESTART_TIMEOUT_SECONDS, ClusterState, ShardCopy
 from es_operator.cluster.observation import Observation

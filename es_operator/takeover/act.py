@@ -5,10 +5,10 @@ from __future__ import annotations
 import msgspec
 from msgspec.structs import replace
 
-from common.control.operator import require_resource
 from common.sdk import POD, PVC, SECRET, SERVICE, STATEFUL_SET, Key, StatefulSet, World
 from common.sdk import Client as Kubernetes
-from common.workload.manifests import owner_reference
+from common.sdk.control import require_resource
+from common.sdk.workload import owner_reference
 from es_operator.client.cluster import connect
 from es_operator.cluster.act_preconditions import (
     PreconditionFailed,

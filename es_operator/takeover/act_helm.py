@@ -5,15 +5,12 @@ from __future__ import annotations
 import asyncio
 from contextlib import suppress
 
-from common.control.operator import require_resource
-from common.control.plan import Tolerated
-from common.helm.copies import Copies, copy_of, decode_copies, encode_copies, without_addresses
-from common.kube.errors import Invalid, NotFound
-from common.kube.ownership import write_secret
-from common.kube.secrets import read_secret
 from common.sdk import POD, SECRET, SERVICE, ApiError, Conflict, JsonDict, Key, World
 from common.sdk import Client as Kubernetes
-from common.workload.manifests import encode_data, owner_reference, secret_object
+from common.sdk.control import Tolerated, require_resource
+from common.sdk.helm import Copies, copy_of, decode_copies, encode_copies, without_addresses
+from common.sdk.kube import Invalid, NotFound, read_secret, write_secret
+from common.sdk.workload import encode_data, owner_reference, secret_object
 from es_operator.cluster.observe_cache import observe_cached
 from es_operator.takeover import helm_observation as calls
 from es_operator.takeover.observe_helm import RESOURCES, copies_secret

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from common.sdk import Reason
-from common.workload.pod_template import as_mappings
+from common.sdk.workload import as_mappings
 from es_operator.api.versions import Version, parse_version
 from es_operator.cluster.observation import Observation
 from es_operator.takeover.observation import SourceNode, SourceSet

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.helm.record import ReleaseRecord
-from common.keys import user_keys
 from common.sdk import STATEFUL_SET, Condition, format_names
-from common.workload.names import KIND_LABEL
+from common.sdk.helm import ReleaseRecord
+from common.sdk.resources import user_keys
+from common.sdk.workload import KIND_LABEL
 from es_operator.cluster.observation import Observation
 from es_operator.takeover.helm_rules import protection_steps
 

@@ -6,9 +6,9 @@ from typing import ClassVar
 
 from msgspec import Struct
 
-from common.control.prediction import InertCall
-from common.helm.record import ReleaseRecord
 from common.sdk import ObjectMeta
+from common.sdk.forecast import InertCall
+from common.sdk.helm import ReleaseRecord
 
 
 class SharedObject(Struct, frozen=True):

@@ -10,10 +10,10 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
-from common.control.spec.retained import WHEN_DELETED, protect_retained
-from common.helm.keep import missing_keep_annotations
-from common.kube.resource import DISRUPTION_BUDGET
 from common.sdk import SERVICE, STATEFUL_SET, Apply, Delete, Manifest, Plan, Retained, Step
+from common.sdk.control import WHEN_DELETED, protect_retained
+from common.sdk.helm import missing_keep_annotations
+from common.sdk.kube import DISRUPTION_BUDGET
 from es_operator.cluster.observation import Observation
 from es_operator.takeover import helm_observation as calls
 from es_operator.takeover.helm_observation import HelmObservation, SharedObject

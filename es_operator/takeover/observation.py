@@ -7,8 +7,8 @@ from typing import Literal
 
 from msgspec import Struct
 
-from common.control.prediction import InertCall
 from common.sdk import JsonMapping, ObjectMeta, Resource
+from common.sdk.forecast import InertCall
 from es_operator.cluster.state import TakeoverRecord
 from es_operator.workload.observation import Workload
 

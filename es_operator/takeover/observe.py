@@ -4,13 +4,25 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.features.certificates.parse import InvalidCertificate
-from common.kube import objects as kube
-from common.kube.lookup import Lookup
-from common.kube.resource import DISRUPTION_BUDGET
-from common.sdk import POD, PVC, SECRET, SERVICE, STATEFUL_SET, CustomResource, JsonDict, JsonMapping, World
-from common.workload.names import KIND_LABEL
-from common.workload.payload import decode_spec
+from common.sdk import (
+    POD,
+    PVC,
+    SECRET,
+    SERVICE,
+    STATEFUL_SET,
+    CustomResource,
+    JsonDict,
+    JsonMapping,
+    Object,
+    ObjectMeta,
+    RawObject,
+    StatefulSet,
+    World,
+)
+from common.sdk import Pod as KubernetesPod
+from common.sdk.certificates import InvalidCertificate
+from common.sdk.kube import DISRUPTION_BUDGET, Lookup
+from common.sdk.workload import KIND_LABEL, decode_spec
 from es_operator.api.secret_references import referenced_secrets
 from es_operator.client.cluster import Client, RequestFailed, Unreachable
 from es_operator.cluster.environment import ECK_CONDITION
@@ -74,7 +86,7 @@ def _record(observed: Observation, source: Source) -> TakeoverRecord | None:
 
 
 async def _source_set(observed: Observation, group: NodeGroup, lookup: Lookup) -> SourceSet | None:
-    found = await lookup.live(STATEFUL_SET, observed.key.namespace, group.name, kube.StatefulSet)
+    found = await lookup.live(STATEFUL_SET, observed.key.namespace, group.name, StatefulSet)
     if found is None or KIND_LABEL in found.metadata.labels:
         return None
     spec = decode_spec(found, JsonDict)
@@ -99,7 +111,7 @@ async def _unlabeled_pods(observed: Observation, source: Source, lookup: Lookup)
     for group in observed.layout.groups:
         kept = group.node_set.pod_template.get("metadata", {}).get("labels") or {}
         for name in (name for name in group.nodes if observed.pod(name) is None):
-            found = await lookup.live(POD, observed.key.namespace, name, kube.Pod)
+            found = await lookup.live(POD, observed.key.namespace, name, KubernetesPod)
             if found is None or KIND_LABEL in found.metadata.labels:
                 continue
             labels = found.metadata.labels
@@ -115,7 +127,7 @@ async def _with_preconditions(observed: Observation, source: Source, world: Worl
         source,
         claims=tuple((pvc.name, pvc.uid) for pvc in source.pvcs if KIND_LABEL not in pvc.labels),
         transport_problem=await _transport_problem(observed, world),
-        neighbors=tuple(map(_parse_service, await lookup.live_list(SERVICE, namespace, kube.RawObject))),
+        neighbors=tuple(map(_parse_service, await lookup.live_list(SERVICE, namespace, RawObject))),
     )
 
 
@@ -132,7 +144,7 @@ async def _transport_problem(observed: Observation, world: World) -> str:
     return ""
 
 
-def _parse_service(found: kube.RawObject) -> SourceService:
+def _parse_service(found: RawObject) -> SourceService:
     spec = decode_spec(found, JsonDict)
     targets = (port.get("targetPort") for port in spec.get("ports", ()))
     return SourceService(
@@ -151,17 +163,17 @@ async def _with_client_objects(
     pod_labels = [*(found.labels for found in source.stateful_sets), *templates]
     pod_labels += [pod.metadata.labels for pod in world.owned(observed.key, POD)]
     for name in (s.name for s in observed.hub.extra_services if world.store(SERVICE).get(namespace, s.name) is None):
-        found = await lookup.live(SERVICE, namespace, name, kube.RawObject)
+        found = await lookup.live(SERVICE, namespace, name, RawObject)
         if found is not None and any(map(_parse_service(found).selects, pod_labels)):
             services[name] = found.metadata.uid
     for name in (*referenced_secrets(observed.hub), f"{record.eck}-es-http-certs-public") if record.eck else ():
-        secret = await lookup.live(SECRET, namespace, name, kube.Object)
+        secret = await lookup.live(SECRET, namespace, name, Object)
         if secret is not None and _is_deleted_with_eck(secret.metadata):
             secrets[name] = secret.metadata.uid
     names = {f"{group.name}{suffix}" for group in observed.layout.groups for suffix in ("", "-pdb") if record.releases}
     budgets = {
         meta.name: meta.uid
-        for meta in (found.metadata for found in await lookup.live_list(DISRUPTION_BUDGET, namespace, kube.Object))
+        for meta in (found.metadata for found in await lookup.live_list(DISRUPTION_BUDGET, namespace, Object))
         if KIND_LABEL not in meta.labels
         and (meta.name in names or meta.labels.get(ECK_CLUSTER_LABEL, "?") == record.eck)
     }
@@ -169,7 +181,7 @@ async def _with_client_objects(
     return replace(source, services=services, secrets=secrets, budgets=budgets if enabled else {})
 
 
-def _is_deleted_with_eck(meta: kube.ObjectMeta) -> bool:
+def _is_deleted_with_eck(meta: ObjectMeta) -> bool:
     owned = any(owner.api_version.startswith(ECK_RESOURCE.group) for owner in meta.owner_references)
     return owned or not meta.labels.keys().isdisjoint(ECK_OWNER_LABELS)
 

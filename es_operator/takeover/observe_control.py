@@ -5,9 +5,8 @@ from __future__ import annotations
 import msgspec
 from msgspec.structs import replace
 
-from common.kube.errors import Forbidden
-from common.kube.lookup import Lookup
 from common.sdk import PVC, STATEFUL_SET, JsonMapping, Object, RawObject, Resource
+from common.sdk.kube import Forbidden, Lookup
 from es_operator.cluster.observation import Observation
 from es_operator.takeover.observation import ECK_MANAGED_ANNOTATION, ECK_RESOURCE, Autoscaler, Source
 

@@ -8,18 +8,11 @@ from collections.abc import Iterator
 import msgspec
 from msgspec.structs import replace
 
-from common.helm.copies import Copies, copy_of, decode_copies
-from common.helm.keep import release_of
-from common.helm.lookup import current_records
-from common.helm.record import ReleaseRecord
-from common.keys import user_keys
-from common.kube.errors import Forbidden
-from common.kube.lookup import Lookup
-from common.kube.resource import DISRUPTION_BUDGET, SERVICE_ACCOUNT
-from common.resources.fields import SUBDOMAIN_PATTERN
 from common.sdk import CONFIG_MAP, POD, PVC, SECRET, SERVICE, STATEFUL_SET, JsonDict, Key, Object, ObjectMeta, World
-from common.workload.names import INSTANCE_LABEL, MANAGED_BY_LABEL
-from common.workload.pod_template import as_mapping
+from common.sdk.helm import Copies, ReleaseRecord, copy_of, current_records, decode_copies, release_of
+from common.sdk.kube import DISRUPTION_BUDGET, SERVICE_ACCOUNT, Forbidden, Lookup
+from common.sdk.resources import SUBDOMAIN_PATTERN, user_keys
+from common.sdk.workload import INSTANCE_LABEL, MANAGED_BY_LABEL, as_mapping
 from es_operator.api.secret_references import referenced_secrets
 from es_operator.api.v1 import ElasticsearchClusterSpec
 from es_operator.cluster.observation import Observation

@@ -10,9 +10,9 @@ from collections.abc import Callable, Iterable, Iterator
 
 from msgspec.structs import replace
 
-from common.control.objects.storage import orphan_stateful_set
-from common.kube.resource import DISRUPTION_BUDGET
 from common.sdk import Action, Apply, Condition, Delete, Plan, Reason, Refused, Step, format_names, proceed, wait
+from common.sdk.kube import DISRUPTION_BUDGET
+from common.sdk.volumes import orphan_stateful_set
 from es_operator.cluster.observation import Observation
 from es_operator.membership.bootstrap import desired_config_map
 from es_operator.takeover import checks

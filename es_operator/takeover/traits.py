@@ -6,8 +6,7 @@ import re
 from collections.abc import Iterable, Iterator
 
 from common.sdk import JsonMapping, format_names
-from common.workload.common_metadata import with_pod_metadata
-from common.workload.pod_template import as_mapping, as_mappings
+from common.sdk.workload import as_mapping, as_mappings, with_pod_metadata
 from es_operator.api.v1 import DefaultRoles
 from es_operator.cluster.observation import Observation
 from es_operator.cluster.state import NodeTraits

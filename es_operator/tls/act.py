@@ -7,26 +7,31 @@ from functools import partial
 
 from msgspec.structs import replace
 
-from common.control.objects.ownership import write_object
-from common.control.plan import Tolerated
-from common.features.certificates import secret_annotations
-from common.features.certificates.act import CertificateDriver, CertificateSecrets
-from common.features.certificates.company_ca import CompanyCA
-from common.features.certificates.generate import extend_ca, issue_certificate
-from common.features.certificates.lifecycle import Certificates
-from common.features.certificates.parse import (
+from common.sdk import SECRET, ApiError, Client, Conflict, CustomResource, Key, Secret, World
+from common.sdk.certificates import (
+    CA_BUNDLE,
+    CERTIFICATE,
+    PRIVATE_KEY,
+    STANDARD_KEYS,
+    TRUST_REVISION,
+    CertificateDriver,
+    Certificates,
+    CertificateSecrets,
+    CompanyCA,
     InvalidCertificate,
+    Subject,
     as_pkcs8,
     bundle_digest,
+    extend_ca,
+    issue_certificate,
+    leaf_annotations,
     merge_bundles,
     parse_certificate,
+    public_roots,
 )
-from common.features.certificates.public_roots import public_roots
-from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, PRIVATE_KEY, STANDARD_KEYS
-from common.features.certificates.spec import Subject
-from common.kube.secrets import read_secret, secret_version
-from common.sdk import SECRET, ApiError, Client, Conflict, CustomResource, Key, Secret, World
-from common.workload.manifests import encode_data
+from common.sdk.control import Tolerated, write_object
+from common.sdk.kube import read_secret, secret_version
+from common.sdk.workload import encode_data
 from es_operator.cluster.calls import CopyCertificate
 from es_operator.cluster.observation import Observation
 from es_operator.cluster.observe import current_tls_config, observe
@@ -86,8 +91,8 @@ async def renew_certificate(
 
 
 def _annotations(files: dict[str, bytes], state: str, trust_prefix: str = "") -> dict[str, str]:
-    annotations = secret_annotations.leaf_annotations(parse_certificate(files[CERTIFICATE]), state, 0)
-    return {**annotations, secret_annotations.TRUST_REVISION: trust_prefix + bundle_digest(files[CA_BUNDLE])}
+    annotations = leaf_annotations(parse_certificate(files[CERTIFICATE]), state, 0)
+    return {**annotations, TRUST_REVISION: trust_prefix + bundle_digest(files[CA_BUNDLE])}
 
 
 async def _copied_files(call: CopyCertificate, source: Secret, world: World) -> dict[str, bytes]:

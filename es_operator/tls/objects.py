@@ -7,25 +7,23 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from common.features.certificates.calls import PublishCaBundle
-from common.features.certificates.secret_keys import (
+from common.sdk import JsonDict, Key
+from common.sdk.certificates import (
     CA_BUNDLE,
     CERTIFICATE,
+    MAX_COMMON_NAME_LENGTH,
     PRIVATE_KEY,
     STANDARD_KEYS,
-    SecretKeys,
-    certificate_volume,
-    find_keys,
-)
-from common.features.certificates.spec import (
-    MAX_COMMON_NAME_LENGTH,
     DesiredCertificates,
+    PublishCaBundle,
+    SecretKeys,
     Subject,
     bundle_config_map_name,
+    certificate_volume,
     dns_names,
+    find_keys,
 )
-from common.resources.fields import duration_seconds
-from common.sdk import JsonDict, Key
+from common.sdk.resources import duration_seconds
 from es_operator.api.security import TLS
 from es_operator.api.versions import Version
 from es_operator.cluster.state import TlsConfig

@@ -6,10 +6,9 @@ from collections.abc import Mapping
 
 from msgspec import field
 
-from common.control.prediction import InertCall
-from common.features.certificates.handshake_error import HandshakeError
-from common.features.certificates.observation import ManagedCertificates
-from common.text import is_ip_address
+from common.sdk.certificates import HandshakeError, ManagedCertificates
+from common.sdk.forecast import InertCall
+from common.sdk.resources import is_ip_address
 from es_operator.cluster.state import TLS_OFF, TlsConfig
 
 # The purposes of certificates: clients, other nodes, and the companions of a legacy cluster.

@@ -8,16 +8,22 @@ from collections.abc import Mapping, Sequence
 import msgspec
 from msgspec.structs import replace
 
-from common.features.certificates.generate import issue_certificate
-from common.features.certificates.handshake import served_fingerprint
-from common.features.certificates.handshake_error import HandshakeError
-from common.features.certificates.observe import observe_managed
-from common.features.certificates.parse import InvalidCertificate, parse_certificate
-from common.features.certificates.publication import is_unpublished
-from common.features.certificates.secret_keys import CERTIFICATE, PRIVATE_KEY
-from common.features.certificates.spec import BACKDATE_SECONDS, KeyPair, Subject
 from common.sdk import SERVICE, CustomResource, Key, ObservedCertificate, World
-from common.text import is_ip_address
+from common.sdk.certificates import (
+    BACKDATE_SECONDS,
+    CERTIFICATE,
+    PRIVATE_KEY,
+    HandshakeError,
+    InvalidCertificate,
+    KeyPair,
+    Subject,
+    is_unpublished,
+    issue_certificate,
+    observe_managed,
+    parse_certificate,
+    served_fingerprint,
+)
+from common.sdk.resources import is_ip_address
 from es_operator.api.security import TLS
 from es_operator.cluster.observation import Observation
 from es_operator.cluster.state import TlsConfig

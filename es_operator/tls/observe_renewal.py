@@ -9,22 +9,27 @@ from __future__ import annotations
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.features.certificates.company_ca import CompanyCA
-from common.features.certificates.generate import CA_LIFETIME_SECONDS
-from common.features.certificates.overlap import REMOVAL_LEAD_SECONDS
-from common.features.certificates.parse import (
+from common.sdk import CustomResource, ObservedCertificate, Secret, World
+from common.sdk.certificates import (
+    CA_BUNDLE,
+    CA_KEY,
+    CA_LIFETIME_SECONDS,
+    CERTIFICATE,
+    MAX_COMMON_NAME_LENGTH,
+    PRIVATE_KEY,
+    REMOVAL_LEAD_SECONDS,
+    STANDARD_KEYS,
+    CompanyCA,
     InvalidCertificate,
+    Subject,
     as_pem,
     load_certificates,
     merge_bundles,
     only_certificates,
     parse_certificate,
+    untrusted_issuer,
 )
-from common.features.certificates.secret_keys import CA_BUNDLE, CA_KEY, CERTIFICATE, PRIVATE_KEY, STANDARD_KEYS
-from common.features.certificates.spec import MAX_COMMON_NAME_LENGTH, Subject
-from common.features.certificates.verify import untrusted_issuer
-from common.keys import user_keys
-from common.sdk import CustomResource, ObservedCertificate, Secret, World
+from common.sdk.resources import user_keys
 from es_operator.takeover.observation import ECK_CLUSTER_LABEL, ECK_OWNER_LABELS
 from es_operator.tls.objects import certificate_keys
 from es_operator.tls.observation import HTTP, TlsObservation

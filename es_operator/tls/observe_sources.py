@@ -6,15 +6,26 @@ from collections.abc import Mapping
 
 from msgspec.structs import replace
 
-from common.features.certificates.company_ca import CompanyCA, read_company_ca
-from common.features.certificates.observe import observe_provided
-from common.features.certificates.parse import InvalidCertificate, load_certificates
-from common.features.certificates.public_roots import public_roots
-from common.features.certificates.secret_keys import CA_BUNDLE, CA_KEY, CERTIFICATE, PRIVATE_KEY, missing_keys
-from common.features.certificates.spec import Subject, renewal_time
-from common.features.certificates.verify import Usage, missing_usage, untrusted_issuer
-from common.kube.secrets import secret_version
 from common.sdk import SECRET, Key, ObservedCertificate, Secret, World
+from common.sdk.certificates import (
+    CA_BUNDLE,
+    CA_KEY,
+    CERTIFICATE,
+    PRIVATE_KEY,
+    CompanyCA,
+    InvalidCertificate,
+    Subject,
+    Usage,
+    load_certificates,
+    missing_keys,
+    missing_usage,
+    observe_provided,
+    public_roots,
+    read_company_ca,
+    renewal_time,
+    untrusted_issuer,
+)
+from common.sdk.kube import secret_version
 from es_operator.tls.objects import ACCEPTED_SECRET_KEYS, certificate_keys
 from es_operator.tls.observation import HTTP, TRANSPORT
 

@@ -9,13 +9,19 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.features.certificates import lifecycle, rules
-from common.features.certificates.calls import CompleteRotation, RemovePreviousCas
-from common.features.certificates.handshake_error import HANDSHAKE_FAILED, describe_handshake_errors
-from common.features.certificates.lifecycle import Certificates
-from common.features.certificates.observation import RotationContext
-from common.keys import user_keys
 from common.sdk import Plan, Reason, Refused, Step, timestamp, wait
+from common.sdk.certificates import (
+    HANDSHAKE_FAILED,
+    Certificates,
+    CompleteRotation,
+    RemovePreviousCas,
+    RotationContext,
+    await_rotation,
+    describe_handshake_errors,
+    due_certificate_steps,
+    renew_despite_rejection,
+)
+from common.sdk.resources import user_keys
 from es_operator.cluster.calls import CopyCertificate
 from es_operator.cluster.observation import Observation
 from es_operator.cluster.validation import check_name_lengths, check_name_syntax, check_unique_node_sets
@@ -53,7 +59,7 @@ def certificate_steps(observed: Observation) -> tuple[Step, ...]:
             not_after=observed.now + needed.lifetime_seconds,
         )
         tls = replace(tls, leaves={**tls.leaves, TRANSPORT: current})
-    steps = rules.due_certificate_steps(needed, tls, declared.context)
+    steps = due_certificate_steps(needed, tls, declared.context)
     if observed.taking_over and not declared.may_remove_previous_ca:  # the nodes still need the source's CA
         steps = tuple(step for step in steps if not isinstance(step.action, CompleteRotation | RemovePreviousCas))
     return (*steps, *_copy_steps(observed), *_public_secret_steps(observed))
@@ -71,7 +77,7 @@ def renew_despite_invalid_spec(observed: Observation) -> Plan | None:
             check(observed)
     except Refused:
         return None
-    return lifecycle.renew_despite_rejection(certificates(observed), certificate_steps(observed))
+    return renew_despite_rejection(certificates(observed), certificate_steps(observed))
 
 
 def expires_before_start(observed: Observation) -> bool:
@@ -81,7 +87,7 @@ def expires_before_start(observed: Observation) -> bool:
 
 def await_ca_rotation(observed: Observation) -> Plan | None:
     """Wait for the nodes to pick up the new CA and their new certificates."""
-    return lifecycle.await_rotation(certificates(observed))
+    return await_rotation(certificates(observed))
 
 
 def _renewed_ca_reason(observed: Observation) -> Reason:

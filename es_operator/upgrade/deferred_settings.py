@@ -9,7 +9,7 @@ from collections.abc import Mapping, Sequence
 
 from msgspec import Raw
 
-from common.workload.pod_template import as_mappings, find_container
+from common.sdk.workload import as_mappings, find_container
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.versions import Version
 from es_operator.cluster.observation import Observation

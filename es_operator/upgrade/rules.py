@@ -6,8 +6,8 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.operations.gate import waits_for_window
 from common.sdk import Apply, Exemption, Operation, OperationType, Plan, Reason, step
+from common.sdk.operations import waits_for_window
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.v1 import ElasticsearchClusterSpec
 from es_operator.api.versions import Version, can_share_cluster, upgrade_error

@@ -7,7 +7,7 @@ from functools import partial
 
 from msgspec.structs import replace
 
-from common.features.users.observation import Accounts
+from common.sdk.users import Accounts
 from es_operator.api.v1_user import ElasticsearchUserSpec
 from es_operator.auth.objects import FileRealm
 from es_operator.users.objects import account_bytes, realm_bytes

@@ -8,13 +8,12 @@ from itertools import groupby
 import msgspec
 from msgspec.structs import replace
 
-from common.control.operator import require_resource
-from common.features.users.accounts import confirm_revocation
-from common.kube.errors import Forbidden
-from common.kube.secrets import read_secret
 from common.sdk import SECRET, Conflict, CustomResource, Key, World
 from common.sdk import Client as Kubernetes
-from common.workload.manifests import encode_data
+from common.sdk.control import require_resource
+from common.sdk.kube import Forbidden, read_secret
+from common.sdk.users import confirm_revocation
+from common.sdk.workload import encode_data
 from es_operator.client.cluster import Client
 from es_operator.client.users import invalidate
 from es_operator.users.objects import revocations_role

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from common.features.certificates.spec import dns_names, matches_hostname
 from common.sdk import JsonMapping, Reason
-from common.workload.pod_template import as_mappings
+from common.sdk.certificates import dns_names, matches_hostname
+from common.sdk.workload import as_mappings
 from es_operator.api.security import ClientAddress
 from es_operator.cluster.observation import Observation
 from es_operator.workload.services import client_services

@@ -6,15 +6,10 @@ import asyncio
 from collections.abc import Sequence
 from functools import partial
 
-from common.control.reconcile.bookkeeping import resource_key
-from common.features.certificates.parse import InvalidCertificate, parse_certificate
-from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE
-from common.features.users.application import Connection, UserApplication
-from common.features.users.identity import password_of
-from common.features.users.observation import Account
-from common.features.users.reconciler import user_reconciler
-from common.features.users.rules import PROVISIONING
 from common.sdk import CustomResource, Reason, Secret, World
+from common.sdk.certificates import CA_BUNDLE, CERTIFICATE, InvalidCertificate, parse_certificate
+from common.sdk.control import resource_key
+from common.sdk.users import PROVISIONING, Account, Connection, UserApplication, password_of, user_reconciler
 from es_operator.api.security import ClientAddress
 from es_operator.api.security_plugin import ROLE_ALIASES
 from es_operator.api.v1_user import ElasticsearchUserSpec

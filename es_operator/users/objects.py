@@ -7,8 +7,8 @@ from collections.abc import Mapping
 import msgspec
 from msgspec.structs import replace
 
-from common.resources.fields import PasswordSource
-from common.workload.manifests import json_digest
+from common.sdk.resources import PasswordSource
+from common.sdk.workload import json_digest
 from es_operator.api.security import ElasticsearchRole, IndexPrivileges
 from es_operator.api.user_permissions import Permissions
 from es_operator.api.versions import Version

@@ -6,10 +6,10 @@ from collections.abc import Mapping
 
 from msgspec import Struct
 
-from common.control.objects.closed_service import ServiceState
-from common.control.prediction import InertCall
-from common.features.users.observation import Accounts
-from common.keys import es_keys
+from common.sdk.control import ServiceState
+from common.sdk.forecast import InertCall
+from common.sdk.resources import es_keys
+from common.sdk.users import Accounts
 from es_operator.api.user_permissions import Permissions
 from es_operator.api.v1_user import ElasticsearchUserSpec
 

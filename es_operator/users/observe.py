@@ -7,10 +7,10 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from common.control.objects.closed_service import service_state
-from common.features.users.accounts import observe_accounts
 from common.sdk import SECRET, SERVICE, CustomResource, Secret, World
-from common.workload.manifests import decode_or
+from common.sdk.control import service_state
+from common.sdk.users import observe_accounts
+from common.sdk.workload import decode_or
 from es_operator.api import v1_restore
 from es_operator.auth.objects import desired_realm
 from es_operator.client.cluster import Client, RequestFailed, Unauthorized, Unreachable, connect

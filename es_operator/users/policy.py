@@ -7,8 +7,8 @@ from fnmatch import fnmatchcase
 
 import msgspec
 
-from common.features.users.policy import UserPolicy
 from common.sdk import CustomResource, Reason
+from common.sdk.users import UserPolicy
 from es_operator.api import enterprises_v1, v1, v1_user
 from es_operator.api.privileges import CLUSTER_PRIVILEGES, INDEX_PRIVILEGES
 from es_operator.api.security import NamespacePermissions

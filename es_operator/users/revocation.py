@@ -4,11 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from common.control.combine import combine
-from common.control.objects.closed_service import SERVICE_CLOSED
-from common.control.verdict import condition_findings, failing_condition
-from common.engine.application import Outcome, State
 from common.sdk import Condition, Plan, Reason, SpecFinding, Step, format_names, wait
+from common.sdk.control import SERVICE_CLOSED, condition_findings, failing_condition
+from common.sdk.engine import Outcome, State, combine
 from es_operator.auth.observation import LoadUsers
 from es_operator.auth.rules import PASSWORD_POLL_SECONDS
 from es_operator.cluster.calls import WriteUsers

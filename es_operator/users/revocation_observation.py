@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from common.control.objects.closed_service import ServiceState
-from common.features.users.identity import is_generated
-from common.workload.manifests import json_digest
+from common.sdk.control import ServiceState
+from common.sdk.users import is_generated
+from common.sdk.workload import json_digest
 from es_operator.api.snapshots import ALL_FEATURE_STATES
 from es_operator.cluster.observation import Observation
 from es_operator.users.observation import InvalidateCredentials

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from common.sdk import PVC, STATEFUL_SET, Key, PersistentVolumeClaim, StatefulSet, World
 from common.sdk import Client as Kubernetes
-from common.workload.pvc_annotations import annotate_pvc
+from common.sdk.volumes import annotate_pvc
 from es_operator.client.cluster import Client
 from es_operator.cluster.act_preconditions import (
     PreconditionFailed,

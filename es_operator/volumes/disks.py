@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from common.features.volumes.expansion import each_volume
 from common.sdk import Condition, Reason, format_names
-from common.workload.full_volumes import VOLUME_FULL, full_volume_message
+from common.sdk.volumes import VOLUME_FULL, each_volume, full_volume_message
 from es_operator.api import enterprises_v1
 from es_operator.cluster.observation import Observation
 from es_operator.volumes.usage import volumes

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from common.features.volumes.moves import awaits_template, replace_unbound_pvc
 from common.sdk import Plan, format_names, step, wait
+from common.sdk.volumes import awaits_template, replace_unbound_pvc
 from es_operator.cluster.calls import DropSurplusCopies, ReplaceVolume
 from es_operator.cluster.elasticsearch import ShardCopy
 from es_operator.cluster.observation import Observation

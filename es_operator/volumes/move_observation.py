@@ -8,8 +8,8 @@ import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.keys import es_keys
-from common.workload.manifests import decode_or
+from common.sdk.resources import es_keys
+from common.sdk.workload import decode_or
 from es_operator.workload.layout import Layout
 
 MOVE_ANNOTATION = es_keys.VOLUME_MOVE

@@ -4,10 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.features.volumes import moves
-from common.operations.gate import waits_for_window
 from common.sdk import Operation, OperationType, Plan, Reason, format_names
-from common.workload.move_record import moves_annotation
+from common.sdk.operations import waits_for_window
+from common.sdk.volumes import (
+    MOVING_VOLUMES,
+    may_replace_pvcs,
+    move_problem,
+    moves_annotation,
+    moves_data,
+    planned_move,
+    planned_moves,
+)
 from es_operator.cluster.observation import Observation
 from es_operator.membership.drain import DRAIN_POLL_SECONDS, will_not_join
 from es_operator.operations.maintenance import is_rolling
@@ -25,7 +32,7 @@ _REPAIR = Operation(OperationType.REPAIR, "the replacement of a PVC whose node c
 
 def move_annotations(observed: Observation) -> dict[str, str | None]:
     """Return the changes to the records of the moves. They take effect with the next reconcile."""
-    records = moves_annotation(moves.planned_moves(groups(observed))) | encode_progress(next_progress(observed))
+    records = moves_annotation(planned_moves(groups(observed))) | encode_progress(next_progress(observed))
     return {name: value for name, value in records.items() if observed.meta.annotations.get(name) != value}
 
 
@@ -89,7 +96,7 @@ def stuck_pvcs(observed: Observation, group: NodeGroup) -> list[Pvc]:
 def has_current_template(observed: Observation, group: NodeGroup) -> bool:
     """Whether the record matches the spec, and a new PVC of the group would too."""
     members = member_group(observed, group)
-    return members.template is not None and (moves.planned_move(members) is None or moves.may_replace_pvcs(members))
+    return members.template is not None and (planned_move(members) is None or may_replace_pvcs(members))
 
 
 def is_stable(observed: Observation) -> bool:
@@ -118,7 +125,7 @@ def is_known_to_fit(observed: Observation, group: NodeGroup) -> bool:
 def node_set_move_problem(observed: Observation, group: NodeGroup) -> Reason | None:
     """Return why a group's volumes cannot move until the user changes something."""
     members = member_group(observed, group)
-    is_starting = members.recorded_move is None and moves.moves_data(members)
+    is_starting = members.recorded_move is None and moves_data(members)
     if not is_starting and not remaining_pvcs(observed, group):
         return None
     only_master = group.node_set.master and len(observed.layout.masters) - group.extra < 2
@@ -129,7 +136,7 @@ def node_set_move_problem(observed: Observation, group: NodeGroup) -> Reason | N
         )
         return Reason(MOVE_IMPOSSIBLE, message, "spec.nodeSets")
     classes = observed.environment.volume_classes
-    return moves.move_problem(members, classes, _needed_bytes(observed, group))
+    return move_problem(members, classes, _needed_bytes(observed, group))
 
 
 def _needed_bytes(observed: Observation, group: NodeGroup) -> int:
@@ -162,4 +169,4 @@ def report_move(observed: Observation) -> Plan | None:
         message = "Finishing the move to new volumes" if observed.move.finishing else "Updating the move to new volumes"
     else:
         return None
-    return Plan(reasons=(Reason(moves.MOVING_VOLUMES, message),), requeue_after=DRAIN_POLL_SECONDS)
+    return Plan(reasons=(Reason(MOVING_VOLUMES, message),), requeue_after=DRAIN_POLL_SECONDS)

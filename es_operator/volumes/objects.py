@@ -5,10 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import suppress
 
-from common.features.volumes.recovery import grown_volume_bytes, recovery_volume_bytes
-from common.kube.quantity import QuantityError, to_bytes
 from common.sdk import Manifest
-from common.workload.volume_spec import VolumeSpec, new_pvc_spec
+from common.sdk.kube import QuantityError, to_bytes
+from common.sdk.volumes import VolumeSpec, grown_volume_bytes, new_pvc_spec, recovery_volume_bytes
 from es_operator.cluster.environment import ZoneClass
 from es_operator.cluster.observation import Observation
 from es_operator.restore.initial_observation import is_closed

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.kube.errors import Forbidden
 from common.sdk import PVC, Object, World
+from common.sdk.kube import Forbidden
 from es_operator.cluster.observation import Observation
 from es_operator.workload.names import GROUP_LABEL
 

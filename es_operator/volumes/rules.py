@@ -7,9 +7,9 @@ from collections.abc import Iterable
 import msgspec
 from msgspec.structs import replace
 
-from common.control.outcome import REQUEUE_SOON_SECONDS
-from common.features.volumes.moves import has_outdated_template
 from common.sdk import Plan, Reason, Step, format_names, step
+from common.sdk.control import REQUEUE_SOON_SECONDS
+from common.sdk.volumes import has_outdated_template
 from es_operator.cluster import calls
 from es_operator.cluster.observation import Observation
 from es_operator.membership.scaling import desired_workloads

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.features.volumes import moves
 from common.sdk import Condition, ObservedPVC, format_names
+from common.sdk.volumes import planned_move, unmoved_pvcs
 from es_operator.api.enterprises_v1_storage import REJECTS_ENCRYPTED
 from es_operator.cluster.environment import ZoneClass
 from es_operator.cluster.observation import Observation
@@ -89,7 +89,7 @@ def _changed_class(observed: Observation) -> Condition | None:
         if existing is None or existing.terminating or not existing.storage_size:
             continue
         used = existing.volume.storage_class
-        if used == (desired or "") or moves.planned_move(member_group(observed, group)) is not None:
+        if used == (desired or "") or planned_move(member_group(observed, group)) is not None:
             continue
         legacy = observed.layout.role_label
         if legacy and desired is None:
@@ -106,7 +106,7 @@ def _changed_class(observed: Observation) -> Condition | None:
 
 def pvcs_of_other_class(observed: Observation, group: NodeGroup) -> list[ObservedPVC]:
     """Return the PVCs of another class that no move replaces. The extra node of a move is removed with its PVC."""
-    return [] if group.name == observed.move.group else moves.unmoved_pvcs(member_group(observed, group))
+    return [] if group.name == observed.move.group else unmoved_pvcs(member_group(observed, group))
 
 
 def _pvc_in_other_class(observed: Observation) -> Condition | None:

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from common.features.volumes.observation import Usage, Volumes
-from common.workload.memoize import once_per_observation
+from common.sdk.engine import once_per_observation
+from common.sdk.volumes import Usage, Volumes
 from es_operator.cluster.elasticsearch import ClusterState
 from es_operator.cluster.observation import Observation
 from es_operator.volumes.move_progress import move_problems

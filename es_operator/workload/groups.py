@@ -6,10 +6,9 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from common.kube.quantity import QuantityError, to_bytes
-from common.workload.group import Group, VolumeFields, group_members
-from common.workload.memoize import once_per_observation
-from common.workload.volume_spec import VolumeSpec, new_pvc_spec
+from common.sdk.engine import Group, VolumeFields, group_members, once_per_observation
+from common.sdk.kube import QuantityError, to_bytes
+from common.sdk.volumes import VolumeSpec, new_pvc_spec
 from es_operator.cluster.observation import Observation
 from es_operator.workload.layout import NodeGroup
 

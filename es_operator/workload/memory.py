@@ -8,9 +8,9 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.keys import es_keys
 from common.sdk import Resources
-from common.workload.pod_template import as_mapping, find_container
+from common.sdk.resources import es_keys
+from common.sdk.workload import as_mapping, find_container
 from es_operator.api.v1 import NodeSet
 from es_operator.workload.names import CONTAINER
 

@@ -4,9 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from common.workload import names
-from common.workload.manifests import object_metadata, owner_reference
-from common.workload.templates import Templates
+from common.sdk.workload import Templates, object_metadata, owner_reference, selector_labels
 from es_operator.cluster.observation import Observation
 from es_operator.workload.names import APPLICATION, cluster_labels
 
@@ -22,4 +20,4 @@ def metadata(observed: Observation, name: str, annotations: Mapping[str, str] | 
 
 def selector(observed: Observation, **more: str) -> dict[str, str]:
     """Labels that select pods of this cluster."""
-    return {**names.selector_labels(APPLICATION, observed.key.kind, observed.key.name), **more}
+    return {**selector_labels(APPLICATION, observed.key.kind, observed.key.name), **more}

@@ -7,9 +7,9 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import Literal
 
-from common.keys import es_keys, label_keys
 from common.sdk import CustomResource, Key
-from common.workload import names
+from common.sdk.resources import es_keys, label_keys
+from common.sdk.workload import standard_labels
 from es_operator.api import enterprises_v1
 from es_operator.api.auxiliary import Exporter, Kibana
 from es_operator.api.distribution import DISTRIBUTIONS
@@ -49,7 +49,7 @@ def layout_of(key: Key, resource: CustomResource, hub: ElasticsearchClusterSpec)
 
 def cluster_labels(key: Key, layout: Layout) -> dict[str, str]:
     """The labels of every object of a cluster."""
-    return {**names.standard_labels(OPERATOR, APPLICATION, key.kind, key.name), **layout.user_labels}
+    return {**standard_labels(OPERATOR, APPLICATION, key.kind, key.name), **layout.user_labels}
 
 
 def settings_file(group: str, config: str) -> str:

@@ -8,16 +8,20 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from common.control.spec import retained
-from common.features.resize.sizes import with_sizes
-from common.helm.keep import PRUNE_PROTECTION
-from common.keys import core_keys, es_keys
 from common.sdk import JsonDict, Manifest
-from common.workload.common_metadata import with_pod_metadata
-from common.workload.manifests import container_security, json_digest, pod_security
-from common.workload.pod_template import merge_pod_template
-from common.workload.spreading import preferred_anti_affinity
-from common.workload.volume_spec import VolumeSpec, created_for_annotation, new_pvc_spec
+from common.sdk.control import WHEN_SCALED_DOWN_ANNOTATION
+from common.sdk.helm import PRUNE_PROTECTION
+from common.sdk.resize import with_sizes
+from common.sdk.resources import core_keys, es_keys
+from common.sdk.volumes import VolumeSpec, created_for_annotation, new_pvc_spec
+from common.sdk.workload import (
+    container_security,
+    json_digest,
+    merge_pod_template,
+    pod_security,
+    preferred_anti_affinity,
+    with_pod_metadata,
+)
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.v1 import DefaultRoles
 from es_operator.api.versions import Version, parse_version
@@ -73,7 +77,7 @@ def workload_manifest(observed: Observation, group: NodeGroup, release: Release,
     if observed.environment.registry.image(effective.image) != effective.image:
         annotations[IMAGE_ANNOTATION] = effective.image
     if group.workload == "StatefulSet":
-        annotations[retained.WHEN_SCALED_DOWN_ANNOTATION] = group.node_set.storage.when_scaled_down
+        annotations[WHEN_SCALED_DOWN_ANNOTATION] = group.node_set.storage.when_scaled_down
     if (volume := _created_for(observed, group)) is not None:
         annotations |= created_for_annotation(volume)
     defaults = pod_defaults(observed, group, effective)

@@ -6,11 +6,10 @@ from typing import Literal
 
 from msgspec import Struct, field
 
-from common.kube.quantity import to_bytes
 from common.sdk import ObservedPVC
-from common.workload.pod import ObservedPod
-from common.workload.volume_refresh import VolumeRefresh
-from common.workload.volume_spec import VolumeSpec
+from common.sdk.kube import to_bytes
+from common.sdk.volumes import VolumeSpec
+from common.sdk.workload import ObservedPod, VolumeRefresh
 from es_operator.api.versions import Version
 from es_operator.cluster.state import TLS_OFF, InitialRestore, TlsConfig
 

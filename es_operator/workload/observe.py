@@ -7,14 +7,13 @@ import re
 import msgspec
 from msgspec.structs import asdict, replace
 
-from common.control.objects.pvc_protection import template_annotations
-from common.keys import core_keys, es_keys
-from common.kube import objects as kube
-from common.text import epoch
-from common.workload import volume_refresh
-from common.workload.payload import TemplateMeta, WorkloadSpec, decode_spec
-from common.workload.pod import observe_pod
-from common.workload.volume_spec import created_for
+from common.sdk import ContainerStatus, PodSpec, PVCSpec, RawObject, StatefulSet
+from common.sdk import Pod as KubernetesPod
+from common.sdk.control import WHEN_SCALED_DOWN_ANNOTATION
+from common.sdk.kube import HIBERNATED_REPLICAS, Deployment
+from common.sdk.resources import core_keys, epoch, es_keys
+from common.sdk.volumes import created_for, template_annotations
+from common.sdk.workload import TemplateMeta, WorkloadSpec, decode_spec, observe_pod, parse_refresh
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.versions import Version, image_tag, parse_version
 from es_operator.cluster.environment import AuxiliaryObject
@@ -39,7 +38,7 @@ MAX_ERROR_LENGTH = 300  # short enough for a condition message
 
 
 class _ClaimTemplate(msgspec.Struct):
-    spec: kube.PVCSpec
+    spec: PVCSpec
     metadata: TemplateMeta = TemplateMeta()
 
 
@@ -79,13 +78,13 @@ class _StartupSpec(msgspec.Struct, frozen=True):
     template: _StartupTemplate = _StartupTemplate()
 
 
-def parse_stateful_set(found: kube.StatefulSet) -> Workload:
+def parse_stateful_set(found: StatefulSet) -> Workload:
     """Convert a StatefulSet."""
     spec = decode_spec(found, _StatefulSetSpec)
     current = found.status.observed_generation >= found.metadata.generation
-    claim = spec.volume_claim_templates[0].spec if spec.volume_claim_templates else kube.PVCSpec()
+    claim = spec.volume_claim_templates[0].spec if spec.volume_claim_templates else PVCSpec()
     policy = spec.persistent_volume_claim_retention_policy.when_scaled
-    stopped = kube.HIBERNATED_REPLICAS in found.metadata.annotations
+    stopped = HIBERNATED_REPLICAS in found.metadata.annotations
     return replace(
         _workload(found, spec),
         replicas=found.resumed_replicas if stopped else spec.replicas,
@@ -102,12 +101,12 @@ def parse_stateful_set(found: kube.StatefulSet) -> Workload:
     )
 
 
-def parse_deployment(found: kube.Deployment) -> Workload:
+def parse_deployment(found: Deployment) -> Workload:
     """Convert a Deployment."""
     return replace(_workload(found, decode_spec(found, WorkloadSpec)), kind="Deployment")
 
 
-def parse_companion(found: kube.Deployment) -> AuxiliaryObject:
+def parse_companion(found: Deployment) -> AuxiliaryObject:
     """Convert the Deployment of a companion. No pod counts as ready until its controller has seen the latest spec."""
     meta = found.metadata
     status = found.status
@@ -121,7 +120,7 @@ def parse_companion(found: kube.Deployment) -> AuxiliaryObject:
     )
 
 
-def _workload(found: kube.RawObject, spec: WorkloadSpec) -> Workload:
+def _workload(found: RawObject, spec: WorkloadSpec) -> Workload:
     """Convert what both kinds have. Without the annotation, the version is the image tag."""
     meta = found.metadata
     template = spec.template.metadata
@@ -160,11 +159,11 @@ def _java_options(pod: _StartupPod, version: Version | None) -> str:
     return next((variable.value for variable in variables if variable.name == name), "")
 
 
-def _image(spec: kube.PodSpec) -> str:
+def _image(spec: PodSpec) -> str:
     return next((c.image for c in spec.containers if c.name == CONTAINER), "")
 
 
-def parse_pod(found: kube.Pod) -> Pod:
+def parse_pod(found: KubernetesPod) -> Pod:
     """Convert a pod."""
     meta = found.metadata
     adopted = ADOPTED_ANNOTATION in meta.annotations
@@ -177,7 +176,7 @@ def parse_pod(found: kube.Pod) -> Pod:
         version=parse_version(image_tag(_image(found.spec))),
         exit_error="" if pod.ready else _exit_error(found),
         ready_since=epoch(next((c.last_transition_time for c in found.status.conditions if c.type == "Ready"), "")),
-        refresh=volume_refresh.parse_refresh(meta.annotations.get(FILES_ANNOTATION, "")),
+        refresh=parse_refresh(meta.annotations.get(FILES_ANNOTATION, "")),
         old_defaults=DEFAULTS_ANNOTATION not in meta.annotations and not adopted,
         adopted=adopted,
         restarted=found.container(CONTAINER).restart_count > 0,
@@ -189,20 +188,20 @@ def parse_pod(found: kube.Pod) -> Pod:
     )
 
 
-def _exit_error(found: kube.Pod) -> str:
+def _exit_error(found: KubernetesPod) -> str:
     installer = next((s for s in found.status.init_container_statuses if s.name == "plugins"), None)
     plugin_error = " ".join(_termination_message(installer).split())[: 2 * MAX_ERROR_LENGTH]
     return plugin_error or parse_exit_error(_termination_message(found.container(CONTAINER)))
 
 
-def _init_error(found: kube.Pod) -> str:
+def _init_error(found: KubernetesPod) -> str:
     for status in found.status.init_container_statuses:
         if not status.ready and status.last_exit is not None and status.last_exit.exit_code:
             return f"init container {status.name} exited with code {status.last_exit.exit_code}"
     return ""
 
 
-def _termination_message(status: kube.ContainerStatus | None) -> str:
+def _termination_message(status: ContainerStatus | None) -> str:
     ended = status.last_exit if status is not None else None
     return ended.message if ended is not None and ended.exit_code else ""
 

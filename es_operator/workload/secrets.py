@@ -6,10 +6,10 @@ from collections.abc import Mapping
 
 import msgspec
 
-from common.helm.keep import PRUNE_PROTECTION
-from common.kube.compare import PREEXISTING
 from common.sdk import CustomResource, Key, ObjectMeta
-from common.workload.manifests import object_metadata, owner_reference, secret_object
+from common.sdk.helm import PRUNE_PROTECTION
+from common.sdk.kube import PREEXISTING
+from common.sdk.workload import object_metadata, owner_reference, secret_object
 from es_operator.workload.layout import Layout
 from es_operator.workload.names import cluster_labels
 

@@ -2,12 +2,10 @@
 
 from __future__ import annotations
 
-from common.control.objects.closed_service import closing_selector
-from common.features.certificates.spec import dns_names, matches_hostname
 from common.sdk import JsonDict, Manifest
-from common.workload.client_service import with_service_settings
-from common.workload.manifests import disruption_budget
-from common.workload.pod_template import as_mappings
+from common.sdk.certificates import dns_names, matches_hostname
+from common.sdk.control import closing_selector
+from common.sdk.workload import as_mappings, disruption_budget, with_service_settings
 from es_operator.api.takeover import ExtraService
 from es_operator.cluster.observation import Observation
 from es_operator.membership.first_start import awaits_uuid

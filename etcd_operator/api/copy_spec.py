@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from common.features.copies.spec import drop_fields, isolate_cluster, isolate_pod_template, nested_mapping
 from common.sdk import JsonDict, ObjectMeta
+from common.sdk.rehearsal import drop_fields, isolate_cluster, isolate_pod_template, nested_mapping
 
 
 def isolate_copy(spec: JsonDict, copy: ObjectMeta) -> None:

@@ -6,8 +6,8 @@ from collections.abc import Mapping, Sequence
 
 from msgspec import Struct
 
-from common.resources.kind import AGE_COLUMN
 from common.sdk import Column, CustomResource, JsonDict, JsonMapping, LegacyAPI, Refused
+from common.sdk.resources import AGE_COLUMN
 from etcd_operator.api.v1_security import TLS
 
 

@@ -6,7 +6,6 @@ from typing import Annotated, Literal
 
 from msgspec import Struct, field
 
-from common.resources.fields import SCHEMALESS, EmbeddedList, Image, ObjectName, Text
 from common.sdk import (
     CustomResource,
     Destination,
@@ -21,6 +20,7 @@ from common.sdk import (
     Retention,
     doc,
 )
+from common.sdk.resources import SCHEMALESS, EmbeddedList, Image, ObjectName, Text
 from etcd_operator.api.coreos import (
     CLUSTER_API,
     CLUSTER_COLUMNS,

@@ -6,8 +6,8 @@ from typing import Annotated
 
 from msgspec import Meta, Struct, field
 
-from common.resources.fields import EmbeddedList, Image, ObjectName, Text, check_pvc_spec
 from common.sdk import CustomResource, Embedded, JsonDict, JsonMapping, Kind, Resource, Resources, doc, matching
+from common.sdk.resources import EmbeddedList, Image, ObjectName, Text, check_pvc_spec
 from etcd_operator.api.coreos import (
     CLUSTER_API,
     CLUSTER_COLUMNS,

@@ -7,9 +7,8 @@ from typing import Annotated
 
 from msgspec import Meta, Struct, field
 
-from common.resources.fields import ObjectName, Text
-from common.resources.kind import AGE_COLUMN
 from common.sdk import Column, Embedded, JsonDict, JsonMapping, Kind, LegacyAPI, OneShot, Readiness, Resource, doc
+from common.sdk.resources import AGE_COLUMN, ObjectName, Text
 
 MIN_TIMEOUT_SECONDS = 30.0
 """Lower bound for the timeout in the spec, because starting the pod counts against it."""

@@ -6,9 +6,8 @@ from typing import Annotated
 
 from msgspec import Struct, field
 
-from common.resources.fields import ObjectName
-from common.resources.kind import AGE_COLUMN
 from common.sdk import Column, Embedded, Kind, LegacyAPI, OneShot, Readiness, Resource, doc
+from common.sdk.resources import AGE_COLUMN, ObjectName
 from etcd_operator.api.coreos_v1beta2_backup import S3Source, unsupported_sources
 
 

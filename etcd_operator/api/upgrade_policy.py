@@ -1,7 +1,7 @@
 """Which fields of an EtcdCluster apply while its upgrade waits for a rehearsal."""
 
-from common.features.rehearsal.upgrade.policy import STANDARD_IMMEDIATE_FIELDS, UpgradePolicy
-from common.keys import etcd_keys
+from common.sdk.rehearsal import STANDARD_IMMEDIATE_FIELDS, UpgradePolicy
+from common.sdk.resources import etcd_keys
 from etcd_operator.api import v1
 
 UPGRADE_POLICY = UpgradePolicy(

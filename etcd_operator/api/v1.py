@@ -7,30 +7,6 @@ from typing import Annotated, Literal
 
 from msgspec import Meta, Struct, field
 
-from common.control.spec.accepted_spec import LastAcceptedSpec
-from common.features.backups.api import (
-    CopyStatuses,
-    DrillStatus,
-    LastSnapshotTime,
-    OptionalRestore,
-    ScheduleName,
-    SnapshotTime,
-    reject_source_with_optional,
-)
-from common.features.backups.job_settings import JOB_RESOURCES
-from common.operations.api import Hibernated, MaintenanceWindows, MaxSize, Rebalancing
-from common.resources.fields import (
-    SUBDOMAIN_PATTERN,
-    CertificatesExpire,
-    CronSchedule,
-    GoDuration,
-    Image,
-    ObjectName,
-    Timestamp,
-    check_pvc_spec,
-    keyed,
-)
-from common.resources.kind import AGE_COLUMN
 from common.sdk import (
     ClientService,
     Column,
@@ -52,7 +28,31 @@ from common.sdk import (
     doc,
     matching,
 )
-from common.workload.volume_spec import new_pvc_spec
+from common.sdk.backups import (
+    JOB_RESOURCES,
+    CopyStatuses,
+    DrillStatus,
+    LastSnapshotTime,
+    OptionalRestore,
+    ScheduleName,
+    SnapshotTime,
+    reject_source_with_optional,
+)
+from common.sdk.control import LastAcceptedSpec
+from common.sdk.operations import Hibernated, MaintenanceWindows, MaxSize, Rebalancing
+from common.sdk.resources import (
+    AGE_COLUMN,
+    SUBDOMAIN_PATTERN,
+    CertificatesExpire,
+    CronSchedule,
+    GoDuration,
+    Image,
+    ObjectName,
+    Timestamp,
+    check_pvc_spec,
+    keyed,
+)
+from common.sdk.volumes import new_pvc_spec
 from etcd_operator.api.copy_spec import isolate_copy
 from etcd_operator.api.readiness import CLUSTER_READINESS
 from etcd_operator.api.v1_import import ImportFrom, ImportStatus

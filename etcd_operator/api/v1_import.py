@@ -6,8 +6,8 @@ from typing import Annotated
 
 from msgspec import Meta, Struct
 
-from common.resources.fields import ObjectName, StatusMessage
 from common.sdk import Destination, doc, matching
+from common.sdk.resources import ObjectName, StatusMessage
 
 ENDPOINT_PATTERN = r"https?://([A-Za-z0-9][-A-Za-z0-9._]*|\[[0-9A-Fa-f:.]+\]):[0-9]{1,5}/?"
 Endpoint = Annotated[

@@ -7,9 +7,9 @@ from typing import Annotated, Literal
 from msgspec import Meta, Struct
 from msgspec.structs import force_setattr
 
-from common.features.users.api import AllowedNamespace
-from common.resources.fields import ObjectName, PasswordSource, Period, Text, go_duration, keyed
 from common.sdk import Label, doc
+from common.sdk.resources import ObjectName, PasswordSource, Period, Text, go_duration, keyed
+from common.sdk.users import AllowedNamespace
 
 
 class IssuerReference(Struct, rename="camel", frozen=True, kw_only=True):

@@ -7,8 +7,8 @@ from typing import Annotated
 
 from msgspec import Struct
 
-from common.features.backups.api import ScheduleWithDrill
 from common.sdk import doc
+from common.sdk.backups import ScheduleWithDrill
 
 
 class EtcdSchedule(ScheduleWithDrill, rename="camel", frozen=True, kw_only=True):

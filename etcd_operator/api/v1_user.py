@@ -6,8 +6,8 @@ from typing import Annotated, Literal
 
 from msgspec import Meta
 
-from common.features.users.api import UserSpec, user_kind
 from common.sdk import Resource, doc
+from common.sdk.users import UserSpec, user_kind
 from etcd_operator.api.v1_security import Permission
 
 

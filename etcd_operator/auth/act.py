@@ -7,13 +7,12 @@ from collections.abc import Mapping, Sequence
 
 from msgspec.structs import replace
 
-from common.control.objects.ownership import write_object
-from common.features.users.identity import is_generated
-from common.keys import etcd_keys
-from common.kube.ownership import require_owned
-from common.kube.secrets import read_secret, secret_version
 from common.sdk import CONFIG_MAP, SECRET, Client, Conflict, CustomResource, Key, Manifest, RawObject, Secret, World
-from common.workload.manifests import encode_data, owner_reference
+from common.sdk.control import write_object
+from common.sdk.kube import read_secret, require_owned, secret_version
+from common.sdk.resources import etcd_keys
+from common.sdk.users import is_generated
+from common.sdk.workload import encode_data, owner_reference
 from etcd_operator.api.hub import hub_of
 from etcd_operator.auth import observation as auth_state
 from etcd_operator.auth.login import decode_password_history, encode_password_history, password_text

@@ -8,8 +8,8 @@ from typing import Literal
 from msgspec import Struct, field
 from msgspec.structs import replace
 
-from common.features.users.observation import Accounts
-from common.resources.fields import PasswordSource
+from common.sdk.resources import PasswordSource
+from common.sdk.users import Accounts
 from etcd_operator.api.v1_security import Auth, Permission
 from etcd_operator.api.v1_user import EtcdUserSpec
 

@@ -6,12 +6,11 @@ from collections.abc import Mapping
 
 from msgspec.structs import replace
 
-from common.control.reporting.readiness import READY
-from common.kube.secrets import secret_version
-from common.resources.fields import PasswordSource
 from common.sdk import CONFIG_MAP, SECRET, Key, ObjectMeta, RawObject, World
-from common.workload.manifests import json_digest
-from common.workload.payload import stored_data
+from common.sdk.control import READY
+from common.sdk.kube import secret_version
+from common.sdk.resources import PasswordSource
+from common.sdk.workload import json_digest, stored_data
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.auth import observation as auth_state
 from etcd_operator.auth.login import (

@@ -5,9 +5,8 @@ from __future__ import annotations
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.kube.errors import Forbidden
-from common.kube.lookup import Lookup
 from common.sdk import POD, ObjectMeta
+from common.sdk.kube import Forbidden, Lookup
 from etcd_operator.auth.login import certificate_is_root
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.membership.observation import MemberPod

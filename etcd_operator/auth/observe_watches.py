@@ -8,8 +8,8 @@ from contextlib import suppress
 
 from msgspec.structs import replace
 
-from common.kube.address import pod_address
 from common.sdk import CONFIG_MAP, World
+from common.sdk.kube import pod_address
 from etcd_operator.api.ports import METRICS_PORT
 from etcd_operator.auth.observation import auth_config_map_name
 from etcd_operator.auth.observe import read_auth_config_map

@@ -6,7 +6,7 @@ change of users nor a new operator process can close a running cluster.
 
 from __future__ import annotations
 
-from common.control.objects.closed_service import ServiceState
+from common.sdk.control import ServiceState
 from etcd_operator.auth.revocation import restricts_access
 from etcd_operator.auth.rules import auth_blocker, pending_update
 from etcd_operator.cluster.observation import Observation

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
-from common.control.plan import as_remediation
 from common.sdk import Plan, Reason, Refused, proceed, wait
+from common.sdk.control import REQUEUE_SOON_SECONDS, as_remediation, join_names
 from etcd_operator.api.v1_security import Auth
 from etcd_operator.api.versions import Version, parse_version
 from etcd_operator.auth.login import (

@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterator, Mapping
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.features.users.identity import is_generated
+from common.sdk.users import is_generated
 from etcd_operator.api.v1_security import Auth
 from etcd_operator.auth.diff import diff_auth
 from etcd_operator.auth.mistakes import without_mistakes

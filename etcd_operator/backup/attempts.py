@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from itertools import count
 
-from common.features.backups.workloads.jobs import job_name
+from common.sdk.backups import job_name
 from etcd_operator.backup.observation import ObservedSnapshotJob
 from etcd_operator.cluster.observation import Observation
 

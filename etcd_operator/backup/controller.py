@@ -4,13 +4,17 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.features.backups.one_time.on_demand import analyze_on_demand_snapshot
-from common.features.backups.schedules.observation import OnDemandSnapshot
-from common.features.backups.schedules.observe import job_image, observe_snapshot_request, observe_snapshot_run
-from common.features.backups.workloads.arguments import default_destination
-from common.features.backups.workloads.jobs import JobTemplate
 from common.sdk import STATEFUL_SET, CustomResource, Destination, Key, Plan, SnapshotOutcome, World
-from common.workload.manifests import owner_reference
+from common.sdk.backups import (
+    JobTemplate,
+    OnDemandSnapshot,
+    analyze_on_demand_snapshot,
+    default_destination,
+    job_image,
+    observe_snapshot_request,
+    observe_snapshot_run,
+)
+from common.sdk.workload import owner_reference
 from etcd_operator.api.hub import spec_of
 from etcd_operator.api.v1 import EtcdClusterSpec, SnapshotTaken
 from etcd_operator.api.v1_snapshot import KIND

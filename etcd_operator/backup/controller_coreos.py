@@ -6,13 +6,6 @@ from collections.abc import Mapping
 
 from msgspec.structs import replace
 
-from common.features.backups.one_time.on_demand import missing_secret_message, name_too_long, waiting_plan
-from common.features.backups.schedules.observation import OnDemandObservation
-from common.features.backups.schedules.observe import observe_snapshot_jobs
-from common.features.backups.schedules.operations import CLUSTER_HIBERNATED, run_operation, waiting_reason
-from common.features.backups.schedules.rules import retention_warning
-from common.features.backups.schedules.schedule_metrics import schedule_metrics
-from common.features.backups.workloads.jobs import build_cron_job, build_job, cron_job_name, on_demand_job_name
 from common.sdk import (
     Apply,
     Condition,
@@ -32,9 +25,24 @@ from common.sdk import (
     World,
     admitted_steps,
 )
-from common.storage.failure import stored_failure
-from common.workload.assigned_uids import uses_assigned_uids, without_fixed_ids
-from common.workload.manifests import owner_reference
+from common.sdk.backups import (
+    CLUSTER_HIBERNATED,
+    OnDemandObservation,
+    build_cron_job,
+    build_job,
+    cron_job_name,
+    missing_secret_message,
+    name_too_long,
+    observe_snapshot_jobs,
+    on_demand_job_name,
+    retention_warning,
+    run_operation,
+    schedule_metrics,
+    waiting_plan,
+    waiting_reason,
+)
+from common.sdk.storage import stored_failure
+from common.sdk.workload import owner_reference, uses_assigned_uids, without_fixed_ids
 from etcd_operator.api.coreos_v1beta2_backup import (
     KIND,
     MIN_TIMEOUT_SECONDS,

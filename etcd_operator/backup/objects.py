@@ -7,27 +7,27 @@ from collections.abc import Mapping
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.features.backups.lineage.messages import IGNORE_PROMOTION
-from common.features.backups.schedules.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
-from common.features.backups.workloads.arguments import (
+from common.sdk import Destination, JobSettings, Key, Retention
+from common.sdk.backups import (
+    ON_DEMAND_LABEL,
+    SCHEDULE_LABEL,
+    SECRETS_DIRECTORY,
+    JobTemplate,
+    Manifest,
+    SecretMount,
+    build_job,
     connection_options,
     default_destination,
     format_args,
     key_prefix,
     lineage_options,
     s3_mounts,
+    with_container_user,
     without_empty,
 )
-from common.features.backups.workloads.job_pods import Manifest, with_container_user
-from common.features.backups.workloads.jobs import (
-    SECRETS_DIRECTORY,
-    JobTemplate,
-    SecretMount,
-    build_job,
-)
-from common.resources.fields import PasswordSource
-from common.sdk import Destination, JobSettings, Key, Retention
-from common.workload import names
+from common.sdk.recovery import IGNORE_PROMOTION
+from common.sdk.resources import PasswordSource
+from common.sdk.workload import standard_labels
 from etcd_operator.api import coreos_v1beta1
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.api.v1 import EtcdClusterSpec
@@ -91,7 +91,7 @@ class SnapshotOptions(Struct, frozen=True, kw_only=True):
 def snapshot_task(source: SnapshotSource, options: SnapshotOptions) -> JobTemplate:
     """Return the Job template for one snapshot run."""
     key = source.key
-    labels = names.standard_labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
+    labels = standard_labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
     tls = {"tls": SecretMount(source.tls_secret, source.tls_keys)} if source.tls_secret else {}
     login = {"login": SecretMount(source.password.name, (source.password.key,))} if source.password else {}
     return JobTemplate(

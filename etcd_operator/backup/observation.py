@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from common.features.backups.schedules import observation
+from common.sdk import ObservedRun, ObservedSnapshots
 from etcd_operator.api.v1 import SnapshotTaken
 
-ObservedSnapshotJob = observation.ObservedRun[SnapshotTaken]
-BackupObservation = observation.ObservedSnapshots[SnapshotTaken]
+ObservedSnapshotJob = ObservedRun[SnapshotTaken]
+BackupObservation = ObservedSnapshots[SnapshotTaken]

@@ -4,13 +4,11 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.features.backups.formats.result import decode_result
-from common.features.backups.recovery.observe import observe_search, schedule_locations
-from common.features.backups.recovery.search import BackupSearch, Location
-from common.features.backups.schedules.observe import SnapshotJobFormat, snapshot_outcome
-from common.features.backups.workloads.job_pods import with_container_user
 from common.sdk import CopyPod, CustomResource, Key, SnapshotOutcome, World
-from common.workload import names
+from common.sdk.backups import SnapshotJobFormat, snapshot_outcome, with_container_user
+from common.sdk.jobs import decode_result
+from common.sdk.recovery import BackupSearch, Location, observe_search, schedule_locations
+from common.sdk.workload import standard_labels
 from etcd_operator.api import v1
 from etcd_operator.api.v1 import SnapshotTaken
 from etcd_operator.backup.objects import SNAPSHOT_APPLICATION
@@ -42,7 +40,7 @@ SNAPSHOT_FORMAT = SnapshotJobFormat(SNAPSHOT_APPLICATION, SnapshotTaken, _parse_
 
 def copy_pod(key: Key, spec: v1.EtcdClusterSpec) -> CopyPod:
     """Return how the Jobs of scheduled copies and of the search run."""
-    labels = names.standard_labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
+    labels = standard_labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
     return CopyPod("etcd_operator", labels, with_container_user(spec.pod_template, CONTAINER), spec.jobs)
 
 

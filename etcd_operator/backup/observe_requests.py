@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.control.reporting.one_shot import may_run
-from common.features.backups.schedules.observe import observe_runs
-from common.features.backups.schedules.operations import snapshot_operations
 from common.sdk import CustomResource, Key, Operation, World
+from common.sdk.backups import observe_runs, snapshot_operations
+from common.sdk.control import may_run
 from etcd_operator.api import coreos_v1beta2_backup, v1_snapshot
 from etcd_operator.api.coreos_v1beta2_backup import BackupSpec
 from etcd_operator.backup.observe import SNAPSHOT_FORMAT

@@ -7,9 +7,8 @@ from typing import Literal
 
 from msgspec import Struct
 
-from common.features.backups.formats.manifest import Manifest
-from common.features.backups.formats.result import MAX_LISTED_SNAPSHOTS, encode_with_newest
 from common.sdk import BaseSnapshotResult
+from common.sdk.jobs import MAX_LISTED_SNAPSHOTS, Manifest, encode_with_newest
 
 KeyStyle = Literal["plain", "backup", "once", "2017"]
 """`plain` is `<prefix>/<time>-<revision>[-<schedule>].db`. `backup` and `once` are the periodic and one-time keys of an

@@ -6,12 +6,10 @@ from functools import partial
 
 from msgspec.structs import replace
 
-from common.features.backups.driver import Backups
-from common.features.backups.formats.result import MAX_LISTED_SNAPSHOTS
-from common.features.backups.recovery.search import BackupSearch, Origin
-from common.features.backups.schedules.drill_isolation import drill_step
-from common.features.backups.workloads.arguments import default_destination, key_prefix
 from common.sdk import SnapshotSchedule, Step
+from common.sdk.backups import Backups, default_destination, drill_step, key_prefix
+from common.sdk.jobs import MAX_LISTED_SNAPSHOTS
+from common.sdk.recovery import BackupSearch, Origin
 from etcd_operator.api.v1 import SnapshotTaken
 from etcd_operator.api.v1_stream import EtcdSchedule
 from etcd_operator.backup.objects import scheduled_task

@@ -5,9 +5,8 @@ Schedules run while a restore is stuck, and in a full bucket it is, because its 
 
 from __future__ import annotations
 
-from common.features.backups.schedules.rules import SCHEDULE_SUSPENDED
-from common.features.backups.workloads.arguments import key_prefix
 from common.sdk import Retention, SnapshotSchedule, SpecFinding
+from common.sdk.backups import SCHEDULE_SUSPENDED, key_prefix
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.restore.checks import unfinished_requests
 from etcd_operator.restore.observation import RestoreRequest

@@ -1,8 +1,8 @@
 """What the `triad` command knows about etcd. Each command imports only the module that it needs."""
 
-from common.cli.features.application import IN_POD_TEMPLATE, RESTARTED_AT
-from common.keys import label_keys
 from common.sdk import Application, ClusterKind, Resource
+from common.sdk.cli import IN_POD_TEMPLATE, RESTARTED_AT
+from common.sdk.resources import label_keys
 
 APPLICATION = Application(
     title="etcd",

@@ -2,23 +2,28 @@
 
 from __future__ import annotations
 
-from common.cli.api import Api, Object
-from common.cli.backup.places import live_and_manifests
-from common.cli.clusters import is_ready, member_pods
-from common.cli.connection.endpoint import Endpoint
-from common.cli.errors import CommandError
-from common.cli.features.backup import Backup, JobPod, Place, RestoreRequest, Row, Subject
-from common.cli.features.cluster import Cluster
-from common.cli.status.probe import scrape
-from common.features.backups.workloads.arguments import default_destination
-from common.features.backups.workloads.job_pods import with_container_user
-from common.features.copies.spec import nested_mapping
-from common.features.copies.template import detach_certificates, detach_claim, detach_fields
-from common.resources.decode import decode_spec
 from common.sdk import CustomResource, JobSettings
-from common.workload import names
-from common.workload.assigned_uids import without_fixed_ids
-from common.workload.pod_template import as_mapping
+from common.sdk.backups import default_destination, with_container_user
+from common.sdk.cli import (
+    Api,
+    Backup,
+    Cluster,
+    CommandError,
+    Endpoint,
+    JobPod,
+    Object,
+    Place,
+    RestoreRequest,
+    Row,
+    Subject,
+    is_ready,
+    live_and_manifests,
+    member_pods,
+    scrape,
+)
+from common.sdk.rehearsal import detach_certificates, detach_claim, detach_fields, nested_mapping
+from common.sdk.resources import decode_spec
+from common.sdk.workload import as_mapping, standard_labels, without_fixed_ids
 from etcd_operator.api import coreos_v1beta2_backup, v1_snapshot
 from etcd_operator.api.hub import hub_of
 from etcd_operator.api.ports import METRICS_PORT
@@ -78,7 +83,7 @@ class EtcdBackups(Backup):
         spec = self.hub_spec(subject.resource) if subject.resource else None
         template = spec.pod_template if spec else {}
         return JobPod(
-            names.standard_labels(etcd_names.OPERATOR, SNAPSHOT_APPLICATION, subject.kind.key, subject.name),
+            standard_labels(etcd_names.OPERATOR, SNAPSHOT_APPLICATION, subject.kind.key, subject.name),
             with_container_user(without_fixed_ids(template) if assigned_uids else template, etcd_names.CONTAINER),
             spec.jobs if spec else JobSettings(),
         )

@@ -5,10 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from common.cli.connection.endpoint import Endpoint, deployed_stateful_set, read_data
-from common.cli.errors import CommandError
-from common.cli.features.cluster import Cluster
-from common.features.certificates.parse import InvalidCertificate, parse_certificate
+from common.sdk.certificates import InvalidCertificate, parse_certificate
+from common.sdk.cli import Cluster, CommandError, Endpoint, deployed_stateful_set, read_data
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.api.v1 import KIND
 from etcd_operator.auth.login import verifies_client_certificate
@@ -17,7 +15,7 @@ from etcd_operator.tls.keys import CertRole, describe_missing_keys, find_secret_
 from etcd_operator.tls.observation import TLS_ANNOTATION, TlsConfig, decode_tls_config
 
 if TYPE_CHECKING:
-    from common.cli.api import Api
+    from common.sdk.cli import Api
 
 
 def endpoint(api: Api, cluster: Cluster) -> Endpoint:

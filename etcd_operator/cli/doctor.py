@@ -4,14 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.cli.doctor.findings import Check, Finding
-from common.cli.doctor.permissions import permissions
-from common.cli.doctor.profile import Alerts, Profile
-from common.cli.doctor.survey import Namespace
-from common.cli.reasons import Arguments, explain
-from common.cli.status.state import conditions_by_type
-from common.kube.resource import CRON_JOB
 from common.sdk import JOB, POD, PVC, CustomResource, Key
+from common.sdk.cli import Arguments, conditions_by_type, explain
+from common.sdk.doctor import Alerts, Check, Finding, Namespace, Profile, permissions
+from common.sdk.kube import CRON_JOB
 from etcd_operator.api.hub import hub_of
 from etcd_operator.stream.observation import STREAM_CONDITION
 from etcd_operator.watches import secret_references

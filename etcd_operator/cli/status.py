@@ -5,14 +5,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
-from common.cli.features.cluster import Cluster
-from common.cli.features.status import Facts, Summary, known_facts
-from common.cli.features.values import mappings, value
 from common.sdk import ClusterKind, Resource
+from common.sdk.cli import Cluster, Facts, Summary, known_facts, mappings, value
 from etcd_operator.cli import APPLICATION
 
 if TYPE_CHECKING:
-    from common.cli.api import Api, Object
+    from common.sdk.cli import Api, Object
 
 _LEGACY = ("etcd.database.coreos.com", "v1beta2")
 ADVISORY_REASONS = frozenset({"EphemeralStorage", "EvenSize", "NotSupportedYet", "UnknownVersion"})
@@ -63,8 +61,7 @@ def live_facts(api: Api, cluster: Cluster, running: Sequence[Object]) -> Facts:
     port = next((port["containerPort"] for port in ports if port.get("name") == "metrics"), None)
     if cluster.kind == APPLICATION.clusters[0] or port is None:
         return Facts()
-    from common.cli.connection.endpoint import Endpoint
-    from common.cli.status.probe import scrape
+    from common.sdk.cli import Endpoint, scrape
 
     names = ("etcd_server_is_leader", "etcd_server_is_learner", "etcd_mvcc_db_total_size_in_bytes")
     scraped = scrape(api, running, Endpoint(port=port, example=""), names)

@@ -15,8 +15,8 @@ from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import replace
 
-from common.features.certificates.handshake_error import HandshakeError, parse_handshake_error
-from common.kube.address import host_and_port, timeout_for
+from common.sdk.certificates import HandshakeError, parse_handshake_error
+from common.sdk.kube import host_and_port, timeout_for
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.auth.login import PasswordCredentials
 from etcd_operator.client.channel import (

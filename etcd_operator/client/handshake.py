@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-from common.features.certificates.handshake import probe_client_certificate
-from common.features.certificates.handshake_error import HandshakeError, parse_handshake_error
-from common.features.certificates.spec import KeyPair
+from common.sdk.certificates import HandshakeError, KeyPair, parse_handshake_error, probe_client_certificate
 
 _CONNECTING = "failed to connect to all addresses"
 _NO_CONNECTION = "Failed to connect to remote host"

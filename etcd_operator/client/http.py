@@ -10,10 +10,8 @@ from typing import NamedTuple
 import aiohttp
 from yarl import URL
 
-from common.features.certificates.handshake import load_key_pair
-from common.features.certificates.spec import KeyPair
-from common.kube.address import host_and_port, timeout_for
-from common.limits.http import read_body
+from common.sdk.certificates import KeyPair, load_key_pair
+from common.sdk.kube import host_and_port, read_body, timeout_for
 from etcd_operator.tls.observation import Credentials
 
 MAX_METRICS_BYTES = 4 << 20

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from common.limits.memory import reserve_memory
 from common.sdk import ResponseTooLarge
+from common.sdk.kube import reserve_memory
 
 MAX_MESSAGE_BYTES = 1 << 20
 MAX_MEMBERS = 256  # an import connects to each one

@@ -15,7 +15,7 @@ from contextlib import suppress
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.features.certificates.handshake_error import HandshakeError
+from common.sdk.certificates import HandshakeError
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.api.versions import AUTH_LOG_CHANGED_IN, REPORTS_DOWNGRADE_SINCE, parse_version
 from etcd_operator.client.cluster import EtcdError, Session, fetch_statuses, session

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec import Struct
 
-from common.features.certificates.handshake_error import HandshakeError
+from common.sdk.certificates import HandshakeError
 
 
 class MemberStatus(Struct, frozen=True, kw_only=True):

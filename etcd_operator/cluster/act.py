@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Sequence
 
-from common.control.objects.ownership import set_secret_owner
-from common.control.operator import require_resource
 from common.sdk import POD, Call, Client, CustomResource, Key, Pod, World
+from common.sdk.control import require_resource, set_secret_owner
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.auth.act import AuthExecutor
 from etcd_operator.auth.observe_watches import voter_addresses

@@ -7,7 +7,7 @@ from typing import ClassVar
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.control.prediction import InertCall, PredictedCall, SimulatedCluster
+from common.sdk.forecast import InertCall, PredictedCall, SimulatedCluster
 from etcd_operator.auth.observation import Grant
 from etcd_operator.auth.watches import with_watch_restarts
 from etcd_operator.cluster.observation import Observation

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from common.control.outcome import join_names
 from common.sdk import Plan, wait
+from common.sdk.control import join_names
 from etcd_operator.api import v1
 from etcd_operator.api.versions import AUTH_LOG_CHANGED_IN
 from etcd_operator.auth.rules import warn_operator_denied

@@ -6,16 +6,15 @@ from collections.abc import Mapping, Sequence
 
 from msgspec import Struct
 
-from common.control.objects import inventory
-from common.control.objects.closed_service import ServiceState
-from common.features.backups.recovery.search import BackupSearch
-from common.features.certificates.handshake_error import HandshakeError
-from common.features.rebalance.rules import Imbalance
-from common.features.resize.observation import Resizes
-from common.features.volumes.observation import StorageClasses
 from common.sdk import CustomResource, Key, ObjectMeta, Operation, Operations, OperationType, Resource, SpecFinding
-from common.text import epoch
-from common.workload.manifests import owner_reference
+from common.sdk.certificates import HandshakeError
+from common.sdk.control import INVENTORY_ANNOTATION, ServiceState
+from common.sdk.operations import Imbalance
+from common.sdk.recovery import BackupSearch
+from common.sdk.resize import Resizes
+from common.sdk.resources import epoch
+from common.sdk.volumes import StorageClasses
+from common.sdk.workload import owner_reference
 from etcd_operator.api.v1 import EtcdClusterSpec, Storage
 from etcd_operator.api.versions import MOVE_LEADER_SINCE, MinorVersion, Version, parse_version
 from etcd_operator.auth.observation import NO_AUTH, AuthObservation
@@ -208,7 +207,7 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
     @property
     def was_available(self) -> bool:
         """Whether the resource, or the one that it was exported from, has ever been available."""
-        return inventory.INVENTORY_ANNOTATION in self.meta.annotations
+        return INVENTORY_ANNOTATION in self.meta.annotations
 
     @property
     def never_had_volumes(self) -> bool:

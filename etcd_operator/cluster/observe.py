@@ -9,21 +9,6 @@ from functools import partial
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.control.checks.missing_mounts import missing_pod_secrets
-from common.control.objects.closed_service import service_state
-from common.control.objects.ownership import find_unmanaged
-from common.control.reconcile.bookkeeping import resource_key
-from common.control.reporting import operation_status
-from common.control.spec import accepted_spec
-from common.features.backups.copies.observe import with_copies
-from common.features.backups.schedules.observe import observe_snapshot_jobs, with_destinations
-from common.features.rebalance.observe import observe_imbalance
-from common.features.users.accounts import observe_accounts
-from common.features.volumes.observe import observe_classes, was_shrinking_refused
-from common.kube.address import pod_address
-from common.kube.lookup import Lookup
-from common.kube.resource import CRD, POD_MONITOR
-from common.operations.observe import observe_operations
 from common.sdk import (
     CONFIG_MAP,
     POD,
@@ -41,10 +26,14 @@ from common.sdk import (
     StatefulSet,
     World,
 )
-from common.text import epoch
-from common.workload.manifests import has_previous_owner
-from common.workload.names import selector_labels
-from common.workload.payload import stored_data
+from common.sdk.backups import observe_snapshot_jobs, with_copies, with_destinations
+from common.sdk.control import find_unmanaged, missing_pod_secrets, resource_key, service_state, spec_before_edit
+from common.sdk.kube import CRD, POD_MONITOR, Lookup, pod_address
+from common.sdk.operations import observe_imbalance, observe_operations, reported_running
+from common.sdk.resources import epoch
+from common.sdk.users import observe_accounts
+from common.sdk.volumes import observe_classes, was_shrinking_refused
+from common.sdk.workload import has_previous_owner, selector_labels, stored_data
 from etcd_operator.api import v1
 from etcd_operator.api.hub import hub_of
 from etcd_operator.api.v1 import EtcdClusterSpec
@@ -168,7 +157,7 @@ def observe_objects(key: Key, resource: CustomResource, world: World, objects: O
     members = [p for p in objects.pods if pod_ordinal(key.name, p.metadata.name) >= 0]
     pods = tuple(observe_member_pod(p, stateful_set, world.now) for p in members)
     overdue = sum(pod.overdue for pod in pods)
-    before: EtcdClusterSpec | None = accepted_spec.spec_before_edit(resource) if resource.kind is v1.KIND else None
+    before: EtcdClusterSpec | None = spec_before_edit(resource) if resource.kind is v1.KIND else None
     observed = Observation(
         key=key,
         resource=resource.kind.resource,
@@ -203,7 +192,7 @@ def observe_objects(key: Key, resource: CustomResource, world: World, objects: O
         shrinking_refused=was_shrinking_refused(resource),
         snapshot_requests=snapshot_requests(key, world),
         legacy_backups=tuple(legacy_backup_operations(key, world)),
-        reported_running=operation_status.reported_running(resource),
+        reported_running=reported_running(resource),
     )
     progress = current_import_state(hub.spec, resource.metadata, record, is_new=observed.is_new)
     return replace(observed, import_state=progress)

@@ -6,7 +6,6 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.control.operator import oldest_resource, resource_keys
 from common.sdk import (
     CONFIG_MAP,
     POD,
@@ -19,7 +18,8 @@ from common.sdk import (
     Resource,
     World,
 )
-from common.workload.assigned_uids import uses_assigned_uids, without_fixed_ids
+from common.sdk.control import oldest_resource, resource_keys
+from common.sdk.workload import uses_assigned_uids, without_fixed_ids
 from etcd_operator.api import coreos_v1beta1, coreos_v1beta2, v1
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.auth.observation import auth_config_map_name

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from common.control.spec.retained import WHEN_DELETED, WHEN_SCALED
-from common.features.backups.schedules.limits import backup_limits, schedule_limits
 from common.sdk import CustomResource, Key, Retained, Retention, World
+from common.sdk.backups import backup_limits, schedule_limits
+from common.sdk.control import WHEN_DELETED, WHEN_SCALED
 from etcd_operator.api.coreos_v1beta2_backup import BackupPolicy, BackupSpec
 from etcd_operator.api.hub import hub_of
 from etcd_operator.cluster.calls import SetSecretOwner

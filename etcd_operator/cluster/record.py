@@ -6,8 +6,8 @@ from collections.abc import Iterable
 
 from msgspec.structs import replace
 
-from common.control.outcome import REQUEUE_SOON_SECONDS
 from common.sdk import Action, Apply, Manifest, Plan, Reason, Step
+from common.sdk.control import REQUEUE_SOON_SECONDS
 from etcd_operator.api.versions import MinorVersion
 from etcd_operator.cluster.calls import PromoteMember, RemoveMember
 from etcd_operator.cluster.observation import Observation

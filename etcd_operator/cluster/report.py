@@ -4,12 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.control.combine import combine
-from common.engine.application import Outcome, State
-from common.features.backups.lineage.messages import SUPERSEDED
-from common.features.volumes.moves import planned_moves
 from common.sdk import Plan
-from common.workload.move_record import moves_annotation
+from common.sdk.engine import Outcome, State, combine
+from common.sdk.recovery import SUPERSEDED
+from common.sdk.volumes import moves_annotation, planned_moves
 from etcd_operator.api import v1
 from etcd_operator.cluster import status
 from etcd_operator.cluster.observation import Observation

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from common.control.checks.risks import has_predecessor, refuse_open_services, refuse_unless_accepted
-from common.keys import etcd_keys
 from common.sdk import Reason, Refused
+from common.sdk.control import has_predecessor, refuse_open_services, refuse_unless_accepted
+from common.sdk.resources import etcd_keys
 from etcd_operator.api import v1
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.tls.observation import ca_secret_name

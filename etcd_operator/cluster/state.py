@@ -25,7 +25,7 @@ import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.workload.manifests import decode_or
+from common.sdk.workload import decode_or
 from etcd_operator.api.versions import MinorVersion, parse_version
 from etcd_operator.live_import.observation import ImportState, decode_import_state, encode_import_state
 from etcd_operator.restore.recovery import RecoveryState, decode_recovery_state, encode_recovery_state

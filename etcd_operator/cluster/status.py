@@ -4,13 +4,12 @@ from __future__ import annotations
 
 import msgspec
 
-from common.control.objects.closed_service import ServiceState, closed_condition
-from common.control.objects.pvc_protection import terminating_pvcs_condition
-from common.features.backups.recovery.search import BACKUPS_EXIST, DIVERGED, PROMOTED, SEARCH_FAILED
-from common.features.certificates.handshake_error import HANDSHAKE_FAILED
-from common.features.resize.decision import RESIZE_BLOCKED_REASONS
-from common.features.volumes.rules import VOLUMES_BLOCKED_REASONS
 from common.sdk import Condition, Plan, SpecFinding, timestamp
+from common.sdk.certificates import HANDSHAKE_FAILED
+from common.sdk.control import ServiceState, closed_condition
+from common.sdk.recovery import BACKUPS_EXIST, DIVERGED, PROMOTED, SEARCH_FAILED
+from common.sdk.resize import RESIZE_BLOCKED_REASONS
+from common.sdk.volumes import VOLUMES_BLOCKED_REASONS, terminating_pvcs_condition
 from etcd_operator.api import coreos_v1beta1
 from etcd_operator.api.images import schema_1_warning
 from etcd_operator.api.ports import CLIENT_PORT

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from common.control.checks.versions import not_a_version
-from common.features.volumes.moves import named_volume_problem
-from common.kube.quantity import QuantityError
-from common.resources.kind import InvalidResource
 from common.sdk import Refused
-from common.workload.names import check_name
-from common.workload.schedule import schedule_error
+from common.sdk.control import not_a_version
+from common.sdk.kube import QuantityError
+from common.sdk.operations import schedule_error
+from common.sdk.resources import InvalidResource
+from common.sdk.volumes import named_volume_problem
+from common.sdk.workload import check_name
 from etcd_operator.api.v1 import pvc_spec
 from etcd_operator.api.versions import OLDEST_SUPPORTED, parse_version
 from etcd_operator.cluster.observation import Observation

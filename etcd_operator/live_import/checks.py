@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from common.control.outcome import join_names
 from common.sdk import Refused
+from common.sdk.control import join_names
 from etcd_operator.api.versions import LEARNERS_SINCE, parse_version, safe_release
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.cluster.validation import requested_bytes

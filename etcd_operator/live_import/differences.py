@@ -5,9 +5,9 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from common.control.verdict import failing_condition
 from common.sdk import Condition, JsonMapping, Resources, SpecFinding, format_names
-from common.workload.pod_template import as_mapping, as_mappings, find_container
+from common.sdk.control import failing_condition
+from common.sdk.workload import as_mapping, as_mappings, find_container
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.live_import.settings import setting_differences, unchecked
 from etcd_operator.live_import.workload import Difference, SourceWorkload

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
 from common.sdk import Plan, proceed, timestamp, wait
+from common.sdk.control import REQUEUE_SOON_SECONDS, join_names
 from etcd_operator.cluster.calls import AddLearner, MoveLeader, RemoveMember, RestartMember
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.cluster.state import BACKOFF_RESET_SECONDS, Attempts

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from common.sdk import format_names
-from common.workload.names import KIND_LABEL
+from common.sdk.workload import KIND_LABEL
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.workload.names import object_labels, pod_selector
 

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.features.backups.workloads.arguments import default_destination
-from common.features.backups.workloads.jobs import build_job
 from common.sdk import Destination
+from common.sdk.backups import build_job, default_destination
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.api.v1_import import ImportFrom
 from etcd_operator.api.versions import UNREADY_LEARNERS_SINCE

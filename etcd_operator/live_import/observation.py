@@ -11,9 +11,9 @@ from typing import Literal
 import msgspec
 from msgspec import Struct
 
-from common.keys import etcd_keys
 from common.sdk import ObjectMeta
-from common.workload.manifests import decode_or
+from common.sdk.resources import etcd_keys
+from common.sdk.workload import decode_or
 from etcd_operator.tls.observation import Credentials
 
 IMPORT_ANNOTATION = etcd_keys.IMPORT

@@ -7,8 +7,8 @@ from collections.abc import Callable, Mapping
 
 from msgspec.structs import replace
 
-from common.kube.lookup import Lookup
 from common.sdk import ObjectMeta, World
+from common.sdk.kube import Lookup
 from etcd_operator.api.ports import METRICS_PORT
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.api.v1_import import ImportFrom

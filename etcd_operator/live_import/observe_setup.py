@@ -8,12 +8,10 @@ from urllib.parse import urlsplit
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.features.backups.schedules.observe import find_missing_secrets
-from common.kube.lookup import Lookup, LookupForbidden
-from common.kube.resource import DISRUPTION_BUDGET
 from common.sdk import CONFIG_MAP, POD, PVC, SERVICE, STATEFUL_SET, Object, RawObject, World
-from common.workload.names import MANAGED_BY_LABEL
-from common.workload.payload import decode_spec
+from common.sdk.backups import find_missing_secrets
+from common.sdk.kube import DISRUPTION_BUDGET, Lookup, LookupForbidden
+from common.sdk.workload import MANAGED_BY_LABEL, decode_spec
 from etcd_operator.api.v1_import import ImportFrom
 from etcd_operator.auth.login import password_text, with_passwords
 from etcd_operator.cluster.observation import Observation

@@ -13,9 +13,9 @@ from urllib.parse import urlsplit
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.features.certificates.handshake_error import describe_handshake_errors
 from common.sdk import format_names
-from common.text import is_ip_address
+from common.sdk.certificates import describe_handshake_errors
+from common.sdk.resources import is_ip_address
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.auth.login import PasswordCredentials
 from etcd_operator.client.cluster import EtcdError, fetch_statuses, session

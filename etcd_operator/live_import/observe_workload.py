@@ -10,14 +10,10 @@ from urllib.parse import urlsplit
 
 from msgspec.structs import replace
 
-from common.helm.keep import release_of
-from common.helm.lookup import current_records
-from common.helm.record import ReleaseRecord
-from common.kube.errors import Forbidden
-from common.kube.lookup import Lookup, LookupForbidden
-from common.kube.resource import CRON_JOB
 from common.sdk import POD, SECRET, SERVICE, STATEFUL_SET, JsonMapping, Object, ObjectMeta, PodStatus
-from common.workload.names import INSTANCE_LABEL, MANAGED_BY_LABEL
+from common.sdk.helm import ReleaseRecord, current_records, release_of
+from common.sdk.kube import CRON_JOB, Forbidden, Lookup, LookupForbidden
+from common.sdk.workload import INSTANCE_LABEL, MANAGED_BY_LABEL
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.live_import.workload import SourceService, SourceWorkload
 from etcd_operator.workload.names import OPERATOR

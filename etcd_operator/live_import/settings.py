@@ -9,9 +9,9 @@ import json
 import re
 from collections.abc import Iterator, Mapping, Sequence
 
-from common.resources.fields import duration_seconds
 from common.sdk import JsonMapping
-from common.workload.pod_template import as_mappings, find_container
+from common.sdk.resources import duration_seconds
+from common.sdk.workload import as_mappings, find_container
 from etcd_operator.api.versions import parse_version
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.live_import.workload import Difference

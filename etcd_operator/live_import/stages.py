@@ -14,11 +14,10 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.combine import combine
-from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
-from common.control.plan import as_remediation
-from common.features.volumes.rules import update_pvcs
 from common.sdk import Apply, Delete, Plan, Step, apply_all, proceed, wait
+from common.sdk.control import REQUEUE_SOON_SECONDS, as_remediation, join_names
+from common.sdk.engine import combine
+from common.sdk.volumes import update_pvcs
 from etcd_operator.api.v1_import import ImportFrom
 from etcd_operator.api.versions import parse_version
 from etcd_operator.cluster.calls import RemoveMember

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS
 from common.sdk import Apply, Plan, Step, proceed, wait
+from common.sdk.control import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS
 from etcd_operator.api.v1_import import ImportFrom
 from etcd_operator.backup.attempts import current_attempt
 from etcd_operator.cluster.calls import ConfirmNoEarlierCluster

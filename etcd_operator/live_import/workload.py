@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from msgspec import Struct
 
-from common.helm.keep import release_of
-from common.helm.record import ReleaseRecord
 from common.sdk import JsonMapping, ObjectMeta
+from common.sdk.helm import ReleaseRecord, release_of
 
 
 class SourceService(Struct, frozen=True):

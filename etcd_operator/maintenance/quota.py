@@ -12,8 +12,8 @@ from contextlib import suppress
 
 from msgspec.structs import replace
 
-from common.kube.quantity import QuantityError, to_bytes
-from common.workload.pod_template import as_mapping, as_mappings, find_container
+from common.sdk.kube import QuantityError, to_bytes
+from common.sdk.workload import as_mapping, as_mappings, find_container
 from etcd_operator.api.v1 import EtcdClusterSpec, EtcdOptions
 from etcd_operator.workload.flags import etcd_env
 from etcd_operator.workload.names import CONTAINER, DATA_VOLUME

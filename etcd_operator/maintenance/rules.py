@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.outcome import join_names
-from common.kube.quantity import to_bytes
 from common.sdk import Exemption, Operation, OperationType, Plan, Reason, proceed, timestamp, wait
-from common.workload.schedule import every_seconds, is_due, is_never_due, next_due, schedule_error
+from common.sdk.control import join_names
+from common.sdk.kube import to_bytes
+from common.sdk.operations import every_seconds, is_due, is_never_due, next_due, schedule_error
 from etcd_operator.api.versions import may_lose_data
 from etcd_operator.cluster.calls import Compact, Defragment, DisarmAlarm
 from etcd_operator.cluster.observation import Observation

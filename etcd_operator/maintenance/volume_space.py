@@ -6,10 +6,9 @@ until there is space. The data is intact, so no rule deletes such a volume.
 
 from __future__ import annotations
 
-from common.control.outcome import join_names
-from common.features.volumes.moves import active_move
 from common.sdk import Reason
-from common.workload.full_volumes import VOLUME_FULL, full_volume_message
+from common.sdk.control import join_names
+from common.sdk.volumes import VOLUME_FULL, active_move, full_volume_message
 from etcd_operator.api import v1
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.maintenance import quota

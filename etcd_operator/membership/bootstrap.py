@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from common.control.objects.closed_service import ServiceState
-from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
 from common.sdk import Delete, Plan, wait
+from common.sdk.control import REQUEUE_SOON_SECONDS, ServiceState, join_names
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.membership.observation import MemberPod
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from common.control.objects.closed_service import must_be_closed
+from common.sdk.control import must_be_closed
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.cluster.state import ClusterRecord
 

@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from msgspec import Struct
 
-from common.keys import etcd_keys, label_keys
 from common.sdk import JsonDict, JsonMapping
-from common.workload.manifests import json_digest
-from common.workload.pod_template import as_mappings
+from common.sdk.resources import etcd_keys, label_keys
+from common.sdk.workload import as_mappings, json_digest
 
 GUARD_ANNOTATION = etcd_keys.LEARNER_GUARD
 """Marks a pod template that has the guard. The pods inherit it, so it outlasts a deleted StatefulSet."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from common.control.outcome import join_names
+from common.sdk.control import join_names
 from etcd_operator.membership.observation import Member
 
 

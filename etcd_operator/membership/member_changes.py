@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.control.outcome import join_names
 from common.sdk import Operation, OperationType
+from common.sdk.control import join_names
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.membership.evidence import voters_at_risk
 from etcd_operator.membership.observation import ObservedPvc

@@ -7,7 +7,7 @@ from enum import Enum
 from msgspec import Struct
 
 from common.sdk import JsonDict, ObservedPVC
-from common.workload.pod import ObservedPod
+from common.sdk.workload import ObservedPod
 from etcd_operator.api.versions import MinorVersion, Version
 from etcd_operator.membership.learner_observation import LearnerGuard
 from etcd_operator.restore.history import DataHistory

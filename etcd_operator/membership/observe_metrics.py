@@ -6,7 +6,7 @@ import re
 
 from msgspec import Struct
 
-from common.limits.metrics import parse_samples
+from common.sdk.kube import parse_samples
 from etcd_operator.client.cluster import READ_TIMEOUT_SECONDS
 from etcd_operator.client.http import MAX_METRICS_BYTES, http_get
 from etcd_operator.tls.observation import Credentials

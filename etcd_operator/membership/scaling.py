@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
-from common.features.volumes.moves import MOVING_VOLUMES
 from common.sdk import Action, Delete, Plan, proceed, timestamp, wait
+from common.sdk.control import REQUEUE_SOON_SECONDS, join_names
+from common.sdk.volumes import MOVING_VOLUMES
 from etcd_operator.api.versions import LEARNERS_SINCE, can_add_member_while_degraded
 from etcd_operator.cluster.calls import AddLearner, MoveLeader, PromoteMember, RemoveMember
 from etcd_operator.cluster.observation import Observation

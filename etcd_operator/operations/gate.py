@@ -9,10 +9,9 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.features.backups.schedules.operations import snapshot_operations
-from common.features.hibernation.operations import hibernation_operation
-from common.operations.repair import start_has_failed
 from common.sdk import Exemption, Gate, Operation, OperationType, Plan, admitted_steps
+from common.sdk.backups import snapshot_operations
+from common.sdk.operations import hibernation_operation, start_has_failed
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.membership.member_changes import started_changes
 from etcd_operator.restore.checks import restore_obstacle, safety_attempt, unfinished_requests

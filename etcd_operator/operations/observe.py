@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from common.features.backups.schedules.operations import FIRST_STATUS_TIMEOUT_SECONDS
 from common.sdk import Admission, CustomResource, Gate, Key, Operation, World
+from common.sdk.backups import FIRST_STATUS_TIMEOUT_SECONDS
 from etcd_operator.api import v1
 from etcd_operator.api.hub import spec_of
 from etcd_operator.cluster.observation import Observation

@@ -6,9 +6,9 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.control.outcome import join_names
-from common.features.resize.rules import resize_operation
 from common.sdk import Exemption, Gate, Operation, OperationType, Plan
+from common.sdk.control import join_names
+from common.sdk.resize import resize_operation
 from etcd_operator.cluster.calls import RestartMember
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.maintenance.rules import defragment_operation, reclaim_operation

@@ -9,9 +9,9 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, join_names
 from common.sdk import Action, Delete, Plan, Reason, proceed, timestamp, wait
-from common.text import epoch
+from common.sdk.control import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, join_names
+from common.sdk.resources import epoch
 from etcd_operator.api.v1 import RestoreFrom
 from etcd_operator.api.v1_stream import streaming_schedules
 from etcd_operator.cluster.calls import ConfirmLoss, ConfirmStopped, ConfirmVolume

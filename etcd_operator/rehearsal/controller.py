@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, PRIVATE_KEY
-from common.features.rehearsal.application import RehearsalApplication
-from common.features.rehearsal.values import CheckAccess
 from common.sdk import CustomResource, World
+from common.sdk.certificates import CA_BUNDLE, CERTIFICATE, PRIVATE_KEY
+from common.sdk.rehearsal import CheckAccess, RehearsalApplication
 from etcd_operator.api import v1_rehearsal
 from etcd_operator.api.hub import hub_of
 from etcd_operator.api.ports import CLIENT_PORT

@@ -7,11 +7,10 @@ import re
 import msgspec
 from msgspec import Struct
 
-from common.features.backups.one_time.restore import without_nulls
-from common.features.rehearsal.isolation import CopySpec, Isolation
 from common.sdk import JsonDict, Key, Refused
-from common.workload.manifests import to_unstructured
-from common.workload.pod_template import as_mappings
+from common.sdk.backups import without_nulls
+from common.sdk.rehearsal import CopySpec, Isolation
+from common.sdk.workload import as_mappings, to_unstructured
 from etcd_operator.api import v1
 from etcd_operator.api.versions import AUTH_LOG_CHANGED_IN, parse_version
 from etcd_operator.auth.login import requests_password_login

@@ -7,11 +7,11 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from common.features.backups.recovery import search
-from common.features.backups.workloads.arguments import default_destination, key_prefix
-from common.features.rehearsal.values import NO_BACKUP, RestoredBackup
 from common.sdk import CustomResource, Destination, Reason, World
-from common.text import epoch
+from common.sdk.backups import default_destination, key_prefix
+from common.sdk.recovery import EARLIER_BACKUPS_IGNORED
+from common.sdk.rehearsal import NO_BACKUP, RestoredBackup
+from common.sdk.resources import epoch
 from etcd_operator.api import v1_snapshot
 from etcd_operator.api.coreos_v1beta2_backup import PERIODIC
 from etcd_operator.api.v1 import InitialRestore
@@ -46,7 +46,7 @@ async def find_source(original: CustomResource, world: World) -> CopySource | Re
     ]
     if reported:
         restore = _with_later_writes(observed, max(reported, key=lambda backup: epoch(backup.time)).restore)
-    elif observed.spec.snapshots and original.condition(search.EARLIER_BACKUPS_IGNORED).get("status") != "True":
+    elif observed.spec.snapshots and original.condition(EARLIER_BACKUPS_IGNORED).get("status") != "True":
         restore = InitialRestore(destination=_with_prefix(observed, observed.spec.snapshots[0].destination))
     else:
         problem = f"Cluster {observed.key.name} reports no backup since its resource was created"

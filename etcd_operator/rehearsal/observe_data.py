@@ -11,8 +11,8 @@ import asyncio
 import msgspec
 from msgspec import Struct
 
-from common.features.rehearsal.values import Comparison
 from common.sdk import CustomResource, JsonDict, JsonMapping, Reason, World
+from common.sdk.rehearsal import Comparison
 from etcd_operator.api.versions import Version, parse_version
 from etcd_operator.client.cluster import EtcdError, Session, session
 from etcd_operator.cluster.observe import observe_cached

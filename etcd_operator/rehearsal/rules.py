@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from common.sdk import Plan, wait
-from common.workload.rehearsal_copy import is_rehearsal_copy
+from common.sdk.rehearsal import is_rehearsal_copy
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.membership.remediation import corrupt_members, is_lost
 

@@ -6,8 +6,8 @@ from collections.abc import Sequence
 
 import msgspec
 
-from common.features.backups.workloads.arguments import bucket_options, format_args, without_empty
 from common.sdk import StorageLocation
+from common.sdk.backups import bucket_options, format_args, without_empty
 from etcd_operator.api.ports import CLIENT_PORT, PEER_PORT
 from etcd_operator.api.versions import Version
 from etcd_operator.restore.observation import RestoreSource

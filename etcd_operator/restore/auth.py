@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.features.users.identity import is_generated
 from common.sdk import Apply, Step
+from common.sdk.users import is_generated
 from etcd_operator.auth.login import certificate_is_root
 from etcd_operator.auth.observation import ROOT, managed_auth_after_restore
 from etcd_operator.auth.rules import auth_blocker, sync_auth

@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from common.control.outcome import join_names
-from common.features.backups.schedules.backup_volumes import volume_problem
-from common.features.backups.workloads.arguments import default_destination
 from common.sdk import Destination
+from common.sdk.backups import default_destination, volume_problem
+from common.sdk.control import join_names
 from etcd_operator.backup.attempts import current_attempt
 from etcd_operator.backup.observation import ObservedSnapshotJob
 from etcd_operator.cluster.observation import Observation

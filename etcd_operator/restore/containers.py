@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from common.sdk import Pod
-from common.workload.manifests import container_security
+from common.sdk.workload import container_security
 from etcd_operator.api.versions import Version
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.restore.arguments import (

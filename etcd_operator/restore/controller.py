@@ -6,23 +6,6 @@ from collections.abc import Mapping, Sequence
 
 from msgspec.structs import replace
 
-from common.control.errors import failures
-from common.control.reporting.one_shot import block_repeat
-from common.control.spec import accepted_spec
-from common.features.backups.one_time.on_demand import (
-    FINAL_PHASES,
-    final_condition,
-    in_progress_plan,
-    missing_secret_message,
-    name_too_long,
-    status_with_start_time,
-)
-from common.features.backups.one_time.restore import CREATED_BY_RESTORE, NewCopy, create_cluster_call
-from common.features.backups.schedules.observation import OnDemandObservation
-from common.features.backups.schedules.observe import find_missing_secrets, job_image, observe_volumes
-from common.features.copies.observe import observe_new_copy
-from common.kube.quantity import to_bytes
-from common.operations.gate import waiting_message
 from common.sdk import (
     POD,
     PVC,
@@ -39,8 +22,26 @@ from common.sdk import (
     World,
     timestamp,
 )
-from common.workload import names
-from common.workload.manifests import owner_reference, to_unstructured
+from common.sdk.backups import (
+    CREATED_BY_RESTORE,
+    FINAL_PHASES,
+    NewCopy,
+    OnDemandObservation,
+    create_cluster_call,
+    final_condition,
+    find_missing_secrets,
+    in_progress_plan,
+    job_image,
+    missing_secret_message,
+    name_too_long,
+    observe_volumes,
+    status_with_start_time,
+)
+from common.sdk.control import NAME_TAKEN, block_repeat, stored_spec
+from common.sdk.kube import to_bytes
+from common.sdk.operations import waiting_message
+from common.sdk.rehearsal import observe_new_copy
+from common.sdk.workload import APPLICATION_LABEL, owner_reference, to_unstructured
 from etcd_operator.api import coreos_v1beta2_restore, v1
 from etcd_operator.api.hub import spec_of
 from etcd_operator.api.v1 import EtcdClusterSpec
@@ -356,12 +357,12 @@ def _blocker(key: Key, cluster: CustomResource, spec: EtcdClusterSpec, record: C
     progressing = cluster.condition("Progressing")
     continues = cluster.submitted is not None and progressing.get("reason") != accepted.get("reason")
     # A running cluster can be restored although a user's object has the name of its Service or disruption budget.
-    lacks_object = accepted.get("reason") == failures.NAME_TAKEN and accepted_spec.stored_spec(cluster)
+    lacks_object = accepted.get("reason") == NAME_TAKEN and stored_spec(cluster)
     if accepted.get("status") == "False" and not (continues or lacks_object):
         return f"Cluster {key.name} must be fixed first: {accepted.get('message', '')}"
     if deleted := [pvc.metadata.name for pvc in world.owned(key, PVC) if pvc.metadata.deletion_timestamp]:
         return f"PVC {', '.join(deleted)} is being deleted; see the AtRisk condition of {key.name}"
-    pods = [p for p in world.owned(key, POD) if p.metadata.labels.get(names.APPLICATION_LABEL) == APPLICATION]
+    pods = [p for p in world.owned(key, POD) if p.metadata.labels.get(APPLICATION_LABEL) == APPLICATION]
     stuck = {p.metadata.name: p for p in pods if is_stuck_terminating(p, world.now)}
     if can_restore_without(stuck, record, spec.size):
         return ""

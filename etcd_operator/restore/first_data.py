@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from common.features.backups.one_time.restore import skips_initial_restore
-from common.features.backups.recovery.search import SearchDriver
+from common.sdk.backups import skips_initial_restore
+from common.sdk.recovery import SearchDriver
 from etcd_operator.api import v1
 from etcd_operator.cluster.observation import Observation
 

@@ -6,9 +6,9 @@ import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.features.backups.lineage.model import Ancestry, Branch
-from common.keys import etcd_keys
-from common.workload.manifests import decode_or
+from common.sdk.recovery import Ancestry, Branch
+from common.sdk.resources import etcd_keys
+from common.sdk.workload import decode_or
 from etcd_operator.stream.report import Promotion
 
 HISTORY_ANNOTATION = etcd_keys.HISTORY

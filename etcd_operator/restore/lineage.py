@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.objects.storage import AnnotateClaim
-from common.features.backups.lineage.messages import IGNORE_PROMOTION, SUPERSEDED
-from common.features.backups.recovery.search import PROMOTED
 from common.sdk import Condition, Plan, Step
+from common.sdk.recovery import IGNORE_PROMOTION, PROMOTED, SUPERSEDED
+from common.sdk.volumes import AnnotateClaim
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.restore.history import HISTORY_ANNOTATION, DataHistory, encode_history
 from etcd_operator.restore.recovery import MAX_HISTORY, ActiveRestore

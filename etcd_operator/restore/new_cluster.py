@@ -4,17 +4,12 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.outcome import join_names
-from common.features.backups.formats.manifest import Owner
-from common.features.backups.lineage.decision import Action
-from common.features.backups.lineage.model import Branch
-from common.features.backups.one_time.restore import SKIP_INITIAL_RESTORE
-from common.features.backups.one_time.target import RecoveryTarget
-from common.features.backups.recovery.rules import await_choice, await_search
-from common.features.backups.recovery.search import BackupSearch
-from common.features.backups.workloads.arguments import key_prefix
 from common.sdk import Event, Plan, Reason
-from common.workload.rehearsal_copy import is_rehearsal_copy
+from common.sdk.backups import SKIP_INITIAL_RESTORE, RecoveryTarget, key_prefix
+from common.sdk.control import join_names
+from common.sdk.jobs import Owner
+from common.sdk.recovery import Action, BackupSearch, Branch, await_choice, await_search
+from common.sdk.rehearsal import is_rehearsal_copy
 from etcd_operator.api import v1
 from etcd_operator.cluster.calls import ConfirmEmpty
 from etcd_operator.cluster.observation import Observation

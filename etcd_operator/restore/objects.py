@@ -8,18 +8,22 @@ from typing import Any
 import msgspec
 from msgspec import Struct, field
 
-from common.features.backups.one_time.target import RecoveryTarget
-from common.features.backups.schedules.observation import SCHEDULE_LABEL
-from common.features.backups.workloads.arguments import S3_CREDENTIALS_DIRECTORY, format_args, key_prefix, without_empty
-from common.features.backups.workloads.job_pods import fit_job_pod, with_container_user
-from common.features.backups.workloads.jobs import drill_name
-from common.keys import label_keys
-from common.kube.compare import APPLIED_HASH, with_applied_hash
 from common.sdk import Apply, Delete, Destination, JobSettings, JsonMapping, Step, StorageLocation
-from common.workload import names
-from common.workload.manifests import container_security, object_metadata, pod_security
-from common.workload.registry import Registry
-from common.workload.schedule import DEFAULT_TIME_ZONE, cron_job_schedule
+from common.sdk.backups import (
+    S3_CREDENTIALS_DIRECTORY,
+    SCHEDULE_LABEL,
+    RecoveryTarget,
+    drill_name,
+    fit_job_pod,
+    format_args,
+    key_prefix,
+    with_container_user,
+    without_empty,
+)
+from common.sdk.kube import APPLIED_HASH, with_applied_hash
+from common.sdk.operations import DEFAULT_TIME_ZONE, cron_job_schedule
+from common.sdk.resources import label_keys
+from common.sdk.workload import Registry, container_security, object_metadata, pod_security, standard_labels
 from etcd_operator.api.v1_stream import EtcdSchedule, streaming_schedules
 from etcd_operator.api.versions import parse_version
 from etcd_operator.backup.objects import DEFAULT_TIMEOUT_SECONDS
@@ -204,7 +208,7 @@ def drill_cron_job(observed: Observation, schedule: EtcdSchedule, *, suspend: bo
     prefix = key_prefix(schedule.destination, context.namespace, context.cluster)
     target = RecoveryTarget() if streaming_schedules([schedule]) else None
     source = RestoreSource(destination=schedule.destination, prefix=prefix, target=target, backups_of=observed.meta.uid)
-    labels = names.standard_labels(OPERATOR, RESTORE_APPLICATION, context.kind, context.cluster)
+    labels = standard_labels(OPERATOR, RESTORE_APPLICATION, context.kind, context.cluster)
     labels |= {RESTORE_PART_LABEL: "drill", SCHEDULE_LABEL: schedule.name}
     bring = {"name": "bring", "image": context.image, "arguments": drill_args(source, version)}
     put = {"name": "put", "image": image, "command": restore_command(parsed), "arguments": drill_restore_args()}
@@ -274,7 +278,7 @@ def _pod_template(
 def _job(
     context: JobContext, id_: str, part: RestoreJobType, *, resource_name: str = "", member: str = "", **pod: Any
 ) -> Manifest:
-    labels = names.standard_labels(OPERATOR, RESTORE_APPLICATION, context.kind, context.cluster)
+    labels = standard_labels(OPERATOR, RESTORE_APPLICATION, context.kind, context.cluster)
     labels |= {RESTORE_ID_LABEL: id_, RESTORE_PART_LABEL: part}
     labels |= without_empty({RESTORE_MEMBER_LABEL: member, RESTORE_NAME_LABEL: resource_name})
     name = "-".join(filter(None, (context.cluster[:36].rstrip("-"), part, member.rpartition("-")[2], id_)))

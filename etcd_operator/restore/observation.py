@@ -9,15 +9,12 @@ from typing import Literal
 import msgspec
 from msgspec import Struct
 
-from common.features.backups.formats.manifest import Owner
-from common.features.backups.lineage.model import Ancestry
-from common.features.backups.one_time.target import RecoveryTarget
-from common.features.backups.schedules.backup_volumes import volume_problem
-from common.features.backups.schedules.observation import ObservedDrills
-from common.features.backups.workloads.arguments import default_destination
-from common.keys import user_keys
 from common.sdk import ClaimState, Destination, Reason
-from common.workload.registry import Registry
+from common.sdk.backups import ObservedDrills, RecoveryTarget, default_destination, volume_problem
+from common.sdk.jobs import Owner
+from common.sdk.recovery import Ancestry
+from common.sdk.resources import user_keys
+from common.sdk.workload import Registry
 from etcd_operator.api.coreos_v1beta2_backup import S3Source
 from etcd_operator.api.coreos_v1beta2_restore import RestoreSpec
 from etcd_operator.api.v1 import RestoreFrom

@@ -6,25 +6,25 @@ from collections.abc import Iterable, Mapping, Sequence
 
 import msgspec
 
-from common.control.errors.failures import RECONCILE_FAILED
-from common.control.metadata.manifests import built_hash
-from common.control.reporting.one_shot import may_run
-from common.features.backups.one_time.on_demand import FINAL_PHASES
-from common.features.backups.one_time.restore import CREATED_BY_RESTORE
-from common.features.backups.schedules.observation import SCHEDULE_LABEL, ObservedDrill, ObservedDrills
-from common.features.backups.schedules.observe import (
+from common.sdk import CONFIG_MAP, CustomResource, Destination, Job, Key, Pod, RawObject, StatefulSet, World
+from common.sdk.backups import (
+    CREATED_BY_RESTORE,
+    FINAL_PHASES,
+    SCHEDULE_LABEL,
+    ObservedDrill,
+    ObservedDrills,
+    default_destination,
     end_time,
     job_image,
     job_start_error,
     jobs_with_pods,
     observe_cron_jobs,
     read_result,
+    reported_obstacle,
 )
-from common.features.backups.schedules.operations import reported_obstacle
-from common.features.backups.workloads.arguments import default_destination
-from common.sdk import CONFIG_MAP, CustomResource, Destination, Job, Key, Pod, RawObject, StatefulSet, World
-from common.text import epoch
-from common.workload.manifests import has_previous_owner
+from common.sdk.control import RECONCILE_FAILED, built_hash, may_run
+from common.sdk.resources import epoch
+from common.sdk.workload import has_previous_owner
 from etcd_operator.api import coreos_v1beta2_restore, v1_restore, v1_snapshot
 from etcd_operator.api.hub import spec_of
 from etcd_operator.api.v1 import EtcdClusterSpec

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from common.control.reporting.one_shot import RUN_ANNOTATION, is_tool_managed
 from common.sdk import CustomResource, JsonDict
+from common.sdk.control import RUN_ANNOTATION, is_tool_managed
 from etcd_operator.restore.observation import RestoreSource
 from etcd_operator.restore.recovery import FinishedRecovery, RecoveryState
 

@@ -10,7 +10,7 @@ from collections.abc import Collection, Sequence
 
 from msgspec.structs import replace
 
-from common.features.backups.lineage.decision import Action
+from common.sdk.recovery import Action
 from etcd_operator.api.versions import Version
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.cluster.state import ClusterRecord

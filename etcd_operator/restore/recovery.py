@@ -10,9 +10,9 @@ import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.features.backups.api import StoredLocation
-from common.features.backups.lineage.model import Ancestry
-from common.workload.manifests import decode_or, decode_or_none
+from common.sdk.backups import StoredLocation
+from common.sdk.recovery import Ancestry
+from common.sdk.workload import decode_or, decode_or_none
 from etcd_operator.restore.auth_reset import AuthReset
 from etcd_operator.restore.history import DataHistory
 from etcd_operator.restore.result import Replay, SelectedSnapshot

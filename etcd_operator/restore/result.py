@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from msgspec import Struct
 
-from common.features.backups.lineage.model import Ancestry
 from common.sdk import BaseResult
+from common.sdk.recovery import Ancestry
 
 SNAPSHOT_MISSING = "SnapshotMissing"
 SNAPSHOT_TOO_NEW = "SnapshotTooNew"

@@ -9,10 +9,9 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.features.backups.workloads.arguments import key_prefix
-from common.features.backups.workloads.jobs import build_job
 from common.sdk import Apply, Delete, Destination, Plan, Step, wait
-from common.storage.failure import PERMANENT_REASONS
+from common.sdk.backups import build_job, key_prefix
+from common.sdk.storage import PERMANENT_REASONS
 from etcd_operator.backup.objects import SnapshotOptions, observed_source, snapshot_task
 from etcd_operator.backup.observation import ObservedSnapshotJob
 from etcd_operator.cluster.observation import Observation

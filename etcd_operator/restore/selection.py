@@ -7,9 +7,9 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from common.features.backups.formats.listing import COMPLETE, StoredSnapshot
-from common.features.backups.one_time.most_recent import is_passed_over, most_recent
-from common.text import epoch
+from common.sdk.backups import is_passed_over, most_recent
+from common.sdk.jobs import COMPLETE, StoredSnapshot
+from common.sdk.resources import epoch
 from etcd_operator.restore.observation import (
     Alternative,
     ObservedRestoreJob,

@@ -10,10 +10,10 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, join_names
-from common.features.backups.api import StoredLocation
 from common.sdk import Action, Apply, Plan, Reason, Step, timestamp, wait
-from common.workload.rehearsal_copy import is_rehearsal_copy
+from common.sdk.backups import StoredLocation
+from common.sdk.control import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, join_names
+from common.sdk.rehearsal import is_rehearsal_copy
 from etcd_operator.cluster.calls import ConfirmLoss, ConfirmRestore, ConfirmStopped
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.cluster.record import save_recovery_state

@@ -7,9 +7,9 @@ from functools import partial
 
 from msgspec.structs import replace
 
-from common.features.resize.observe import Workloads, observe_resizes
-from common.kube.address import pod_address
 from common.sdk import Pod, StatefulSet, World
+from common.sdk.kube import pod_address
+from common.sdk.resize import Workloads, observe_resizes
 from etcd_operator.api.ports import METRICS_PORT
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.membership.observe_metrics import read_metrics

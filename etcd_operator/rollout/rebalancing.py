@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from common.features.rebalance.rules import REBALANCING, Relocation, due_relocation, relocate
 from common.sdk import Operation, Plan, proceed
+from common.sdk.operations import REBALANCING, Relocation, due_relocation, relocate
 from etcd_operator.cluster.calls import RestartMember
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.membership.scaling import transfer_leadership

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.features.certificates.handshake_error import Cause
-from common.operations.repair import PodState, repair_reason
 from common.sdk import Plan, Step, format_names, proceed
+from common.sdk.certificates import Cause
+from common.sdk.operations import PodState, repair_reason
 from etcd_operator.cluster.calls import ConfirmClaimsNotDeleted
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.membership.bootstrap import delete_pod

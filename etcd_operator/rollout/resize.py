@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from common.features.resize.application import ResizeApplication
 from common.sdk import JsonMapping
+from common.sdk.resize import ResizeApplication
 from etcd_operator.membership.learner_observation import decode_guard, without_guard
 
 

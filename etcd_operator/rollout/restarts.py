@@ -6,9 +6,9 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
-from common.features.resize.rules import with_resize_obstacle
 from common.sdk import Action, Exemption, Operation, Plan, proceed, wait
+from common.sdk.control import REQUEUE_SOON_SECONDS, join_names
+from common.sdk.resize import with_resize_obstacle
 from etcd_operator.cluster.calls import RemoveMember, RestartMember
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.maintenance import quota

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from common.features.backups.workloads.arguments import key_prefix
-from common.features.backups.workloads.job_pods import with_job_access
-from common.workload.manifests import container_security
+from common.sdk.backups import key_prefix, with_job_access
+from common.sdk.workload import container_security
 from etcd_operator.api.ports import METRICS_PORT
 from etcd_operator.api.v1_standby import Standby
 from etcd_operator.api.versions import Version

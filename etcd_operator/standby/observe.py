@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Mapping
 
-from common.workload.manifests import decode_or_none
+from common.sdk.workload import decode_or_none
 from etcd_operator.api.ports import METRICS_PORT
 from etcd_operator.client.http import http_get
 from etcd_operator.standby.observation import FRESH_PATH, FRESH_TIMEOUT_SECONDS, FollowerReport

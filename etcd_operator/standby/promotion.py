@@ -9,14 +9,13 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
-from common.features.backups.api import StoredLocation
-from common.features.backups.formats.manifest import Owner
-from common.features.backups.lineage.model import Ancestry, Branch, Fork
-from common.features.backups.workloads.arguments import key_prefix
-from common.keys import user_keys
 from common.sdk import Plan, Refused, Step, proceed, timestamp, wait
-from common.storage.failure import KEY_INVALID, KEY_MISSING
+from common.sdk.backups import StoredLocation, key_prefix
+from common.sdk.control import REQUEUE_SOON_SECONDS, join_names
+from common.sdk.jobs import Owner
+from common.sdk.recovery import Ancestry, Branch, Fork
+from common.sdk.resources import user_keys
+from common.sdk.storage import KEY_INVALID, KEY_MISSING
 from etcd_operator.api.v1_standby import Standby
 from etcd_operator.api.versions import parse_version
 from etcd_operator.cluster.calls import ConfirmRestore

@@ -6,9 +6,9 @@ from collections.abc import Iterable, Sequence
 
 import msgspec
 
-from common.control.verdict import HIBERNATED, STANDBY
-from common.engine.application import Outcome
 from common.sdk import Condition, Plan, Reason
+from common.sdk.control import HIBERNATED, STANDBY
+from common.sdk.engine import Outcome
 from etcd_operator.api.v1_standby import StandbyStatus
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.restore.lineage import superseded_condition

@@ -4,16 +4,17 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.features.backups.schedules.observation import SCHEDULE_LABEL
-from common.features.backups.workloads.job_pods import NODE_FAILURE_TAINTS, node_failure_toleration
-from common.features.backups.workloads.jobs import build_job_pod, stream_name
-from common.kube.quantity import to_bytes
-from common.kube.resource import DEPLOYMENT
 from common.sdk import JobSettings, Key
-from common.workload import names
-from common.workload.common_metadata import with_pod_metadata
-from common.workload.manifests import object_metadata
-from common.workload.pod_template import as_mapping, as_mappings
+from common.sdk.backups import NODE_FAILURE_TAINTS, SCHEDULE_LABEL, build_job_pod, node_failure_toleration, stream_name
+from common.sdk.kube import DEPLOYMENT, to_bytes
+from common.sdk.workload import (
+    MANAGED_BY_LABEL,
+    as_mapping,
+    as_mappings,
+    object_metadata,
+    selector_labels,
+    with_pod_metadata,
+)
 from etcd_operator.api.v1_stream import EtcdSchedule
 from etcd_operator.backup.objects import observed_source, snapshot_options, snapshot_task
 from etcd_operator.cluster.observation import Observation
@@ -38,7 +39,7 @@ def stream_deployment(observed: Observation, schedule: EtcdSchedule) -> Manifest
         task,
         program="stream",
         arguments=[module, "stream", *options, f"--port={STREAM_PORT}"],
-        labels={**selector, names.MANAGED_BY_LABEL: OPERATOR},
+        labels={**selector, MANAGED_BY_LABEL: OPERATOR},
         pod_patch=TEMPLATES.render(
             "stream_pod",
             port=STREAM_PORT,
@@ -58,7 +59,7 @@ def stream_pod_monitor(observed: Observation, schedule: EtcdSchedule, streamer: 
     owner = {"apiVersion": DEPLOYMENT.api_version, "kind": DEPLOYMENT.kind, "name": streamer.name, "uid": streamer.uid}
     name = f"{observed.key.name}.stream.{schedule.name}"  # no cluster, and so no members' PodMonitor, has a dot
     selector = _selector(observed.key, schedule)
-    metadata = object_metadata(observed.key.namespace, name, {**selector, names.MANAGED_BY_LABEL: OPERATOR}, owner)
+    metadata = object_metadata(observed.key.namespace, name, {**selector, MANAGED_BY_LABEL: OPERATOR}, owner)
     return TEMPLATES.render("stream_pod_monitor", metadata=metadata, selector=selector)
 
 
@@ -69,7 +70,7 @@ def _max_request_bytes(observed: Observation) -> int:
 
 
 def _selector(key: Key, schedule: EtcdSchedule) -> dict[str, str]:
-    return {**names.selector_labels(STREAM_APPLICATION, key.kind, key.name), SCHEDULE_LABEL: schedule.name}
+    return {**selector_labels(STREAM_APPLICATION, key.kind, key.name), SCHEDULE_LABEL: schedule.name}
 
 
 def _long_running(spec: Manifest, settings: JobSettings) -> Manifest:

@@ -7,13 +7,11 @@ from collections.abc import Mapping
 
 import msgspec
 
-from common.features.backups.schedules.observation import SCHEDULE_LABEL
-from common.kube.objects import Deployment
-from common.kube.resource import DEPLOYMENT
 from common.sdk import POD, JsonMapping, Key, Pod, ResponseTooLarge, World
-from common.text import epoch
-from common.workload.names import APPLICATION_LABEL
-from common.workload.pod import start_error
+from common.sdk.backups import SCHEDULE_LABEL
+from common.sdk.kube import DEPLOYMENT, Deployment
+from common.sdk.resources import epoch
+from common.sdk.workload import APPLICATION_LABEL, start_error
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.api.v1_stream import ContinuousBackupStatus
 from etcd_operator.stream.objects import STREAM_APPLICATION

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 import msgspec
 
 from common.sdk import ResponseTooLarge
-from common.text import epoch
+from common.sdk.resources import epoch
 from etcd_operator.client.http import http_get
 from etcd_operator.stream.report import STREAM_PORT, StreamReport
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec import Struct
 
-from common.features.backups.formats.listing import RecoverableWindow
+from common.sdk.jobs import RecoverableWindow
 
 STREAM_PORT = 8080
 CHAIN_BROKEN = "ChainBroken"

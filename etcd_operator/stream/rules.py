@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.features.backups.workloads.arguments import key_prefix
-from common.kube.resource import DEPLOYMENT
 from common.sdk import Apply, Delete, Refused, Step
+from common.sdk.backups import key_prefix
+from common.sdk.kube import DEPLOYMENT
 from etcd_operator.api.v1_stream import EtcdSchedule, streaming_schedules
 from etcd_operator.api.versions import Version, parse_version
 from etcd_operator.cluster.observation import Observation

@@ -8,12 +8,11 @@ from typing import Literal
 import msgspec
 from msgspec.structs import replace
 
-from common.features.backups.schedules.rules import STUCK_SECONDS
-from common.features.backups.workloads.jobs import stream_name
-from common.limits.errors import RESPONSE_TOO_LARGE
 from common.sdk import Condition, Event, Plan
-from common.storage.failure import PERMANENT_REASONS
-from common.text import epoch
+from common.sdk.backups import STUCK_SECONDS, stream_name
+from common.sdk.kube import RESPONSE_TOO_LARGE
+from common.sdk.resources import epoch
+from common.sdk.storage import PERMANENT_REASONS
 from etcd_operator.api.v1_stream import BackupGap, ContinuousBackupStatus, EtcdSchedule, streaming_schedules
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.stream.observation import STREAM_CONDITION

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from functools import partial
 
-from common.features.certificates.act import CertificateDriver, CertificateSecrets
-from common.features.certificates.lifecycle import Certificates
 from common.sdk import PVC, Client, CustomResource, Key, World
+from common.sdk.certificates import CertificateDriver, Certificates, CertificateSecrets
 from etcd_operator.api.hub import hub_of
 from etcd_operator.client.cluster import session
 from etcd_operator.cluster.calls import RecordPeerTls, TlsSwitchCall, UpdatePeerUrls

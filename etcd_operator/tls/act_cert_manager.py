@@ -6,10 +6,9 @@ from typing import Any
 
 from msgspec import Struct
 
-from common.keys import etcd_keys
-from common.kube.resource import CERTIFICATE
 from common.sdk import Client, CustomResource, ObjectMeta, timestamp
-from common.text import epoch
+from common.sdk.kube import CERTIFICATE
+from common.sdk.resources import epoch, etcd_keys
 from etcd_operator.cluster.calls import RenewCertificates
 
 MIN_RENEWAL_INTERVAL_SECONDS = 300.0

@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from typing import Literal
 
-from common.features.certificates import secret_keys
-from common.features.certificates.secret_keys import STANDARD_KEYS, SecretKeys
+from common.sdk.certificates import STANDARD_KEYS, SecretKeys, find_keys, missing_keys
 
 CertRole = Literal["peer", "server", "client"]
 
@@ -25,9 +24,9 @@ ACCEPTED_SECRET_KEYS: Mapping[CertRole, tuple[SecretKeys, ...]] = {
 
 def find_secret_keys(role: CertRole, present: Collection[str]) -> SecretKeys | None:
     """Return the first accepted set of keys that the Secret has completely, or None."""
-    return secret_keys.find_keys(ACCEPTED_SECRET_KEYS[role], present)
+    return find_keys(ACCEPTED_SECRET_KEYS[role], present)
 
 
 def describe_missing_keys(role: CertRole, present: Collection[str]) -> str:
     """Return the keys that the Secret lacks from the closest accepted set, formatted for a message."""
-    return secret_keys.missing_keys(ACCEPTED_SECRET_KEYS[role], present)
+    return missing_keys(ACCEPTED_SECRET_KEYS[role], present)

@@ -4,20 +4,21 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from common.features.backups.workloads.arguments import without_empty
-from common.features.certificates import secret_keys
-from common.features.certificates.calls import PublishCaBundle
-from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, PRIVATE_KEY
-from common.features.certificates.spec import (
+from common.sdk import Key
+from common.sdk.backups import without_empty
+from common.sdk.certificates import (
+    CA_BUNDLE,
+    CERTIFICATE,
     MAX_COMMON_NAME_LENGTH,
+    PRIVATE_KEY,
     DesiredCertificates,
+    PublishCaBundle,
     Subject,
     bundle_config_map_name,
+    certificate_volume,
     dns_names,
 )
-from common.keys import etcd_keys
-from common.sdk import Key
-from common.text import is_ip_address
+from common.sdk.resources import etcd_keys, is_ip_address
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.api.v1_security import IssuerReference
@@ -155,7 +156,7 @@ def _peer_verification_flags(version: Version, name: str) -> dict[str, str]:
 def member_volumes(observed: TlsObservation) -> list[dict[str, object]]:
     """Return the TLS volumes of a member pod."""
     secrets = _member_secrets(observed)
-    return [secret_keys.certificate_volume(f"{role}-tls", name, observed.keys_of(role)) for role, name in secrets]
+    return [certificate_volume(f"{role}-tls", name, observed.keys_of(role)) for role, name in secrets]
 
 
 def member_mounts(observed: TlsObservation) -> list[dict[str, object]]:

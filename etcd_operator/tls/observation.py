@@ -13,11 +13,9 @@ import msgspec
 from msgspec import Struct, field
 from msgspec.structs import replace
 
-from common.features.certificates.observation import ManagedCertificates
-from common.features.certificates.rules import FIRST_TRUST_REVISION
-from common.features.certificates.secret_keys import STANDARD_KEYS, SecretKeys
-from common.keys import etcd_keys
-from common.workload.manifests import decode_or
+from common.sdk.certificates import FIRST_TRUST_REVISION, STANDARD_KEYS, ManagedCertificates, SecretKeys
+from common.sdk.resources import etcd_keys
+from common.sdk.workload import decode_or
 from etcd_operator.api.v1_security import TLS
 from etcd_operator.tls.keys import CertRole
 

@@ -9,17 +9,24 @@ from itertools import compress
 from msgspec import Struct
 from msgspec.structs import asdict, replace
 
-from common.control.outcome import join_names
-from common.features.certificates import handshake
-from common.features.certificates.company_ca import read_company_ca
-from common.features.certificates.observe import observe_managed, observe_provided
-from common.features.certificates.parse import InvalidCertificate
-from common.features.certificates.publication import is_unpublished
-from common.features.certificates.secret_keys import CA_KEY, STANDARD_KEYS, SecretKeys
-from common.features.certificates.spec import KeyPair, matches_hostname
-from common.kube.resource import CRD
 from common.sdk import CustomResource, Key, ObservedCertificate, Secret, World
-from common.workload.names import standard_labels
+from common.sdk.certificates import (
+    CA_KEY,
+    STANDARD_KEYS,
+    InvalidCertificate,
+    KeyPair,
+    SecretKeys,
+    is_unpublished,
+    matches_hostname,
+    observe_managed,
+    observe_provided,
+    pods_with_stale_certificates,
+    read_company_ca,
+    rejects_certificate,
+)
+from common.sdk.control import join_names
+from common.sdk.kube import CRD
+from common.sdk.workload import standard_labels
 from etcd_operator.api.ports import CLIENT_PORT, PEER_PORT
 from etcd_operator.api.v1 import KIND, EtcdClusterSpec
 from etcd_operator.api.v1_security import IssuerReference
@@ -107,7 +114,7 @@ async def with_stale_members(observed: TlsObservation, addresses: Mapping[str, s
     """While a CA is added or removed, add the members that do not serve their new certificates yet."""
     if not observed.rotating and not observed.removal_due:
         return observed
-    stale = await handshake.pods_with_stale_certificates(addresses, observed.leaves, PORTS)
+    stale = await pods_with_stale_certificates(addresses, observed.leaves, PORTS)
     return replace(observed, stale=stale)
 
 
@@ -121,7 +128,7 @@ async def with_rejecting_peers(observed: Observation, addresses: Mapping[str, st
     if peer is None:
         return observed
     pair = KeyPair(peer.certificate, peer.key)
-    rejected = await asyncio.gather(*(handshake.rejects_certificate(addresses[pod], PEER_PORT, pair) for pod in stale))
+    rejected = await asyncio.gather(*(rejects_certificate(addresses[pod], PEER_PORT, pair) for pod in stale))
     return replace(observed, tls=replace(tls, rejecting_peers=tuple(compress(stale, rejected))))
 
 

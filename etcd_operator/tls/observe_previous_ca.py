@@ -7,10 +7,16 @@ from contextlib import suppress
 
 from msgspec.structs import replace
 
-from common.features.certificates.parse import InvalidCertificate, load_certificates, parse_certificate
-from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE
-from common.features.certificates.verify import is_issued_by, untrusted_issuer
 from common.sdk import Secret, World
+from common.sdk.certificates import (
+    CA_BUNDLE,
+    CERTIFICATE,
+    InvalidCertificate,
+    is_issued_by,
+    load_certificates,
+    parse_certificate,
+    untrusted_issuer,
+)
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.users.objects import user_certificate_name
 

@@ -6,9 +6,8 @@ from collections.abc import Iterator, Mapping
 
 from msgspec import Struct
 
-from common.features.certificates.secret_keys import SecretKeys
-from common.features.certificates.verify import Usage, missing_usage, untrusted_issuer
 from common.sdk import Secret
+from common.sdk.certificates import SecretKeys, Usage, missing_usage, untrusted_issuer
 from etcd_operator.tls.keys import CertRole
 from etcd_operator.tls.observation import TlsConfig
 

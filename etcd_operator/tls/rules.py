@@ -9,15 +9,22 @@ from __future__ import annotations
 import re
 from functools import partial
 
-from common.control.outcome import join_names
-from common.features.certificates import lifecycle
-from common.features.certificates.handshake_error import HANDSHAKE_FAILED, Cause, describe_handshake_errors
-from common.features.certificates.lifecycle import Certificates
-from common.features.certificates.observation import RotationContext
-from common.features.certificates.spec import matches_hostname
-from common.resources.fields import SUBDOMAIN_PATTERN
 from common.sdk import Operation, Plan, Reason, Refused, Step, format_names, wait
-from common.text import is_ip_address
+from common.sdk.certificates import (
+    HANDSHAKE_FAILED,
+    RENEWAL_CHECK_SECONDS,
+    Cause,
+    Certificates,
+    RotationContext,
+    admitted_certificate_steps,
+    await_rotation,
+    describe_handshake_errors,
+    matches_hostname,
+    renew_despite_rejection,
+    rotation_operation,
+)
+from common.sdk.control import join_names
+from common.sdk.resources import SUBDOMAIN_PATTERN, is_ip_address
 from etcd_operator.api.v1_security import TLS
 from etcd_operator.api.versions import parse_version
 from etcd_operator.cluster.calls import RenewCertificates
@@ -215,7 +222,7 @@ def certificate_steps(observed: Observation) -> tuple[Step, ...]:
     """Return the steps that are due for the CA and the peer, server and client certificates."""
     if observed.tls.config.target.mode != "Own":
         return early_renewal_steps(observed.tls.outdated)
-    return lifecycle.admitted_certificate_steps(certificates(observed), partial(admits, observed))
+    return admitted_certificate_steps(certificates(observed), partial(admits, observed))
 
 
 def early_renewal_steps(names: tuple[str, ...]) -> tuple[Step, ...]:
@@ -226,13 +233,13 @@ def early_renewal_steps(names: tuple[str, ...]) -> tuple[Step, ...]:
 
 def ca_operation(observed: Observation) -> Operation | None:
     """Return the change of the CA that is due or under way."""
-    return lifecycle.rotation_operation(certificates(observed))
+    return rotation_operation(certificates(observed))
 
 
 def renew_despite_invalid_spec(observed: Observation) -> Plan | None:
     """Keep renewing certificates while the spec is rejected, unless the TLS settings themselves are invalid."""
     if observed.stateful_set is not None and observed.tls.outdated:
-        return Plan(steps=certificate_steps(observed), requeue_after=lifecycle.RENEWAL_CHECK_SECONDS)
+        return Plan(steps=certificate_steps(observed), requeue_after=RENEWAL_CHECK_SECONDS)
     if observed.stateful_set is None or observed.tls.config.target.mode != "Own":
         return None
     try:
@@ -240,12 +247,12 @@ def renew_despite_invalid_spec(observed: Observation) -> Plan | None:
             check(observed)
     except Refused:
         return None
-    return lifecycle.renew_despite_rejection(certificates(observed), certificate_steps(observed))
+    return renew_despite_rejection(certificates(observed), certificate_steps(observed))
 
 
 def await_ca_rotation(observed: Observation) -> Plan | None:
     """Wait for the members to follow a CA rotation."""
-    return lifecycle.await_rotation(certificates(observed))
+    return await_rotation(certificates(observed))
 
 
 def all_members_trust_ca(observed: Observation) -> bool:

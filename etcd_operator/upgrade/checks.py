@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-from common.control.outcome import join_names
-from common.features.backups.schedules.rules import PendingSnapshot, require_snapshot
-from common.features.backups.workloads.arguments import default_destination
-from common.features.backups.workloads.jobs import job_name
+from common.sdk.backups import PendingSnapshot, default_destination, job_name, require_snapshot
+from common.sdk.control import join_names
 from etcd_operator.api.versions import (
     AUTH_LOG_CHANGED_IN,
     NO_V2_WRITES_SINCE,

@@ -5,8 +5,8 @@ from __future__ import annotations
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS
 from common.sdk import Apply, Exemption, Operation, OperationType, Plan, Reason, proceed, wait
+from common.sdk.control import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS
 from etcd_operator.api.versions import MinorVersion, Version, known_release, parse_version, version_change_blocker
 from etcd_operator.cluster.calls import AdvanceRaftLog, CancelDowngrade, EnableDowngrade
 from etcd_operator.cluster.observation import Observation

@@ -7,9 +7,9 @@ from itertools import groupby
 
 from msgspec.structs import replace
 
-from common.features.users.accounts import confirm_revocation, read_password
-from common.kube.resource import CERTIFICATE
 from common.sdk import SECRET, ApiError, Client, CustomResource, Object, World
+from common.sdk.kube import CERTIFICATE
+from common.sdk.users import confirm_revocation, read_password
 from etcd_operator.auth.observation import EtcdAccounts
 from etcd_operator.users.objects import user_certificate_name
 from etcd_operator.users.policy import USER_POLICY

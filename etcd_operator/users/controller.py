@@ -7,13 +7,18 @@ from functools import partial
 
 from msgspec import Struct
 
-from common.control.reconcile.bookkeeping import resource_key
-from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, PRIVATE_KEY
-from common.features.users.application import Connection, CopiedCertificate, IssuedCertificate, UserApplication
-from common.features.users.identity import password_of
-from common.features.users.rules import PROVISIONING
-from common.kube.address import pod_address
 from common.sdk import CONFIG_MAP, POD, STATEFUL_SET, CustomResource, Key, Reason, Secret, World
+from common.sdk.certificates import CA_BUNDLE, CERTIFICATE, PRIVATE_KEY
+from common.sdk.control import resource_key
+from common.sdk.kube import pod_address
+from common.sdk.users import (
+    PROVISIONING,
+    Connection,
+    CopiedCertificate,
+    IssuedCertificate,
+    UserApplication,
+    password_of,
+)
 from etcd_operator.api.hub import spec_of
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.api.v1 import EtcdClusterSpec

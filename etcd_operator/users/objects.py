@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from common.features.certificates.spec import Subject
-from common.workload.manifests import object_metadata
+from common.sdk.certificates import Subject
+from common.sdk.workload import object_metadata
 from etcd_operator.api.v1_security import IssuerReference
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.tls.objects import issuance_fields

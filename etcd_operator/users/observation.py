@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from common.features.users.observation import Account
-from common.keys import user_keys
-from common.resources.fields import PasswordSource
-from common.workload.manifests import json_digest
+from common.sdk.resources import PasswordSource, user_keys
+from common.sdk.users import Account
+from common.sdk.workload import json_digest
 from etcd_operator.api.v1_user import EtcdUserSpec
 from etcd_operator.api.versions import Version
 from etcd_operator.auth.login import verifies_client_certificate

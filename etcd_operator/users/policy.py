@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
-from common.features.users.policy import UserPolicy
 from common.sdk import CustomResource, Reason
+from common.sdk.users import UserPolicy
 from etcd_operator.api import coreos_v1beta1, coreos_v1beta2, v1, v1_user
 from etcd_operator.api.hub import spec_of
 from etcd_operator.api.v1_security import EtcdAllowedNamespace, Permission

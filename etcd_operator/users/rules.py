@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from common.control.objects.closed_service import ServiceState
 from common.sdk import Apply, Plan, Step, format_names
+from common.sdk.control import ServiceState
 from etcd_operator.auth.observation import merged_grants
 from etcd_operator.auth.update import AuthGoal
 from etcd_operator.auth.watches import restarts_keep_quorum

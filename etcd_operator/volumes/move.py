@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
-from common.features.volumes.moves import MOVING_VOLUMES, active_move, awaits_template, may_replace_pvcs
 from common.sdk import Plan, proceed, wait
+from common.sdk.control import REQUEUE_SOON_SECONDS, join_names
+from common.sdk.volumes import MOVING_VOLUMES, active_move, awaits_template, may_replace_pvcs
 from etcd_operator.cluster.calls import RemoveMember, VerifyCopies
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.membership.member_changes import (

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.features.volumes.moves import may_replace_pvcs, move_problem
 from common.sdk import Operation, Reason
+from common.sdk.volumes import may_replace_pvcs, move_problem
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.maintenance import quota
 from etcd_operator.membership.member_changes import (

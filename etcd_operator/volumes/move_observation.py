@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-from common.features.volumes.moves import needs_new_volumes, planned_move
-from common.keys import core_keys
-from common.workload.move_record import Move
-from common.workload.volume_spec import VolumeSpec
+from common.sdk.resources import core_keys
+from common.sdk.volumes import Move, VolumeSpec, needs_new_volumes, planned_move
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.membership.observation import ObservedPvc
 from etcd_operator.workload.groups import deployed_volume, member_group

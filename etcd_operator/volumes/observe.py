@@ -7,10 +7,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
-from common.kube.lookup import Lookup, LookupForbidden
 from common.sdk import PersistentVolumeClaim, Pod
-from common.text import epoch
-from common.workload.local_volumes import find_volume_nodes
+from common.sdk.kube import Lookup, LookupForbidden
+from common.sdk.resources import epoch
+from common.sdk.volumes import find_volume_nodes
 
 UNSCHEDULABLE_TIMEOUT_SECONDS = 600.0
 """Long enough for a node to reboot or to be recreated manually."""

@@ -4,12 +4,9 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.objects.storage import (
-    orphan_stateful_set,
-)
-from common.control.outcome import REQUEUE_SOON_SECONDS
-from common.features.volumes.moves import has_outdated_template
 from common.sdk import Delete, Plan, proceed, wait
+from common.sdk.control import REQUEUE_SOON_SECONDS
+from common.sdk.volumes import has_outdated_template, orphan_stateful_set
 from etcd_operator.api.v1 import pvc_spec
 from etcd_operator.cluster.calls import ConfirmNoVolume
 from etcd_operator.cluster.observation import Observation

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from common.features.volumes.recovery import grown_volume_bytes, recovery_volume_bytes
-from common.kube.quantity import QuantityError, to_bytes
 from common.sdk import JsonDict, JsonMapping
+from common.sdk.kube import QuantityError, to_bytes
+from common.sdk.volumes import grown_volume_bytes, recovery_volume_bytes
 from etcd_operator.api.v1 import pvc_spec
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.maintenance import quota

@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.features.volumes import expansion
-from common.features.volumes.observation import Usage, Volumes
 from common.sdk import Plan, Reason
-from common.workload.memoize import once_per_observation
+from common.sdk.engine import once_per_observation
+from common.sdk.volumes import Usage, Volumes, each_volume, growing_now, unsupported_expansion
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.cluster.record import save_state_before
 from etcd_operator.cluster.state import Expansion
@@ -61,14 +60,14 @@ def _is_full(observed: Observation, pvc: ObservedPvc) -> bool:
 
 def warn_expansion_unsupported(observed: Observation) -> Reason | None:
     """Report PVCs that cannot get the size in the spec, also while no rule acts."""
-    return expansion.unsupported_expansion(Volumes(groups=groups(observed), classes=observed.storage_classes))
+    return unsupported_expansion(Volumes(groups=groups(observed), classes=observed.storage_classes))
 
 
 def record_growth(observed: Observation) -> Plan | None:
     """Record the nearly full volumes before they grow."""
     if observed.spec.storage.max_size is None:
         return None
-    growing = {volume.pvc.name for volume in expansion.growing_now(expansion.each_volume(volumes(observed)))}
+    growing = {volume.pvc.name for volume in growing_now(each_volume(volumes(observed)))}
     pvcs = [pvc for pvc in observed.claims if pvc.name in growing and not _is_retry(observed, pvc)]
     if not pvcs:
         return None

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from common.sdk import JsonMapping
-from common.workload.pod_template import as_mapping, as_mappings, find_container, merge_pod_template
+from common.sdk.workload import as_mapping, as_mappings, find_container, merge_pod_template
 from etcd_operator.api.ports import CLIENT_PORT, METRICS_PORT, PEER_PORT
 from etcd_operator.workload.flags import METRICS_URL, RESERVED_VARIABLES, etcd_env
 from etcd_operator.workload.names import CONTAINER

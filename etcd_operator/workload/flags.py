@@ -6,10 +6,10 @@ from collections.abc import Iterable
 
 from msgspec import Struct
 
-from common.kube.quantity import to_bytes
-from common.resources.fields import duration_seconds, go_duration
 from common.sdk import JsonMapping
-from common.workload.pod_template import as_mapping, as_mappings
+from common.sdk.kube import to_bytes
+from common.sdk.resources import duration_seconds, go_duration
+from common.sdk.workload import as_mapping, as_mappings
 from etcd_operator.api.ports import CLIENT_PORT, METRICS_PORT
 from etcd_operator.api.v1 import EtcdOptions
 from etcd_operator.api.versions import Version, has_livez

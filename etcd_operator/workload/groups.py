@@ -6,11 +6,9 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from common.kube.quantity import to_bytes
-from common.workload.group import Group, VolumeFields, group_members
-from common.workload.memoize import once_per_observation
-from common.workload.move_record import recorded_moves
-from common.workload.volume_spec import VolumeSpec
+from common.sdk.engine import Group, VolumeFields, group_members, once_per_observation
+from common.sdk.kube import to_bytes
+from common.sdk.volumes import VolumeSpec, recorded_moves
 from etcd_operator.api import v1
 from etcd_operator.api.versions import LEARNERS_SINCE
 from etcd_operator.cluster.observation import Observation

@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from common.keys import etcd_keys
 from common.sdk import JsonMapping
-from common.workload.manifests import json_digest
-from common.workload.pod_template import as_mappings
+from common.sdk.resources import etcd_keys
+from common.sdk.workload import as_mappings, json_digest
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.membership.learner_observation import without_guard
 from etcd_operator.workload.liveness_observation import must_restart_to_reclaim_space

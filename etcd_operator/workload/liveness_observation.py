@@ -5,7 +5,7 @@ Releases up to 0.3.0 probed /livez with its read of the database, which blocks f
 
 from __future__ import annotations
 
-from common.workload.pod_template import find_container
+from common.sdk.workload import find_container
 from etcd_operator.api.versions import has_livez
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.membership.observation import NOSPACE, Member

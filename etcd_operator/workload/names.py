@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from common.keys import etcd_keys
 from common.sdk import JsonDict, Key
-from common.workload.names import selector_labels, standard_labels
-from common.workload.templates import Templates
+from common.sdk.resources import etcd_keys
+from common.sdk.workload import Templates, selector_labels, standard_labels
 from etcd_operator.api.ports import PEER_PORT
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.api.versions import Version

@@ -7,16 +7,21 @@ from collections.abc import Iterator, Mapping
 import msgspec
 from msgspec.structs import replace
 
-from common.control.objects.closed_service import closing_selector
-from common.control.objects.pvc_protection import template_annotations
-from common.features.backups.workloads.job_pods import container_user, with_job_access
-from common.kube.quantity import QuantityError, parse_quantity
 from common.sdk import JsonDict, Key
-from common.workload.client_service import with_service_settings
-from common.workload.common_metadata import with_pod_metadata
-from common.workload.manifests import container_security, disruption_budget, object_metadata, pod_security
-from common.workload.pod_template import merge_pod_template
-from common.workload.spreading import preferred_anti_affinity
+from common.sdk.backups import container_user, with_job_access
+from common.sdk.control import closing_selector
+from common.sdk.kube import QuantityError, parse_quantity
+from common.sdk.volumes import template_annotations
+from common.sdk.workload import (
+    container_security,
+    disruption_budget,
+    merge_pod_template,
+    object_metadata,
+    pod_security,
+    preferred_anti_affinity,
+    with_pod_metadata,
+    with_service_settings,
+)
 from etcd_operator.api.ports import METRICS_PORT
 from etcd_operator.api.v1 import pvc_spec
 from etcd_operator.api.v1_stream import streaming_schedules

@@ -7,15 +7,13 @@ from collections.abc import Iterable
 
 from msgspec.structs import asdict, replace
 
-from common.control.objects.pvc_protection import template_annotations
-from common.features.resize.observation import RESIZED
-from common.kube.objects import HIBERNATED_REPLICAS
 from common.sdk import JsonDict, JsonMapping, PersistentVolumeClaim, Pod, StatefulSet
-from common.text import epoch
-from common.workload.manifests import decode_or_none
-from common.workload.payload import decode_spec
-from common.workload.pod import observe_pod
-from common.workload.pvc import observe_pvc as volume_claim
+from common.sdk.kube import HIBERNATED_REPLICAS
+from common.sdk.resize import RESIZED
+from common.sdk.resources import epoch
+from common.sdk.volumes import observe_pvc as volume_claim
+from common.sdk.volumes import template_annotations
+from common.sdk.workload import decode_or_none, decode_spec, observe_pod
 from etcd_operator.api.versions import parse_version
 from etcd_operator.cluster.state import parse_count
 from etcd_operator.membership.learner_observation import SERVING_LABEL, LearnerGuard, decode_guard, unguarded_digest

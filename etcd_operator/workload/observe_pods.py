@@ -11,12 +11,11 @@ import re
 
 from msgspec import Struct
 
-from common.control.stranded.pods import describe_stranded, is_overdue
 from common.sdk import ContainerState, Pod
-from common.text import epoch
-from common.workload.full_volumes import OUT_OF_SPACE
-from common.workload.manifests import decode_or_none
-from common.workload.pod import MAX_REASON_LENGTH, failing_container, start_error
+from common.sdk.control import describe_stranded, is_overdue
+from common.sdk.resources import epoch
+from common.sdk.volumes import OUT_OF_SPACE
+from common.sdk.workload import MAX_REASON_LENGTH, decode_or_none, failing_container, start_error
 from etcd_operator.api.versions import MinorVersion
 from etcd_operator.membership.observation import CONTAINER_CREATION_TIMEOUT_SECONDS, DataFault
 

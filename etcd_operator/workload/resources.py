@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from common.features.backups.job_settings import JOB_CONTAINER
-from common.kube.quantity import QuantityError, to_bytes
 from common.sdk import Resources
-from common.workload.manifests import to_unstructured
-from common.workload.pod_template import as_mapping, find_container, merge_pod_template
+from common.sdk.backups import JOB_CONTAINER
+from common.sdk.kube import QuantityError, to_bytes
+from common.sdk.workload import as_mapping, find_container, merge_pod_template, to_unstructured
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.workload.names import CONTAINER
 

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from common.kube.compare import PREEXISTING
 from common.sdk import Plan, Step
+from common.sdk.kube import PREEXISTING
 from etcd_operator.cluster.calls import SetSecretOwner
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.workload.secrets import credential_secrets

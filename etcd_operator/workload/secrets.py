@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from common.sdk import CustomResource, JsonMapping, Key
-from common.workload.manifests import object_metadata, owner_reference, secret_object
-from common.workload.pod_template import as_mapping, as_mappings
+from common.sdk.workload import as_mapping, as_mappings, object_metadata, owner_reference, secret_object
 from etcd_operator.api.hub import hub_of
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.auth.observation import desired_auth, password_history_name, root_secret_name

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.resources.fields import duration_seconds, go_duration
 from common.sdk import Refused, Version
+from common.sdk.resources import duration_seconds, go_duration
 from prom_operator.api.alertmanager import AlertmanagerSpec, Silences
 from prom_operator.config.alertmanager.compat import supported
 from prom_operator.config.syntax import size_bytes

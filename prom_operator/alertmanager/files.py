@@ -9,7 +9,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from common.sdk import Manifest, Refused, SpecFinding
-from common.workload.mounts import NOT_READ
+from common.sdk.workload import NOT_READ
 from prom_operator.alertmanager.arguments import CLUSTER_TLS_FILE
 from prom_operator.alertmanager.observation import Observation
 from prom_operator.alertmanager.template_files import CheckedTemplates, check_templates

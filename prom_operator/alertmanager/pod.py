@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 
 from common.sdk import JsonDict, Manifest, Version
-from common.workload.manifests import json_digest
-from common.workload.pod_template import merge_pod_template
+from common.sdk.workload import json_digest, merge_pod_template
 from prom_operator.alertmanager import arguments
 from prom_operator.alertmanager.files import AlertmanagerFiles
 from prom_operator.alertmanager.observation import Observation

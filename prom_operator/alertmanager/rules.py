@@ -7,9 +7,9 @@ from functools import partial
 
 from msgspec.structs import replace
 
-from common.engine.application import Outcome
 from common.sdk import STATEFUL_SET, Apply, Condition, Delete, Manifest, Plan, Refused, SpecFinding
-from common.workload.mounts import NOT_READ
+from common.sdk.engine import Outcome
+from common.sdk.workload import NOT_READ
 from prom_operator.alertmanager.files import (
     AlertmanagerFiles,
     build_files,

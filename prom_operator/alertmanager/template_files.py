@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import NamedTuple
 
 from common.sdk import SpecFinding, Version
-from common.workload.manifests import decode_or
+from common.sdk.workload import decode_or
 from prom_operator.alertmanager.observation import Observation
 from prom_operator.config.alertmanager.file_access import GENERATED_KEY
 from prom_operator.config.alertmanager.generate import template_patterns, with_template_patterns

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import ipaddress
 
-from common.control.checks.risks import has_predecessor
-from common.resources.fields import duration_seconds, go_duration
 from common.sdk import Refused, Version
+from common.sdk.control import has_predecessor
+from common.sdk.resources import duration_seconds, go_duration
 from prom_operator.alertmanager.arguments import DURATIONS, is_clustered
 from prom_operator.alertmanager.observation import Observation
 from prom_operator.api.alertmanager import AlertmanagerSpec

@@ -6,8 +6,8 @@ from typing import Annotated, Literal
 
 from msgspec import Meta, field
 
-from common.resources.fields import Duration
 from common.sdk import Conditions, Embedded, ObservedGeneration, Resource, Scale, doc
+from common.sdk.resources import Duration
 from prom_operator.api.kinds import server_kind
 from prom_operator.api.notifiers import HttpConfig, SecretUrl
 from prom_operator.api.pods import PodSettings

@@ -11,8 +11,8 @@ from typing import Annotated
 
 from msgspec import field
 
-from common.resources.fields import EmbeddedList
 from common.sdk import Kind, Resource, doc
+from common.sdk.resources import EmbeddedList
 from prom_operator.api import notifiers
 from prom_operator.api.kinds import prometheus_operator_kind
 from prom_operator.api.shared import SpecStruct

@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from common.features.copies.spec import drop_fields, isolate_metadata, nested_mapping
-from common.features.rehearsal.pod_isolation import separate_pod_spec
 from common.sdk import JsonDict, ObjectMeta
+from common.sdk.rehearsal import drop_fields, isolate_metadata, nested_mapping, separate_pod_spec
 
 UNLIMITED_RETENTION = "100y"
 """Prometheus has no value for an unlimited time: without one, it keeps 15 days."""

@@ -9,8 +9,8 @@ from typing import Annotated
 
 from msgspec import field
 
-from common.resources.fields import SCHEMALESS, Duration
 from common.sdk import doc
+from common.sdk.resources import SCHEMALESS, Duration
 from prom_operator.api.shared import (
     AttachMetadata,
     BasicAuth,

@@ -7,8 +7,8 @@ from typing import Literal, NamedTuple
 
 from msgspec import Struct, field
 
-from common.resources.shapes import Shape, Shapes, field_path
 from common.sdk import Kind
+from common.sdk.resources import Shape, Shapes, field_path
 
 Category = Literal["kind", "version", "ignored", "value", "type", "required", "extra"]
 

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from common.resources.shapes import Shapes, ignored_paths
 from common.sdk import Embedded
+from common.sdk.resources import Shapes, ignored_paths
 from prom_operator.api import notifiers
 from prom_operator.api.agent import PrometheusAgentSpec
 from prom_operator.api.alertmanager import ClusterTls

@@ -6,9 +6,9 @@ from typing import Annotated
 
 from msgspec import field
 
-from common.kube.resource import POD_MONITOR, SERVICE_MONITOR
-from common.resources.fields import Duration, IntOrString, port_name
 from common.sdk import Quantity, Resource, doc
+from common.sdk.kube import POD_MONITOR, SERVICE_MONITOR
+from common.sdk.resources import Duration, IntOrString, port_name
 from prom_operator.api.kinds import prometheus_operator_kind
 from prom_operator.api.shared import (
     AttachMetadata,

@@ -10,8 +10,8 @@ from typing import Annotated, Literal
 
 from msgspec import field
 
-from common.resources.fields import SCHEMALESS, Duration
 from common.sdk import doc
+from common.sdk.resources import SCHEMALESS, Duration
 from prom_operator.api.shared import BasicAuth, OAuth2, SafeAuthorization, SafeTlsConfig, SecretKey, SpecStruct
 
 

@@ -6,8 +6,8 @@ from typing import Annotated
 
 from msgspec import field
 
-from common.resources.fields import EmbeddedList
 from common.sdk import Embedded, doc
+from common.sdk.resources import EmbeddedList
 from prom_operator.api.shared import SpecStruct
 from prom_operator.api.v1 import PodMeta
 

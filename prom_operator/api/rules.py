@@ -6,8 +6,8 @@ from typing import Annotated
 
 from msgspec import field
 
-from common.resources.fields import Duration, IntOrText
 from common.sdk import Resource, doc
+from common.sdk.resources import Duration, IntOrText
 from prom_operator.api.kinds import prometheus_operator_kind
 from prom_operator.api.shared import SpecStruct
 

@@ -9,8 +9,8 @@ from collections.abc import Mapping
 
 from msgspec import Struct
 
-from common.keys import prom_keys
 from common.sdk import JsonDict, ObjectMeta
+from common.sdk.resources import prom_keys
 
 ANNOTATION = prom_keys.SAFE_DEFAULTS
 

@@ -6,8 +6,8 @@ from typing import Annotated
 
 from msgspec import field
 
-from common.resources.fields import Duration, IntOrString, port_name
 from common.sdk import Quantity, doc
+from common.sdk.resources import Duration, IntOrString, port_name
 from prom_operator.api.shared import (
     AttachMetadata,
     Authorization,

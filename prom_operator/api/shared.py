@@ -9,8 +9,8 @@ from typing import Annotated, Literal
 
 from msgspec import Struct, field
 
-from common.resources.fields import SCHEMALESS, port_name
 from common.sdk import doc
+from common.sdk.resources import SCHEMALESS, port_name
 
 CONTAINER_RESOURCES = (
     "spec.resources, in spec.containers for config-reloader, in spec.initContainers for init-config-reloader"

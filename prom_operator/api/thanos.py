@@ -6,8 +6,8 @@ from typing import Annotated
 
 from msgspec import field
 
-from common.resources.fields import Duration, EmbeddedList
 from common.sdk import Embedded, doc
+from common.sdk.resources import Duration, EmbeddedList
 from prom_operator.api.shared import Argument, SpecStruct, TlsConfig
 
 DEFAULT_VERSION = "v0.42.5"

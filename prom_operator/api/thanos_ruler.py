@@ -6,8 +6,8 @@ from typing import Annotated, Literal
 
 from msgspec import Meta, field
 
-from common.resources.fields import Duration
 from common.sdk import Resource, doc
+from common.sdk.resources import Duration
 from prom_operator.api.alertmanager import AlertmanagerStatus
 from prom_operator.api.kinds import server_kind
 from prom_operator.api.pods import PodSettings

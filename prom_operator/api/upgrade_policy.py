@@ -1,7 +1,7 @@
 """Which fields of a Prometheus apply while its upgrade waits for a rehearsal."""
 
-from common.features.rehearsal.upgrade.policy import UpgradePolicy
-from common.keys import core_keys
+from common.sdk.rehearsal import UpgradePolicy
+from common.sdk.resources import core_keys
 from prom_operator.api import v1
 
 _SELECTORS = tuple(

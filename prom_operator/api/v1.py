@@ -6,8 +6,8 @@ from typing import Annotated, Literal
 
 from msgspec import Meta, field
 
-from common.resources.fields import Duration, EmbeddedList, IntOrText, check_pvc
 from common.sdk import Conditions, Embedded, ObservedGeneration, Quantity, Resource, doc
+from common.sdk.resources import Duration, EmbeddedList, IntOrText, check_pvc
 from prom_operator.api.copy_spec import isolate_copy
 from prom_operator.api.kinds import SHARD_SCALE, server_kind
 from prom_operator.api.scraping import (

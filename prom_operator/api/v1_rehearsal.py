@@ -6,9 +6,9 @@ from typing import Annotated
 
 from msgspec import field
 
-from common.features.rehearsal.api import rehearsal_kind
-from common.resources.fields import ObjectName
 from common.sdk import Embedded, RehearsalOptions, Resource, doc
+from common.sdk.rehearsal import rehearsal_kind
+from common.sdk.resources import ObjectName
 
 
 class PrometheusRehearsalSpec(RehearsalOptions, rename="camel", frozen=True, kw_only=True):

@@ -6,9 +6,6 @@ from typing import Annotated
 
 from msgspec import Meta, Struct
 
-from common.features.backups.api import SnapshotTime
-from common.features.backups.one_time.kinds import MESSAGE_COLUMN, PHASE_COLUMN, BaseRunStatus, CopyOf, run_kind
-from common.resources.fields import ObjectName, StatusMessage, Timestamp
 from common.sdk import (
     Destination,
     Embedded,
@@ -17,6 +14,8 @@ from common.sdk import (
     Resource,
     doc,
 )
+from common.sdk.backups import MESSAGE_COLUMN, PHASE_COLUMN, BaseRunStatus, CopyOf, SnapshotTime, run_kind
+from common.sdk.resources import ObjectName, StatusMessage, Timestamp
 
 
 class RestoreSource(Struct, rename="camel", frozen=True, kw_only=True):

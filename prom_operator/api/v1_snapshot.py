@@ -9,9 +9,6 @@ from typing import Annotated, Literal
 
 from msgspec import Struct
 
-from common.features.backups.api import CopyStatuses, DrillStatus, LastSnapshotTime, SnapshotTime, StatusBucket
-from common.features.backups.one_time.kinds import MESSAGE_COLUMN, PHASE_COLUMN, BaseRunStatus, run_kind
-from common.resources.fields import CronSchedule, ObjectName, StatusMessage, TimeZone
 from common.sdk import (
     Column,
     CopySchedule,
@@ -23,6 +20,18 @@ from common.sdk import (
     SnapshotSchedule,
     doc,
 )
+from common.sdk.backups import (
+    MESSAGE_COLUMN,
+    PHASE_COLUMN,
+    BaseRunStatus,
+    CopyStatuses,
+    DrillStatus,
+    LastSnapshotTime,
+    SnapshotTime,
+    StatusBucket,
+    run_kind,
+)
+from common.sdk.resources import CronSchedule, ObjectName, StatusMessage, TimeZone
 
 
 class PrometheusSnapshotSpec(Struct, rename="camel", frozen=True, kw_only=True):

@@ -7,37 +7,6 @@ from functools import partial
 
 import msgspec
 
-from common.control.combine import combine
-from common.control.verdict import failing_condition
-from common.features.backups.copies.rules import INVALID_COPY, copies_status, copy_steps, report_copies
-from common.features.backups.one_time.on_demand import (
-    FINAL_PHASES,
-    final_condition,
-    in_progress_plan,
-    missing_secret_message,
-    name_too_long,
-    running_plan,
-)
-from common.features.backups.one_time.on_demand import POLL_SECONDS as RETRY_SECONDS
-from common.features.backups.schedules.operations import CLUSTER_HIBERNATED, STARTING, run_operation, waiting_reason
-from common.features.backups.schedules.rules import (
-    INVALID_SCHEDULE,
-    delete_obsolete_cron_jobs,
-    malformed_schedule,
-    snapshot_condition,
-    snapshot_events,
-    snapshot_metrics,
-    snapshot_status,
-)
-from common.features.backups.schedules.schedule_metrics import schedule_metrics
-from common.features.backups.workloads.jobs import (
-    JobTemplate,
-    build_cron_job,
-    build_job,
-    cron_job_name,
-    on_demand_job_name,
-)
-from common.operations.report import OPERATION_WAITS
 from common.sdk import (
     Apply,
     Condition,
@@ -55,7 +24,40 @@ from common.sdk import (
     admitted_steps,
     timestamp,
 )
-from common.text import epoch
+from common.sdk.backups import (
+    CLUSTER_HIBERNATED,
+    FINAL_PHASES,
+    INVALID_COPY,
+    INVALID_SCHEDULE,
+    STARTING,
+    JobTemplate,
+    build_cron_job,
+    build_job,
+    copies_status,
+    copy_steps,
+    cron_job_name,
+    delete_obsolete_cron_jobs,
+    final_condition,
+    in_progress_plan,
+    malformed_schedule,
+    missing_secret_message,
+    name_too_long,
+    on_demand_job_name,
+    report_copies,
+    run_operation,
+    running_plan,
+    schedule_metrics,
+    snapshot_condition,
+    snapshot_events,
+    snapshot_metrics,
+    snapshot_status,
+    waiting_reason,
+)
+from common.sdk.backups import POLL_SECONDS as RETRY_SECONDS
+from common.sdk.control import failing_condition
+from common.sdk.engine import combine
+from common.sdk.operations import OPERATION_WAITS
+from common.sdk.resources import epoch
 from prom_operator.api.v1 import KIND as PROMETHEUS
 from prom_operator.api.v1_snapshot import SnapshotInfo, shard_name
 from prom_operator.backup.drill_rules import drill_steps, with_drill_status

@@ -4,13 +4,18 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.features.backups.schedules.observation import SCHEDULE_LABEL
-from common.features.backups.workloads.arguments import bucket_options, format_args, key_prefix, s3_mounts
-from common.features.backups.workloads.jobs import JobTemplate, build_cron_job, drill_name
 from common.sdk import JsonMapping, Manifest
-from common.workload import names as common_names
-from common.workload.manifests import owner_reference
-from common.workload.pod_template import find_container
+from common.sdk.backups import (
+    SCHEDULE_LABEL,
+    JobTemplate,
+    bucket_options,
+    build_cron_job,
+    drill_name,
+    format_args,
+    key_prefix,
+    s3_mounts,
+)
+from common.sdk.workload import find_container, owner_reference, standard_labels
 from prom_operator.api.v1_restore import RecoverySource
 from prom_operator.api.v1_snapshot import KIND, shard_name
 from prom_operator.backup.objects import DEADLINE_SECONDS
@@ -44,7 +49,7 @@ def _restore_task(observed: SnapshotObservation, source: SnapshotSource) -> JobT
     replica = source.replica
     destination = observed.spec.destination
     prefix = key_prefix(destination, source.meta.namespace, source.meta.name)
-    labels = common_names.standard_labels(names.OPERATOR, names.RESTORE_APPLICATION, KIND.key, observed.key.name)
+    labels = standard_labels(names.OPERATOR, names.RESTORE_APPLICATION, KIND.key, observed.key.name)
     options = {
         "data": DATA_DIR,
         **bucket_options(destination),

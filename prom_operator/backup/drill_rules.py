@@ -6,13 +6,17 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.features.backups.api import ScheduleWithDrill
-from common.features.backups.schedules.drill_isolation import drill_step
-from common.features.backups.schedules.observation import ObservedDrills
-from common.features.backups.schedules.rules import delete_cron_job, drill_condition, drill_status
-from common.features.backups.schedules.schedule_metrics import drill_metrics
 from common.sdk import Plan, Step
-from common.workload.schedule import schedule_error
+from common.sdk.backups import (
+    ObservedDrills,
+    ScheduleWithDrill,
+    delete_cron_job,
+    drill_condition,
+    drill_metrics,
+    drill_status,
+    drill_step,
+)
+from common.sdk.operations import schedule_error
 from prom_operator.api.v1_snapshot import shard_name
 from prom_operator.backup.drill_objects import drill_cron_job
 from prom_operator.backup.observation import SnapshotObservation

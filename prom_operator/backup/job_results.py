@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from msgspec import Struct
 
-from common.features.backups.formats.manifest import Manifest
-from common.features.backups.lineage.model import Ancestry
 from common.sdk import BaseResult, BaseSnapshotResult
+from common.sdk.jobs import Manifest
+from common.sdk.recovery import Ancestry
 
 
 class SnapshotSummary(Struct, frozen=True, array_like=True):

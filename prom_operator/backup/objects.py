@@ -4,17 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from common.features.backups.schedules.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
-from common.features.backups.workloads.arguments import (
+from common.sdk.backups import (
+    ON_DEMAND_LABEL,
+    SCHEDULE_LABEL,
+    JobTemplate,
     bucket_options,
     format_args,
     key_prefix,
     lineage_options,
     s3_mounts,
 )
-from common.features.backups.workloads.jobs import JobTemplate
-from common.workload import names as common_names
-from common.workload.manifests import owner_reference
+from common.sdk.workload import owner_reference, standard_labels
 from prom_operator.api.v1_snapshot import KIND, shard_name
 from prom_operator.backup.observation import (
     FALLBACK,
@@ -49,7 +49,7 @@ def snapshot_task(
         options["peer"] = [f"{peer.replica.number}={_url(peer.replica, owner.namespace)}" for peer in peers]
     if role == FALLBACK:  # two replicas may upload in the same second
         options["label"] = f"{owner.name}-replica-{replica.number}"
-    labels = common_names.standard_labels(names.OPERATOR, names.SNAPSHOT_APPLICATION, KIND.key, owner.name)
+    labels = standard_labels(names.OPERATOR, names.SNAPSHOT_APPLICATION, KIND.key, owner.name)
     labels |= {ON_DEMAND_LABEL: owner.name} if spec.schedule is None else {SCHEDULE_LABEL: shard_name(replica.shard)}
     labels[SOURCE_LABEL] = f"{shard_name(replica.shard)}-replica-{replica.number}"
     labels[SERVER_UID_LABEL] = source.meta.uid

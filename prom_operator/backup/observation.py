@@ -6,12 +6,12 @@ from collections.abc import Mapping
 
 from msgspec import Struct
 
-from common.control.prediction import InertCall
-from common.features.backups.lineage.model import Ancestry
-from common.features.backups.schedules.observation import ObservedDrills, OnDemandObservation
-from common.features.volumes.recovery import grown_volume_bytes
-from common.keys import label_keys
 from common.sdk import Gate, JsonMapping, ObjectMeta, ObservedRun, ObservedSnapshots, Operation, OperationType
+from common.sdk.backups import ObservedDrills, OnDemandObservation
+from common.sdk.forecast import InertCall
+from common.sdk.recovery import Ancestry
+from common.sdk.resources import label_keys
+from common.sdk.volumes import grown_volume_bytes
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec, SnapshotInfo
 from prom_operator.prometheus.replica import Replica

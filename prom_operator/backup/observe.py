@@ -6,17 +6,6 @@ from collections.abc import Collection
 
 import msgspec
 
-from common.features.backups.formats.result import decode_result
-from common.features.backups.lineage.model import decode_ancestry
-from common.features.backups.one_time.on_demand import FINAL_PHASES
-from common.features.backups.schedules.observe import (
-    SnapshotJobFormat,
-    data_pvcs,
-    observe_snapshot_jobs,
-    snapshot_outcome,
-    with_destinations,
-)
-from common.operations.report import OPERATION_WAITS
 from common.sdk import (
     PVC,
     Admission,
@@ -29,7 +18,18 @@ from common.sdk import (
     World,
     timestamp,
 )
-from common.workload.pod_template import find_container
+from common.sdk.backups import (
+    FINAL_PHASES,
+    SnapshotJobFormat,
+    data_pvcs,
+    observe_snapshot_jobs,
+    snapshot_outcome,
+    with_destinations,
+)
+from common.sdk.jobs import decode_result
+from common.sdk.operations import OPERATION_WAITS
+from common.sdk.recovery import decode_ancestry
+from common.sdk.workload import find_container
 from prom_operator.api.v1 import KIND as PROMETHEUS
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec, SnapshotInfo

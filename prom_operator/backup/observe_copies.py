@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from common.features.backups.copies.observe import with_copies
 from common.sdk import CopyPod, CustomResource, Key, World
-from common.workload.names import standard_labels
+from common.sdk.backups import with_copies
+from common.sdk.workload import standard_labels
 from prom_operator.api.v1 import KIND as PROMETHEUS
 from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec
 from prom_operator.backup.observation import Snapshots

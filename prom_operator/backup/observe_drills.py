@@ -4,9 +4,16 @@ from __future__ import annotations
 
 from collections import defaultdict
 
-from common.features.backups.schedules.observation import SCHEDULE_LABEL, ObservedDrill, ObservedDrills
-from common.features.backups.schedules.observe import end_time, jobs_with_pods, observe_cron_jobs, observe_job
 from common.sdk import CustomResource, Key, World
+from common.sdk.backups import (
+    SCHEDULE_LABEL,
+    ObservedDrill,
+    ObservedDrills,
+    end_time,
+    jobs_with_pods,
+    observe_cron_jobs,
+    observe_job,
+)
 from prom_operator.api.v1_snapshot import shard_name
 from prom_operator.backup.job_results import DrillResult
 from prom_operator.server.names import RESTORE_APPLICATION

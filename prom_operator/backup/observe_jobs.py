@@ -6,12 +6,11 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.features.backups.schedules.observation import SCHEDULE_LABEL
-from common.features.backups.schedules.observe import jobs_with_pods, read_result
-from common.kube.resource import CRON_JOB
 from common.sdk import Key, ObjectMeta, World
-from common.text import epoch
-from common.workload.names import APPLICATION_LABEL
+from common.sdk.backups import SCHEDULE_LABEL, jobs_with_pods, read_result
+from common.sdk.kube import CRON_JOB
+from common.sdk.resources import epoch
+from common.sdk.workload import APPLICATION_LABEL
 from prom_operator.api import v1_snapshot
 from prom_operator.backup.observation import (
     FALLBACK,

@@ -7,10 +7,6 @@ from contextlib import suppress
 
 from msgspec.structs import replace
 
-from common.control.errors.failures import RECONCILE_FAILED
-from common.control.spec import accepted_spec
-from common.features.backups.schedules.observe import job_image
-from common.kube.errors import Forbidden
 from common.sdk import (
     POD,
     PVC,
@@ -24,9 +20,12 @@ from common.sdk import (
     Pod,
     World,
 )
-from common.text import epoch
-from common.workload.pod_template import find_container
-from common.workload.pvc import observe_pvc
+from common.sdk.backups import job_image
+from common.sdk.control import RECONCILE_FAILED, spec_before_edit
+from common.sdk.kube import Forbidden
+from common.sdk.resources import epoch
+from common.sdk.volumes import observe_pvc
+from common.sdk.workload import find_container
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.backup.observation import SnapshotSource
 from prom_operator.backup.observe_jobs import newest_referrals, scheduled_sources
@@ -47,7 +46,7 @@ RESTART_SECONDS = 60.0
 def running_spec(server: CustomResource) -> PrometheusSpec:
     """Return the spec that the pods have. An edit of their address or volume may wait for days."""
     spec: PrometheusSpec = server.spec
-    before: PrometheusSpec | None = accepted_spec.spec_before_edit(server)
+    before: PrometheusSpec | None = spec_before_edit(server)
     if before is None or before.listen_local:
         return spec
     usable = volume_blocker(server.metadata.name, before) is None

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from common.sdk import Delete, Step
-from common.text import epoch
+from common.sdk.resources import epoch
 from prom_operator.backup.observation import DiscardJob, JobSource, SnapshotObservation
 
 

@@ -11,8 +11,8 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
-from common.features.backups.workloads.jobs import cron_job_name, job_name
 from common.sdk import Step
+from common.sdk.backups import cron_job_name, job_name
 from prom_operator.api.v1_snapshot import shard_name
 from prom_operator.backup.observation import (
     DiscardJob,

@@ -1,7 +1,7 @@
 """What the `triad` command knows about Prometheus. Each command imports only the module that it needs."""
 
-from common.cli.features.application import RESTARTED_AT
 from common.sdk import Application, ClusterKind, Resource
+from common.sdk.cli import RESTARTED_AT
 
 
 def _server(version: str, kind: str, plural: str, short_name: str) -> ClusterKind:

@@ -4,16 +4,23 @@ from __future__ import annotations
 
 import msgspec
 
-from common.cli.api import Api, Object
-from common.cli.errors import CommandError
-from common.cli.features.backup import Backup, JobPod, Place, RestoreRequest, Row, Subject, destination_fields
-from common.features.backups.workloads.arguments import without_empty
-from common.features.copies.spec import nested_mapping
-from common.features.copies.template import detach_claim, detach_volumes
-from common.resources.decode import decode_spec
 from common.sdk import Key, ObjectMeta
-from common.workload import names as common_names
-from common.workload.assigned_uids import without_fixed_ids
+from common.sdk.backups import without_empty
+from common.sdk.cli import (
+    Api,
+    Backup,
+    CommandError,
+    JobPod,
+    Object,
+    Place,
+    RestoreRequest,
+    Row,
+    Subject,
+    destination_fields,
+)
+from common.sdk.rehearsal import detach_claim, detach_volumes, nested_mapping
+from common.sdk.resources import decode_spec
+from common.sdk.workload import standard_labels, without_fixed_ids
 from prom_operator.api import v1, v1_snapshot
 from prom_operator.backup.analyze import blocker
 from prom_operator.backup.observation import SnapshotObservation
@@ -40,7 +47,7 @@ class PrometheusBackups(Backup):
 
     def job_pod(self, subject: Subject, place: Place, assigned_uids: bool) -> JobPod:
         """Return what a snapshot Job inherits from the first replica, without its volume."""
-        labels = common_names.standard_labels(
+        labels = standard_labels(
             names.OPERATOR, names.SNAPSHOT_APPLICATION, v1_snapshot.KIND.key, place.resource_name[:63] or subject.name
         )
         if subject.resource is None:

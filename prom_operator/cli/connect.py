@@ -6,15 +6,13 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 from urllib.parse import quote
 
-from common.cli.connection.endpoint import Endpoint, read_data
-from common.cli.connection.resource import resource_in_effect
-from common.cli.features.cluster import Cluster
+from common.sdk.cli import Cluster, Endpoint, read_data, resource_in_effect
 from prom_operator.api import agent, alertmanager, thanos_ruler, v1
 from prom_operator.api.web import ServerTls
 from prom_operator.server.workload.pod import route_prefix
 
 if TYPE_CHECKING:
-    from common.cli.api import Api
+    from common.sdk.cli import Api
 
 _SERVERS = {
     "Prometheus": (9090, "/api/v1/status/tsdb"),

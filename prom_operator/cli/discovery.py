@@ -9,25 +9,24 @@ from collections.abc import Iterable
 
 import yaml
 
-from common.cli.doctor.permissions import Permission, permissions
-from common.cli.doctor.survey import Survey, all_fields, inflate
-from common.cli.features.cluster import Cluster
-from common.kube import resource as kinds
-from common.sdk import JsonDict, Resource
-from common.workload.pod_template import as_mapping, as_mappings
+from common.sdk import POD, SECRET, SERVICE, JsonDict, Resource
+from common.sdk.cli import Cluster
+from common.sdk.doctor import Permission, Survey, all_fields, inflate, permissions
+from common.sdk.kube import ENDPOINT_SLICE, ENDPOINTS, NAMESPACE, NODE
+from common.sdk.workload import as_mapping, as_mappings
 from prom_operator.server.names import BY_KIND
 
 CONFIG_KEY = "prometheus.yaml.gz"
 ROLES = {
-    "pod": (kinds.POD,),
-    "service": (kinds.SERVICE,),
-    "endpoints": (kinds.ENDPOINTS, kinds.SERVICE, kinds.POD),
-    "endpointslice": (kinds.ENDPOINT_SLICE, kinds.SERVICE, kinds.POD),
+    "pod": (POD,),
+    "service": (SERVICE,),
+    "endpoints": (ENDPOINTS, SERVICE, POD),
+    "endpointslice": (ENDPOINT_SLICE, SERVICE, POD),
     "ingress": (Resource("networking.k8s.io", "v1", "Ingress", "ingresses"),),
-    "node": (kinds.NODE,),
+    "node": (NODE,),
 }
 """What Prometheus lists and watches for each role of `kubernetes_sd_configs`."""
-_ATTACHED = {"node": kinds.NODE, "namespace": kinds.NAMESPACE}
+_ATTACHED = {"node": NODE, "namespace": NAMESPACE}
 
 
 def discovery_permissions(configs: Iterable[object], own: str) -> dict[str | None, list[Permission]]:
@@ -56,7 +55,7 @@ def configurations(survey: Survey, cluster: Cluster, stateful_sets: Iterable[Jso
     prefix = BY_KIND[cluster.kind.key].config_secret(cluster.name)
     templates = [found["spec"]["template"] for found in stateful_sets]
     mounted = {value for field, value in all_fields(templates) if field == "secretName" and value.startswith(prefix)}
-    secrets = (survey.get(kinds.SECRET, cluster.namespace, name) or {} for name in sorted(mounted))
+    secrets = (survey.get(SECRET, cluster.namespace, name) or {} for name in sorted(mounted))
     files = filter(None, (secret.get("data", {}).get(CONFIG_KEY) for secret in secrets))
     try:
         return [yaml.load(inflate(base64.b64decode(file)), yaml.CSafeLoader) for file in files]

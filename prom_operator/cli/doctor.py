@@ -7,22 +7,27 @@ from contextlib import suppress
 
 import msgspec
 
-from common.cli.doctor.findings import Check, Finding
-from common.cli.doctor.permissions import (
+from common.sdk import CONFIG_MAP, POD, SECRET, STATEFUL_SET, CustomResource
+from common.sdk.cli import Cluster
+from common.sdk.doctor import (
     Account,
+    Alerts,
+    Check,
+    Finding,
+    Namespace,
     Permission,
+    Profile,
+    Unreadable,
+    all_fields,
     denied_permissions,
     describe_permissions,
     describe_scope,
+    owns,
     permissions,
+    selected_keys,
 )
-from common.cli.doctor.profile import Alerts, Profile
-from common.cli.doctor.secrets import selected_keys
-from common.cli.doctor.survey import Namespace, Unreadable, all_fields, owns
-from common.cli.features.cluster import Cluster
-from common.kube import resource as kinds
-from common.sdk import CustomResource
-from common.workload.names import APPLICATION_LABEL
+from common.sdk.kube import CRON_JOB, SERVICE_ACCOUNT
+from common.sdk.workload import APPLICATION_LABEL
 from prom_operator.cli.discovery import configurations, discovery_permissions
 from prom_operator.cli.monitoring.check import check_monitoring
 from prom_operator.server.names import BY_KIND
@@ -51,10 +56,10 @@ def check_discovery(namespace: Namespace) -> Iterator[Finding]:
 
 def _check_server(namespace: Namespace, cluster: Cluster) -> Iterator[Finding]:
     account = Account(namespace.name, str(cluster.spec.get("serviceAccountName") or "default"))
-    if namespace.survey.get(kinds.SERVICE_ACCOUNT, *account) is None:
+    if namespace.survey.get(SERVICE_ACCOUNT, *account) is None:
         yield DISCOVERY.failed(f"{account} of {cluster} does not exist", "Create it, or correct serviceAccountName.")
         return
-    stateful_sets = [found for found in namespace.owned(kinds.STATEFUL_SET) if owns(cluster, found)]
+    stateful_sets = [found for found in namespace.owned(STATEFUL_SET) if owns(cluster, found)]
     if not (configs := configurations(namespace.survey, cluster, stateful_sets)):
         yield DISCOVERY.not_checked(f"{cluster} has no valid configuration yet", f"Run `triad why {cluster.argument}`.")
         return
@@ -88,7 +93,7 @@ def _missing(namespace: Namespace, account: Account, scope: str | None, needed: 
 
 PROFILE = Profile(
     secret_names,
-    [*permissions("patch", kinds.POD), *permissions("delete", kinds.SECRET, kinds.CONFIG_MAP, kinds.CRON_JOB)],
+    [*permissions("patch", POD), *permissions("delete", SECRET, CONFIG_MAP, CRON_JOB)],
     checks={DISCOVERY.name: check_discovery},
     shared_checks=[check_monitoring],
     alerts=Alerts(

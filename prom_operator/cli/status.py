@@ -5,14 +5,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
-from common.cli.features.cluster import Cluster
-from common.cli.features.status import Facts, Summary, known_facts
-from common.cli.features.values import value
 from common.sdk import ClusterKind
+from common.sdk.cli import Cluster, Facts, Summary, known_facts, value
 from prom_operator.cli import APPLICATION
 
 if TYPE_CHECKING:
-    from common.cli.api import Api, Object
+    from common.sdk.cli import Api, Object
 
 ADVISORY_REASONS = frozenset({"NotActedOn", "StorageClassStays"})
 BACKUP_KINDS = frozenset({"Prometheus"})
@@ -44,8 +42,7 @@ def facts(cluster: Cluster, pods: Sequence[Object]) -> Facts:
 
 def live_facts(api: Api, cluster: Cluster, running: Sequence[Object]) -> Facts:
     """Read the expiry of the web certificate, and the size of each TSDB."""
-    from common.cli.connection.endpoint import read_endpoint
-    from common.cli.status.probe import scrape
+    from common.sdk.cli import read_endpoint, scrape
     from prom_operator.server.full_disks.observation import DATA_METRICS
 
     endpoint = read_endpoint(api, cluster)

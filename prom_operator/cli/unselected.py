@@ -4,12 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from common.control import verdict
-from common.control.commands.offline import build_world
-from common.control.reconcile.planner import compute_plan
-from common.manifests.document import Document, Position
 from common.sdk import SpecFinding
-from common.workload.pod_template import as_mapping
+from common.sdk.cli import Document, Position
+from common.sdk.control import build_world, compute_plan, condition_findings, rejection_finding
+from common.sdk.workload import as_mapping
 from prom_operator.config.alertmanager.compat import NEWEST_KNOWN as NEWEST_ALERTMANAGER
 from prom_operator.config.prometheus.compat import NEWEST_KNOWN
 from prom_operator.config.promql.dialect import FEATURE_FLAGS
@@ -51,8 +49,8 @@ async def _skipped(documents: Sequence[Document], namespace: str, release: tuple
     for key in keys:
         if (resource := world.resource(key)) is not None:
             plan = await compute_plan(operator, key, resource, world)
-            found += [f for f in verdict.condition_findings(plan.conditions) if f.subject]
-            if (refusal := verdict.rejection_finding(plan)) is not None:
+            found += [f for f in condition_findings(plan.conditions) if f.subject]
+            if (refusal := rejection_finding(plan)) is not None:
                 subjects = ((d.kind, d.namespace or namespace, d.name) for d in documents)
                 message = f"Not checked, because one server cannot hold all of the input: {refusal.message}"
                 found += (SpecFinding(refusal.reason, message, error=False, subject=subject) for subject in subjects)

@@ -12,10 +12,9 @@ from urllib.parse import urlencode, urlsplit
 
 import msgspec
 
-from common.features.certificates.handshake_error import Cause, find_handshake_error
-from common.kube.tls import unverified_context
-from common.limits.metrics import parse_values
 from common.sdk import Failure
+from common.sdk.certificates import Cause, find_handshake_error
+from common.sdk.kube import parse_values, unverified_context
 
 UNREACHABLE = "PrometheusUnreachable"
 TIMEOUT_SECONDS = 10.0

@@ -7,7 +7,7 @@ import zlib
 
 import msgspec
 
-from common.limits.compression import decompress
+from common.sdk.kube import decompress
 
 MAX_CONFIG_BYTES = 32 << 20
 

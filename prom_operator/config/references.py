@@ -9,7 +9,7 @@ import msgspec
 from msgspec import Struct
 
 from common.sdk import JsonMapping
-from common.workload.mounts import NOT_READ
+from common.sdk.workload import NOT_READ
 from prom_operator.api.shared import SecretKey, SecretOrConfigMap
 from prom_operator.config.errors import ConfigError
 

@@ -7,9 +7,8 @@ import re
 from functools import lru_cache
 from urllib.parse import SplitResult
 
-from common.resources.corrections import did_you_mean
-from common.resources.fields import PROMETHEUS_DURATION_PATTERN
 from common.sdk import Version
+from common.sdk.resources import PROMETHEUS_DURATION_PATTERN, did_you_mean
 from prom_operator.config.regexp.parser import RegexError, matches_empty
 
 _GO_SINCE = (

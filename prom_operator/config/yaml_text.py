@@ -14,7 +14,7 @@ from typing import Any, cast
 
 import yaml
 
-from common.workload.yaml_loader import Loader
+from common.sdk.workload import Loader
 from prom_operator.config.errors import ConfigError
 
 MAX_KEY_CHARS = 1024  # Source: YAML 1.2, "implicit keys"

@@ -11,12 +11,19 @@ from typing import Any
 import msgspec
 from prometheus_client import Counter
 
-from common.control.metrics import REGISTRY
-from common.kube.errors import Forbidden, NameTaken
-from common.kube.informer import MAX_BACKOFF_SECONDS, Backoff, Informer
-from common.kube.ownership import create_only
-from common.kube.resource import ENDPOINT_SLICE, ENDPOINTS, NODE
 from common.sdk import SERVICE, ApiError, Client, Codec, Manifest, Resource, Watch, World
+from common.sdk.control import REGISTRY
+from common.sdk.kube import (
+    ENDPOINT_SLICE,
+    ENDPOINTS,
+    MAX_BACKOFF_SECONDS,
+    NODE,
+    Backoff,
+    Forbidden,
+    Informer,
+    NameTaken,
+    create_only,
+)
 from prom_operator.kubelet import objects
 from prom_operator.kubelet.analyze import Write, update, update_slices
 from prom_operator.kubelet.observation import Address, Node, decode_node, kubelet_addresses

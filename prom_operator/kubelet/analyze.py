@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from common.kube.compare import covers
 from common.sdk import Manifest
+from common.sdk.kube import covers
 from prom_operator.kubelet import objects
 from prom_operator.kubelet.objects import SKIP_MIRROR
 from prom_operator.kubelet.observation import Address

@@ -6,8 +6,8 @@ import argparse
 import re
 from collections.abc import Callable
 
-from common.control.commands.flags import add_flag, add_switch
-from common.resources.fields import LABEL_PATTERN, duration_seconds
+from common.sdk.control import add_flag, add_switch
+from common.sdk.resources import LABEL_PATTERN, duration_seconds
 from prom_operator.settings import KubeletSettings
 
 MAX_NAME_LENGTH = 63

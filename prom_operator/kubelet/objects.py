@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from common.sdk import Manifest
-from common.workload.names import APPLICATION_LABEL, MANAGED_BY_LABEL
+from common.sdk.workload import APPLICATION_LABEL, MANAGED_BY_LABEL
 from prom_operator.kubelet.observation import Address
 from prom_operator.server.names import OPERATOR
 from prom_operator.settings import KubeletSettings

@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from common.control.combine import combine
-from common.engine.application import Outcome
-from common.features.backups.recovery.rules import report_search
 from common.sdk import Plan
+from common.sdk.engine import Outcome, combine
+from common.sdk.recovery import report_search
 from prom_operator.prometheus.observation import Observation
 from prom_operator.prometheus.rules import apply, prometheus_status, refuse_invalid
 from prom_operator.prometheus.sidecar_secrets import first_secrets_annotation

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import math
 
-from common.control.checks.risks import refuse_unless_accepted
 from common.sdk import Reason, format_names, timestamp
-from common.workload.copies import COPY_OF
-from common.workload.names import APPLICATION_LABEL
+from common.sdk.control import refuse_unless_accepted
+from common.sdk.rehearsal import COPY_OF
+from common.sdk.workload import APPLICATION_LABEL
 from prom_operator.config.prometheus.retention import retention_time
 from prom_operator.config.syntax import duration_ms
 from prom_operator.prometheus.observation import Observation

@@ -6,7 +6,7 @@ import posixpath
 from collections.abc import Iterable, Iterator
 
 from common.sdk import JsonDict, JsonMapping, Refused
-from common.workload.pod_template import as_mapping, as_mappings, find_container, merge_pod_template
+from common.sdk.workload import as_mapping, as_mappings, find_container, merge_pod_template
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.config.prometheus.generate import LOG_DIR, log_file
 

@@ -7,8 +7,8 @@ from functools import cached_property
 
 from msgspec import Raw, Struct
 
-from common.features.backups.recovery.search import BackupSearch
 from common.sdk import JobSettings, JsonDict, ObjectMeta, Version
+from common.sdk.recovery import BackupSearch
 from prom_operator.api.v1 import DEFAULT_VERSION, PrometheusSpec
 from prom_operator.config.errors import ResourceRef, Selected
 from prom_operator.config.prometheus.context import ZONE_VARIABLES, PrometheusContext

@@ -6,19 +6,14 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
-from common.control.reporting.one_shot import is_tool_managed
-from common.control.spec.accepted_spec import spec_before_edit
-from common.features.backups.one_time.restore import CREATED_BY_RESTORE, initial_restore_name
-from common.features.backups.recovery.observe import copy_location, observe_search
-from common.features.backups.recovery.search import BackupSearch, Location
-from common.features.backups.workloads.arguments import key_prefix
-from common.keys import prom_keys
 from common.sdk import POD, PVC, SECRET, CustomResource, Key, Object, ObjectMeta, Resource, World
-from common.text import epoch
-from common.workload import names as common_names
-from common.workload.copies import original_of
-from common.workload.pvc import observe_pvc
-from common.workload.rehearsal_copy import is_rehearsal_copy
+from common.sdk.backups import CREATED_BY_RESTORE, initial_restore_name, key_prefix
+from common.sdk.control import is_tool_managed, spec_before_edit
+from common.sdk.recovery import BackupSearch, Location, copy_location, observe_search
+from common.sdk.rehearsal import is_rehearsal_copy, original_of
+from common.sdk.resources import epoch, prom_keys
+from common.sdk.volumes import observe_pvc
+from common.sdk.workload import standard_labels
 from prom_operator.api import v1, v1_restore, v1_snapshot
 from prom_operator.api.agent import PrometheusAgentSpec, as_server
 from prom_operator.api.v1 import CommonSpec, PrometheusSpec
@@ -150,7 +145,7 @@ def _locations(key: Key, spec: v1.PrometheusSpec, world: World) -> Iterator[Loca
         if schedule is None or schedule.schedule is None or schedule.prometheus_name != key.name:
             continue
         if volume_blocker(key.name, spec) is None:
-            labels = common_names.standard_labels(OPERATOR, SNAPSHOT_APPLICATION, v1_snapshot.KIND.key, name[:63])
+            labels = standard_labels(OPERATOR, SNAPSHOT_APPLICATION, v1_snapshot.KIND.key, name[:63])
             prefix = key_prefix(schedule.destination, key.namespace, key.name)
             pod = Replica(key.name, spec, assigned_uids=world.assigns_uids).pod_template
             location = Location(name, schedule.destination, prefix, labels, pod, schedule.jobs)

@@ -4,11 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from common.features.rebalance.placement import Node, PersistentVolume
-from common.kube.discovery import kubernetes_version
-from common.kube.lookup import LookupForbidden
-from common.kube.resource import NODE, PERSISTENT_VOLUME
 from common.sdk import PersistentVolumeClaim, World
+from common.sdk.kube import NODE, PERSISTENT_VOLUME, LookupForbidden, kubernetes_version
+from common.sdk.operations import Node, PersistentVolume
 from prom_operator.api.v1 import PrometheusSpec
 
 POD_ZONES_SINCE = (1, 35)

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from msgspec.structs import replace
 
 from common.sdk import JsonDict, JsonMapping, Version
-from common.workload.pod_template import merge_pod_template
+from common.sdk.workload import merge_pod_template
 from prom_operator.api.v1 import DEFAULT_VERSION, PrometheusSpec
 from prom_operator.config.prometheus.generate import RUNTIME_SINCE
 from prom_operator.config.prometheus.http_client import CERTS_DIR

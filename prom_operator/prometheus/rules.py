@@ -8,10 +8,10 @@ from functools import partial
 
 from msgspec.structs import replace
 
-from common.control.combine import combine
-from common.kube.quantity import QuantityError, parse_quantity
-from common.resources.fields import TIME_PATTERN
 from common.sdk import Condition, Manifest, Plan, Refused, Step, Version
+from common.sdk.engine import combine
+from common.sdk.kube import QuantityError, parse_quantity
+from common.sdk.resources import TIME_PATTERN
 from prom_operator.api.v1 import Query
 from prom_operator.config.packing import compress
 from prom_operator.config.prometheus.retention import RETENTION_IN_FILE_SINCE

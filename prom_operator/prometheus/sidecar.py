@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from common.sdk import JsonMapping, Refused
-from common.workload.manifests import container_security
-from common.workload.pod_template import as_mapping
+from common.sdk.workload import as_mapping, container_security
 from prom_operator.api.thanos import DEFAULT_VERSION, ThanosSidecar
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.config.references import Reference

@@ -6,11 +6,9 @@ changed, so that upgrading the operator or adopting a server restarts no pod.
 
 from __future__ import annotations
 
-from common.keys import prom_keys
 from common.sdk import JsonDict
-from common.workload.manifests import json_digest
-from common.workload.mounts import NOT_READ
-from common.workload.pod_template import merge_pod_template
+from common.sdk.resources import prom_keys
+from common.sdk.workload import NOT_READ, json_digest, merge_pod_template
 from prom_operator.prometheus.observation import Observation
 from prom_operator.prometheus.sidecar import secret_references
 

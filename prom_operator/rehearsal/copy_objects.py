@@ -7,12 +7,16 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from common.features.backups.one_time.restore import initial_restore_manifest, without_nulls
 from common.sdk import JsonDict, JsonMapping, Manifest, Version
-from common.workload.manifests import object_metadata, to_unstructured
-from common.workload.names import APPLICATION_LABEL
-from common.workload.network.policies import ISOLATED
-from common.workload.pod_template import find_container, merge_pod_template
+from common.sdk.backups import initial_restore_manifest, without_nulls
+from common.sdk.workload import (
+    APPLICATION_LABEL,
+    ISOLATED,
+    find_container,
+    merge_pod_template,
+    object_metadata,
+    to_unstructured,
+)
 from prom_operator.api import v1, v1_restore
 from prom_operator.config.prometheus.split import job_file
 from prom_operator.prometheus.arguments import CONFIG_FILE

@@ -9,12 +9,10 @@ from __future__ import annotations
 import json
 from typing import cast
 
-from common.features.rehearsal.isolation import CopySpec, Isolation
-from common.features.rehearsal.values import CheckAccess
-from common.keys import prom_keys, user_keys
-from common.resources.decode import decode_spec, with_recorded_fields
 from common.sdk import JsonDict, JsonMapping, ObjectMeta, Refused
-from common.workload.pod_template import as_mapping
+from common.sdk.rehearsal import CheckAccess, CopySpec, Isolation
+from common.sdk.resources import decode_spec, prom_keys, user_keys, with_recorded_fields
+from common.sdk.workload import as_mapping
 from prom_operator.api import v1
 from prom_operator.api.v1 import PrometheusSpec, ScrapingSpec
 from prom_operator.config.version import parse

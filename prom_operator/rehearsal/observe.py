@@ -4,13 +4,11 @@ from __future__ import annotations
 
 import msgspec
 
-from common.control.metadata.sources import own_entries
-from common.control.reconcile.bookkeeping import resource_key
-from common.control.spec import accepted_spec
-from common.features.backups.one_time.restore import initial_restore_name
-from common.features.rehearsal.values import NO_BACKUP, RestoredBackup
 from common.sdk import CustomResource, Destination, JsonDict, Reason, World, format_names
-from common.workload.manifests import to_unstructured
+from common.sdk.backups import initial_restore_name
+from common.sdk.control import fields_in_effect, own_entries, resource_key
+from common.sdk.rehearsal import NO_BACKUP, RestoredBackup
+from common.sdk.workload import to_unstructured
 from prom_operator.api import v1_restore, v1_snapshot
 from prom_operator.api.v1_restore import PrometheusRestoreStatus
 from prom_operator.prometheus.replica import volume_blocker
@@ -23,7 +21,7 @@ from prom_operator.settings import settings_of
 def current_spec(original: CustomResource, world: World) -> JsonDict:
     """Return the spec in effect with its version, because a new server would get the default one."""
     version = original.spec.version or kept_version(SERVER.container, resource_key(original), original, world)
-    return {**accepted_spec.fields_in_effect(original), "version": version}
+    return {**fields_in_effect(original), "version": version}
 
 
 async def find_source(original: CustomResource, world: World) -> Source | Reason:

@@ -12,10 +12,10 @@ import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.control.reconcile.bookkeeping import resource_key
 from common.sdk import POD, CustomResource, JsonDict, JsonMapping, Key, Reason, World
-from common.text import epoch
-from common.workload.manifests import to_unstructured
+from common.sdk.control import resource_key
+from common.sdk.resources import epoch
+from common.sdk.workload import to_unstructured
 from prom_operator.api.v1_restore import RestoredSamples
 from prom_operator.client.replica import UNREACHABLE
 from prom_operator.prometheus.files import build_files

@@ -7,8 +7,8 @@ from collections.abc import Iterator
 
 import msgspec
 
-from common.features.rehearsal.values import Comparison
 from common.sdk import JsonMapping, format_names
+from common.sdk.rehearsal import Comparison
 from prom_operator.config.version import parse
 from prom_operator.rehearsal.observation import Fingerprint
 

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from contextlib import suppress
 
-from common.features.backups.one_time.act import create_restored_cluster
-from common.features.backups.one_time.restore import CreateCluster
 from common.sdk import Call, Client, Conflict, Key, World
+from common.sdk.backups import CreateCluster, create_restored_cluster
 from prom_operator.restore.observation import CreateClaim
 
 

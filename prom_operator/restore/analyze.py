@@ -4,20 +4,22 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.features.backups.one_time.on_demand import (
+from common.sdk import Apply, Condition, JsonDict, Key, OperationType, Plan, Reason, Step, admitted_steps
+from common.sdk.backups import (
     FINAL_PHASES,
+    build_job,
+    create_cluster_call,
     final_condition,
     final_status,
     in_progress_plan,
     missing_secret_message,
     name_too_long,
+    on_demand_job_name,
+    run_operation,
     status_with_start_time,
+    waiting_reason,
 )
-from common.features.backups.one_time.restore import create_cluster_call
-from common.features.backups.schedules.operations import run_operation, waiting_reason
-from common.features.backups.workloads.jobs import build_job, on_demand_job_name
-from common.sdk import Apply, Condition, JsonDict, Key, OperationType, Plan, Reason, Step, admitted_steps
-from common.workload.names import MAX_NAME_LENGTH
+from common.sdk.workload import MAX_NAME_LENGTH
 from prom_operator.api.v1 import KIND, PROMETHEUS
 from prom_operator.config.version import parse
 from prom_operator.prometheus.replica import volume_blocker

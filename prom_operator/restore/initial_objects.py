@@ -6,12 +6,11 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from common.features.backups.lineage.model import encode_ancestry
-from common.features.backups.one_time.restore import initial_restore_manifest, without_nulls
-from common.features.backups.recovery.search import Found
-from common.features.volumes.recovery import recovery_volume_bytes
 from common.sdk import Destination
-from common.workload.manifests import to_unstructured
+from common.sdk.backups import initial_restore_manifest, without_nulls
+from common.sdk.recovery import Found, encode_ancestry
+from common.sdk.volumes import recovery_volume_bytes
+from common.sdk.workload import to_unstructured
 from prom_operator.api import v1, v1_restore
 from prom_operator.api.v1_restore import Recovery, RecoverySource
 from prom_operator.prometheus.observation import Observation

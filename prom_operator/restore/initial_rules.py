@@ -9,16 +9,10 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.control.combine import combine
-from common.control.objects.storage import AnnotateClaim
-from common.features.backups.one_time.restore import (
-    CREATED_BY_RESTORE,
-    SKIP_INITIAL_RESTORE,
-    initial_restore_name,
-    skips_initial_restore,
-)
-from common.features.backups.recovery.rules import await_choice, await_search
-from common.features.backups.recovery.search import (
+from common.sdk import Condition, ObjectMeta, Plan, Refused, Step, format_names, wait
+from common.sdk.backups import CREATED_BY_RESTORE, SKIP_INITIAL_RESTORE, initial_restore_name, skips_initial_restore
+from common.sdk.engine import combine
+from common.sdk.recovery import (
     DISMISS_ANNOTATION,
     EARLIER_BACKUPS_IGNORED,
     LEFT_OUT,
@@ -27,10 +21,11 @@ from common.features.backups.recovery.search import (
     BackupSearch,
     Origin,
     SearchDriver,
+    await_choice,
+    await_search,
 )
-from common.keys import user_keys
-from common.sdk import Condition, ObjectMeta, Plan, Refused, Step, format_names, wait
-from common.text import epoch
+from common.sdk.resources import epoch, user_keys
+from common.sdk.volumes import AnnotateClaim
 from prom_operator.prometheus.observation import Observation
 from prom_operator.prometheus.replica import volume_blocker
 from prom_operator.rehearsal.copy_objects import copy_restore

@@ -4,13 +4,9 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.features.backups.one_time.restore import CREATED_BY_RESTORE
-from common.features.backups.workloads.arguments import bucket_options, format_args, s3_mounts
-from common.features.backups.workloads.jobs import JobTemplate
 from common.sdk import Manifest
-from common.workload import names as common_names
-from common.workload.manifests import owner_reference
-from common.workload.spreading import preferred_anti_affinity
+from common.sdk.backups import CREATED_BY_RESTORE, JobTemplate, bucket_options, format_args, s3_mounts
+from common.sdk.workload import owner_reference, preferred_anti_affinity, standard_labels
 from prom_operator.api.v1_restore import KIND, Recovery, RecoverySource
 from prom_operator.backup.objects import DEADLINE_SECONDS
 from prom_operator.prometheus.arguments import DATA_DIR
@@ -48,7 +44,7 @@ def restore_task(replica: Replica, location: SnapshotLocation, observed: Restore
     spec = observed.spec
     prometheus = replica.spec
     recovery = spec.recovery or Recovery()
-    labels = common_names.standard_labels(names.OPERATOR, APPLICATION, KIND.key, owner.name)
+    labels = standard_labels(names.OPERATOR, APPLICATION, KIND.key, owner.name)
     nodes = node_selector(prometheus, replica.shard)
     placement = {"affinity": _anti_affinity(prometheus.affinity, labels), "nodeSelector": nodes}
     key = location.keys.get(replica.shard)

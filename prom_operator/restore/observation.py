@@ -6,10 +6,9 @@ from collections.abc import Mapping
 
 from msgspec import Struct
 
-from common.control.prediction import InertCall
-from common.features.backups.one_time.restore import NewCopy
-from common.features.backups.schedules.observation import OnDemandObservation
 from common.sdk import Destination, Gate, Manifest, ObjectMeta, ObservedJob
+from common.sdk.backups import NewCopy, OnDemandObservation
+from common.sdk.forecast import InertCall
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.api.v1_restore import PrometheusRestoreSpec
 from prom_operator.backup.job_results import RestoreResult

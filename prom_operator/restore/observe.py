@@ -4,14 +4,10 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.features.backups.one_time.restore import CREATED_BY_RESTORE
-from common.features.backups.schedules.observe import job_image, jobs_with_pods, observe_job
-from common.features.backups.workloads.arguments import key_prefix
-from common.features.copies.observe import observe_new_copy
-from common.keys import user_keys
-from common.resources.decode import decode
 from common.sdk import PVC, CustomResource, Key, ObjectMeta, World
-from common.workload.rehearsal_copy import is_rehearsal_copy
+from common.sdk.backups import CREATED_BY_RESTORE, job_image, jobs_with_pods, key_prefix, observe_job
+from common.sdk.rehearsal import is_rehearsal_copy, observe_new_copy
+from common.sdk.resources import decode, user_keys
 from prom_operator.api import v1_snapshot
 from prom_operator.api.v1 import KIND as PROMETHEUS
 from prom_operator.api.v1 import PrometheusSpec

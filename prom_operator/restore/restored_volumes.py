@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from common.keys import prom_keys
 from common.sdk import ObjectMeta
+from common.sdk.resources import prom_keys
 
 STATE_ANNOTATION = prom_keys.RESTORE_STATE
 UNFINISHED = "Unfinished"

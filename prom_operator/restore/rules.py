@@ -6,8 +6,8 @@ from collections.abc import Iterator
 
 import msgspec
 
-from common.features.backups.lineage.model import encode_ancestry
 from common.sdk import JsonDict, JsonMapping, format_names, timestamp
+from common.sdk.recovery import encode_ancestry
 from prom_operator.api.v1_restore import RestoredSamples
 from prom_operator.restore.observation import RestoreObservation
 from prom_operator.restore.sources import readable_sources

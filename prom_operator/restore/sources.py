@@ -7,11 +7,9 @@ from collections.abc import Sequence
 import msgspec
 from msgspec.structs import replace
 
-from common.features.backups.workloads.arguments import format_args, without_empty
-from common.features.backups.workloads.job_pods import access_patch
-from common.features.backups.workloads.jobs import SECRETS_DIRECTORY, JobTemplate, SecretMount
 from common.sdk import Destination
-from common.workload.pod_template import merge_pod_template
+from common.sdk.backups import SECRETS_DIRECTORY, JobTemplate, SecretMount, access_patch, format_args, without_empty
+from common.sdk.workload import merge_pod_template
 from prom_operator.api.v1_restore import RecoverySource
 from prom_operator.backup.job_results import RestoreSource
 

@@ -10,11 +10,6 @@ from contextlib import suppress
 import msgspec
 from msgspec import field
 
-from common.control.plan import Tolerated
-from common.control.reporting.events import event_manifest
-from common.kube.client import annotate_pod
-from common.kube.errors import Forbidden, Invalid, NotFound
-from common.kube.objects import HIBERNATED_REPLICAS
 from common.sdk import (
     CONFIG_MAP,
     SECRET,
@@ -29,6 +24,8 @@ from common.sdk import (
     World,
     timestamp,
 )
+from common.sdk.control import Tolerated, event_manifest
+from common.sdk.kube import HIBERNATED_REPLICAS, Forbidden, Invalid, NotFound, annotate_pod
 from prom_operator.api import v1_restore
 from prom_operator.config.errors import ResourceRef
 from prom_operator.config.references import Reference

@@ -8,13 +8,6 @@ from typing import Any, override
 
 from msgspec.structs import replace
 
-from common.control.combine import combine
-from common.engine.application import Application, Cluster, Outcome, State
-from common.engine.pipeline import plan_cluster
-from common.features.volumes.moves import planned_moves
-from common.features.volumes.observation import Volumes
-from common.operations.api import REBALANCING_ANNOTATION
-from common.operations.report import operation_waits
 from common.sdk import (
     STATEFUL_SET,
     Apply,
@@ -26,7 +19,9 @@ from common.sdk import (
     Refused,
     Step,
 )
-from common.workload.move_record import moves_annotation
+from common.sdk.engine import Application, Cluster, Outcome, State, combine, plan_cluster
+from common.sdk.operations import REBALANCING_ANNOTATION, operation_waits
+from common.sdk.volumes import Volumes, moves_annotation, planned_moves
 from prom_operator.server import report
 from prom_operator.server.defaults.data_versions import record_data_versions
 from prom_operator.server.defaults.rules import defaults_annotations

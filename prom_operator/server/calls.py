@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import ClassVar, NamedTuple
 
-from common.control.prediction import InertCall, PredictedCall, SimulatedCluster
 from common.sdk import Manifest
-from common.workload.volume_refresh import VolumeRefresh
+from common.sdk.forecast import InertCall, PredictedCall, SimulatedCluster
+from common.sdk.workload import VolumeRefresh
 from prom_operator.config.errors import ResourceRef
 from prom_operator.config.references import Reference
 from prom_operator.server.full_disks.observation import MetricsEndpoint, PodWrites

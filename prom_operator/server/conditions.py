@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from common.features.volumes.moves import unmoved_pvcs
 from common.sdk import Condition
+from common.sdk.volumes import unmoved_pvcs
 from prom_operator.server.full_disks.conditions import disk_condition
 from prom_operator.server.observation import Workload
 from prom_operator.server.reloads.observation import FAILED_OUTCOMES, RELOADED, Outcome, PodReload

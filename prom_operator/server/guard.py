@@ -10,8 +10,8 @@ from collections.abc import Iterable, Iterator
 
 from msgspec.structs import replace
 
-from common.control.combine import combine
 from common.sdk import Plan, Step
+from common.sdk.engine import combine
 from prom_operator.server.calls import SetOnDeleteStrategy
 from prom_operator.server.full_disks.rollouts import keep_full_pods, pause_full_rollouts
 from prom_operator.server.observation import Workload

@@ -5,9 +5,9 @@ from __future__ import annotations
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.keys import core_keys, prom_keys
 from common.sdk import Kind, Resource
-from common.workload.names import standard_labels
+from common.sdk.resources import core_keys, prom_keys
+from common.sdk.workload import standard_labels
 from prom_operator.api import agent, alertmanager, thanos_ruler, v1
 
 OPERATOR = "prometheus-operator"

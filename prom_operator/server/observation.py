@@ -9,11 +9,6 @@ from typing import Any, ClassVar
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.features.hibernation.operations import hibernation_operation, resume_operation
-from common.features.rebalance.rules import Imbalance
-from common.features.volumes.observation import StorageClasses
-from common.keys import prom_keys
-from common.kube.quantity import QuantityError, to_bytes
 from common.sdk import (
     Condition,
     Exemption,
@@ -27,8 +22,11 @@ from common.sdk import (
     OperationType,
     Version,
 )
-from common.workload.pod_template import as_mapping
-from common.workload.registry import Registry
+from common.sdk.kube import QuantityError, to_bytes
+from common.sdk.operations import Imbalance, hibernation_operation, resume_operation
+from common.sdk.resources import prom_keys
+from common.sdk.volumes import StorageClasses
+from common.sdk.workload import Registry, as_mapping
 from prom_operator.api.alertmanager import AlertmanagerSpec, AlertmanagerWeb
 from prom_operator.api.safe_defaults import SafeDefaults
 from prom_operator.api.thanos_ruler import RulerWeb, ThanosRulerSpec

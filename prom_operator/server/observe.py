@@ -7,9 +7,6 @@ from collections.abc import Awaitable, Callable, Collection, Iterable, Iterator
 from msgspec import Raw
 from msgspec.structs import replace
 
-from common.control.spec import accepted_spec
-from common.control.verdict import REHEARSAL_CONFIGURED, UPGRADE_REHEARSED
-from common.kube.resource import NAMESPACE
 from common.sdk import (
     CONFIG_MAP,
     POD,
@@ -22,13 +19,12 @@ from common.sdk import (
     Key,
     World,
 )
-from common.text import epoch
-from common.workload.assigned_uids import uses_assigned_uids
-from common.workload.copies import is_copy
-from common.workload.mounts import NOT_READ
-from common.workload.names import KIND_LABEL
-from common.workload.payload import stored_data
-from common.workload.pvc import observe_pvc
+from common.sdk.control import REHEARSAL_CONFIGURED, SPEC_RECORDED, UPGRADE_REHEARSED, accepted_fallback
+from common.sdk.kube import NAMESPACE
+from common.sdk.rehearsal import is_copy
+from common.sdk.resources import epoch
+from common.sdk.volumes import observe_pvc
+from common.sdk.workload import KIND_LABEL, NOT_READ, stored_data, uses_assigned_uids
 from prom_operator.config.references import Reference, Value
 from prom_operator.server import names, observation
 from prom_operator.server.defaults.versions import DATA_VERSION_ANNOTATION
@@ -40,7 +36,7 @@ from prom_operator.server.workload.observe import observe_server_pod, observe_sh
 from prom_operator.server.workload.owned import GoverningService, OwnedFile
 
 Observe = Callable[[Key, CustomResource, World], Awaitable[observation.Workload]]
-_CORE_CONDITIONS = ("Accepted", accepted_spec.SPEC_RECORDED, UPGRADE_REHEARSED, REHEARSAL_CONFIGURED)
+_CORE_CONDITIONS = ("Accepted", SPEC_RECORDED, UPGRADE_REHEARSED, REHEARSAL_CONFIGURED)
 
 
 def current_conditions(resource: CustomResource) -> Iterator[Condition]:
@@ -65,7 +61,7 @@ async def observe_workload[Observed: Workload](
     """Add the fields that are observed in the same way for all kinds of servers."""
     key = observed.key
     # Until an edit is accepted, a reconcile may need the references of both specs.
-    two_specs = resource.submitted is not None or accepted_spec.accepted_fallback(resource) is not None
+    two_specs = resource.submitted is not None or accepted_fallback(resource) is not None
     known, unread = resolve_references(key, references, world, cache, keep_previous=two_specs)
     shards = tuple(observe_shards(key, world))
     controlled = {pod.name: pod for shard in shards for pod in shard.pods}

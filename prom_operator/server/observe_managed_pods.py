@@ -10,8 +10,8 @@ from collections.abc import Iterator
 from prometheus_client.core import GaugeMetricFamily
 from prometheus_client.registry import Collector
 
-from common.control.metrics import REGISTRY
 from common.sdk import POD, Key, World
+from common.sdk.control import REGISTRY
 
 LABELS = ("pod_namespace", "pod_name")
 """A scrape without honorLabels would overwrite `namespace` and `pod` with those of the operator."""

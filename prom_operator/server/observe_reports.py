@@ -7,9 +7,9 @@ from functools import lru_cache
 import msgspec
 from msgspec.structs import replace
 
-from common.control.spec import accepted_spec
 from common.sdk import CustomResource, Key, Kind, World
-from common.workload.rehearsal_copy import is_rehearsal_copy
+from common.sdk.control import json_in_effect
+from common.sdk.rehearsal import is_rehearsal_copy
 from prom_operator.api.ignored import ignored_fields
 from prom_operator.server.budgets.observe import observe_budgets
 from prom_operator.server.full_disks.observation import ROOM_APPLICATION
@@ -32,7 +32,7 @@ def with_reports(observe: Observe) -> Observe:
         if not is_rehearsal_copy(resource.metadata):
             MANAGED_PODS.record(key, world)
         observed = await observe(key, resource, world)
-        always = _ignored_fields(accepted_spec.json_in_effect(resource), resource.kind)
+        always = _ignored_fields(json_in_effect(resource), resource.kind)
         explained = {text.partition(" (")[0] for text in observed.ignored_fields}
         tls = observed.spec.web is not None and observed.spec.web.tls_config is not None
         out_of_space = tuple(pod.name for pod in observed.all_pods if pod.out_of_space)

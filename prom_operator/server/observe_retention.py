@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from common.control.spec.retained import WHEN_DELETED, WHEN_SCALED
-from common.features.backups.schedules.copy_names import COPY_LABEL
-from common.features.backups.schedules.limits import backup_limits
 from common.sdk import CustomResource, Key, Retained, World
+from common.sdk.backups import COPY_LABEL, backup_limits
+from common.sdk.control import WHEN_DELETED, WHEN_SCALED
 from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec
 
 

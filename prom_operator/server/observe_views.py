@@ -9,9 +9,9 @@ from typing import ClassVar
 import msgspec
 from msgspec import Raw
 
-from common.features.rebalance.placement import PodVolume, pvc_names
-from common.resources.decode import decode
 from common.sdk import CONFIG_MAP, SECRET, CustomResource, Kind, Object, Pod, PodSpec, Resource, World
+from common.sdk.operations import PodVolume, pvc_names
+from common.sdk.resources import decode
 from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.api.ignored import ignored_fields
 from prom_operator.api.monitors import POD_MONITOR_KIND, PROBE_KIND, SERVICE_MONITOR_KIND

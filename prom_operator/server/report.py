@@ -4,11 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.control.combine import combine
-from common.engine.application import Outcome, State
-from common.engine.status import PAUSED, SHARED_CONDITIONS
-from common.features.rebalance.rules import REBALANCING
 from common.sdk import Condition, Plan
+from common.sdk.engine import PAUSED, SHARED_CONDITIONS, Outcome, State, combine
+from common.sdk.operations import REBALANCING
 from prom_operator.server.budgets.rules import BUDGETED, reconcile_budgets
 from prom_operator.server.conditions import report_conditions
 from prom_operator.server.defaults.rules import PERSISTENT, RETENTION_FITS, defaults_conditions

@@ -6,10 +6,10 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
-from common.control.combine import combine
-from common.control.outcome import REQUEUE_SOON_SECONDS
 from common.sdk import SECRET, STATEFUL_SET, Delete, Manifest, Plan, Step, apply_all
-from common.workload.volume_refresh import schedule_refreshes
+from common.sdk.control import REQUEUE_SOON_SECONDS
+from common.sdk.engine import combine
+from common.sdk.workload import schedule_refreshes
 from prom_operator.server.calls import RefreshPods
 from prom_operator.server.observation import Workload
 from prom_operator.server.rollout.adoption import Adoption, drop_stale_keys, replace_adopted

@@ -6,10 +6,9 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import islice
 
-from common.control.errors.failures import RECONCILE_FAILED
-from common.control.objects.pvc_protection import terminating_pvcs_condition
-from common.control.verdict import failing_condition
 from common.sdk import Condition, CustomResource, JsonDict, Kind, SpecFinding, Step
+from common.sdk.control import RECONCILE_FAILED, failing_condition
+from common.sdk.volumes import terminating_pvcs_condition
 from prom_operator.config.errors import ResourceRef, Selected, Skipped
 from prom_operator.config.packing import NEARLY_TOO_LARGE
 from prom_operator.config.strict.decode import NOT_CHECKED

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import re
 
-from common.control.checks.versions import not_a_version
 from common.sdk import Plan, Refused, Step, Version
-from common.workload.names import MAX_NAME_LENGTH
+from common.sdk.control import not_a_version
+from common.sdk.workload import MAX_NAME_LENGTH
 from prom_operator.server.calls import ReadReferences
 from prom_operator.server.observation import WebSpec, Workload
 

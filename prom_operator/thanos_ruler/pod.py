@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 
 from common.sdk import JsonDict, Manifest
-from common.workload.manifests import json_digest
-from common.workload.pod_template import merge_pod_template
+from common.sdk.workload import json_digest, merge_pod_template
 from prom_operator.api.thanos import DEFAULT_VERSION
 from prom_operator.api.thanos_ruler import ThanosRulerSpec
 from prom_operator.config.prometheus.http_client import CERTS_DIR

@@ -14,30 +14,29 @@ from datetime import UTC, datetime
 import msgspec
 from msgspec.structs import replace
 
-from common.features.backups.coverage import in_scope, shrinkage_warning
-from common.features.backups.formats.manifest import Owner
-from common.features.backups.formats.result import MAX_LISTED_SNAPSHOTS, encode_with_newest
-from common.features.backups.lineage.model import Branch
-from common.features.backups.lineage.store import record_branch
-from common.features.backups.programs.entrypoint import (
+from common.sdk import Failure, format_names, timestamp
+from common.sdk.backups import after_retention
+from common.sdk.jobs import (
+    MAX_LISTED_SNAPSHOTS,
     BaseSnapshotRequest,
+    Owner,
+    encode_with_newest,
+    harmful_expiry,
     owner_from,
     request_from,
     run_snapshot_job,
     snapshot_parser,
 )
-from common.features.backups.programs.lifecycle import harmful_expiry
-from common.features.backups.retention import after_retention
-from common.sdk import Failure, format_names, timestamp
-from common.storage.failure import (
+from common.sdk.recovery import Branch, in_scope, record_branch, shrinkage_warning
+from common.sdk.storage import (
     OBJECT_LOCKED,
     PERMANENT_REASONS,
     SNAPSHOT_EMPTY,
     STORAGE_FULL,
     WRONG_CLUSTER,
+    Storage,
+    describe_locks,
 )
-from common.storage.transfer.object_lock import describe_locks
-from common.storage.transfer.storage import Storage
 from es_operator.api.s3_support import DESTINATION_UNSUPPORTED
 from es_operator.api.versions import Version
 from es_operator.backup.jobs.coverage import label_of, proven_scope, requested_indices, scope_of, with_scope

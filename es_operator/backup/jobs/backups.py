@@ -9,15 +9,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from functools import partial
 
-from common.features.backups.formats.listing import COMPLETE, StoredSnapshot
-from common.features.backups.formats.report import Check
-from common.features.backups.programs.backups_program import BackupFormat, run_backups_program
-from common.features.backups.programs.copying import Copier
-from common.features.backups.programs.list_program import ListRequest
 from common.sdk import Failure
-from common.storage.failure import CHECKSUM_MISMATCH, Ignoring
-from common.storage.streams.tar import TarEntry, tar_stream
-from common.storage.transfer.storage import Storage
+from common.sdk.jobs import COMPLETE, BackupFormat, Check, Copier, ListRequest, StoredSnapshot, run_backups_program
+from common.sdk.storage import CHECKSUM_MISMATCH, Ignoring, Storage, TarEntry, tar_stream
 from es_operator.backup.jobs.listing import read_snapshots
 from es_operator.repositories.jobs.blobs import part_name
 from es_operator.repositories.jobs.copying import RepositoryCopy

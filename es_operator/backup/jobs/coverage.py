@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 import msgspec
 
-from common.features.backups.coverage import Coverage, Part, in_scope
+from common.sdk.recovery import Coverage, Part, in_scope
 from es_operator.client.snapshots import SnapshotInfo
 from es_operator.restore.cluster_bound import ACTING_FEATURES, ACTING_INDICES
 from es_operator.restore.observation import Inventory, data_stream_of

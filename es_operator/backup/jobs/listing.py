@@ -12,24 +12,23 @@ import msgspec
 from msgspec import Raw, Struct
 from msgspec.structs import replace
 
-from common.features.backups.coverage import Coverage, Part
-from common.features.backups.formats.listing import (
+from common.sdk import Failure, timestamp
+from common.sdk.jobs import (
     COMPLETE,
     FAILED,
     LATEST,
     PARTIAL,
+    ListRequest,
+    Owner,
     StoredSnapshot,
+    list_parser,
     newest_first,
+    retry_failures,
+    run_list_program,
     select_snapshot,
 )
-from common.features.backups.formats.manifest import Owner
-from common.features.backups.lineage.decision import decide_latest
-from common.features.backups.lineage.store import OWNER_MARKER, read_inventory
-from common.features.backups.programs.entrypoint import retry_failures
-from common.features.backups.programs.list_program import ListRequest, list_parser, run_list_program
-from common.sdk import Failure, timestamp
-from common.storage.failure import OBJECT_MISSING, STORAGE_ERROR
-from common.storage.transfer.storage import Storage
+from common.sdk.recovery import OWNER_MARKER, Coverage, Part, decide_latest, read_inventory
+from common.sdk.storage import OBJECT_MISSING, STORAGE_ERROR, Storage
 from es_operator.auth.observation import SECURITY_INDEX
 from es_operator.backup.jobs.coverage import label_of
 from es_operator.backup.jobs.ownership import is_own_folder, recorded_owner

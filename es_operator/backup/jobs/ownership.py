@@ -7,14 +7,11 @@ import re
 import uuid
 from collections.abc import Sequence
 
-from common.features.backups.formats.manifest import Owner
-from common.features.backups.lineage.store import OWNER_MARKER, claim_prefix
 from common.sdk import Failure
-from common.storage.backends import open_storage
-from common.storage.failure import PREFIX_TAKEN
-from common.storage.transfer.retry import PROMPT_SECONDS
-from common.storage.transfer.storage import BucketConfig, Storage
-from common.workload.manifests import decode_or
+from common.sdk.jobs import Owner
+from common.sdk.recovery import OWNER_MARKER, claim_prefix
+from common.sdk.storage import PREFIX_TAKEN, PROMPT_SECONDS, BucketConfig, Storage, open_storage
+from common.sdk.workload import decode_or
 from es_operator.client.snapshots import SnapshotInfo
 from es_operator.repositories.jobs.files import READ_ONLY_MARKER
 from es_operator.repositories.observation import DEFAULT_CLIENT

@@ -6,13 +6,11 @@ import re
 from collections.abc import Iterable, Sequence
 from itertools import pairwise
 
-from common.features.backups.coverage import Coverage, Part, Piece, irreplaceable
-from common.features.backups.formats.manifest import Owner
-from common.features.backups.retention import expired_snapshots
 from common.sdk import Failure
-from common.storage.failure import OBJECT_MISSING
-from common.storage.transfer.object_lock import Lock
-from common.storage.transfer.storage import Storage
+from common.sdk.backups import expired_snapshots
+from common.sdk.jobs import Owner
+from common.sdk.recovery import Coverage, Part, Piece, irreplaceable
+from common.sdk.storage import OBJECT_MISSING, Lock, Storage
 from es_operator.backup.jobs.coverage import CoveredSnapshot, failed_indices, unsaved_among
 from es_operator.backup.jobs.ownership import owner_of
 from es_operator.client.snapshots import SnapshotInfo

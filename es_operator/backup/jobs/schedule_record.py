@@ -6,9 +6,8 @@ import msgspec
 from msgspec import Struct
 
 from common.sdk import Failure
-from common.storage.failure import OBJECT_MISSING, Ignoring
-from common.storage.transfer.storage import Storage
-from common.workload.manifests import decode_or_none
+from common.sdk.storage import OBJECT_MISSING, Ignoring, Storage
+from common.sdk.workload import decode_or_none
 
 SCHEDULES_FOLDER = ".schedules/"
 ON_DEMAND = "_on-demand"

@@ -7,13 +7,10 @@ import dataclasses
 import msgspec
 from msgspec.structs import replace
 
-from common.cli.features.forecast import Edit
-from common.cli.preview.retention import retention_losses
-from common.engine.forecast.pause import effects_after_pause
-from common.engine.forecast.result import Forecast, Restart
-from common.features.backups.recovery.search import OPTIONAL_RESTORE_NOTE, BackupSearch
 from common.sdk import CustomResource, Reason, Window
-from common.workload.copies import is_copy
+from common.sdk.forecast import Edit, Forecast, Restart, effects_after_pause, retention_losses
+from common.sdk.recovery import OPTIONAL_RESTORE_NOTE, BackupSearch
+from common.sdk.rehearsal import is_copy
 from es_operator.api import v1_config, v1_restore, v1_user
 from es_operator.api.versions import parse_version
 from es_operator.cli.forecast.config import predict_config

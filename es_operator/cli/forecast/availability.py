@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.engine.forecast.effects import Effects
-from common.engine.forecast.result import DataLoss
 from common.sdk import POD, format_names
+from common.sdk.forecast import DataLoss, Effects
 from es_operator.cli.forecast.start import Start
 from es_operator.cluster.elasticsearch import ClusterState, Node
 from es_operator.cluster.observation import Observation

@@ -5,9 +5,8 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator
 
-from common.cli.preview.diff import changes
-from common.engine.forecast.result import Forecast
 from common.sdk import format_names
+from common.sdk.forecast import Forecast, changes
 from es_operator.config import rules
 from es_operator.config.observation import ConfigObservation, Item
 from es_operator.config.observe import CLUSTER_UNREACHABLE

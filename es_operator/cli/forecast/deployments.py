@@ -5,12 +5,9 @@ from __future__ import annotations
 import msgspec
 from msgspec.structs import replace
 
-from common.engine.forecast import wording
-from common.engine.forecast.effects import Effects
-from common.engine.forecast.templates import Template, Templates, is_equivalent
-from common.kube.objects import Deployment
-from common.kube.resource import DEPLOYMENT
 from common.sdk import Manifest
+from common.sdk.forecast import Effects, Template, Templates, is_equivalent, wording
+from common.sdk.kube import DEPLOYMENT, Deployment
 from es_operator.cli.forecast.templates import POD_ANNOTATIONS
 from es_operator.cluster.environment import AuxiliaryObject
 from es_operator.cluster.observation import Observation

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from common.engine.forecast.result import DataLoss, Forecast
 from common.sdk import CustomResource, Key, World, format_names
+from common.sdk.forecast import DataLoss, Forecast
 from es_operator.api import v1
 from es_operator.api.snapshots import NO_FEATURE_STATES
 from es_operator.api.v1_restore import ElasticsearchRestoreSpec

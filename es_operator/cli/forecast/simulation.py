@@ -8,19 +8,23 @@ from typing import override
 
 from msgspec.structs import asdict, replace
 
-from common.cli.features.resizes import with_resizes
-from common.engine.forecast import wording
-from common.engine.forecast.effects import Effects
-from common.engine.forecast.kubernetes import Kubernetes
-from common.engine.forecast.loop import simulate
-from common.engine.forecast.objects import SimulatedPod, SimulatedPvc, SimulatedStatefulSet, pvc_template
-from common.engine.forecast.result import Forecast
-from common.engine.forecast.simulation import Simulation
-from common.features.hibernation.operations import hibernation_blocker
-from common.kube.quantity import to_bytes
-from common.kube.resource import DEPLOYMENT
 from common.sdk import Call, Delete, Manifest, ObservedPVC, Plan, Reason, Step
-from common.workload.volume_spec import VolumeSpec
+from common.sdk.forecast import (
+    Effects,
+    Forecast,
+    Kubernetes,
+    SimulatedPod,
+    SimulatedPvc,
+    SimulatedStatefulSet,
+    Simulation,
+    pvc_template,
+    simulate,
+    with_resizes,
+    wording,
+)
+from common.sdk.kube import DEPLOYMENT, to_bytes
+from common.sdk.operations import hibernation_blocker
+from common.sdk.volumes import VolumeSpec
 from es_operator.analyze import analyze
 from es_operator.backup.rules import pre_upgrade_snapshot
 from es_operator.cli.forecast import model

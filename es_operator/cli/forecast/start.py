@@ -10,15 +10,12 @@ import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.cli.features.forecast import Edit
-from common.cli.features.resizes import predict_resizes
-from common.control.spec import accepted_spec
-from common.engine.forecast.templates import Template, Templates
-from common.features.resize.observation import Resizes
-from common.features.volumes.moves import planned_moves
-from common.kube.resource import DEPLOYMENT
-from common.kube.revisions import read_revisions
 from common.sdk import PVC, STATEFUL_SET, CustomResource, Refused, World, format_names
+from common.sdk.control import accepted_fallback, is_paused, stored_spec
+from common.sdk.forecast import Edit, Template, Templates, predict_resizes
+from common.sdk.kube import DEPLOYMENT, read_revisions
+from common.sdk.resize import Resizes
+from common.sdk.volumes import planned_moves
 from es_operator.api.snapshots import IndexSchedule
 from es_operator.cli.forecast.model import empty_disks, joined_node
 from es_operator.cli.forecast.templates import desired_templates
@@ -119,8 +116,8 @@ async def _observe_before(edit: Edit) -> Observation | None:
     found = world.custom[key.kind].get(key.namespace, key.name)
     if found is None:
         return None
-    resource = world.reading(key, accepted_spec.accepted_fallback(found) or found)
-    if resource.spec is None or not (accepted_spec.stored_spec(found) or _is_reconciled(found)):
+    resource = world.reading(key, accepted_fallback(found) or found)
+    if resource.spec is None or not (stored_spec(found) or _is_reconciled(found)):
         return None
     observed = await with_repositories(await observe_security(key, resource, world), world)
     return replace(observed, s3=replace(observed.s3, cas={}))  # the templates record the CAs that they were built with
@@ -129,7 +126,7 @@ async def _observe_before(edit: Edit) -> Observation | None:
 def _is_reconciled(resource: CustomResource) -> bool:
     accepted = resource.condition("Accepted")
     current = accepted.get("status") == "True" and accepted.get("observedGeneration") == resource.metadata.generation
-    return current and not accepted_spec.is_paused(resource)
+    return current and not is_paused(resource)
 
 
 async def _with_secure_settings(observed: Observation, before: Observation | None, world: World) -> Observation:

@@ -6,8 +6,8 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.engine.forecast.result import Forecast, Restart
 from common.sdk import Plan, format_names
+from common.sdk.forecast import Forecast, Restart
 from es_operator.cluster.observation import Observation
 from es_operator.rollout.predicates import restart_rank
 from es_operator.takeover.verdict import TAKING_OVER, takeover_verdict

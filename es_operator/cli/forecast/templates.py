@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from common.engine.forecast.templates import Template
-from common.keys import es_keys
 from common.sdk import JsonMapping
-from common.workload.pod_template import as_mapping, as_mappings, find_container
+from common.sdk.forecast import Template
+from common.sdk.resources import es_keys
+from common.sdk.workload import as_mapping, as_mappings, find_container
 from es_operator.cluster.observation import Observation
 from es_operator.companions.objects import companion_objects
 from es_operator.repositories.observation import ACCESS_ANNOTATION

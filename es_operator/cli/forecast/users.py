@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from common.engine.forecast.result import Forecast
 from common.sdk import CustomResource
+from common.sdk.forecast import Forecast
 from es_operator.users.policy import first_excess
 
 

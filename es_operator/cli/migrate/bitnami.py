@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from common.workload import names
+from common.sdk.workload import APPLICATION_LABEL
 from es_operator.cli.migrate.generated import drop_container, drop_mounts, drop_probes, drop_volume
 from es_operator.cli.migrate.ledger import ANY
 from es_operator.cli.migrate.plugins import is_installable
@@ -52,9 +52,9 @@ def read(context: Context, sets: list[SourceNodes]) -> None:
             context.block(
                 f"Only Bitnami's image reads the variable {name}. Put its effect in config or secureSettings."
             )
-    if (chart := sets[0].labels.get(names.APPLICATION_LABEL)) != APPLICATION:
+    if (chart := sets[0].labels.get(APPLICATION_LABEL)) != APPLICATION:
         context.block(
-            f"Because of an alias or nameOverride, the source selects its pods by {names.APPLICATION_LABEL}={chart}. "
+            f"Because of an alias or nameOverride, the source selects its pods by {APPLICATION_LABEL}={chart}. "
             "The operator needs that label for itself, and a selector cannot change. Restore a snapshot instead."
         )
     _share_host_names(context, sets)

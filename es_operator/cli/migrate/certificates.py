@@ -6,11 +6,10 @@ import time
 
 import msgspec
 
-from common.cli.api import Object
-from common.features.certificates.parse import InvalidCertificate, parse_certificate
-from common.features.certificates.secret_keys import CA_KEY, STANDARD_KEYS
-from common.kube.secrets import decode_secret
 from common.sdk import SECRET, Secret, timestamp
+from common.sdk.certificates import CA_KEY, STANDARD_KEYS, InvalidCertificate, parse_certificate
+from common.sdk.cli import Object
+from common.sdk.kube import decode_secret
 from es_operator.cli.migrate.source import Context, SourceNodes
 from es_operator.takeover.observation import ECK_RESOURCE
 from es_operator.tls.conditions import manual_renewal_advice

@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-from common.cli.api import Api, Object
-from common.cli.errors import CommandError
-from common.cli.migration import Migration
 from common.sdk import STATEFUL_SET
-from common.workload.names import APPLICATION_LABEL, KIND_LABEL
+from common.sdk.cli import Api, CommandError, Migration, Object
+from common.sdk.workload import APPLICATION_LABEL, KIND_LABEL
 from es_operator.api.v1 import RESOURCE
 from es_operator.api.versions import image_tag, parse_version
 from es_operator.cli.migrate import bitnami, eck, elastic

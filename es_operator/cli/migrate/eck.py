@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from common.cli.api import Object
-from common.cli.errors import CommandError
 from common.sdk import SERVICE
+from common.sdk.cli import CommandError, Object
 from es_operator.cli.migrate.eck_auth import convert_auth
 from es_operator.cli.migrate.eck_nodes import drop_generated
 from es_operator.cli.migrate.ledger import ANY, discard, take

@@ -8,7 +8,7 @@ from typing import Any
 import msgspec
 import yaml
 
-from common.cli.api import Object
+from common.sdk.cli import Object
 from es_operator.api.security import ElasticsearchRole
 from es_operator.auth.objects import parse_users_file
 from es_operator.cli.migrate.source import Context

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection
 
-from common.cli.api import Object
+from common.sdk.cli import Object
 from es_operator.cli.migrate.ledger import ANY, discard
 from es_operator.cli.migrate.source import CONFIG, HOME, PLUGINS, Context, SourceNodes
 

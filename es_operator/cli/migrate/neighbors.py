@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.helm.record import ReleaseRecord, UnreadableRecord, decode_record, newest_record, record_selector
-from common.kube.errors import Forbidden
 from common.sdk import SECRET, STATEFUL_SET, Resource
+from common.sdk.helm import ReleaseRecord, UnreadableRecord, decode_record, newest_record, record_selector
+from common.sdk.kube import Forbidden
 from es_operator.cli.migrate.source import Context, SourceNodes
 from es_operator.takeover.control import AUTOSCALERS_NOT_CHECKED, autoscaler_problems
 from es_operator.takeover.observe_control import AUTOSCALER, parse_autoscaler

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import re
 
-from common.cli.api import Object
-from common.kube.quantity import to_bytes
 from common.sdk import PVC
+from common.sdk.cli import Object
+from common.sdk.kube import to_bytes
 from es_operator.cli.migrate import settings
 from es_operator.cli.migrate.generated import drop_mounts
 from es_operator.cli.migrate.ledger import ANY, discard, take

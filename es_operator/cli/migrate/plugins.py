@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 import shlex
 
-from common.cli.api import Object
+from common.sdk.cli import Object
 from es_operator.cli.migrate.generated import drop_container, drop_mounts
 from es_operator.cli.migrate.ledger import ANY
 from es_operator.cli.migrate.source import CONFIG, HOME, PLUGINS, Context, SourceNodes

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from common.cli.api import Object
+from common.sdk.cli import Object
 from es_operator.cli.migrate.generated import CONTAINER_DEFAULTS, account
 from es_operator.cli.migrate.ledger import ANY, discard, matches, take
 from es_operator.cli.migrate.source import Context, SourceNodes, without_empty

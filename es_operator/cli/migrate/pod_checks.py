@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import re
 
-from common.cli.api import Object
+from common.sdk.cli import Object
 from es_operator.cli.migrate.bitnami import is_image_variable
 from es_operator.cli.migrate.settings import setting_of
 from es_operator.cli.migrate.source import CONFIG, HOME, Context, SourceNodes, is_below

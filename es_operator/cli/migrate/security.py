@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from common.cli.api import Object
+from common.sdk.cli import Object
 from es_operator.cli.migrate.certificates import certificate_fields
 from es_operator.cli.migrate.source import Context, SourceNodes, without_empty
 

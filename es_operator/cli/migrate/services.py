@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.cli.api import Object
-from common.kube.resource import DISRUPTION_BUDGET
 from common.sdk import SERVICE
-from common.workload.names import APPLICATION_LABEL, INSTANCE_LABEL, MANAGED_BY_LABEL
+from common.sdk.cli import Object
+from common.sdk.kube import DISRUPTION_BUDGET
+from common.sdk.workload import APPLICATION_LABEL, INSTANCE_LABEL, MANAGED_BY_LABEL
 from es_operator.cli.migrate.ledger import ANY, discard, take
 from es_operator.cli.migrate.node_set import TEMPLATE_HASH
 from es_operator.cli.migrate.source import Context, SourceNodes, without_empty

@@ -7,7 +7,7 @@ import re
 
 import yaml
 
-from common.cli.api import Object
+from common.sdk.cli import Object
 from es_operator.api.versions import Version, parse_version
 from es_operator.cli.migrate.generated import drop_mounts
 from es_operator.cli.migrate.ledger import matches

@@ -11,9 +11,8 @@ import copy
 import posixpath
 from dataclasses import dataclass, field
 
-from common.cli.api import Api, Object
-from common.cli.migration import Migration
 from common.sdk import CONFIG_MAP, SECRET
+from common.sdk.cli import Api, Migration, Object
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.cli.migrate.ledger import ANY, Ledger, discard, take
 from es_operator.takeover.observation import Origin

@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from common.cli.api import Object
+from common.sdk.cli import Object
 from es_operator.api.node_attributes import ATTRIBUTE_NAME, EXPOSED_LABEL, OTHER_LABEL_ADVICE
 from es_operator.cli.migrate.ledger import ANY, discard
 from es_operator.cli.migrate.settings import setting_of

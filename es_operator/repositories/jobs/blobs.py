@@ -13,9 +13,7 @@ from contextlib import suppress
 from itertools import chain
 
 from common.sdk import Failure
-from common.storage.failure import OBJECT_ARCHIVED, OBJECT_MISSING
-from common.storage.transfer.parallel import transfer_slot
-from common.storage.transfer.storage import Storage, StoredObject
+from common.sdk.storage import OBJECT_ARCHIVED, OBJECT_MISSING, Storage, StoredObject, transfer_slot
 
 DAMAGED = "The file does not match its checksum"
 MISSING = "The file is missing"

@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Iterable
 
-from common.storage.transfer.parallel import in_parallel, transfer_slot
+from common.sdk.storage import in_parallel, transfer_slot
 from es_operator.repositories.jobs import blobs
 from es_operator.repositories.jobs.blobs import Files, ShardSnapshot
 from es_operator.repositories.jobs.files import MAX_INDICES, Folder, RepositoryFiles, generations

@@ -5,13 +5,26 @@ from __future__ import annotations
 import time
 from collections.abc import Collection, Iterable
 
-from common.features.backups.formats.listing import COMPLETE, LATEST, StoredSnapshot, select_snapshot
-from common.features.backups.formats.report import Check
-from common.features.backups.programs.copy_writer import COPY_DIFFERS
-from common.features.backups.programs.copying import VERIFIED_EARLIER, Copier
 from common.sdk import Failure
-from common.storage.failure import ACCESS_DENIED, OBJECT_LOCKED, OBJECT_MISSING, STORAGE_FULL, Ignoring
-from common.storage.transfer.object_lock import Lock, describe_locks
+from common.sdk.jobs import (
+    COMPLETE,
+    COPY_DIFFERS,
+    LATEST,
+    VERIFIED_EARLIER,
+    Check,
+    Copier,
+    StoredSnapshot,
+    select_snapshot,
+)
+from common.sdk.storage import (
+    ACCESS_DENIED,
+    OBJECT_LOCKED,
+    OBJECT_MISSING,
+    STORAGE_FULL,
+    Ignoring,
+    Lock,
+    describe_locks,
+)
 from es_operator.backup.jobs.listing import stored_snapshots
 from es_operator.backup.jobs.schedule_record import SCHEDULES_FOLDER
 from es_operator.repositories.jobs.cleanup import Cleanup

@@ -9,11 +9,9 @@ from typing import NamedTuple
 
 import msgspec
 
-from common.features.backups.formats.report import Check
 from common.sdk import Failure
-from common.storage.failure import OBJECT_MISSING, STORAGE_ERROR
-from common.storage.transfer.parallel import in_parallel
-from common.storage.transfer.storage import Storage, StoredObject
+from common.sdk.jobs import Check
+from common.sdk.storage import OBJECT_MISSING, STORAGE_ERROR, Storage, StoredObject, in_parallel
 from es_operator.api.s3_support import DESTINATION_UNSUPPORTED
 from es_operator.repositories.jobs import blobs
 from es_operator.repositories.jobs.blobs import Files, ShardSnapshot

@@ -12,11 +12,10 @@ from contextlib import asynccontextmanager
 from functools import partial
 from pathlib import Path
 
-from common.features.backups.workloads.jobs import SECRETS_DIRECTORY as SECRETS
-from common.features.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, PRIVATE_KEY
 from common.sdk import Failure, Provider
-from common.storage.failure import OBJECT_MISSING
-from common.storage.transfer.storage import BucketConfig
+from common.sdk.backups import SECRETS_DIRECTORY as SECRETS
+from common.sdk.certificates import CA_BUNDLE, CERTIFICATE, PRIVATE_KEY
+from common.sdk.storage import OBJECT_MISSING, BucketConfig
 from es_operator.api.versions import parse_versions
 from es_operator.backup.observation import ADMIN_MOUNT, TRUST_MOUNT, USER_MOUNT
 from es_operator.client.cluster import RequestFailed, Unreachable, connect

@@ -5,8 +5,20 @@ from __future__ import annotations
 import re
 
 from common.sdk import Failure
-from common.storage import failure
-from common.storage.transfer.s3_errors import STORAGE_FULL_PATTERN, STORAGE_FULL_REMEDY
+from common.sdk.storage import (
+    ACCESS_DENIED,
+    BUCKET_MISSING,
+    CREDENTIALS_MISSING,
+    ENCRYPTION_FAILED,
+    ENDPOINT_UNREACHABLE,
+    IDENTITY_REJECTED,
+    OBJECT_LOCKED,
+    STORAGE_ERROR,
+    STORAGE_FULL,
+    STORAGE_FULL_PATTERN,
+    STORAGE_FULL_REMEDY,
+    TOKEN_EXPIRED,
+)
 from es_operator.client.snapshots import PLUGIN_MISSING, REQUEST_REJECTED
 
 SNAPSHOT_FAILED = "SnapshotFailed"
@@ -17,9 +29,9 @@ _FROM_NODES = frozenset(
         PLUGIN_MISSING,
         SNAPSHOT_FAILED,
         SNAPSHOT_PARTIAL,
-        failure.ACCESS_DENIED,
-        failure.BUCKET_MISSING,
-        failure.ENDPOINT_UNREACHABLE,
+        ACCESS_DENIED,
+        BUCKET_MISSING,
+        ENDPOINT_UNREACHABLE,
     }
 )
 _BY_NODE = re.compile(r"_exception: |Exception\[|^Snapshot \S+ (lacks|ended as)")
@@ -32,90 +44,90 @@ _REMEDIES = (
         REQUEST_REJECTED,
         "Lift the block that the cluster's Writable condition names, and try again.",
     ),
-    (r"ContainerNotFound|specified container does not exist", failure.BUCKET_MISSING, "Create the container."),
+    (r"ContainerNotFound|specified container does not exist", BUCKET_MISSING, "Create the container."),
     (
         r"AuthenticationFailed|Authorization(Failure|PermissionMismatch)",
-        failure.ACCESS_DENIED,
+        ACCESS_DENIED,
         "Check the account key, give the SAS token the permissions rwdl, or give the nodes' identity the role Storage "
         "Blob Data Contributor.",
     ),
     (
         r"storage\.(objects|buckets)\.\w+ access",
-        failure.ACCESS_DENIED,
+        ACCESS_DENIED,
         "Give the service account or the nodes' ServiceAccount the role roles/storage.objectUser on the bucket, and "
         "storage.buckets.get.",
     ),
     (
         r"BlobImmutableDueTo|subject to bucket's retention policy|under active \S+ hold",
-        failure.OBJECT_LOCKED,
+        OBJECT_LOCKED,
         "Elasticsearch has to replace and delete files in its repository. Use a destination that is not immutable.",
     ),
     (
         r"(?s)/mnt/backups/.*No space left on device",
-        failure.STORAGE_FULL,
+        STORAGE_FULL,
         "The backup PVC is full; expand it, or lower the schedule's retention.",
     ),
     (
         r"(access_denied_exception|AccessDeniedException)\W+/mnt/backups/",
-        failure.ACCESS_DENIED,
+        ACCESS_DENIED,
         "Make the backup PVC writable for the nodes' user or group; NFS ignores fsGroup.",
     ),
     (
         r"PKIX path|unable to find valid certification path|No subject alternative|No name matching",
-        failure.ENDPOINT_UNREACHABLE,
+        ENDPOINT_UNREACHABLE,
         "The nodes do not trust the S3 server. Add its CA to the destination's Secret as ca.crt, and check the names "
         "in its certificate. Nodes that triad 0.1.0 started get the CA with the next change to their pod template.",
     ),
     (
         r"ExpiredToken|[Tt]oken (is |has )?expired",
-        failure.TOKEN_EXPIRED,
+        TOKEN_EXPIRED,
         "Renew the session token in the destination's Secret. With web identity, restart the node; Elasticsearch "
         "before 8.17.1 may fail to read a renewed token.",
     ),
     (
         r"Service: (Sts|AWSSecurityTokenService)",
-        failure.IDENTITY_REJECTED,
+        IDENTITY_REJECTED,
         "Check the role's ARN and the token's audience, and that the role trusts the nodes' ServiceAccount, which is "
         "spec.serviceAccountName.",
     ),
     (
         r"Unable to load (AWS )?credentials|Failed to (load credentials|connect to service endpoint|read token file)"
         r"|AWS_CONTAINER_CREDENTIALS_FULL_URI",
-        failure.CREDENTIALS_MISSING,
+        CREDENTIALS_MISSING,
         "The nodes have no credentials. Set destination.secretName, or give spec.serviceAccountName a role. IRSA needs "
         "Elasticsearch 8.0 or OpenSearch 2.1, and Pod Identity needs Elasticsearch 8.19 or 9.1, or OpenSearch 2.19.1.",
     ),
     (
         r"Unable to load region|AuthorizationHeaderMalformed",
-        failure.STORAGE_ERROR,
+        STORAGE_ERROR,
         "Set destination.region to the bucket's.",
     ),
     (
         r"(?i)required for Put (Object|Part) requests with Object Lock|MissingContentMD5",
-        failure.OBJECT_LOCKED,
+        OBJECT_LOCKED,
         "This version cannot write to a bucket with a default Object Lock retention. Use another bucket.",
     ),
     (
         r"(?i)(protected|forbidden) by object lock|WORM protected",
-        failure.OBJECT_LOCKED,
+        OBJECT_LOCKED,
         "Elasticsearch has to replace and delete files in its repository. Remove the lock, or use another bucket.",
     ),
     (
         r"KMS\.|kms:(GenerateDataKey|Decrypt)|KMS (key|is not configured)",
-        failure.ENCRYPTION_FAILED,
+        ENCRYPTION_FAILED,
         "Check that the KMS key exists and is enabled, and allow the nodes kms:GenerateDataKey and kms:Decrypt on it.",
     ),
-    (BUCKET_FULL, failure.STORAGE_FULL, f"The bucket is full; {STORAGE_FULL_REMEDY}."),
-    (r"NoSuchBucket|bucket does not exist", failure.BUCKET_MISSING, "Create the bucket."),
+    (BUCKET_FULL, STORAGE_FULL, f"The bucket is full; {STORAGE_FULL_REMEDY}."),
+    (r"NoSuchBucket|bucket does not exist", BUCKET_MISSING, "Create the bucket."),
     (
         r"InvalidAccessKeyId|SignatureDoesNotMatch|Access ?Denied|Status Code: 403",
-        failure.ACCESS_DENIED,
+        ACCESS_DENIED,
         "Check the keys in the destination's Secret or the nodes' role, their permissions, and the bucket policy. "
         "Ceph also answers 403 when a quota is exceeded.",
     ),
     (
         r"UnknownHostException|unknown_host_exception",
-        failure.ENDPOINT_UNREACHABLE,
+        ENDPOINT_UNREACHABLE,
         "Check destination.endpoint. Unless destination.pathStyle is true, the nodes put the bucket in the host name.",
     ),
     (

@@ -10,10 +10,9 @@ from collections.abc import Iterable
 from functools import partial
 from typing import NamedTuple
 
-from common.features.backups.programs.copying import Copier
 from common.sdk import Failure
-from common.storage.transfer.parallel import in_parallel
-from common.storage.transfer.storage import StoredObject
+from common.sdk.jobs import Copier
+from common.sdk.storage import StoredObject, in_parallel
 from es_operator.repositories.jobs import blobs
 from es_operator.repositories.jobs.blobs import Files, ShardSnapshot
 from es_operator.repositories.jobs.files import MAX_INDICES, Folder, RepositoryFiles, index_folder

@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Sequence
 
-from common.features.backups.coverage import in_scope
 from common.sdk import format_names
+from common.sdk.recovery import in_scope
 from es_operator.backup.jobs.coverage import CoveredSnapshot
 from es_operator.client.restore_target import read_inventory
 from es_operator.client.snapshots import SnapshotClient

@@ -12,11 +12,10 @@ from collections.abc import Collection, Mapping, Sequence
 
 from msgspec.structs import replace
 
-from common.features.backups.coverage import Piece
-from common.features.backups.lineage.model import Ancestry, Fork, encode_ancestry
-from common.features.backups.one_time.restore import SKIP_INITIAL_RESTORE
 from common.sdk import Failure, format_names, timestamp
-from common.text import epoch
+from common.sdk.backups import SKIP_INITIAL_RESTORE
+from common.sdk.recovery import Ancestry, Fork, Piece, encode_ancestry
+from common.sdk.resources import epoch
 from es_operator.backup.jobs.coverage import CoveredSnapshot, covered_snapshots, failed_indices
 from es_operator.backup.jobs.ownership import owner_of
 from es_operator.client.restore_target import (

@@ -16,7 +16,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from common.sdk import JsonDict, format_names
-from common.workload.manifests import decode_or_none
+from common.sdk.workload import decode_or_none
 from es_operator.backup.jobs.coverage import CoveredSnapshot
 from es_operator.client.definitions import NOUNS, Definitions, add_definitions, add_settings, read_definitions
 from es_operator.client.lifecycle import pause_lifecycle, stop_background_jobs

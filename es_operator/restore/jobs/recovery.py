@@ -9,7 +9,7 @@ import msgspec
 from msgspec import Struct
 
 from common.sdk import Failure
-from common.text import epoch
+from common.sdk.resources import epoch
 from es_operator.client.restore_target import read_inventory
 from es_operator.client.snapshots import SnapshotClient
 from es_operator.repositories.jobs.repository import retry_while_unreachable

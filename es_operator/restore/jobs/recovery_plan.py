@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
 
-from common.features.backups.coverage import Coverage, Part, Piece, assemble, in_scope
 from common.sdk import format_names, timestamp
+from common.sdk.recovery import Coverage, Part, Piece, assemble, in_scope
 from es_operator.backup.jobs.coverage import CoveredSnapshot, schedule_of, state_parts, unsaved_among, unsaved_patterns
 from es_operator.backup.jobs.ownership import owner_of
 from es_operator.client.snapshots import SnapshotInfo

@@ -8,8 +8,8 @@ from datetime import datetime
 import msgspec
 from msgspec import Struct
 
-from common.features.backups.programs.entrypoint import add_bucket_options, add_termination_log_option
-from common.storage.transfer.storage import BucketConfig
+from common.sdk.jobs import add_bucket_options, add_termination_log_option
+from common.sdk.storage import BucketConfig
 from es_operator.api.snapshots import ALL_FEATURE_STATES, NO_FEATURE_STATES
 from es_operator.repositories.jobs.repository import (
     CONNECT_TIMEOUT_SECONDS,

@@ -9,17 +9,18 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from common.features.backups.coverage import Coverage
-from common.features.backups.formats.listing import PARTIAL, StoredSnapshot
-from common.features.backups.lineage import store
-from common.features.backups.lineage.decision import decide_latest
-from common.features.backups.lineage.model import encode_ancestry
-from common.features.backups.lineage.store import OWNER_MARKER
-from common.features.backups.programs.entrypoint import request_from, run_restore_job
 from common.sdk import Failure, format_names
-from common.storage.backends import open_storage
-from common.storage.failure import ACCESS_DENIED, CREDENTIALS_MISSING, IDENTITY_REJECTED, PERMANENT_REASONS
-from common.storage.transfer.storage import Storage
+from common.sdk.jobs import PARTIAL, StoredSnapshot, request_from, run_restore_job
+from common.sdk.recovery import OWNER_MARKER, Coverage, decide_latest, encode_ancestry
+from common.sdk.recovery import read_inventory as read_bucket_inventory
+from common.sdk.storage import (
+    ACCESS_DENIED,
+    CREDENTIALS_MISSING,
+    IDENTITY_REJECTED,
+    PERMANENT_REASONS,
+    Storage,
+    open_storage,
+)
 from es_operator.backup.jobs.coverage import CoveredSnapshot, covered_snapshots
 from es_operator.backup.jobs.listing import SNAPSHOT_BLOB_PREFIX, stored_snapshots
 from es_operator.backup.jobs.ownership import has_own_access, is_own_folder, recorded_owner, successor_path
@@ -141,7 +142,7 @@ def with_sources(bucket: Storage, request: RestoreRequest, prefix: str) -> Resto
         return request if path is None else replace(request, base_path=path, sources=(SourceRepository(path),))
     if not found:
         return request
-    decision = decide_latest(store.read_inventory(bucket, prefix, found), request.cluster_id, request.closed_since)
+    decision = decide_latest(read_bucket_inventory(bucket, prefix, found), request.cluster_id, request.closed_since)
     if not decision.sources:
         return request
     others = (other.newest for other in decision.left_out)

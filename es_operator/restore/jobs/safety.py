@@ -8,7 +8,7 @@ from collections.abc import Collection
 from contextlib import suppress
 
 from common.sdk import Failure
-from common.storage.failure import PERMANENT_REASONS
+from common.sdk.storage import PERMANENT_REASONS
 from es_operator.api.s3_support import DESTINATION_UNSUPPORTED
 from es_operator.client.snapshots import SnapshotClient
 from es_operator.repositories.jobs.repository import (

@@ -9,8 +9,8 @@ from itertools import accumulate
 import msgspec
 from msgspec.structs import replace
 
-from common.features.backups.programs.entrypoint import bucket_config_of
 from common.sdk import Failure
+from common.sdk.jobs import bucket_config_of
 from es_operator.api.snapshots import NO_FEATURE_STATES
 from es_operator.api.versions import Version
 from es_operator.auth.observation import SECURITY_INDEX

@@ -13,35 +13,43 @@ import msgspec
 from aetcd import rpc
 from msgspec.structs import replace
 
-from common.features.backups.formats.manifest import MANIFEST_SUFFIX, Manifest, Owner
-from common.features.backups.lineage.model import Branch
-from common.features.backups.lineage.store import claim_prefix, record_branch
-from common.features.backups.programs.catalog import (
+from common.sdk import Failure, timestamp
+from common.sdk.jobs import (
+    MANIFEST_SUFFIX,
     Catalog,
-    expire_incomplete,
-    prune_and_list,
-    read_manifest_at,
-    verify_size,
-    write_manifest,
-)
-from common.features.backups.programs.cleanup import abort_uploads, as_warning, prune_if_full
-from common.features.backups.programs.entrypoint import (
+    Manifest,
+    Owner,
     UploadRequest,
+    abort_uploads,
+    as_warning,
+    expire_incomplete,
+    harmful_expiry,
     owner_from,
+    prune_and_list,
+    prune_if_full,
+    read_manifest_at,
     request_from,
     retry_failures,
     run_snapshot_job,
     snapshot_parser,
+    verify_size,
+    write_manifest,
 )
-from common.features.backups.programs.lifecycle import harmful_expiry
-from common.sdk import Failure, timestamp
-from common.storage import failure
-from common.storage.backends import open_storage
-from common.storage.failure import PERMANENT_REASONS, WRONG_CLUSTER
-from common.storage.runtime.termination import defer_sigterm
-from common.storage.streams.encryption import encrypt, key_suffix
-from common.storage.transfer.retry import while_waiting
-from common.storage.transfer.storage import PART_BYTES, STREAM_FOLDER, Storage, StoredObject
+from common.sdk.recovery import Branch, claim_prefix, record_branch
+from common.sdk.storage import (
+    PART_BYTES,
+    PERMANENT_REASONS,
+    PREFIX_TAKEN,
+    STREAM_FOLDER,
+    WRONG_CLUSTER,
+    Storage,
+    StoredObject,
+    defer_sigterm,
+    encrypt,
+    key_suffix,
+    open_storage,
+    while_waiting,
+)
 from etcd_operator.auth.observation import ROOT
 from etcd_operator.backup.jobs.guard import DEFAULT_QUOTA_BYTES, QuotaGuard
 from etcd_operator.backup.jobs.keys import belongs_to_series, is_scheduled_key, listing_prefix, snapshot_key
@@ -257,7 +265,7 @@ def _existing_manifest(bucket: Storage, key: str, owner: Owner) -> Manifest | No
         return None
     if not owner.is_same(found.owner):
         theirs = f"{found.owner} ({found.owner.uid})"
-        raise Failure(failure.PREFIX_TAKEN, f"{bucket.name}/{key} is a snapshot of {theirs}; use a different key")
+        raise Failure(PREFIX_TAKEN, f"{bucket.name}/{key} is a snapshot of {theirs}; use a different key")
     return found if found.key == key else None
 
 

@@ -11,14 +11,19 @@ from typing import BinaryIO
 
 from msgspec.structs import replace
 
-from common.features.backups.formats.listing import StoredSnapshot
-from common.features.backups.formats.report import Check
-from common.features.backups.programs.backups_program import BackupFormat, run_backups_program
-from common.features.backups.programs.copying import Copier, transfer_archive
-from common.features.backups.programs.list_program import ListRequest
-from common.features.backups.programs.verification import check_manifests, check_snapshots, checked_contents
-from common.storage.runtime.volume_errors import translate_volume_errors
-from common.storage.transfer.storage import Storage
+from common.sdk.jobs import (
+    BackupFormat,
+    Check,
+    Copier,
+    ListRequest,
+    StoredSnapshot,
+    check_manifests,
+    check_snapshots,
+    checked_contents,
+    run_backups_program,
+    transfer_archive,
+)
+from common.sdk.storage import Storage, translate_volume_errors
 from etcd_operator.backup.jobs.listing import read_snapshots
 from etcd_operator.backup.jobs.snapshot_file import VerifiedStream
 from etcd_operator.restore.jobs.replay.choose import ContinuousBackup

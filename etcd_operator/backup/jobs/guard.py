@@ -11,7 +11,7 @@ import time
 from collections.abc import Callable, Generator, Iterator
 
 from common.sdk import Failure
-from common.storage.failure import ENDPOINT_UNREACHABLE
+from common.sdk.storage import ENDPOINT_UNREACHABLE
 
 DEFAULT_QUOTA_BYTES = 2 << 30
 CHECK_SECONDS = 5.0

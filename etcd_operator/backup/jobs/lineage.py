@@ -8,15 +8,19 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from common.features.backups.formats.listing import RecoverableWindow, StoredSnapshot, describe_manifest
-from common.features.backups.formats.manifest import Manifest, Owner
-from common.features.backups.lineage.decision import decide_latest
-from common.features.backups.lineage.graph import Lineage
-from common.features.backups.lineage.messages import describe_source
-from common.features.backups.lineage.model import Ancestry, Branch, Fork, Inventory
-from common.features.backups.lineage.store import LINEAGE_FOLDER, read_inventory
-from common.features.backups.programs.catalog import Catalog
 from common.sdk import format_names, timestamp
+from common.sdk.jobs import Catalog, Manifest, Owner, RecoverableWindow, StoredSnapshot, describe_manifest
+from common.sdk.recovery import (
+    LINEAGE_FOLDER,
+    Ancestry,
+    Branch,
+    Fork,
+    Inventory,
+    Lineage,
+    decide_latest,
+    describe_source,
+    read_inventory,
+)
 from etcd_operator.stream.jobs.format.store import StreamStore
 from etcd_operator.stream.report import Promotion
 

@@ -8,26 +8,25 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from common.features.backups.formats.listing import (
+from common.sdk import timestamp
+from common.sdk.jobs import (
     COMPLETE,
+    HOLD_SUFFIX,
     LATEST,
+    MANIFEST_SUFFIX,
     Listing,
+    ListRequest,
     StoredSnapshot,
+    described_snapshots,
+    index_objects,
+    list_parser,
     newest_first,
+    request_from,
+    run_list_program,
     select_snapshot,
 )
-from common.features.backups.formats.manifest import MANIFEST_SUFFIX
-from common.features.backups.lineage.model import Inventory
-from common.features.backups.programs.catalog import HOLD_SUFFIX, index_objects
-from common.features.backups.programs.entrypoint import request_from
-from common.features.backups.programs.list_program import (
-    ListRequest,
-    described_snapshots,
-    list_parser,
-    run_list_program,
-)
-from common.sdk import timestamp
-from common.storage.transfer.storage import Storage, StoredObject
+from common.sdk.recovery import Inventory
+from common.sdk.storage import Storage, StoredObject
 from etcd_operator.backup.jobs.lineage import OtherBranches, other_branches, stream_inventory
 from etcd_operator.restore.jobs.replay.choose import preview_point
 from etcd_operator.restore.jobs.replay.target import Target, add_target_options, target_from

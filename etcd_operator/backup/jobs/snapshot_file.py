@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 
 from common.sdk import Failure
-from common.storage.failure import CHECKSUM_MISMATCH
+from common.sdk.storage import CHECKSUM_MISMATCH
 from etcd_operator.backup.jobs.background_hash import BackgroundSha256
 
 DIGEST_BYTES = 32

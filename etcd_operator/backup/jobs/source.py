@@ -11,8 +11,8 @@ import grpc  # type: ignore[import-untyped]
 from aetcd import rpc
 from msgspec import Struct
 
-from common.features.certificates.handshake_error import HandshakeError, describe_handshake_errors
 from common.sdk import Failure
+from common.sdk.certificates import HandshakeError, describe_handshake_errors
 from etcd_operator.auth.observation import ROOT
 from etcd_operator.backup.jobs.login import ETCD_REFUSED, BlockingLoginChannel, Login
 from etcd_operator.client.channel import BASE_CHANNEL_OPTIONS, HEALTH_KEY, is_denial

@@ -7,17 +7,21 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.cli.features.forecast import Edit
-from common.cli.preview.retention import newly_expired, retention_losses
-from common.control.spec import accepted_spec
-from common.control.verdict import HIBERNATION_REFUSED
-from common.engine.forecast.pause import paused_forecast
-from common.engine.forecast.result import DataLoss, Forecast, Restart
-from common.engine.forecast.wording import HIBERNATION_NOTE, TEMPLATE_CHANGES
-from common.features.backups.recovery.search import BackupSearch
-from common.features.hibernation.operations import hibernation_blocker
 from common.sdk import POD, CustomResource, Reason, Retention, World
-from common.workload.common_metadata import entries_of
+from common.sdk.control import HIBERNATION_REFUSED, accepted_fallback, is_paused, is_rejected, stored_spec
+from common.sdk.forecast import (
+    DataLoss,
+    Edit,
+    Forecast,
+    Restart,
+    newly_expired,
+    paused_forecast,
+    retention_losses,
+    wording,
+)
+from common.sdk.operations import hibernation_blocker
+from common.sdk.recovery import BackupSearch
+from common.sdk.workload import entries_of
 from etcd_operator.api import coreos_v1beta2_backup
 from etcd_operator.api.hub import spec_of
 from etcd_operator.api.v1_stream import streaming_schedules
@@ -82,7 +86,7 @@ def _live(edit: Edit) -> CustomResource | None:
 
 def _accepted(edit: Edit) -> CustomResource | None:
     live = _live(edit)
-    return None if live is None else edit.before.reading(edit.key, accepted_spec.accepted_fallback(live) or live)
+    return None if live is None else edit.before.reading(edit.key, accepted_fallback(live) or live)
 
 
 async def _effects(edit: Edit, resource: CustomResource, observed: Observation, before: Observation | None) -> Forecast:
@@ -143,7 +147,7 @@ def _hibernation(observed: Observation, blocker: Reason | None, earlier: Forecas
     if blocker is not None and blocker.code == HIBERNATION_REFUSED:
         return replace(earlier, blocked=blocker)
     pods = tuple(sorted({*earlier.added, *(pod.name for pod in observed.pods)}, reverse=True))
-    note = (HIBERNATION_NOTE,) if pods or blocker else ()
+    note = (wording.HIBERNATION_NOTE,) if pods or blocker else ()
     return replace(earlier, removed=pods, messages=tuple(dict.fromkeys((*earlier.messages, *note))), blocked=blocker)
 
 
@@ -159,7 +163,7 @@ def _standby(observed: Observation, before: Observation | None) -> Forecast:
         message = "The pods follow the primary's backup, and serve no clients until spec.standby.promote is set."
         edited = before is None or _pod_template(before) != _pod_template(observed) or ca_operation(observed)
         outdated = (pod.name for pod in observed.pods if pod.name in names and (edited or pod.outdated))
-        changes = replace(changes, restarts=tuple(Restart(pod, TEMPLATE_CHANGES, 1) for pod in outdated))
+        changes = replace(changes, restarts=tuple(Restart(pod, wording.TEMPLATE_CHANGES, 1) for pod in outdated))
         return changes if before is not None and observed.spec == before.spec else replace(changes, messages=(message,))
     waves = ("etcd starts on the standby's copy", "The restore containers are removed, one member at a time")
     return replace(
@@ -277,9 +281,7 @@ def _unknown(observed: Observation, live: CustomResource | None, report: reporte
         yield "Kubernetes has not yet compared the pods with the StatefulSet's latest template. Plan again."
     if live is None:
         yield "The running pods belong to an earlier resource, whose spec is not known. They restart if it differed."
-    elif (accepted_spec.is_paused(live) or accepted_spec.is_rejected(live, None)) and not accepted_spec.stored_spec(
-        live
-    ):
+    elif (is_paused(live) or is_rejected(live, None)) and not stored_spec(live):
         yield "The live spec is paused or rejected, and the one in effect was not recorded. More pods may restart."
     if not observed.has_quorum and not report.conditions and any(pod.ready for pod in observed.pods):
         yield "The members could not be queried, and the status does not describe them."

@@ -4,10 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.engine.forecast.result import Forecast
-from common.features.backups.lineage.decision import Action
-from common.features.backups.recovery.rules import await_choice, await_search
-from common.features.backups.recovery.search import OPTIONAL_RESTORE_NOTE
+from common.sdk.forecast import Forecast
+from common.sdk.recovery import OPTIONAL_RESTORE_NOTE, Action, await_choice, await_search
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.restore.first_data import ETCD, awaits_restore, lineage_decides, origin_is_unspecified
 

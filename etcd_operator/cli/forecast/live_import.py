@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.engine.forecast.result import DataLoss, Forecast, Restart
 from common.sdk import POD, PVC
+from common.sdk.forecast import DataLoss, Forecast, Restart
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.api.versions import parse_version
 from etcd_operator.cluster.observation import Observation

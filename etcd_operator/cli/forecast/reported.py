@@ -8,8 +8,7 @@ import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.features.certificates.calls import simulated_ca
-from common.features.certificates.secret_annotations import ROTATE_CA
+from common.sdk.certificates import ROTATE_CA, simulated_ca
 from etcd_operator.api.v1 import EtcdMember
 from etcd_operator.api.versions import parse_version
 from etcd_operator.cluster.observation import Observation

@@ -6,11 +6,8 @@ from functools import partial
 
 from msgspec.structs import replace
 
-from common.cli.features.forecast import Edit
-from common.cli.features.resizes import predict_resizes, with_resizes
-from common.engine.forecast.result import Forecast
-from common.engine.forecast.templates import Templates
-from common.features.resize.observation import Resizes
+from common.sdk.forecast import Edit, Forecast, Templates, predict_resizes, with_resizes
+from common.sdk.resize import Resizes
 from etcd_operator.cli.forecast.simulation import predict
 from etcd_operator.cli.forecast.templates import deployed_template
 from etcd_operator.cluster.observation import Observation

@@ -7,17 +7,23 @@ from typing import override
 
 from msgspec.structs import asdict, replace
 
-from common.engine.forecast import wording
-from common.engine.forecast.effects import Effects
-from common.engine.forecast.kubernetes import Kubernetes
-from common.engine.forecast.loop import simulate
-from common.engine.forecast.objects import SimulatedPod, SimulatedPvc, SimulatedStatefulSet, pvc_template
-from common.engine.forecast.result import DataLoss, Forecast
-from common.engine.forecast.simulation import Simulation
-from common.engine.forecast.templates import Templates
-from common.features.certificates.secret_annotations import REMOVE_PREVIOUS_CA
 from common.sdk import CONFIG_MAP, POD, Call, Manifest, ObservedPVC, OperationType, Plan, Reason
-from common.workload.volume_spec import VolumeSpec
+from common.sdk.certificates import REMOVE_PREVIOUS_CA
+from common.sdk.forecast import (
+    DataLoss,
+    Effects,
+    Forecast,
+    Kubernetes,
+    SimulatedPod,
+    SimulatedPvc,
+    SimulatedStatefulSet,
+    Simulation,
+    Templates,
+    pvc_template,
+    simulate,
+    wording,
+)
+from common.sdk.volumes import VolumeSpec
 from etcd_operator.analyze import analyze
 from etcd_operator.api.v1 import Defragmentation
 from etcd_operator.cli.forecast import members

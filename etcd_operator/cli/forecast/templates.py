@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import msgspec
 
-from common.engine.forecast.templates import Template, Templates
-from common.kube.revisions import read_revisions
 from common.sdk import POD, STATEFUL_SET, World
+from common.sdk.forecast import Template, Templates
+from common.sdk.kube import read_revisions
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.tls.objects import TRUST_ANNOTATION
 from etcd_operator.workload.objects import ClusterObjects

@@ -9,13 +9,11 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from common.features.backups.lineage.store import hand_over_prefix
-from common.features.backups.programs.catalog import Catalog, hold_snapshot
-from common.features.backups.programs.entrypoint import owner_from
 from common.sdk import Failure
-from common.storage.failure import PERMANENT_REASONS
-from common.storage.transfer.storage import Storage
-from common.text import epoch
+from common.sdk.jobs import Catalog, hold_snapshot, owner_from
+from common.sdk.recovery import hand_over_prefix
+from common.sdk.resources import epoch
+from common.sdk.storage import PERMANENT_REASONS, Storage
 from etcd_operator.backup.jobs.lineage import OtherBranches, ancestry_of, other_branches
 from etcd_operator.restore.jobs.replay.target import Target, target_from
 from etcd_operator.restore.jobs.replay.timelines import may_be_ahead_of_snapshots

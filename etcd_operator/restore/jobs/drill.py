@@ -7,11 +7,9 @@ from pathlib import Path
 
 import msgspec
 
-from common.features.backups.programs.catalog import Catalog
 from common.sdk import Failure
-from common.storage.failure import CHECKSUM_MISMATCH
-from common.storage.runtime.volume_errors import remove_path, translate_volume_errors
-from common.storage.transfer.storage import Storage
+from common.sdk.jobs import Catalog
+from common.sdk.storage import CHECKSUM_MISMATCH, Storage, remove_path, translate_volume_errors
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.auth.observation import ROOT
 from etcd_operator.backup.jobs.login import Login

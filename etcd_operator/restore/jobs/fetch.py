@@ -18,9 +18,7 @@ from pathlib import Path
 from msgspec import Struct
 
 from common.sdk import Failure
-from common.storage.backends import open_storage
-from common.storage.runtime.volume_errors import remove_path, translate_volume_errors
-from common.storage.transfer.storage import BucketConfig
+from common.sdk.storage import BucketConfig, open_storage, remove_path, translate_volume_errors
 from etcd_operator.restore.jobs.volume import MemberDataDir, download_verified
 from etcd_operator.restore.result import RESTORE_NOT_PENDING, VOLUME_TOO_SMALL, Replay
 

@@ -8,17 +8,15 @@ from pathlib import Path
 
 import msgspec
 
-from common.features.backups.lineage.model import Branch
-from common.features.backups.programs.entrypoint import (
-    add_bucket_options,
-    add_termination_log_option,
-    bucket_config_from,
-    run_restore_job,
+from common.sdk.jobs import add_bucket_options, add_termination_log_option, bucket_config_from, run_restore_job
+from common.sdk.recovery import Branch
+from common.sdk.storage import (
+    CHECKSUM_MISMATCH,
+    INTERACTIVE_SECONDS,
+    PERMANENT_REASONS,
+    open_storage,
+    translate_volume_errors,
 )
-from common.storage.backends import open_storage
-from common.storage.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS
-from common.storage.runtime.volume_errors import translate_volume_errors
-from common.storage.transfer.retry import INTERACTIVE_SECONDS
 from etcd_operator.restore.auth_reset import AuthReset
 from etcd_operator.restore.jobs.replay.target import add_target_options
 from etcd_operator.restore.jobs.volume import MemberDataDir, back_up_data, mark_rebuilt, remove_old_data
@@ -169,7 +167,7 @@ def _swap(options: argparse.Namespace) -> RestoreResult:
 
 
 def _notify(options: argparse.Namespace) -> RestoreResult:
-    from common.features.backups.lineage.store import record_branch
+    from common.sdk.recovery import record_branch
     from etcd_operator.stream.jobs.format.store import StreamStore
 
     store = StreamStore(open_storage(bucket_config_from(options), INTERACTIVE_SECONDS), options.prefix)

@@ -8,12 +8,9 @@ from collections.abc import Iterable
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.features.backups.formats.manifest import MANIFEST_SUFFIX, Manifest
-from common.features.backups.formats.result import shorten
-from common.features.backups.programs.catalog import Catalog, read_manifest_at
 from common.sdk import Failure
-from common.storage import failure
-from common.storage.transfer.storage import Storage
+from common.sdk.jobs import MANIFEST_SUFFIX, Catalog, Manifest, read_manifest_at, shorten
+from common.sdk.storage import CHECKSUM_MISMATCH, Storage
 from etcd_operator.api.versions import parse_version
 from etcd_operator.backup.jobs.snapshot_file import VerifiedStream, read_revision
 from etcd_operator.restore.result import (
@@ -67,7 +64,7 @@ def verify_snapshot(bucket: Storage, key: str, manifest: Manifest | None, versio
     if manifest is not None and (checked.sha256, stored := bucket.size(key)) != (manifest.sha256, manifest.size):
         sizes = f"{stored} bytes, {manifest.size} in {key}{MANIFEST_SUFFIX}"
         message = f"{bucket.name}/{key} does not match its manifest ({sizes}); select another snapshot by its key"
-        raise Failure(failure.CHECKSUM_MISMATCH, message)
+        raise Failure(CHECKSUM_MISMATCH, message)
     return SelectedSnapshot(
         bucket=bucket.name,
         key=key,

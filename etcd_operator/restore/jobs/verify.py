@@ -12,8 +12,8 @@ import grpc  # type: ignore[import-untyped]
 from aetcd import rpc
 from msgspec import Struct
 
-from common.limits.metrics import parse_samples, parse_values
 from common.sdk import Failure
+from common.sdk.kube import parse_samples, parse_values
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.backup.jobs.login import BlockingLoginChannel, Login
 from etcd_operator.client.channel import BASE_CHANNEL_OPTIONS, EMPTY_USER_ERROR

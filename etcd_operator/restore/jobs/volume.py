@@ -19,9 +19,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from common.sdk import Failure
-from common.storage import failure
-from common.storage.runtime.volume_errors import fsync_path, remove_path
-from common.storage.transfer.storage import Storage
+from common.sdk.storage import CHECKSUM_MISMATCH, Storage, fsync_path, remove_path
 from etcd_operator.backup.jobs.background_hash import BackgroundSha256
 
 DATA_FOLDER = "data"
@@ -177,7 +175,7 @@ def download_verified(
         size = part.stat().st_size
         remove_path(part)
         message = f"{bucket.name}/{key} has changed since it was selected"
-        raise Failure(failure.CHECKSUM_MISMATCH, f"{message}: {size} bytes, SHA-256 {found}")
+        raise Failure(CHECKSUM_MISMATCH, f"{message}: {size} bytes, SHA-256 {found}")
     part.rename(file)
 
 

@@ -12,16 +12,17 @@ from pathlib import Path
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.features.backups.formats.result import shorten
-from common.features.backups.lineage.model import Ancestry, Fork
-from common.features.backups.recovery.search import DIVERGED
 from common.sdk import Failure
-from common.storage.backends import open_storage
-from common.storage.failure import KEY_MISSING
-from common.storage.runtime.mounted_secret import MountedSecret
-from common.storage.runtime.volume_errors import translate_volume_errors
-from common.storage.transfer.retry import PROMPT_SECONDS
-from common.storage.transfer.storage import BucketConfig
+from common.sdk.jobs import shorten
+from common.sdk.recovery import DIVERGED, Ancestry, Fork
+from common.sdk.storage import (
+    KEY_MISSING,
+    PROMPT_SECONDS,
+    BucketConfig,
+    MountedSecret,
+    open_storage,
+    translate_volume_errors,
+)
 from etcd_operator.backup.jobs.lineage import ancestry_of, may_be_test
 from etcd_operator.restore.jobs.replay.target import format_time
 from etcd_operator.restore.jobs.select import version_conflict

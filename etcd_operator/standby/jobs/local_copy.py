@@ -19,8 +19,7 @@ from aetcd import rpc
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.storage.runtime.volume_errors import fsync_path, remove_path
-from common.storage.transfer.storage import Storage
+from common.sdk.storage import Storage, fsync_path, remove_path
 from etcd_operator.backup.jobs.snapshot_file import BoltReader, Element, translate_format_errors
 from etcd_operator.restore.jobs.replay.database import history_of, is_tombstone, last_changes, lease_ttls
 from etcd_operator.restore.jobs.volume import STANDBY_FOLDER, download_verified, write_file

@@ -12,8 +12,8 @@ from typing import NoReturn
 
 import msgspec
 
-from common.control.process.logs import configure_logging
-from common.features.backups.programs.entrypoint import add_bucket_options, bucket_config_from
+from common.sdk.control import configure_logging
+from common.sdk.jobs import add_bucket_options, bucket_config_from
 from etcd_operator.api.ports import METRICS_PORT
 from etcd_operator.standby.jobs.follower import Follower
 from etcd_operator.standby.observation import FRESH_PATH

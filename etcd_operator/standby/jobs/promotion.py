@@ -13,9 +13,7 @@ from collections.abc import Callable
 from itertools import takewhile
 
 from common.sdk import Failure
-from common.storage.failure import OBJECT_MISSING
-from common.storage.runtime.volume_errors import fsync_path, remove_path
-from common.storage.transfer.storage import Storage
+from common.sdk.storage import OBJECT_MISSING, Storage, fsync_path, remove_path
 from etcd_operator.backup.jobs.snapshot_file import COMPACT_REVISION_KEYS, BoltReader, translate_format_errors
 from etcd_operator.restore.jobs.replay.bolt_writer import write_snapshot
 from etcd_operator.restore.jobs.replay.database import lease_bucket, main_revision, revision_key

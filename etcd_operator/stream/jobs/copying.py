@@ -8,13 +8,10 @@ from collections.abc import Iterator, Sequence
 import msgspec
 from msgspec.structs import replace
 
-from common.features.backups.formats.report import Check
-from common.features.backups.programs.copying import VERIFIED_EARLIER, Copier
-from common.features.backups.programs.verification import failed_check
 from common.sdk import Failure
-from common.storage.transfer.parallel import in_parallel
-from common.storage.transfer.storage import STREAM_FOLDER
-from common.text import epoch
+from common.sdk.jobs import VERIFIED_EARLIER, Check, Copier, failed_check
+from common.sdk.resources import epoch
+from common.sdk.storage import STREAM_FOLDER, in_parallel
 from etcd_operator.restore.jobs.replay.target import format_time
 from etcd_operator.stream.jobs.format.chain import ChainBroken, Start, read_revisions
 from etcd_operator.stream.jobs.format.store import (

@@ -10,8 +10,7 @@ from functools import partial
 from pathlib import Path
 
 from common.sdk import Failure
-from common.storage.runtime.volume_errors import remove_path
-from common.storage.streams.tar import TarEntry, tar_stream
+from common.sdk.storage import TarEntry, remove_path, tar_stream
 from prom_operator.backup.jobs.tsdb import BLOCK_FILE, CHANGED, LOG_FILE, NOT_BLOCKS, BlockMeta, decode_meta
 
 CHUNK_BYTES = 1 << 20

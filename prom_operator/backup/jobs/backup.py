@@ -13,27 +13,32 @@ from typing import Literal, get_args
 
 import msgspec
 
-from common.features.backups.coverage import LOG_DAMAGED
-from common.features.backups.formats.manifest import Manifest
-from common.features.backups.formats.result import encode_with_newest, shorten
-from common.features.backups.programs.catalog import add_snapshot, upload_object
-from common.features.backups.programs.entrypoint import (
+from common.sdk import Failure, format_names
+from common.sdk.jobs import (
     MAX_MESSAGE_LENGTH,
+    Manifest,
     UploadRequest,
+    add_snapshot,
     bucket_config_from,
+    encode_with_newest,
+    harmful_expiry,
     owner_from,
     request_from,
     retry_failures,
     run_snapshot_job,
+    shorten,
     snapshot_parser,
+    upload_object,
 )
-from common.features.backups.programs.lifecycle import harmful_expiry
-from common.sdk import Failure, format_names
-from common.storage.backends import open_storage
-from common.storage.failure import PERMANENT_REASONS, STORAGE_FULL
-from common.storage.runtime.volume_errors import translate_volume_errors
-from common.storage.transfer.retry import while_waiting
-from common.storage.transfer.storage import Storage
+from common.sdk.recovery import LOG_DAMAGED
+from common.sdk.storage import (
+    PERMANENT_REASONS,
+    STORAGE_FULL,
+    Storage,
+    open_storage,
+    translate_volume_errors,
+    while_waiting,
+)
 from prom_operator.backup.job_results import SnapshotResult, summarize
 from prom_operator.backup.jobs.archive import pack_files
 from prom_operator.backup.jobs.blocks.collect import collect_blocks, expire_abandoned

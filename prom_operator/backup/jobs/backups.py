@@ -6,16 +6,22 @@ import time
 from collections.abc import Iterable, Iterator, Sequence
 from functools import partial
 
-from common.features.backups.formats.listing import COMPLETE, StoredSnapshot
-from common.features.backups.formats.manifest import Manifest
-from common.features.backups.formats.report import Check
-from common.features.backups.programs.backups_program import BackupFormat, run_backups_program
-from common.features.backups.programs.copying import Copier, transfer_archive
-from common.features.backups.programs.list_program import ListRequest
-from common.features.backups.programs.verification import check_manifests, check_snapshots, checked_contents
 from common.sdk import Failure
-from common.storage.failure import OBJECT_MISSING
-from common.storage.transfer.storage import Storage
+from common.sdk.jobs import (
+    COMPLETE,
+    BackupFormat,
+    Check,
+    Copier,
+    ListRequest,
+    Manifest,
+    StoredSnapshot,
+    check_manifests,
+    check_snapshots,
+    checked_contents,
+    run_backups_program,
+    transfer_archive,
+)
+from common.sdk.storage import OBJECT_MISSING, Storage
 from prom_operator.backup.jobs.blocks.collect import collect_blocks, expire_abandoned
 from prom_operator.backup.jobs.blocks.copy import BlockCopy
 from prom_operator.backup.jobs.blocks.index import is_incremental

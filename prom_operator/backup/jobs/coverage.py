@@ -8,8 +8,8 @@ from itertools import pairwise
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.features.backups.coverage import Coverage, Part, TimeRange, merge_ranges
-from common.features.backups.formats.listing import StoredSnapshot
+from common.sdk.jobs import StoredSnapshot
+from common.sdk.recovery import Coverage, Part, TimeRange, merge_ranges
 from prom_operator.backup.jobs.tsdb import BlockMeta
 from prom_operator.client.replica import PrometheusClient
 from prom_operator.config.syntax import duration_ms

@@ -8,28 +8,23 @@ from functools import partial
 
 import msgspec
 
-from common.features.backups.formats.listing import (
+from common.sdk import Failure
+from common.sdk.jobs import (
     COMPLETE,
     CORRUPT,
     LATEST,
+    ListRequest,
     StoredSnapshot,
+    described_snapshots,
+    index_objects,
+    list_parser,
     newest_first,
+    run_list_program,
     select_snapshot,
 )
-from common.features.backups.lineage.decision import decide_latest
-from common.features.backups.lineage.store import read_inventory
-from common.features.backups.programs.catalog import index_objects
-from common.features.backups.programs.list_program import (
-    ListRequest,
-    described_snapshots,
-    list_parser,
-    run_list_program,
-)
-from common.sdk import Failure
-from common.storage.failure import CHECKSUM_MISMATCH, OBJECT_ARCHIVED, OBJECT_MISSING
-from common.storage.transfer.parallel import in_parallel
-from common.storage.transfer.storage import Storage
-from common.text import epoch
+from common.sdk.recovery import decide_latest, read_inventory
+from common.sdk.resources import epoch
+from common.sdk.storage import CHECKSUM_MISMATCH, OBJECT_ARCHIVED, OBJECT_MISSING, Storage, in_parallel
 from prom_operator.backup.jobs.blocks.index import decode_index, is_incremental
 from prom_operator.backup.jobs.blocks.store import BlockStore, folder_of
 from prom_operator.backup.jobs.coverage import shard_count, with_derived_horizons

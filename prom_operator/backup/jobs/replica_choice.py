@@ -16,9 +16,9 @@ from pathlib import Path
 
 import msgspec
 
-from common.control.process.logs import configure_logging
-from common.features.backups.programs.entrypoint import EXIT_PERMANENT, retry_failures
 from common.sdk import Failure
+from common.sdk.control import configure_logging
+from common.sdk.jobs import EXIT_PERMANENT, retry_failures
 from prom_operator.backup.referral import FULLER_REPLICA, Referral
 from prom_operator.client.replica import PrometheusClient
 

@@ -14,11 +14,10 @@ import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.features.backups.formats.manifest import Owner
-from common.features.backups.lineage.store import OWNER_MARKER, read_owner
 from common.sdk import Failure
-from common.storage.failure import OBJECT_MISSING, Ignoring
-from common.storage.transfer.storage import Storage
+from common.sdk.jobs import Owner
+from common.sdk.recovery import OWNER_MARKER, read_owner
+from common.sdk.storage import OBJECT_MISSING, Ignoring, Storage
 
 log = logging.getLogger(__name__)
 

@@ -17,8 +17,7 @@ import msgspec
 from msgspec import Struct
 
 from common.sdk import Failure
-from common.storage.failure import OBJECT_ARCHIVED, OBJECT_MISSING, Ignoring
-from common.storage.transfer.storage import Storage
+from common.sdk.storage import OBJECT_ARCHIVED, OBJECT_MISSING, Ignoring, Storage
 from prom_operator.backup.jobs.capture import capture
 from prom_operator.backup.jobs.coverage import History
 from prom_operator.backup.jobs.earlier_formats import history_on_volume, id_on_volume

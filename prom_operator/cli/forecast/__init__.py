@@ -12,19 +12,6 @@ from contextlib import suppress
 
 from msgspec.structs import replace
 
-from common.cli.features.forecast import Edit
-from common.cli.preview.retention import retention_losses
-from common.control.spec import accepted_spec
-from common.control.verdict import HIBERNATION_REFUSED, MAINTENANCE_PENDING
-from common.engine.forecast.pause import paused_forecast
-from common.engine.forecast.result import Forecast
-from common.features.backups.recovery.search import OPTIONAL_RESTORE_NOTE
-from common.features.hibernation.operations import hibernation_blocker
-from common.kube.lookup import LookupForbidden
-from common.kube.resource import NAMESPACE
-from common.operations.gate import CLOSED_WINDOW
-from common.operations.observe import observe_operations
-from common.operations.report import OPERATION_WAITS
 from common.sdk import (
     CONFIG_MAP,
     POD,
@@ -38,6 +25,18 @@ from common.sdk import (
     Refused,
     World,
 )
+from common.sdk.control import (
+    HIBERNATION_REFUSED,
+    MAINTENANCE_PENDING,
+    accepted_fallback,
+    is_paused,
+    is_rejected,
+    stored_spec,
+)
+from common.sdk.forecast import Edit, Forecast, paused_forecast, retention_losses
+from common.sdk.kube import NAMESPACE, LookupForbidden
+from common.sdk.operations import CLOSED_WINDOW, OPERATION_WAITS, hibernation_blocker, observe_operations
+from common.sdk.recovery import OPTIONAL_RESTORE_NOTE
 from prom_operator.api import v1_snapshot
 from prom_operator.cli.forecast.desired import (
     BUILDERS,
@@ -213,12 +212,12 @@ async def _baseline(edit: Edit) -> Desired | None:
     live = edit.before.custom[edit.key.kind].get(edit.key.namespace, edit.key.name)
     if live is None:
         return None
-    if accepted_spec.is_paused(live) or accepted_spec.is_rejected(live, None):
-        if not accepted_spec.stored_spec(live):
+    if is_paused(live) or is_rejected(live, None):
+        if not stored_spec(live):
             return None
-        live = accepted_spec.accepted_fallback(live) or live
+        live = accepted_fallback(live) or live
     elif _is_waiting(live):
-        live = accepted_spec.accepted_fallback(live) or live
+        live = accepted_fallback(live) or live
     else:
         live = edit.before.hold.in_effect(edit.key, live)
     if live.spec is None:

@@ -7,9 +7,9 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.cli.units import format_size
-from common.engine.forecast.result import DataLoss
 from common.sdk import Apply, Delete, JsonMapping
+from common.sdk.cli import format_size
+from common.sdk.forecast import DataLoss
 from prom_operator.api.thanos_ruler import ThanosRulerSpec
 from prom_operator.cli.forecast.desired import Desired
 from prom_operator.config.prometheus.retention import BINARY_DEFAULT_RETENTION, DEFAULT_RETENTION

@@ -12,14 +12,12 @@ from dataclasses import dataclass, field
 import msgspec
 from msgspec.structs import replace
 
-from common.cli.units import format_duration
-from common.engine.forecast import wording
-from common.engine.forecast.result import DataLoss, Forecast, Restart
-from common.features.volumes.moves import planned_moves
-from common.operations.gate import CLOSED_WINDOW
-from common.operations.report import OPERATION_WAITS
 from common.sdk import POD, PVC, JsonDict, Manifest, PersistentVolumeClaim, Pod, Reason, StatefulSet
-from common.workload.pod_template import as_mapping
+from common.sdk.cli import format_duration
+from common.sdk.forecast import DataLoss, Forecast, Restart, wording
+from common.sdk.operations import CLOSED_WINDOW, OPERATION_WAITS
+from common.sdk.volumes import planned_moves
+from common.sdk.workload import as_mapping
 from prom_operator.cli.forecast.desired import Desired, keeps_adopted_pods
 from prom_operator.server import names
 from prom_operator.server.full_disks.rollouts import full_stateful_sets, must_keep_pods, rollout_blocker

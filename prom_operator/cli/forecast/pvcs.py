@@ -4,15 +4,9 @@ from __future__ import annotations
 
 from typing import override
 
-from common.engine.forecast.effects import Effects
-from common.engine.forecast.kubernetes import Kubernetes
-from common.engine.forecast.loop import simulate
-from common.engine.forecast.objects import SimulatedPvc
-from common.engine.forecast.result import Forecast
-from common.engine.forecast.simulation import Simulation
-from common.engine.forecast.templates import Templates
-from common.features.volumes.rules import update_pvcs
 from common.sdk import ObservedPVC, Plan
+from common.sdk.forecast import Effects, Forecast, Kubernetes, SimulatedPvc, Simulation, Templates, simulate
+from common.sdk.volumes import update_pvcs
 from prom_operator.server.observation import Workload
 from prom_operator.server.volumes.usage import volumes
 

@@ -10,10 +10,17 @@ from functools import cached_property
 
 from msgspec.structs import replace
 
-from common.cli.doctor.findings import Finding, join_first
-from common.cli.doctor.operators import deployment_name, installations
-from common.cli.doctor.survey import Namespace, Survey, Unreadable, guarded
-from common.cli.features.cluster import Cluster
+from common.sdk.cli import Cluster
+from common.sdk.doctor import (
+    Finding,
+    Namespace,
+    Survey,
+    Unreadable,
+    deployment_name,
+    guarded,
+    installations,
+    join_first,
+)
 from prom_operator.api.v1 import KIND
 from prom_operator.cli import APPLICATION
 from prom_operator.cli.monitoring.gaps import gaps

@@ -5,11 +5,10 @@ from __future__ import annotations
 import shlex
 from collections.abc import Iterator
 
-from common.cli.doctor.findings import Finding
-from common.cli.features.cluster import Cluster
-from common.cli.features.values import value
-from common.kube.resource import NAMESPACE
 from common.sdk import CustomResource
+from common.sdk.cli import Cluster, value
+from common.sdk.doctor import Finding
+from common.sdk.kube import NAMESPACE
 from prom_operator.api.shared import LabelSelector
 from prom_operator.cli.monitoring.needs import Need, endpoints_of
 from prom_operator.cli.monitoring.server import MONITORING, Server

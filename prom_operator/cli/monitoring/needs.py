@@ -7,14 +7,11 @@ from dataclasses import dataclass
 from functools import cache, cached_property
 from typing import TYPE_CHECKING
 
-from common.cli.doctor.operators import Installation
-from common.cli.doctor.profile import profile_of
-from common.cli.doctor.survey import Namespace, Survey, all_containers, name_of, owns
-from common.cli.features.cluster import Cluster
-from common.cli.features.values import mappings, value
-from common.kube import resource as kinds
-from common.resources.decode import decode
-from common.sdk import CustomResource, Kind
+from common.sdk import SERVICE, STATEFUL_SET, CustomResource, Kind
+from common.sdk.cli import Cluster, mappings, value
+from common.sdk.doctor import Installation, Namespace, Survey, all_containers, name_of, owns, profile_of
+from common.sdk.kube import DEPLOYMENT
+from common.sdk.resources import decode
 from prom_operator.api.monitors import (
     POD_MONITOR_KIND,
     SERVICE_MONITOR_KIND,
@@ -27,7 +24,7 @@ from prom_operator.config.prometheus.kubernetes_sd import requested_namespaces
 from prom_operator.server.selection.selectors import matches
 
 if TYPE_CHECKING:
-    from common.cli.api import Object
+    from common.sdk.cli import Object
 
 SHARED_RULES = ("triad-operators", "triad-resources")
 """The shipped PrometheusRules that apply to every application."""
@@ -66,7 +63,7 @@ class Catalog:
         alerts = profile_of(cluster.application).alerts
         if alerts.generates_monitors:
             yield from self._generated(namespace, cluster)
-        for workload in (*namespace.owned(kinds.STATEFUL_SET), *namespace.owned(kinds.DEPLOYMENT)):
+        for workload in (*namespace.owned(STATEFUL_SET), *namespace.owned(DEPLOYMENT)):
             if owns(cluster, workload) and not _pod_labels(workload).items().isdisjoint(alerts.scraped_pods):
                 yield self._scraping(workload, honors_labels=False)
         yield self._scraping(operator.deployment, honors_labels=operator.namespace != cluster.namespace)
@@ -115,7 +112,7 @@ class Catalog:
             if _scrapes(monitor.spec, labels, ports):
                 yield monitor
         namespace = workload["metadata"]["namespace"]
-        for service in self._survey.by_namespace(kinds.SERVICE, namespace).get(namespace, ()):
+        for service in self._survey.by_namespace(SERVICE, namespace).get(namespace, ()):
             selector = value(service, dict, "spec", "selector")
             if selector and selector.items() <= labels.items():
                 own = value(service, dict, "metadata", "labels")

@@ -9,15 +9,20 @@ from collections.abc import Iterator
 from functools import cache, cached_property
 from typing import TYPE_CHECKING
 
-from common.cli.connection.resource import resource_in_effect
-from common.cli.doctor.findings import Check, Finding
-from common.cli.doctor.permissions import Account, Permission, denied_permissions, describe_permissions, describe_scope
-from common.cli.doctor.survey import Survey, Unreadable
-from common.cli.errors import CommandError
-from common.cli.features.cluster import Cluster
-from common.cli.features.values import mappings, value
-from common.kube import resource as kinds
-from common.sdk import CustomResource, Version
+from common.sdk import CONFIG_MAP, POD, STATEFUL_SET, CustomResource, Version
+from common.sdk.cli import Cluster, CommandError, mappings, resource_in_effect, value
+from common.sdk.doctor import (
+    Account,
+    Check,
+    Finding,
+    Permission,
+    Survey,
+    Unreadable,
+    denied_permissions,
+    describe_permissions,
+    describe_scope,
+)
+from common.sdk.kube import ENDPOINT_SLICE
 from prom_operator.api.v1 import KIND, PrometheusSpec
 from prom_operator.cli.discovery import configurations, discovery_permissions
 from prom_operator.config.prometheus.compat import NEWEST_KNOWN
@@ -25,7 +30,7 @@ from prom_operator.config.prometheus.context import PrometheusContext
 from prom_operator.server.names import RULES_LABEL
 
 if TYPE_CHECKING:
-    from common.cli.api import Object
+    from common.sdk.cli import Object
 
 MONITORING = Check("Monitoring")
 _SERVICE_NAME = "kubernetes.io/service-name"
@@ -63,7 +68,7 @@ class Server:
     def has_rule_file(self, rule: CustomResource) -> bool:
         """Whether its ConfigMaps have the file of a PrometheusRule."""
         namespace = self.cluster.namespace
-        listed = self.survey.by_namespace(kinds.CONFIG_MAP, namespace, f"{RULES_LABEL}={self.cluster.name}")
+        listed = self.survey.by_namespace(CONFIG_MAP, namespace, f"{RULES_LABEL}={self.cluster.name}")
         return any(rule.metadata.uid in file for found in listed.get(namespace, ()) for file in found.get("data", ()))
 
     def discovery_gaps(self, config: object) -> Iterator[Finding]:
@@ -83,7 +88,7 @@ class Server:
             yield MONITORING.warning(f"{self} has no ready pod", why if self.spec.replicas else "Raise spec.replicas.")
         elif verdict["state"] not in ("Ready", "Progressing"):
             yield MONITORING.warning(f"{self} is {verdict['state']}: {verdict['blockers'][0]['reason']}", why)
-        elif kinds.POD.qualified_name in verdict["forbidden"]:
+        elif POD.qualified_name in verdict["forbidden"]:
             raise Unreadable(f"You may not list the pods of {self}")
         if any(warning["reason"] == "ReloadFailed" for warning in verdict["warnings"]):
             remedy = f"Run `triad status {self.cluster.argument}`."
@@ -118,7 +123,7 @@ class Server:
             )
 
     def _has_endpoint(self, namespace: str, service: str, port: int | str) -> bool:
-        slices = self.survey.by_namespace(kinds.ENDPOINT_SLICE, namespace, f"{_SERVICE_NAME}={service}")
+        slices = self.survey.by_namespace(ENDPOINT_SLICE, namespace, f"{_SERVICE_NAME}={service}")
         return any(
             value(endpoint, dict, "conditions").get("ready") is not False
             for found in slices.get(namespace, ())
@@ -138,7 +143,7 @@ class Server:
         """prometheus-operator copies the resource's labels to them, so only the owner identifies them."""
         namespace = self.cluster.namespace
         uid = self.cluster.object["metadata"]["uid"]
-        listed = self.survey.by_namespace(kinds.STATEFUL_SET, namespace).get(namespace, ())
+        listed = self.survey.by_namespace(STATEFUL_SET, namespace).get(namespace, ())
         return [s for s in listed if any(owner["uid"] == uid for owner in mappings(s, "metadata", "ownerReferences"))]
 
     @cached_property

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from typing import NamedTuple
 
 from common.sdk import JsonMapping, Version
-from common.workload.mounts import NOT_READ
+from common.sdk.workload import NOT_READ
 from prom_operator.config.alertmanager.compat import URL_TEMPLATES_SINCE, requirement
 from prom_operator.config.alertmanager.templates import plain_template_error
 from prom_operator.config.errors import ConfigError

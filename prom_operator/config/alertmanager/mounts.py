@@ -10,8 +10,7 @@ import msgspec
 from msgspec import Struct
 
 from common.sdk import JsonMapping
-from common.workload.mounts import NOT_READ
-from common.workload.pod_template import find_container
+from common.sdk.workload import NOT_READ, find_container
 from prom_operator.config.references import ALL_KEYS, Reference, ReferenceKind, Value, decode_all_keys
 
 

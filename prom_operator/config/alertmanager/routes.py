@@ -7,8 +7,8 @@ from collections.abc import Callable, Iterable, Iterator
 
 import msgspec
 
-from common.resources.decode import parse_validation_error
 from common.sdk import Version
+from common.sdk.resources import parse_validation_error
 from prom_operator.api.alertmanager_config import InhibitRule, Matcher, Route
 from prom_operator.api.notifiers import KeyValue
 from prom_operator.config.alertmanager.compat import supported, unsupported_fields

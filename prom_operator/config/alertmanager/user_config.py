@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from functools import partial
 
 from common.sdk import JsonMapping
-from common.workload.mounts import NOT_READ
+from common.sdk.workload import NOT_READ
 from prom_operator.config.alertmanager import routes, time_intervals
 from prom_operator.config.alertmanager.context import AlertmanagerContext
 from prom_operator.config.alertmanager.matcher_syntax import matchers_error

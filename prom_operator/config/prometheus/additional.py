@@ -11,8 +11,7 @@ from functools import lru_cache
 import yaml
 
 from common.sdk import JsonDict, JsonMapping, SpecFinding
-from common.workload.mounts import NOT_READ
-from common.workload.yaml_loader import Loader
+from common.sdk.workload import NOT_READ, Loader
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.prometheus import raw_jobs, sharding
 from prom_operator.config.prometheus.context import PrometheusContext

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 
-from common.kube.quantity import QuantityError, parse_quantity
+from common.sdk.kube import QuantityError, parse_quantity
 from prom_operator.api.monitors import Histograms, ScrapeSpec
 from prom_operator.config.errors import ConfigError, crd_name
 from prom_operator.config.prometheus.context import PrometheusContext

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from functools import partial
 
 from common.sdk import JsonMapping, Version
-from common.workload.mounts import NOT_READ
+from common.sdk.workload import NOT_READ
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.prometheus.sd_validation import FIELD_SELECTOR, FILE_PATTERN, LABEL_SELECTOR, ROLES
 from prom_operator.config.strict.connections import has_client_settings, has_credentials, is_url

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from functools import partial
 
 from common.sdk import JsonMapping
-from common.workload.mounts import NOT_READ
+from common.sdk.workload import NOT_READ
 from prom_operator.api.shared import RelabelConfig
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.prometheus import limits, raw_discovery, relabeling

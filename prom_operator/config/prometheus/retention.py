@@ -11,8 +11,8 @@ from collections.abc import Collection
 
 from msgspec.structs import replace
 
-from common.kube.quantity import parse_quantity
 from common.sdk import JsonDict, JsonMapping, Version
+from common.sdk.kube import parse_quantity
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.config.syntax import duration_ms
 

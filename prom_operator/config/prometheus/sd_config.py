@@ -12,7 +12,7 @@ from typing import Any
 from msgspec import Struct
 
 from common.sdk import JsonDict
-from common.workload.mounts import NOT_READ
+from common.sdk.workload import NOT_READ
 from prom_operator.api import discoveries as sd
 from prom_operator.api.shared import SecretKey
 from prom_operator.config.errors import ConfigError, crd_name

@@ -14,8 +14,8 @@ from typing import NamedTuple
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.resources.shapes import MAX_PATHS
 from common.sdk import JsonMapping, Version
+from common.sdk.resources import MAX_PATHS
 from prom_operator.api.rules import PrometheusRuleSpec, Rule, RuleGroup
 from prom_operator.config.errors import ConfigError, ResourceRef, Skipped, as_config_error
 from prom_operator.config.packing import CHUNK_BYTES, pack_files

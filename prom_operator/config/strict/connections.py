@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from common.sdk import JsonMapping
-from common.workload.mounts import NOT_READ
+from common.sdk.workload import NOT_READ
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.syntax import parse_url
 

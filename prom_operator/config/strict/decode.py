@@ -15,9 +15,9 @@ from typing import Any, NamedTuple
 
 import yaml
 
-from common.resources.spelling import nearest
 from common.sdk import JsonDict, JsonMapping, Version
-from common.workload.mounts import NOT_READ
+from common.sdk.resources import nearest
+from common.sdk.workload import NOT_READ
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.strict.scalars import TYPES, Scalar
 

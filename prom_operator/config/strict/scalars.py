@@ -9,8 +9,8 @@ import re
 from collections.abc import Callable, Mapping
 from typing import NamedTuple
 
-from common.resources.fields import duration_seconds
-from common.workload.schedule import time_zone_error
+from common.sdk.operations import time_zone_error
+from common.sdk.resources import duration_seconds
 from prom_operator.config.strict.connections import is_url, split_host_port
 from prom_operator.config.syntax import duration_ms, size_bytes
 

@@ -11,12 +11,10 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from common.features.backups.coverage import TimeRange
-from common.features.backups.formats.manifest import Manifest
-from common.features.backups.programs.catalog import hold_snapshot
 from common.sdk import Failure
-from common.storage.failure import CHECKSUM_MISMATCH, VOLUME_TOO_SMALL
-from common.storage.transfer.storage import HashingStream, Storage
+from common.sdk.jobs import Manifest, hold_snapshot
+from common.sdk.recovery import TimeRange
+from common.sdk.storage import CHECKSUM_MISMATCH, VOLUME_TOO_SMALL, HashingStream, Storage
 from prom_operator.backup.job_results import RestoredPart
 from prom_operator.backup.jobs.archive import unpack, write_file
 from prom_operator.backup.jobs.blocks.index import (

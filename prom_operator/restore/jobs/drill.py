@@ -8,9 +8,9 @@ from collections.abc import Iterator, Sequence
 from itertools import islice
 from pathlib import Path
 
-from common.features.backups.programs.entrypoint import add_termination_log_option, retry_failures, run_restore_job
 from common.sdk import Failure, timestamp
-from common.storage.failure import CHECKSUM_MISMATCH
+from common.sdk.jobs import add_termination_log_option, retry_failures, run_restore_job
+from common.sdk.storage import CHECKSUM_MISMATCH
 from prom_operator.backup.job_results import DrillResult
 from prom_operator.backup.jobs.capture import capture
 from prom_operator.backup.jobs.listing import SNAPSHOT_MISSING

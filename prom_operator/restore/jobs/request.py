@@ -6,8 +6,8 @@ from pathlib import Path
 
 from msgspec import Struct
 
-from common.features.backups.lineage.model import Ancestry
-from common.storage.transfer.storage import BucketConfig
+from common.sdk.recovery import Ancestry
+from common.sdk.storage import BucketConfig
 from prom_operator.backup.job_results import RestoreSource
 
 

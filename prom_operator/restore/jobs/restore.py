@@ -12,25 +12,30 @@ from pathlib import Path
 import msgspec
 from msgspec.structs import replace
 
-from common.features.backups.formats.listing import StoredSnapshot, describe_manifest
-from common.features.backups.formats.manifest import Manifest
-from common.features.backups.formats.result import MAX_MESSAGE_BYTES, shorten
-from common.features.backups.lineage.graph import Lineage
-from common.features.backups.lineage.model import Ancestry, decode_ancestry
-from common.features.backups.lineage.store import read_inventory
-from common.features.backups.programs.backups_program import open_apart
-from common.features.backups.programs.catalog import Catalog
-from common.features.backups.programs.entrypoint import (
+from common.sdk import Failure, format_names, timestamp
+from common.sdk.jobs import (
+    MAX_MESSAGE_BYTES,
+    Catalog,
+    Manifest,
+    StoredSnapshot,
     add_bucket_options,
     add_termination_log_option,
+    describe_manifest,
+    open_apart,
     request_from,
     run_restore_job,
+    shorten,
 )
-from common.sdk import Failure, format_names, timestamp
-from common.storage.backends import open_storage
-from common.storage.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS, VOLUME_TOO_SMALL, Ignoring
-from common.storage.runtime.volume_errors import translate_volume_errors
-from common.storage.transfer.storage import Storage
+from common.sdk.recovery import Ancestry, Lineage, decode_ancestry, read_inventory
+from common.sdk.storage import (
+    CHECKSUM_MISMATCH,
+    PERMANENT_REASONS,
+    VOLUME_TOO_SMALL,
+    Ignoring,
+    Storage,
+    open_storage,
+    translate_volume_errors,
+)
 from prom_operator.backup.job_results import RestoreResult, RestoreSource
 from prom_operator.backup.jobs.coverage import shard_count
 from prom_operator.backup.jobs.listing import SNAPSHOT_MISSING, all_snapshots, restored_together

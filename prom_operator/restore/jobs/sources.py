@@ -8,18 +8,21 @@ from datetime import datetime
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.features.backups.coverage import Coverage, Piece, TimeRange, assemble
-from common.features.backups.formats.listing import COMPLETE, StoredSnapshot
-from common.features.backups.formats.manifest import MANIFEST_SUFFIX
-from common.features.backups.lineage.decision import Source, decide_latest
-from common.features.backups.lineage.graph import Lineage
-from common.features.backups.lineage.model import Ancestry, Inventory
-from common.features.backups.lineage.store import read_inventory
-from common.features.backups.programs.backups_program import open_apart
-from common.features.backups.programs.catalog import read_manifest_at
 from common.sdk import Failure, format_names
-from common.storage.failure import CHECKSUM_MISMATCH, OBJECT_MISSING
-from common.storage.transfer.storage import BucketConfig, Storage, bucket_config
+from common.sdk.jobs import COMPLETE, MANIFEST_SUFFIX, StoredSnapshot, open_apart, read_manifest_at
+from common.sdk.recovery import (
+    Ancestry,
+    Coverage,
+    Inventory,
+    Lineage,
+    Piece,
+    Source,
+    TimeRange,
+    assemble,
+    decide_latest,
+    read_inventory,
+)
+from common.sdk.storage import CHECKSUM_MISMATCH, OBJECT_MISSING, BucketConfig, Storage, bucket_config
 from prom_operator.backup.job_results import RestoreSource
 from prom_operator.backup.jobs.coverage import overlap, shard_count
 from prom_operator.backup.jobs.listing import SNAPSHOT_MISSING, all_snapshots

@@ -9,7 +9,7 @@ from pathlib import Path
 import msgspec
 
 from common.sdk import Failure
-from common.storage.runtime.volume_errors import fsync_path, remove_path
+from common.sdk.storage import fsync_path, remove_path
 from prom_operator.backup.job_results import RestoreResult
 from prom_operator.backup.jobs.archive import write_file
 from prom_operator.backup.jobs.tsdb import BLOCK_NAME, WAL, WBL, wal_segments

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 
 from msgspec import Struct
 
-from common.keys import user_keys
+from common.sdk.resources import user_keys
 
 BUDGET_ANNOTATION = user_keys.DISRUPTION_BUDGET
 

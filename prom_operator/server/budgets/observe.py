@@ -6,11 +6,10 @@ from collections.abc import Iterator, Mapping
 
 from msgspec import Struct
 
-from common.control.key import owner_key
-from common.kube.ownership import may_delete
-from common.kube.resource import DISRUPTION_BUDGET
 from common.sdk import POD, RawObject, World
-from common.workload.payload import decode_spec
+from common.sdk.control import owner_key
+from common.sdk.kube import DISRUPTION_BUDGET, may_delete
+from common.sdk.workload import decode_spec
 from prom_operator.api.shared import LabelSelector
 from prom_operator.server.budgets.observation import BUDGET_ANNOTATION, Budgets
 from prom_operator.server.observation import Workload

@@ -5,11 +5,10 @@ The API server refuses to evict a pod that two budgets select, so the operator's
 
 from __future__ import annotations
 
-from common.control.annotations.check import invalid_value
-from common.control.verdict import failing_condition
-from common.kube.resource import DISRUPTION_BUDGET
 from common.sdk import Apply, Condition, Delete, Manifest, Plan, Step, format_names
-from common.workload.manifests import disruption_budget, owner_reference
+from common.sdk.control import failing_condition, invalid_value
+from common.sdk.kube import DISRUPTION_BUDGET
+from common.sdk.workload import disruption_budget, owner_reference
 from prom_operator.server.budgets.observation import BUDGET_ANNOTATION
 from prom_operator.server.full_disks.rollouts import full_stateful_sets
 from prom_operator.server.observation import Workload

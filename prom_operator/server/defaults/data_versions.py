@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from common.control.objects.storage import AnnotateClaim
 from common.sdk import Plan, Step
+from common.sdk.volumes import AnnotateClaim
 from prom_operator.config.version import image_tag, parse
 from prom_operator.server.defaults.versions import DATA_VERSION_ANNOTATION
 from prom_operator.server.observation import Workload

@@ -8,15 +8,14 @@ from contextlib import suppress
 import msgspec
 from msgspec.structs import replace
 
-from common.control.spec import accepted_spec
-from common.features.backups.one_time.restore import CREATED_BY_RESTORE
-from common.features.volumes.default_class import provisions_by_default
-from common.kube.errors import Forbidden
-from common.resources.decode import with_recorded_fields
 from common.sdk import POD, PVC, STATEFUL_SET, CustomResource, Key, Object, ObjectMeta, World
-from common.workload.names import KIND_LABEL
-from common.workload.payload import WorkloadSpec, decode_spec
-from common.workload.rehearsal_copy import is_rehearsal_copy
+from common.sdk.backups import CREATED_BY_RESTORE
+from common.sdk.control import ACCEPTED_SPEC_ANNOTATION, json_in_effect
+from common.sdk.kube import Forbidden
+from common.sdk.rehearsal import is_rehearsal_copy
+from common.sdk.resources import with_recorded_fields
+from common.sdk.volumes import provisions_by_default
+from common.sdk.workload import KIND_LABEL, WorkloadSpec, decode_spec
 from prom_operator.api.safe_defaults import ANNOTATION, SafeDefaults, recorded_defaults
 from prom_operator.api.v1 import Storage
 from prom_operator.server.defaults.size_limit import size_limit
@@ -54,7 +53,7 @@ def _storage(resource: CustomResource, defaults: SafeDefaults) -> Storage | None
     storage: Storage | None = resource.spec.storage
     if defaults.volume:
         return storage or _default_storage(resource)
-    written = msgspec.json.decode(accepted_spec.json_in_effect(resource) or b"{}")
+    written = msgspec.json.decode(json_in_effect(resource) or b"{}")
     return None if written.get("storage") is None else storage
 
 
@@ -95,11 +94,7 @@ async def _observe_defaults(key: Key, resource: CustomResource, world: World) ->
 def _has_run(resource: CustomResource) -> bool:
     """Whether an operator has applied a spec. This one writes the record along with the first."""
     reconciled = resource.condition("Reconciled").get("status") == "True"
-    return (
-        accepted_spec.ACCEPTED_SPEC_ANNOTATION in resource.metadata.annotations
-        or reconciled
-        or has_status_of_0_1_0(resource)
-    )
+    return ACCEPTED_SPEC_ANNOTATION in resource.metadata.annotations or reconciled or has_status_of_0_1_0(resource)
 
 
 async def _new_defaults(

@@ -6,10 +6,9 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from msgspec.structs import replace
 
-from common.control.spec import accepted_spec
 from common.sdk import POD, STATEFUL_SET, CustomResource, Key, PodSpec, StatefulSet, World
-from common.workload.names import KIND_LABEL
-from common.workload.payload import WorkloadSpec, decode_spec
+from common.sdk.control import accepted_fallback
+from common.sdk.workload import KIND_LABEL, WorkloadSpec, decode_spec
 from prom_operator.api import alertmanager, thanos, v1
 from prom_operator.api.thanos import ThanosSidecar
 from prom_operator.config.version import image_tag, parse
@@ -106,7 +105,7 @@ def _previous_version(container: str, resource: CustomResource) -> str:
     """Return the version of a container that has neither a pod, a StatefulSet nor a record; "" if it never ran."""
     if has_status_of_0_1_0(resource):
         return versions.DEFAULTS_OF_0_1_0[container]
-    accepted = None if resource.submitted is not None else accepted_spec.accepted_fallback(resource)
+    accepted = None if resource.submitted is not None else accepted_fallback(resource)
     return "" if accepted is None else _spec_version(accepted.spec, container) or ""
 
 

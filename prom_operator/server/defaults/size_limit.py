@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from common.keys import prom_keys
-from common.operations.api import MAX_SIZE_ANNOTATION
 from common.sdk import Manifest, Version
-from common.workload.pod_template import as_mapping
+from common.sdk.operations import MAX_SIZE_ANNOTATION
+from common.sdk.resources import prom_keys
+from common.sdk.workload import as_mapping
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.config.prometheus.retention import RETENTION_IN_FILE_SINCE, accepts_size_limit, with_size_limit
 from prom_operator.server.names import SERVER

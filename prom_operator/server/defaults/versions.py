@@ -6,8 +6,8 @@ from collections.abc import Sequence
 
 from msgspec import Struct
 
-from common.keys import prom_keys
 from common.sdk import Version
+from common.sdk.resources import prom_keys
 from prom_operator.config.version import image_tag, parse
 
 VERSIONS_ANNOTATION = prom_keys.RUNNING_VERSIONS

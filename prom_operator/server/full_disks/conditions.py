@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from common.sdk import Condition, format_names
-from common.workload.full_volumes import VOLUME_FULL, full_volume_message
+from common.sdk.volumes import VOLUME_FULL, full_volume_message
 from prom_operator.server.full_disks.observation import DISKS, REPAIR_PENDING, metrics_port
 from prom_operator.server.full_disks.wal_repair import repairable_pods, restart_blocker
 from prom_operator.server.names import ALERTMANAGER

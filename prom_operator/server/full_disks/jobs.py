@@ -8,10 +8,9 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from pathlib import Path
 
-from common.features.backups.programs.entrypoint import add_termination_log_option, run_restore_job
 from common.sdk import BaseResult, Failure
-from common.storage.failure import VOLUME_TOO_SMALL
-from common.storage.runtime.volume_errors import translate_volume_errors
+from common.sdk.jobs import add_termination_log_option, run_restore_job
+from common.sdk.storage import VOLUME_TOO_SMALL, translate_volume_errors
 
 MARGIN_BYTES = 64 << 20
 """For the samples that arrive until the server stops, and the chunks that it writes while it replays the WAL."""

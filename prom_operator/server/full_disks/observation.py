@@ -12,7 +12,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from common.sdk import Condition
-from common.workload.full_volumes import VOLUME_FULL
+from common.sdk.volumes import VOLUME_FULL
 from prom_operator.server.names import ALERTMANAGER, RULER, ServerNames
 
 DISKS = "DisksHaveRoom"

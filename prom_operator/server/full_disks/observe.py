@@ -8,8 +8,8 @@ from urllib.parse import quote, urlencode
 
 from msgspec.structs import replace
 
-from common.limits.metrics import parse_values
 from common.sdk import POD, ContainerStatus, Key, Pod, World
+from common.sdk.kube import parse_values
 from prom_operator.server.full_disks.observation import (
     DATA_METRICS,
     OLDEST_SAMPLE,

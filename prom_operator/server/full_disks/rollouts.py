@@ -11,7 +11,7 @@ from collections.abc import Iterable
 from msgspec.structs import replace
 
 from common.sdk import STATEFUL_SET, Apply, Manifest, Plan, Reason, Step, format_names
-from common.workload.full_volumes import VOLUME_FULL
+from common.sdk.volumes import VOLUME_FULL
 from prom_operator.server.calls import ConfirmReplicas, PauseRollout, known_failures
 from prom_operator.server.full_disks.observation import reports_full_volume
 from prom_operator.server.names import PAUSED_ROLLOUT, TEMPLATE_ANNOTATION

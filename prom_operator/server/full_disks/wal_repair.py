@@ -10,12 +10,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.control.outcome import REQUEUE_WAIT_SECONDS
-from common.features.backups.workloads.jobs import job_name
-from common.operations.gate import PAUSE
 from common.sdk import JOB, POD, Apply, BaseResult, Delete, ObservedJob, ObservedPVC, Plan, Step
-from common.storage.failure import VOLUME_TOO_SMALL
-from common.workload.manifests import json_digest
+from common.sdk.backups import job_name
+from common.sdk.control import REQUEUE_WAIT_SECONDS
+from common.sdk.operations import PAUSE
+from common.sdk.storage import VOLUME_TOO_SMALL
+from common.sdk.workload import json_digest
 from prom_operator.server.calls import ConfirmReplicas, known_failures
 from prom_operator.server.full_disks.objects import room_job
 from prom_operator.server.names import BY_KIND

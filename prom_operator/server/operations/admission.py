@@ -11,9 +11,9 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from common.control.errors.failures import RECONCILE_FAILED
-from common.operations.report import operation_waits
 from common.sdk import Apply, Exemption, Manifest, Operation, OperationType, Plan, Reason, Step, admitted_steps
+from common.sdk.control import RECONCILE_FAILED
+from common.sdk.operations import operation_waits
 from prom_operator.config.version import parse
 from prom_operator.server.calls import RefreshPods, RemoveForeignKeys, ScaleShard
 from prom_operator.server.names import TEMPLATE_ANNOTATION

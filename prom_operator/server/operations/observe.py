@@ -6,12 +6,10 @@ from collections import defaultdict
 
 from msgspec.structs import replace
 
-from common.control.reporting.operation_status import is_reported_running
-from common.control.spec import accepted_spec
-from common.features.rebalance.observe import observe_imbalance
-from common.features.volumes.observe import observe_classes
-from common.operations.observe import observe_operations
 from common.sdk import POD, STATEFUL_SET, CustomResource, Key, OperationType, Pod, World
+from common.sdk.control import accepted_fallback
+from common.sdk.operations import is_reported_running, observe_imbalance, observe_operations
+from common.sdk.volumes import observe_classes
 from prom_operator.server.observation import Workload
 from prom_operator.server.observe import Observe
 from prom_operator.server.operations.observation import RESTARTING_EDIT
@@ -37,7 +35,7 @@ def with_routine_operations(observe: Observe) -> Observe:
         shards = tuple([await with_pinned_pods(key, shard, world) for shard in observed.shards])
         observed = replace(observed, shards=shards, operations=operations, runs=runs, new=new)
         observed = await _observe_balance(await _with_storage_classes(observed, world), world)
-        accepted = accepted_spec.accepted_fallback(resource) if resource.submitted is None else None
+        accepted = accepted_fallback(resource) if resource.submitted is None else None
         if accepted is None or observed.spec.paused or observed.gate.admits(RESTARTING_EDIT):
             return observed
         previous = await observe(key, _with_immediate_fields(accepted, observed), world)

@@ -6,13 +6,16 @@ from collections.abc import Iterable, Iterator
 
 from msgspec.structs import replace
 
-from common.control.reporting.operation_status import is_reported_running
-from common.features.backups.one_time.on_demand import FINAL_PHASES
-from common.features.backups.schedules.observe import SnapshotJobFormat, observe_runs
-from common.features.backups.schedules.operations import reported_obstacle, run_operation, snapshot_operations
-from common.features.hibernation.operations import hibernation_operation, resume_operation
-from common.operations.observe import observe_operations
 from common.sdk import JOB, STATEFUL_SET, CustomResource, Gate, Key, Kind, Operation, OperationType, Window, World
+from common.sdk.backups import (
+    FINAL_PHASES,
+    SnapshotJobFormat,
+    observe_runs,
+    reported_obstacle,
+    run_operation,
+    snapshot_operations,
+)
+from common.sdk.operations import hibernation_operation, is_reported_running, observe_operations, resume_operation
 from prom_operator.api import v1, v1_restore, v1_snapshot
 from prom_operator.server.names import SNAPSHOT_APPLICATION
 from prom_operator.server.observe import running_pods

@@ -11,8 +11,8 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from common.control.verdict import MAINTENANCE_PENDING
 from common.sdk import Manifest, Plan, Reason
+from common.sdk.control import MAINTENANCE_PENDING
 from prom_operator.server.full_disks.rollouts import must_keep_pods
 from prom_operator.server.names import TEMPLATE_ANNOTATION
 from prom_operator.server.observation import Workload

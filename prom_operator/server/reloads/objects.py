@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from msgspec import Struct
 
 from common.sdk import JsonDict
-from common.workload.manifests import container_security
+from common.sdk.workload import container_security
 from prom_operator.server.observation import ServerSpec
 from prom_operator.server.workload.objects import TEMPLATES
 from prom_operator.server.workload.pod import log_flags

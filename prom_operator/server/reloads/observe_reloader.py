@@ -13,11 +13,9 @@ from typing import NamedTuple
 
 import aiohttp
 
-from common.limits.http import read_body
-from common.limits.metrics import parse_values
 from common.sdk import JsonDict, ResponseTooLarge, StatefulSet
-from common.workload.payload import decode_spec
-from common.workload.pod_template import find_container
+from common.sdk.kube import parse_values, read_body
+from common.sdk.workload import decode_spec, find_container
 from prom_operator.server.reloads.observation import Reading
 
 CONTAINER = "config-reloader"

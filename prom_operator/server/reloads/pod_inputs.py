@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from common.sdk import JsonMapping, Manifest
-from common.workload.pod_template import as_mapping, as_mappings, find_container
+from common.sdk.workload import as_mapping, as_mappings, find_container
 
 _FEATURE_FLAG = "--enable-feature="
 

@@ -8,8 +8,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from msgspec import Struct
 
 from common.sdk import Manifest, Plan, Reason, Refused, Step
-from common.workload.manifests import DIGEST_LENGTH, json_digest
-from common.workload.pod_template import as_mapping
+from common.sdk.workload import DIGEST_LENGTH, as_mapping, json_digest
 from prom_operator.server.calls import PatchAdoptedStatefulSet, RemoveFinalizer, RemoveForeignKeys
 from prom_operator.server.observation import Workload
 from prom_operator.server.rollout.rules import recreate_next

@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterable, Sequence
 from msgspec.structs import replace
 
 from common.sdk import Condition, Manifest
-from common.workload.pod_template import find_container
+from common.sdk.workload import find_container
 from prom_operator.api.thanos_ruler import ThanosRulerSpec
 from prom_operator.server.names import CORRECTED_ANNOTATION
 from prom_operator.server.observation import ServerSpec, Workload

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.control.objects.inventory import recorded_pvcs
 from common.sdk import Step
+from common.sdk.control import recorded_pvcs
 from prom_operator.server.calls import ScaleShard
 from prom_operator.server.observation import Workload
 

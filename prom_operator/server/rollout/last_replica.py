@@ -11,8 +11,8 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.operations.report import OPERATION_WAITS
 from common.sdk import STATEFUL_SET, Apply, Manifest, Reason, Step, format_names
+from common.sdk.operations import OPERATION_WAITS
 from prom_operator.server.calls import ConfirmReplicas, SetOnDeleteStrategy
 from prom_operator.server.full_disks.rollouts import must_keep_pods
 from prom_operator.server.names import TEMPLATE_ANNOTATION

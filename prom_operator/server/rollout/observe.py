@@ -6,8 +6,8 @@ from contextlib import suppress
 
 from msgspec.structs import replace
 
-from common.kube.errors import Forbidden
 from common.sdk import POD, JsonDict, Key, Pod, World
+from common.sdk.kube import Forbidden
 from prom_operator.server.observation import pod_version
 from prom_operator.server.workload.observation import PodVariant, Shard
 

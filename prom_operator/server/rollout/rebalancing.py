@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from common.control.combine import combine
-from common.features.rebalance.rules import REBALANCING, Relocation, due_relocation, relocate
-from common.operations.gate import prepared_steps
 from common.sdk import POD, Delete, Plan, Reason, Step
+from common.sdk.engine import combine
+from common.sdk.operations import REBALANCING, Relocation, due_relocation, prepared_steps, relocate
 from prom_operator.server.calls import ConfirmClaims
 from prom_operator.server.full_disks.rollouts import confirm_replicas
 from prom_operator.server.observation import Workload

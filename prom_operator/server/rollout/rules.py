@@ -6,13 +6,12 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from msgspec.structs import replace
 
-from common.control.objects.storage import orphan_stateful_set
-from common.control.outcome import REQUEUE_SOON_SECONDS
-from common.kube.compare import covers
 from common.sdk import Manifest, Plan, Reason, Refused, proceed, wait
-from common.workload.copies import COPY_OF
-from common.workload.manifests import json_digest
-from common.workload.names import APPLICATION_LABEL
+from common.sdk.control import REQUEUE_SOON_SECONDS
+from common.sdk.kube import covers
+from common.sdk.rehearsal import COPY_OF
+from common.sdk.volumes import orphan_stateful_set
+from common.sdk.workload import APPLICATION_LABEL, json_digest
 from prom_operator.server.names import RESTORED_COPY, SERVER, TEMPLATE_ANNOTATION
 from prom_operator.server.observation import Workload
 from prom_operator.server.workload.observation import Shard, is_on_delete

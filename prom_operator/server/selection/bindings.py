@@ -11,7 +11,7 @@ from typing import NamedTuple
 from msgspec import Struct
 
 from common.sdk import Key
-from common.workload.manifests import decode_or
+from common.sdk.workload import decode_or
 from prom_operator.config.errors import ResourceRef
 from prom_operator.server.names import SELECTING_RESOURCES
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 
-from common.kube.resource import NAMESPACE
 from common.sdk import Key, Kind, World
+from common.sdk.kube import NAMESPACE
 from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.config.errors import ConfigError, ResourceRef
 from prom_operator.server.observation import ServerSpec

@@ -9,10 +9,9 @@ from typing import NamedTuple
 import msgspec
 from msgspec import Raw, field
 
-from common.kube.store import parse_resource_version
 from common.sdk import Key, Object, RawObject
-from common.workload.manifests import decode_or
-from common.workload.mounts import NOT_READ
+from common.sdk.kube import parse_resource_version
+from common.sdk.workload import NOT_READ, decode_or
 from prom_operator.config.errors import ResourceRef
 from prom_operator.config.references import ALL_KEYS, Reference, ReferenceKind, Value
 from prom_operator.server.selection.bindings import BindingState

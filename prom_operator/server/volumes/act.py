@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from msgspec import Struct, field
 
-from common.features.rebalance.placement import PodConstraints
 from common.sdk import POD, PVC, STATEFUL_SET, Client, Conflict, Object, World
-from common.workload.names import APPLICATION_LABEL, MANAGED_BY_LABEL
+from common.sdk.operations import PodConstraints
+from common.sdk.workload import APPLICATION_LABEL, MANAGED_BY_LABEL
 from prom_operator.server import calls, names
 from prom_operator.server.full_disks.observation import ROOM_APPLICATION
 from prom_operator.server.volumes import move_observation

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from msgspec import Struct
 
-from common.keys import label_keys
 from common.sdk import BaseResult, ObservedJob
+from common.sdk.resources import label_keys
 
 SERVER_KIND_LABEL = label_keys.MOVED_KIND
 """Job pods have it in place of the usual label, with which they would count as pods of the server."""

@@ -4,12 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from common.features.backups.workloads.job_pods import with_container_user
-from common.features.backups.workloads.jobs import JobTemplate, build_job
 from common.sdk import JsonMapping, Manifest
-from common.workload.assigned_uids import ID_FIELDS
-from common.workload.manifests import owner_reference, pod_security
-from common.workload.names import APPLICATION_LABEL, INSTANCE_LABEL, KIND_LABEL, MANAGED_BY_LABEL
+from common.sdk.backups import JobTemplate, build_job, with_container_user
+from common.sdk.workload import (
+    APPLICATION_LABEL,
+    ID_FIELDS,
+    INSTANCE_LABEL,
+    KIND_LABEL,
+    MANAGED_BY_LABEL,
+    owner_reference,
+    pod_security,
+)
 from prom_operator.server.names import OPERATOR, RULER
 from prom_operator.server.observation import ServerSpec, Workload
 from prom_operator.server.volumes.job_observation import SERVER_KIND_LABEL

@@ -11,10 +11,9 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
-from common.features.backups.programs.entrypoint import add_termination_log_option, run_restore_job
 from common.sdk import BaseResult, Failure
-from common.storage.failure import CHECKSUM_MISMATCH, VOLUME_TOO_SMALL
-from common.storage.runtime.volume_errors import fsync_path, remove_path, translate_volume_errors
+from common.sdk.jobs import add_termination_log_option, run_restore_job
+from common.sdk.storage import CHECKSUM_MISMATCH, VOLUME_TOO_SMALL, fsync_path, remove_path, translate_volume_errors
 from prom_operator.server.full_disks.jobs import segment_sizes
 
 MARKER_FILE = ".triad-move"

@@ -5,10 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Literal
 
-from common.features.backups.workloads.arguments import format_args
-from common.features.backups.workloads.jobs import job_name
 from common.sdk import Manifest
-from common.workload.manifests import json_digest
+from common.sdk.backups import format_args, job_name
+from common.sdk.workload import json_digest
 from prom_operator.server.observation import Workload, requested_bytes
 from prom_operator.server.volumes import move_observation
 from prom_operator.server.volumes.job_pod import next_to_pod, volume_job

@@ -11,8 +11,8 @@ from typing import Annotated, Literal
 import msgspec
 from msgspec import UNSET, Meta, Struct, UnsetType
 
-from common.keys import prom_keys
 from common.sdk import ObservedPVC
+from common.sdk.resources import prom_keys
 
 RECORD_ANNOTATION = prom_keys.MOVE
 """On the staging PVC: its MoveRecord."""

@@ -11,18 +11,6 @@ from collections.abc import Iterator
 from msgspec import UNSET
 from msgspec.structs import replace
 
-from common.control.combine import combine
-from common.control.objects.storage import orphan_stateful_set
-from common.control.outcome import REQUEUE_WAIT_SECONDS
-from common.features.volumes.moves import (
-    CLASS_POLL_SECONDS,
-    DATA_DOES_NOT_FIT,
-    MOVING_VOLUMES,
-    STORAGE_CLASS_MISSING,
-    replace_unbound_pvc,
-)
-from common.operations.gate import CLOSED_WINDOW, prepared_steps
-from common.operations.report import operation_waits
 from common.sdk import (
     JOB,
     POD,
@@ -40,7 +28,18 @@ from common.sdk import (
     proceed,
     wait,
 )
-from common.storage.failure import VOLUME_TOO_SMALL
+from common.sdk.control import REQUEUE_WAIT_SECONDS
+from common.sdk.engine import combine
+from common.sdk.operations import CLOSED_WINDOW, operation_waits, prepared_steps
+from common.sdk.storage import VOLUME_TOO_SMALL
+from common.sdk.volumes import (
+    CLASS_POLL_SECONDS,
+    DATA_DOES_NOT_FIT,
+    MOVING_VOLUMES,
+    STORAGE_CLASS_MISSING,
+    orphan_stateful_set,
+    replace_unbound_pvc,
+)
 from prom_operator.server import calls
 from prom_operator.server.full_disks.rollouts import confirm_replicas
 from prom_operator.server.full_disks.wal_repair import repairable_pods, restart_blocker

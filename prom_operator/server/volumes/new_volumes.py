@@ -7,9 +7,9 @@ lowest ordinal up. Source: kubernetes/kubernetes #141876, and stateful_set_contr
 
 from __future__ import annotations
 
-from common.control.checks.risks import refuse_unless_accepted
-from common.operations.report import OPERATION_WAITS, operation_waits
 from common.sdk import POD, Delete, Plan, Reason, Step, admitted_steps, format_names
+from common.sdk.control import refuse_unless_accepted
+from common.sdk.operations import OPERATION_WAITS, operation_waits
 from prom_operator.server.calls import ConfirmReplicas
 from prom_operator.server.observation import Workload
 from prom_operator.server.operations.observation import started_rollouts

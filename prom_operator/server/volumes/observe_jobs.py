@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections import defaultdict
 
-from common.control.stranded.pods import stranded_pod_problem
-from common.features.backups.schedules.observe import JOB_NAME, job_image, observe_job
 from common.sdk import JOB, POD, BaseResult, Key, Pod, World
-from common.text import epoch
-from common.workload import names
+from common.sdk.backups import JOB_NAME, job_image, observe_job
+from common.sdk.control import stranded_pod_problem
+from common.sdk.resources import epoch
+from common.sdk.workload import APPLICATION_LABEL, INSTANCE_LABEL
 from prom_operator.server.volumes.job_observation import SERVER_KIND_LABEL, VolumeJob, VolumeJobs
 
 
@@ -17,8 +17,8 @@ def observe_jobs(key: Key, world: World, application: str, *, with_pods: bool) -
     pods: dict[str, list[Pod]] = defaultdict(list)
     for pod in world.store(POD).all() if with_pods else ():
         labels = pod.metadata.labels
-        owner = Key(labels.get(SERVER_KIND_LABEL, ""), pod.metadata.namespace, labels.get(names.INSTANCE_LABEL, ""))
-        if owner == key and labels.get(names.APPLICATION_LABEL) == application:
+        owner = Key(labels.get(SERVER_KIND_LABEL, ""), pod.metadata.namespace, labels.get(INSTANCE_LABEL, ""))
+        if owner == key and labels.get(APPLICATION_LABEL) == application:
             pods[labels.get(JOB_NAME, "")].append(pod)
     jobs = (
         VolumeJob(
@@ -27,7 +27,7 @@ def observe_jobs(key: Key, world: World, application: str, *, with_pods: bool) -
             epoch(job.end and job.end.last_transition_time),
         )
         for job in world.owned(key, JOB)
-        if job.metadata.labels.get(names.APPLICATION_LABEL) == application
+        if job.metadata.labels.get(APPLICATION_LABEL) == application
     )
     stranded = stranded_pod_problem((pod for own in pods.values() for pod in own), world.now)
     return VolumeJobs(jobs=tuple(jobs), with_pods=frozenset(pods), stranded_pod=stranded, image=job_image())

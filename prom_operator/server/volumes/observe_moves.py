@@ -5,10 +5,9 @@ from __future__ import annotations
 import msgspec
 from msgspec.structs import replace
 
-from common.control.spec import accepted_spec
-from common.features.volumes.observe import was_shrinking_refused
 from common.sdk import POD, PVC, CustomResource, Key, PersistentVolumeClaim, World
-from common.workload.pvc import observe_pvc
+from common.sdk.control import spec_before_edit, stored_spec
+from common.sdk.volumes import observe_pvc, was_shrinking_refused
 from prom_operator.server.observation import Workload, pvc_template
 from prom_operator.server.volumes import move_observation
 from prom_operator.server.volumes.move_observation import MoveRecord, ReplicaMove
@@ -21,7 +20,7 @@ def observe_moves(observed: Workload, resource: CustomResource, world: World) ->
     pvcs: list[PersistentVolumeClaim] = world.owned(key, PVC)
     move = observe_move(key, world)
     replaced = () if move is None else (move.staging.name, move.record.pvc if move.record.phase == "Copied" else "")
-    before = accepted_spec.spec_before_edit(resource) or resource.spec
+    before = spec_before_edit(resource) or resource.spec
     template = pvc_template(before.storage, observed.names.database_volume(key.name))
     return replace(
         observed,
@@ -29,7 +28,7 @@ def observe_moves(observed: Workload, resource: CustomResource, world: World) ->
         move_jobs=observe_jobs(key, world, move_observation.APPLICATION, with_pods=move is not None),
         owned_claims=tuple(observe_pvc(pvc) for pvc in pvcs if pvc.metadata.deletion_timestamp is None),
         terminating_claims=tuple(name for name in observed.terminating_claims if name not in replaced),
-        accepted_pvc_template=template if accepted_spec.stored_spec(resource) else None,
+        accepted_pvc_template=template if stored_spec(resource) else None,
         shrinking_refused=was_shrinking_refused(resource),
     )
 

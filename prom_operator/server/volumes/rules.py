@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.features.volumes.moves import planned_moves
 from common.sdk import POD, STATEFUL_SET, Apply, Delete, Plan, Reason, Refused, Step
+from common.sdk.volumes import planned_moves
 from prom_operator.server.calls import (
     ConfirmClaims,
     PatchAdoptedStatefulSet,

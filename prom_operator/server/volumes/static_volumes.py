@@ -6,9 +6,9 @@ old PVC has been deleted. Without a provisioner, that can leave the replica stop
 
 from __future__ import annotations
 
-from common.features.volumes import moves
-from common.keys import user_keys
 from common.sdk import Reason, Refused
+from common.sdk.resources import user_keys
+from common.sdk.volumes import CLASS_POLL_SECONDS, allows_static_moves, move_problem, moves_data, named_volume_problem
 from prom_operator.server.observation import Workload
 from prom_operator.server.workload.groups import CLAIM_SPEC_FIELD, groups
 
@@ -16,12 +16,12 @@ from prom_operator.server.workload.groups import CLAIM_SPEC_FIELD, groups
 def static_volume_problem(observed: Workload) -> Reason | None:
     """Return why the PVCs that have data cannot be replaced by those of the spec."""
     template = observed.pvc_template
-    moving = next(filter(moves.moves_data, groups(observed)), None)
+    moving = next(filter(moves_data, groups(observed)), None)
     if template is None or moving is None:
         return None
     spec = template["spec"]
-    problem = moves.named_volume_problem(spec, CLAIM_SPEC_FIELD) or moves.move_problem(moving, observed.storage_classes)
-    if problem is not None or moves.allows_static_moves(observed.meta):
+    problem = named_volume_problem(spec, CLAIM_SPEC_FIELD) or move_problem(moving, observed.storage_classes)
+    if problem is not None or allows_static_moves(observed.meta):
         return problem
     if spec.get("selector"):
         field = f"{CLAIM_SPEC_FIELD}.selector"
@@ -43,4 +43,4 @@ def refuse_static_volumes(observed: Workload) -> None:
     stranded = observed.move is not None and observed.move.is_stranded
     edited = observed.accepted_pvc_template not in (None, observed.pvc_template)
     if edited and not stranded and (problem := static_volume_problem(observed)) is not None:
-        raise Refused(problem.code, problem.message, moves.CLASS_POLL_SECONDS, field=problem.field)
+        raise Refused(problem.code, problem.message, CLASS_POLL_SECONDS, field=problem.field)

@@ -4,12 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.features.volumes.moves import move_problem
-from common.features.volumes.observation import Usage, Volumes
-from common.features.volumes.report import VOLUMES_HAVE_ROOM
-from common.operations.api import MAX_SIZE_ANNOTATION
 from common.sdk import Condition, format_names
-from common.workload.memoize import once_per_observation
+from common.sdk.engine import once_per_observation
+from common.sdk.operations import MAX_SIZE_ANNOTATION
+from common.sdk.volumes import VOLUMES_HAVE_ROOM, Usage, Volumes, move_problem
 from prom_operator.server.full_disks.wal_repair import pods_without_room
 from prom_operator.server.names import BY_KIND
 from prom_operator.server.observation import Workload

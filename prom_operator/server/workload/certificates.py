@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.features.certificates.observation import expiry_metrics
+from common.sdk.certificates import expiry_metrics
 from prom_operator.api.alertmanager import AlertmanagerSpec
 from prom_operator.api.shared import SecretOrConfigMap
 from prom_operator.config.certificates import validity_period

@@ -5,13 +5,11 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 
-from common.operations.api import MAX_SIZE_ANNOTATION
 from common.sdk import Manifest, ObservedPVC
-from common.workload.group import Group, GroupMember, VolumeFields, group_members
-from common.workload.manifests import json_digest
-from common.workload.memoize import once_per_observation
-from common.workload.move_record import Move, recorded_moves
-from common.workload.volume_spec import VolumeSpec
+from common.sdk.engine import Group, GroupMember, VolumeFields, group_members, once_per_observation
+from common.sdk.operations import MAX_SIZE_ANNOTATION
+from common.sdk.volumes import Move, VolumeSpec, recorded_moves
+from common.sdk.workload import json_digest
 from prom_operator.server.observation import Workload, requested_bytes
 
 CLAIM_SPEC_FIELD = "spec.storage.volumeClaimTemplate.spec"

@@ -6,13 +6,19 @@ import hashlib
 import zlib
 from collections.abc import Iterable, Iterator, Mapping
 
-from common.keys import PREFIX
 from common.sdk import JsonDict, JsonMapping, Manifest, Resource
-from common.workload.assigned_uids import without_fixed_ids
-from common.workload.manifests import encode_data, json_digest, object_metadata, owner_reference, secret_object
-from common.workload.pod_template import merge_pod_template
-from common.workload.spreading import preferred_anti_affinity
-from common.workload.templates import Templates
+from common.sdk.resources import PREFIX
+from common.sdk.workload import (
+    Templates,
+    encode_data,
+    json_digest,
+    merge_pod_template,
+    object_metadata,
+    owner_reference,
+    preferred_anti_affinity,
+    secret_object,
+    without_fixed_ids,
+)
 from prom_operator.server import names
 from prom_operator.server.observation import ServerSpec, Workload
 from prom_operator.server.workload.web import WEB_CONFIG_FILE, WebConfig

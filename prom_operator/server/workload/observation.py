@@ -5,8 +5,7 @@ from __future__ import annotations
 from msgspec import Struct
 
 from common.sdk import JsonMapping, Manifest
-from common.workload.pod import ObservedPod
-from common.workload.volume_refresh import VolumeRefresh
+from common.sdk.workload import ObservedPod, VolumeRefresh
 
 
 class ServerPod(ObservedPod, frozen=True, kw_only=True):

@@ -8,7 +8,6 @@ from typing import cast
 
 from msgspec.structs import asdict, replace
 
-from common.kube.objects import HIBERNATED_REPLICAS
 from common.sdk import (
     POD,
     STATEFUL_SET,
@@ -18,10 +17,8 @@ from common.sdk import (
     StatefulSet,
     World,
 )
-from common.workload.names import KIND_LABEL
-from common.workload.payload import decode_spec
-from common.workload.pod import observe_pod
-from common.workload.volume_refresh import parse_refresh
+from common.sdk.kube import HIBERNATED_REPLICAS
+from common.sdk.workload import KIND_LABEL, decode_spec, observe_pod, parse_refresh
 from prom_operator.config.prometheus.retention import retention_flags
 from prom_operator.config.references import ReferenceKind, reloader_variables
 from prom_operator.server import names

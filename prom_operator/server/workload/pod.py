@@ -6,7 +6,7 @@ import posixpath
 from collections.abc import Collection, Iterable, Iterator, Sequence
 
 from common.sdk import JsonDict, Refused, Version
-from common.workload.manifests import container_security, json_digest, pod_security
+from common.sdk.workload import container_security, json_digest, pod_security
 from prom_operator.api.alertmanager import AlertmanagerSpec
 from prom_operator.api.shared import Argument
 from prom_operator.api.thanos import ThanosSidecar

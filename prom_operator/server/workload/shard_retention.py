@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from common.sdk import STATEFUL_SET, Condition, Delete, Manifest, Plan, Refused, Step, format_names
-from common.workload.pod_template import as_mapping
+from common.sdk.workload import as_mapping
 from prom_operator.config.prometheus.retention import retention_flags
 from prom_operator.config.syntax import duration_ms, not_a_duration
 from prom_operator.server.calls import RetainShard

@@ -12,7 +12,7 @@ from collections.abc import Iterator
 from msgspec import Struct
 
 from common.sdk import JsonDict, JsonMapping
-from common.workload.pod_template import as_mapping
+from common.sdk.workload import as_mapping
 from prom_operator.api.shared import SafeTlsConfig, SecretKey, SecretOrConfigMap
 from prom_operator.api.web import Headers, HttpServer, ServerTls
 from prom_operator.config.errors import ConfigError

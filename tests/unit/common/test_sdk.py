@@ -1,13 +1,15 @@
 """The names, the types and the use of the public interface."""
 
 import ast
+import inspect
 import subprocess
 import sys
+from collections import Counter
+from importlib import import_module
 from pathlib import Path
 
 import pytest
 
-from common import sdk
 from tests.support.purity import read_modules
 from tests.support.sdk import EXPORTS
 from tests.support.signatures import exposed_types
@@ -41,10 +43,33 @@ def imports(source):
             yield from ((alias.name, "") for alias in node.names)
 
 
-def test_all_names_resolve():
-    assert "Plan" in EXPORTS["common.sdk"]
-    assert all(getattr(sdk, name) is not None for name in EXPORTS["common.sdk"])
-    assert not hasattr(sdk, "Controller")
+def with_their_types(names):
+    """Add the public classes and aliases in the signatures of these names, and in theirs."""
+    found = list(names)
+    for module, name in found:
+        if not inspect.ismodule(getattr(import_module(module), name)):
+            types = {pair for pair in exposed_types(module, name) if pair[1][0].isupper() and not pair[1].isupper()}
+            found += types - NOT_EXPORTED - set(found)
+    return set(found)
+
+
+@pytest.mark.parametrize("module", EXPORTS)
+def test_all_names_resolve(module):
+    assert EXPORTS[module]
+    assert all(getattr(import_module(module), name) is not None for name in EXPORTS[module])
+
+
+def test_each_name_has_one_module():
+    counts = Counter(home for names in EXPORTS.values() for home in names.values())
+    assert [home for home, count in counts.items() if count > 1] == []
+
+
+def test_the_submodules_export_what_the_operators_need_and_nothing_else():
+    sources = (text for name, text in read_modules(ROOT).items() if not name.startswith("common"))
+    used = {EXPORTS[module][name] for text in sources for module, name in imports(text) if module in EXPORTS}
+    stable = set(EXPORTS["common.sdk"].values())
+    exported = {home for names in EXPORTS.values() for home in names.values()}
+    assert exported - stable == with_their_types(used - stable) - stable
 
 
 def test_every_type_in_a_public_signature_can_be_imported():
@@ -76,13 +101,6 @@ def test_a_rule_that_imports_it_does_not_load_the_client():
 def test_the_examples_import_nothing_else_from_triad():
     found = {pair for path in EXAMPLES.rglob("*.py") for pair in imports(path.read_text())}
     assert {module for module, name in found if module.startswith("common") and name != "sdk"} == {"common.sdk"}
-
-
-def test_the_operators_import_its_names_from_it():
-    modules = {name: text for name, text in read_modules(ROOT).items() if not name.startswith("common")}
-    homes = set(EXPORTS["common.sdk"].values())
-    direct = [(name, pair) for name, text in modules.items() for pair in imports(text) if pair in homes]
-    assert direct == []
 
 
 @pytest.mark.timeout(600)

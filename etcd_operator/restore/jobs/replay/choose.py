@@ -6,13 +6,10 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from common.features.backups.formats.listing import RecoveryPoint
-from common.features.backups.formats.manifest import Manifest
-from common.features.backups.programs.catalog import Catalog
 from common.sdk import Failure
-from common.storage.failure import CHECKSUM_MISMATCH, OBJECT_MISSING
-from common.storage.transfer.storage import Storage
-from common.text import epoch
+from common.sdk.jobs import Catalog, Manifest, RecoveryPoint
+from common.sdk.resources import epoch
+from common.sdk.storage import CHECKSUM_MISMATCH, OBJECT_MISSING, Storage
 from etcd_operator.backup.jobs.snapshot_file import NOT_AN_ETCD_SNAPSHOT, STREAM_CUT
 from etcd_operator.restore.jobs.replay.database import Growth
 from etcd_operator.restore.jobs.replay.target import Target, format_time

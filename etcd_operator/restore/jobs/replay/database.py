@@ -17,9 +17,7 @@ from aetcd import rpc
 from msgspec import Struct
 
 from common.sdk import Failure
-from common.storage.failure import OBJECT_MISSING
-from common.storage.runtime.volume_errors import fsync_path
-from common.storage.transfer.storage import Storage
+from common.sdk.storage import OBJECT_MISSING, Storage, fsync_path
 from etcd_operator.backup.jobs.snapshot_file import (
     COMPACT_REVISION_KEYS,
     LEAF_ELEMENT,

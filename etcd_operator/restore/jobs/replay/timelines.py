@@ -6,11 +6,10 @@ from collections.abc import Sequence
 
 from msgspec import Struct
 
-from common.features.backups.formats.listing import RecoverableWindow
-from common.features.backups.lineage.decision import MAX_CLOCK_SKEW_SECONDS
-from common.features.backups.programs.catalog import Catalog
 from common.sdk import Failure
-from common.text import epoch
+from common.sdk.jobs import Catalog, RecoverableWindow
+from common.sdk.recovery import MAX_CLOCK_SKEW_SECONDS
+from common.sdk.resources import epoch
 from etcd_operator.restore.jobs.replay.target import Target, format_time
 from etcd_operator.restore.jobs.select import SnapshotQuery, newest_matching
 from etcd_operator.restore.result import TARGET_NOT_RECOVERABLE, TIMELINE_AMBIGUOUS

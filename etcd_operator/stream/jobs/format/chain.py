@@ -7,10 +7,9 @@ from collections.abc import Iterable, Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
 from typing import NamedTuple
 
-from common.features.backups.programs.catalog import MAX_CONCURRENT_READS
 from common.sdk import Failure
-from common.storage.failure import OBJECT_MISSING
-from common.storage.transfer.storage import Storage
+from common.sdk.jobs import MAX_CONCURRENT_READS
+from common.sdk.storage import OBJECT_MISSING, Storage
 from etcd_operator.stream.jobs.format.segment import CorruptSegment, Event, Revision, decode_chunks, next_digest
 from etcd_operator.stream.jobs.format.store import Base, Segment, StreamStore, authenticated
 from etcd_operator.stream.report import CHAIN_BROKEN

@@ -5,13 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from itertools import islice, takewhile
 
-from common.features.backups.formats.manifest import Manifest, Owner
-from common.features.backups.programs.catalog import Catalog
-from common.features.backups.programs.cleanup import abort_uploads
-from common.features.backups.programs.entrypoint import BaseSnapshotRequest
-from common.features.backups.retention import expired_snapshots
-from common.storage.transfer.storage import STREAM_FOLDER, Storage
-from common.text import epoch
+from common.sdk.backups import expired_snapshots
+from common.sdk.jobs import BaseSnapshotRequest, Catalog, Manifest, Owner, abort_uploads
+from common.sdk.resources import epoch
+from common.sdk.storage import STREAM_FOLDER, Storage
 from etcd_operator.stream.jobs.format.store import Segment, StreamStore
 
 MAX_DELETIONS = 5000

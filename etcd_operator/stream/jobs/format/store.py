@@ -13,13 +13,21 @@ import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.features.backups.formats.listing import RecoverableWindow
-from common.features.backups.formats.manifest import Manifest
-from common.features.backups.programs.catalog import MAX_CONCURRENT_READS, index_objects
 from common.sdk import Failure, timestamp
-from common.storage.failure import CHECKSUM_MISMATCH, OBJECT_ARCHIVED, OBJECT_LOCKED, OBJECT_MISSING, Ignoring
-from common.storage.streams.encryption import encrypt, key_suffix
-from common.storage.transfer.storage import PART_BYTES, STREAM_FOLDER, Storage, StoredObject
+from common.sdk.jobs import MAX_CONCURRENT_READS, Manifest, RecoverableWindow, index_objects
+from common.sdk.storage import (
+    CHECKSUM_MISMATCH,
+    OBJECT_ARCHIVED,
+    OBJECT_LOCKED,
+    OBJECT_MISSING,
+    PART_BYTES,
+    STREAM_FOLDER,
+    Ignoring,
+    Storage,
+    StoredObject,
+    encrypt,
+    key_suffix,
+)
 from etcd_operator.stream.jobs.format.segment import CorruptSegment
 from etcd_operator.stream.report import Promotion
 

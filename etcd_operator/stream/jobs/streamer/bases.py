@@ -10,10 +10,9 @@ from collections.abc import Collection, Sequence
 
 from msgspec.structs import replace
 
-from common.features.backups.formats.manifest import MANIFEST_SUFFIX, Manifest
-from common.features.backups.programs.catalog import read_manifest_at
 from common.sdk import Failure
-from common.storage.failure import KEY_MISSING
+from common.sdk.jobs import MANIFEST_SUFFIX, Manifest, read_manifest_at
+from common.sdk.storage import KEY_MISSING
 from etcd_operator.backup.jobs.backup import SnapshotRequest, snapshot_client, store_snapshot
 from etcd_operator.backup.jobs.keys import is_scheduled_key, snapshot_key
 from etcd_operator.stream.jobs.format.retention import stream_series

@@ -7,9 +7,9 @@ import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from common.features.backups.programs.catalog import Catalog
 from common.sdk import Failure
-from common.storage.failure import PREFIX_TAKEN
+from common.sdk.jobs import Catalog
+from common.sdk.storage import PREFIX_TAKEN
 from etcd_operator.backup.jobs.backup import SnapshotRequest, claim
 from etcd_operator.backup.jobs.lineage import PromotionWatch
 from etcd_operator.stream.jobs.format.retention import prune_segments, prune_stream_snapshots

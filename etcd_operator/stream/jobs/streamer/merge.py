@@ -6,7 +6,7 @@ import logging
 from collections.abc import Iterator
 
 from common.sdk import Failure
-from common.storage.failure import KEY_MISSING
+from common.sdk.storage import KEY_MISSING
 from etcd_operator.stream.jobs.format.retention import delete_segments
 from etcd_operator.stream.jobs.format.segment import CorruptSegment, verified_blocks
 from etcd_operator.stream.jobs.format.store import Segment, StreamStore

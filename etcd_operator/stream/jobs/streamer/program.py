@@ -15,12 +15,9 @@ from contextlib import suppress
 import msgspec
 from prometheus_client import CONTENT_TYPE_PLAIN_0_0_4, generate_latest
 
-from common.control.process.logs import configure_logging
-from common.features.backups.programs.entrypoint import owner_from, request_from
-from common.storage.backends import open_storage
-from common.storage.runtime.termination import Terminated, ignore_sigterm, raise_on_sigterm
-from common.storage.transfer.retry import PROMPT_SECONDS
-from common.storage.transfer.storage import Storage
+from common.sdk.control import configure_logging
+from common.sdk.jobs import owner_from, request_from
+from common.sdk.storage import PROMPT_SECONDS, Storage, Terminated, ignore_sigterm, open_storage, raise_on_sigterm
 from etcd_operator.backup.jobs import backup
 from etcd_operator.backup.jobs.backup import SnapshotRequest
 from etcd_operator.stream.jobs.format.store import StreamStore

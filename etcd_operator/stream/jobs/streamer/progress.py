@@ -11,11 +11,9 @@ from typing import Literal
 from msgspec.structs import replace
 from prometheus_client import CollectorRegistry, Counter, Gauge, ProcessCollector
 
-from common.features.backups.formats.listing import RecoverableWindow
-from common.features.backups.formats.result import shorten
-from common.features.backups.programs.entrypoint import MAX_MESSAGE_LENGTH
 from common.sdk import Failure, timestamp
-from common.text import epoch
+from common.sdk.jobs import MAX_MESSAGE_LENGTH, RecoverableWindow, shorten
+from common.sdk.resources import epoch
 from etcd_operator.stream.jobs.format.store import Segment, Timeline
 from etcd_operator.stream.jobs.streamer.resume import GAP_REASONS, Position
 from etcd_operator.stream.jobs.streamer.source import Connection

@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from common.sdk import Failure, timestamp
-from common.storage.failure import KEY_MISSING, OBJECT_MISSING
+from common.sdk.storage import KEY_MISSING, OBJECT_MISSING
 from etcd_operator.stream.jobs.format.segment import CorruptSegment, Event, decode_parts, next_digest
 from etcd_operator.stream.jobs.format.store import Segment, StreamStore, Timeline, sequence_number
 from etcd_operator.stream.jobs.streamer.backlog import Backlog

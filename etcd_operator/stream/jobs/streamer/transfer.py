@@ -14,8 +14,8 @@ from dataclasses import dataclass
 import grpc  # type: ignore[import-untyped]
 from msgspec.structs import replace
 
-from common.features.backups.formats.manifest import Manifest, Owner
 from common.sdk import Failure
+from common.sdk.jobs import Manifest, Owner
 from etcd_operator.backup.jobs.backup import SnapshotRequest, claim, snapshot_client
 from etcd_operator.backup.jobs.source import select_member
 from etcd_operator.stream.jobs.format.store import Segment, StreamStore, Timeline

@@ -19,11 +19,9 @@ import secrets
 import time
 from collections.abc import Callable, Sequence
 
-from common.features.backups.programs.catalog import HOLD_SECONDS, HOLD_SUFFIX, expire_incomplete
-from common.features.backups.programs.cleanup import as_warning, best_effort
 from common.sdk import Failure
-from common.storage.failure import STORAGE_FULL, Ignoring
-from common.storage.transfer.storage import Storage
+from common.sdk.jobs import HOLD_SECONDS, HOLD_SUFFIX, as_warning, best_effort, expire_incomplete
+from common.sdk.storage import STORAGE_FULL, Ignoring, Storage
 from prom_operator.backup.jobs.blocks.store import (
     DELETION_PREFIX,
     DELETION_RECORD_SECONDS,

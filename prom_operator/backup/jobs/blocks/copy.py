@@ -5,15 +5,19 @@ from __future__ import annotations
 import time
 from functools import partial
 
-from common.features.backups.formats.listing import StoredSnapshot
-from common.features.backups.formats.manifest import MANIFEST_SUFFIX, Manifest
-from common.features.backups.formats.report import Check
-from common.features.backups.programs.copying import Copier
 from common.sdk import Failure
-from common.storage.failure import CHECKSUM_MISMATCH, OBJECT_ARCHIVED, OBJECT_MISSING, Ignoring
-from common.storage.streams.encryption import ENCRYPTED_SUFFIX
-from common.storage.transfer.parallel import in_parallel, transfer_slot
-from common.storage.transfer.storage import Storage, StoredObject
+from common.sdk.jobs import MANIFEST_SUFFIX, Check, Copier, Manifest, StoredSnapshot
+from common.sdk.storage import (
+    CHECKSUM_MISMATCH,
+    ENCRYPTED_SUFFIX,
+    OBJECT_ARCHIVED,
+    OBJECT_MISSING,
+    Ignoring,
+    Storage,
+    StoredObject,
+    in_parallel,
+    transfer_slot,
+)
 from prom_operator.backup.jobs.blocks.index import INDEX_SUFFIX, BlockFile, decode_index, read_index_body
 from prom_operator.backup.jobs.blocks.store import BlockStore, checked_file, folder_of
 from prom_operator.backup.jobs.blocks.upload import extend_locks, require_files

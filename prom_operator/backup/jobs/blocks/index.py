@@ -8,10 +8,9 @@ from typing import Annotated, Literal
 import msgspec
 from msgspec import Meta, Struct
 
-from common.features.backups.formats.manifest import IndexDigest, Manifest
 from common.sdk import Failure
-from common.storage.failure import CHECKSUM_MISMATCH
-from common.storage.transfer.storage import Storage
+from common.sdk.jobs import IndexDigest, Manifest
+from common.sdk.storage import CHECKSUM_MISMATCH, Storage
 from prom_operator.backup.jobs.tsdb import BLOCK_FILE, LOG_FILE
 
 INDEX_SUFFIX = ".blocks"

@@ -11,12 +11,18 @@ from collections.abc import Callable, Collection, Iterator, Sequence
 from itertools import chain, count
 from typing import NamedTuple
 
-from common.features.backups.formats.manifest import MANIFEST_SUFFIX
-from common.features.backups.programs.cleanup import snapshot_keys
 from common.sdk import Failure
-from common.storage.failure import CHECKSUM_MISMATCH, OBJECT_MISSING, Ignoring, Unavailable
-from common.storage.streams.encryption import ENCRYPTED_SUFFIX
-from common.storage.transfer.storage import HashingStream, Storage, StoredObject
+from common.sdk.jobs import MANIFEST_SUFFIX, snapshot_keys
+from common.sdk.storage import (
+    CHECKSUM_MISMATCH,
+    ENCRYPTED_SUFFIX,
+    OBJECT_MISSING,
+    HashingStream,
+    Ignoring,
+    Storage,
+    StoredObject,
+    Unavailable,
+)
 from prom_operator.backup.jobs.blocks.index import INDEX_SUFFIX, BlockFile, BlockIndex, decode_index, flat_path
 from prom_operator.backup.jobs.tsdb import BLOCK_NAME, WAL, WBL
 

@@ -9,12 +9,9 @@ from datetime import UTC, datetime
 
 import msgspec
 
-from common.features.backups.formats.manifest import Manifest
-from common.features.backups.programs.entrypoint import UploadRequest
 from common.sdk import Failure, timestamp
-from common.storage.failure import OBJECT_LOCKED
-from common.storage.streams.encryption import encrypt, key_suffix
-from common.storage.transfer.storage import HashingStream, Storage, part_bytes_for
+from common.sdk.jobs import Manifest, UploadRequest
+from common.sdk.storage import OBJECT_LOCKED, HashingStream, Storage, encrypt, key_suffix, part_bytes_for
 from prom_operator.backup.jobs.archive import CHUNK_BYTES
 from prom_operator.backup.jobs.blocks.index import INDEX_SUFFIX, Block, BlockFile, BlockIndex, digest_of
 from prom_operator.backup.jobs.blocks.store import BlockStore

@@ -4,14 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from common.features.backups.formats.listing import StoredSnapshot
-from common.features.backups.formats.manifest import MANIFEST_SUFFIX
-from common.features.backups.formats.report import Check
-from common.features.backups.programs.catalog import read_manifest_at
-from common.features.backups.programs.verification import failed_check
 from common.sdk import Failure
-from common.storage.failure import OBJECT_MISSING
-from common.storage.transfer.storage import Storage
+from common.sdk.jobs import MANIFEST_SUFFIX, Check, StoredSnapshot, failed_check, read_manifest_at
+from common.sdk.storage import OBJECT_MISSING, Storage
 from prom_operator.backup.jobs.archive import pack_files
 from prom_operator.backup.jobs.blocks.index import BlockFile, BlockIndex, read_index
 from prom_operator.backup.jobs.blocks.store import BlockStore, folder_of

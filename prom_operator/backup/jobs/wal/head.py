@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from functools import partial
 from itertools import compress
 
-from common.features.backups.coverage import TimeRange
+from common.sdk.recovery import TimeRange
 from prom_operator.backup.jobs.tsdb import DataFile, Tsdb, replay_start
 from prom_operator.backup.jobs.wal.records import FLOATS, MMAP_MARKERS, sample_times
 from prom_operator.backup.jobs.wal.segments import Record, read_records, write_records

@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 
-from common.storage.runtime.volume_errors import remove_path
+from common.sdk.storage import remove_path
 from prom_operator.backup.jobs.archive import read_file, write_file
 from prom_operator.backup.jobs.tsdb import WAL, WBL, read_blocks, replay_start, wal_segments, wbl_segments
 from prom_operator.backup.jobs.wal import records

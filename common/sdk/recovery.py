@@ -1,0 +1,66 @@
+"""The search for a new cluster's backups, their lineage and their coverage."""
+
+lazy from common.features.backups.coverage import LOG_DAMAGED as LOG_DAMAGED
+lazy from common.features.backups.coverage import Coverage as Coverage
+lazy from common.features.backups.coverage import Part as Part
+lazy from common.features.backups.coverage import Piece as Piece
+lazy from common.features.backups.coverage import TimeRange as TimeRange
+lazy from common.features.backups.coverage import assemble as assemble
+lazy from common.features.backups.coverage import in_scope as in_scope
+lazy from common.features.backups.coverage import irreplaceable as irreplaceable
+lazy from common.features.backups.coverage import merge_ranges as merge_ranges
+lazy from common.features.backups.coverage import shrinkage_warning as shrinkage_warning
+lazy from common.features.backups.lineage.decision import MAX_CLOCK_SKEW_SECONDS as MAX_CLOCK_SKEW_SECONDS
+lazy from common.features.backups.lineage.decision import Action as Action
+lazy from common.features.backups.lineage.decision import Source as Source
+lazy from common.features.backups.lineage.decision import decide_latest as decide_latest
+lazy from common.features.backups.lineage.graph import Lineage as Lineage
+lazy from common.features.backups.lineage.messages import IGNORE_PROMOTION as IGNORE_PROMOTION
+lazy from common.features.backups.lineage.messages import SUPERSEDED as SUPERSEDED
+lazy from common.features.backups.lineage.messages import describe_source as describe_source
+lazy from common.features.backups.lineage.model import Ancestry as Ancestry
+lazy from common.features.backups.lineage.model import Branch as Branch
+lazy from common.features.backups.lineage.model import Fork as Fork
+lazy from common.features.backups.lineage.model import Inventory as Inventory
+lazy from common.features.backups.lineage.model import decode_ancestry as decode_ancestry
+lazy from common.features.backups.lineage.model import encode_ancestry as encode_ancestry
+lazy from common.features.backups.lineage.store import LINEAGE_FOLDER as LINEAGE_FOLDER
+lazy from common.features.backups.lineage.store import OWNER_MARKER as OWNER_MARKER
+lazy from common.features.backups.lineage.store import claim_prefix as claim_prefix
+lazy from common.features.backups.lineage.store import hand_over_prefix as hand_over_prefix
+lazy from common.features.backups.lineage.store import read_inventory as read_inventory
+lazy from common.features.backups.lineage.store import read_owner as read_owner
+lazy from common.features.backups.lineage.store import record_branch as record_branch
+lazy from common.features.backups.recovery.observe import copy_location as copy_location
+lazy from common.features.backups.recovery.observe import observe_search as observe_search
+lazy from common.features.backups.recovery.observe import schedule_locations as schedule_locations
+lazy from common.features.backups.recovery.rules import await_choice as await_choice
+lazy from common.features.backups.recovery.rules import await_search as await_search
+lazy from common.features.backups.recovery.rules import report_search as report_search
+lazy from common.features.backups.recovery.search import BACKUPS_EXIST as BACKUPS_EXIST
+lazy from common.features.backups.recovery.search import DISMISS_ANNOTATION as DISMISS_ANNOTATION
+lazy from common.features.backups.recovery.search import DIVERGED as DIVERGED
+lazy from common.features.backups.recovery.search import EARLIER_BACKUPS_IGNORED as EARLIER_BACKUPS_IGNORED
+lazy from common.features.backups.recovery.search import IGNORED_METRIC as IGNORED_METRIC
+lazy from common.features.backups.recovery.search import LEFT_OUT as LEFT_OUT
+lazy from common.features.backups.recovery.search import OPTIONAL_RESTORE_NOTE as OPTIONAL_RESTORE_NOTE
+lazy from common.features.backups.recovery.search import PROMOTED as PROMOTED
+lazy from common.features.backups.recovery.search import SEARCH_FAILED as SEARCH_FAILED
+lazy from common.features.backups.recovery.search import SEARCHING as SEARCHING
+lazy from common.features.backups.recovery.search import SELECTED as SELECTED
+lazy from common.features.backups.recovery.search import BackupSearch as BackupSearch
+lazy from common.features.backups.recovery.search import Found as Found
+lazy from common.features.backups.recovery.search import Location as Location
+lazy from common.features.backups.recovery.search import Origin as Origin
+lazy from common.features.backups.recovery.search import SearchDriver as SearchDriver
+lazy from common.features.backups.recovery.search import listing_template as listing_template
+
+# isort: split
+# Supporting types
+lazy from common.features.backups.coverage import Covering as Covering
+lazy from common.features.backups.lineage.decision import Decision as Decision
+lazy from common.features.backups.lineage.graph import Cluster as Cluster
+lazy from common.features.backups.lineage.graph import Descent as Descent
+lazy from common.features.backups.lineage.model import OwnerRecord as OwnerRecord
+lazy from common.features.backups.recovery.search import NewestBackup as NewestBackup
+lazy from common.features.backups.recovery.search import SearchJob as SearchJob

@@ -1,0 +1,60 @@
+"""Field types, decoding, and the keys of labels and annotations."""
+
+lazy from common.keys import core_keys as core_keys
+lazy from common.keys import es_keys as es_keys
+lazy from common.keys import etcd_keys as etcd_keys
+lazy from common.keys import label_keys as label_keys
+lazy from common.keys import prom_keys as prom_keys
+lazy from common.keys import user_keys as user_keys
+lazy from common.keys.declaration import PREFIX as PREFIX
+lazy from common.resources.corrections import did_you_mean as did_you_mean
+lazy from common.resources.decode import decode as decode
+lazy from common.resources.decode import decode_spec as decode_spec
+lazy from common.resources.decode import format_validation_error as format_validation_error
+lazy from common.resources.decode import parse_validation_error as parse_validation_error
+lazy from common.resources.decode import with_recorded_fields as with_recorded_fields
+lazy from common.resources.fields import IMAGE_PATTERN as IMAGE_PATTERN
+lazy from common.resources.fields import LABEL_PATTERN as LABEL_PATTERN
+lazy from common.resources.fields import PROMETHEUS_DURATION_PATTERN as PROMETHEUS_DURATION_PATTERN
+lazy from common.resources.fields import QUANTITY_PATTERN as QUANTITY_PATTERN
+lazy from common.resources.fields import SCHEMALESS as SCHEMALESS
+lazy from common.resources.fields import SUBDOMAIN_PATTERN as SUBDOMAIN_PATTERN
+lazy from common.resources.fields import TIME_PATTERN as TIME_PATTERN
+lazy from common.resources.fields import CertificatesExpire as CertificatesExpire
+lazy from common.resources.fields import CompletionTime as CompletionTime
+lazy from common.resources.fields import CronSchedule as CronSchedule
+lazy from common.resources.fields import Duration as Duration
+lazy from common.resources.fields import EmbeddedList as EmbeddedList
+lazy from common.resources.fields import GoDuration as GoDuration
+lazy from common.resources.fields import Image as Image
+lazy from common.resources.fields import IntOrString as IntOrString
+lazy from common.resources.fields import IntOrText as IntOrText
+lazy from common.resources.fields import ObjectName as ObjectName
+lazy from common.resources.fields import PasswordSource as PasswordSource
+lazy from common.resources.fields import Period as Period
+lazy from common.resources.fields import StartTime as StartTime
+lazy from common.resources.fields import StatusMessage as StatusMessage
+lazy from common.resources.fields import Text as Text
+lazy from common.resources.fields import Timestamp as Timestamp
+lazy from common.resources.fields import TimeZone as TimeZone
+lazy from common.resources.fields import check_pvc as check_pvc
+lazy from common.resources.fields import check_pvc_spec as check_pvc_spec
+lazy from common.resources.fields import duration_seconds as duration_seconds
+lazy from common.resources.fields import go_duration as go_duration
+lazy from common.resources.fields import keyed as keyed
+lazy from common.resources.fields import port_name as port_name
+lazy from common.resources.kind import AGE_COLUMN as AGE_COLUMN
+lazy from common.resources.kind import InvalidResource as InvalidResource
+lazy from common.resources.shapes import MAX_PATHS as MAX_PATHS
+lazy from common.resources.shapes import Shape as Shape
+lazy from common.resources.shapes import Shapes as Shapes
+lazy from common.resources.shapes import field_path as field_path
+lazy from common.resources.shapes import ignored_paths as ignored_paths
+lazy from common.resources.spelling import nearest as nearest
+lazy from common.text import epoch as epoch
+lazy from common.text import is_ip_address as is_ip_address
+
+# isort: split
+# Supporting types
+lazy from common.resources.decode import FieldError as FieldError
+lazy from common.resources.validate import FieldPath as FieldPath

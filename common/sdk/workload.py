@@ -1,0 +1,61 @@
+"""Pods, pod templates, labels and the manifests of a cluster's objects."""
+
+lazy from common.workload.assigned_uids import ID_FIELDS as ID_FIELDS
+lazy from common.workload.assigned_uids import has_assigned_uids as has_assigned_uids
+lazy from common.workload.assigned_uids import uses_assigned_uids as uses_assigned_uids
+lazy from common.workload.assigned_uids import without_fixed_ids as without_fixed_ids
+lazy from common.workload.client_service import with_service_settings as with_service_settings
+lazy from common.workload.common_metadata import entries_of as entries_of
+lazy from common.workload.common_metadata import with_pod_metadata as with_pod_metadata
+lazy from common.workload.manifests import DIGEST_LENGTH as DIGEST_LENGTH
+lazy from common.workload.manifests import container_security as container_security
+lazy from common.workload.manifests import decode_or as decode_or
+lazy from common.workload.manifests import decode_or_none as decode_or_none
+lazy from common.workload.manifests import disruption_budget as disruption_budget
+lazy from common.workload.manifests import encode_data as encode_data
+lazy from common.workload.manifests import has_previous_owner as has_previous_owner
+lazy from common.workload.manifests import json_digest as json_digest
+lazy from common.workload.manifests import object_metadata as object_metadata
+lazy from common.workload.manifests import owner_reference as owner_reference
+lazy from common.workload.manifests import pod_security as pod_security
+lazy from common.workload.manifests import secret_object as secret_object
+lazy from common.workload.manifests import to_unstructured as to_unstructured
+lazy from common.workload.mounts import NOT_READ as NOT_READ
+lazy from common.workload.names import APPLICATION_LABEL as APPLICATION_LABEL
+lazy from common.workload.names import INSTANCE_LABEL as INSTANCE_LABEL
+lazy from common.workload.names import KIND_LABEL as KIND_LABEL
+lazy from common.workload.names import MANAGED_BY_LABEL as MANAGED_BY_LABEL
+lazy from common.workload.names import MAX_NAME_LENGTH as MAX_NAME_LENGTH
+lazy from common.workload.names import check_name as check_name
+lazy from common.workload.names import selector_labels as selector_labels
+lazy from common.workload.names import standard_labels as standard_labels
+lazy from common.workload.network.egress import Endpoint as Endpoint
+lazy from common.workload.network.policies import ISOLATED as ISOLATED
+lazy from common.workload.payload import TemplateMeta as TemplateMeta
+lazy from common.workload.payload import WorkloadSpec as WorkloadSpec
+lazy from common.workload.payload import decode_spec as decode_spec
+lazy from common.workload.payload import stored_data as stored_data
+lazy from common.workload.pod import MAX_REASON_LENGTH as MAX_REASON_LENGTH
+lazy from common.workload.pod import ObservedPod as ObservedPod
+lazy from common.workload.pod import failing_container as failing_container
+lazy from common.workload.pod import observe_pod as observe_pod
+lazy from common.workload.pod import start_error as start_error
+lazy from common.workload.pod_credentials import trusted_containers as trusted_containers
+lazy from common.workload.pod_template import as_mapping as as_mapping
+lazy from common.workload.pod_template import as_mappings as as_mappings
+lazy from common.workload.pod_template import find_container as find_container
+lazy from common.workload.pod_template import merge_pod_template as merge_pod_template
+lazy from common.workload.registry import Registry as Registry
+lazy from common.workload.spreading import preferred_anti_affinity as preferred_anti_affinity
+lazy from common.workload.templates import Templates as Templates
+lazy from common.workload.volume_refresh import VolumeRefresh as VolumeRefresh
+lazy from common.workload.volume_refresh import parse_refresh as parse_refresh
+lazy from common.workload.volume_refresh import schedule_refreshes as schedule_refreshes
+lazy from common.workload.yaml_loader import Loader as Loader
+
+# isort: split
+# Supporting types
+lazy from common.workload.common_metadata import Entries as Entries
+lazy from common.workload.job_defaults import JobDefaults as JobDefaults
+lazy from common.workload.payload import PodTemplate as PodTemplate
+lazy from common.workload.pod_credentials import Trust as Trust

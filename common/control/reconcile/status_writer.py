@@ -14,8 +14,8 @@ from common.control.reporting.events import EventRecorder, record_conditions
 from common.control.reporting.failure_log import RECONCILE, FailureLog
 from common.control.reporting.status import (
     build_status,
-    merge_patch,
     reshaped,
+    status_patch,
     unplanned_status,
     with_failure_conditions,
     with_previous_generation,
@@ -81,7 +81,7 @@ class StatusWriter:
             await self._write(key, resource, status)
 
     async def _write(self, key: Key, resource: CustomResource, status: JsonDict) -> None:
-        patch = merge_patch(resource.status, status)
+        patch = status_patch(resource.status, status)
         if not patch:
             return
         kind = resource.kind

@@ -124,6 +124,18 @@ def plan_conditions(plan: Plan) -> tuple[Condition, ...]:
     return plan.conditions if plan.rejects_spec else (*plan.conditions, ACCEPTED)
 
 
+def status_patch(before: JsonMapping, after: JsonMapping) -> dict[str, object]:
+    """Return the merge patch between two statuses. Another order of the same conditions is no reason for a write."""
+    patch = merge_patch(before, after)
+    if "conditions" in patch and _sorted_conditions(before) == _sorted_conditions(after):
+        del patch["conditions"]
+    return patch
+
+
+def _sorted_conditions(status: JsonMapping) -> list[JsonDict]:
+    return sorted(status.get("conditions") or (), key=lambda condition: str(condition.get("type")))
+
+
 def merge_patch(before: Mapping[str, object], after: Mapping[str, object]) -> dict[str, object]:
     """Return the JSON merge patch (RFC 7396) from `before` to `after`, which is empty if they are equal."""
     patch: dict[str, object] = {}

@@ -3,7 +3,7 @@ from typing import Any
 from hypothesis import given
 from hypothesis import strategies as st
 
-from common.control.reporting.status import merge_patch
+from common.control.reporting.status import merge_patch, status_patch
 
 scalars = st.booleans() | st.integers(-5, 5) | st.text(max_size=3)
 values = st.recursive(
@@ -39,3 +39,13 @@ def test_the_patch_contains_only_the_differences():
     assert merge_patch({"size": 3, "phase": "Running"}, {"size": 3, "phase": "Scaling"}) == {"phase": "Scaling"}
     assert merge_patch({"gone": 1}, {}) == {"gone": None}
     assert merge_patch({}, {"absent": None}) == merge_patch({"absent": None}, {"absent": None}) == {}
+
+
+def test_conditions_are_written_only_if_more_than_their_order_differs():
+    available = {"type": "Available", "status": "True"}
+    reconciled = {"type": "Reconciled", "status": "True"}
+    before = {"conditions": [available, reconciled]}
+    assert status_patch(before, {"conditions": [reconciled, available]}) == {}
+    assert status_patch(before, {"conditions": [reconciled, available], "size": 3}) == {"size": 3}
+    changed = {"conditions": [reconciled, {**available, "status": "False"}]}
+    assert status_patch(before, changed) == changed

@@ -133,7 +133,7 @@ def kill_at(monkeypatch: pytest.MonkeyPatch, number: int) -> None:
 
     for name in ("rename", "mkdir", "touch"):
         monkeypatch.setattr(Path, name, cut(getattr(Path, name)))
-    monkeypatch.setattr(restore_volume, "remove", cut(restore_volume.remove))
+    monkeypatch.setattr(restore_volume, "remove_path", cut(restore_volume.remove_path))
     monkeypatch.setattr(restore_volume, "fsync_path", cut(restore_volume.fsync_path))
 
 

@@ -150,7 +150,7 @@ def expire_certificates(etcd):
         pair = ca
         annotations = secret_annotations.ca_annotations(info, (info.key_id,), 1, "")
         if name != "db-ca":
-            pair = issue_certificate(ca, Subject(common_name=name), then, YEAR)
+            pair = issue_certificate(ca, Subject(common_name=name, server=True, client=True), then, YEAR)
             subject = old[secret_annotations.SUBJECT]
             annotations = secret_annotations.leaf_annotations(parse_certificate(pair.certificate), subject, 1)
         files = {"tls.crt": pair.certificate, "tls.key": pair.key, "ca.crt": ca.certificate}

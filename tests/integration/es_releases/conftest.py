@@ -1,4 +1,4 @@
-"""A real node of each release, as a loopback process. It needs Java 17, Maven and a conda client."""
+"""A real node of each release, as a loopback process. It needs Maven and a conda client."""
 
 import json
 import os
@@ -8,6 +8,7 @@ import subprocess
 import tempfile
 import urllib.error
 import urllib.request
+from functools import cache
 from pathlib import Path
 
 import pytest
@@ -31,6 +32,15 @@ WITH_MODULES = "opensearch-2.19.1"
 """conda-forge's build has the ingest, Painless and analysis modules, which Maven's lacks. It has no plugins."""
 
 
+@cache
+def java_installation():
+    """Java 17, in a folder that every user can read. Of these releases, only Elasticsearch 8 starts on Java 25."""
+    folder = tempfile.TemporaryDirectory()
+    os.chmod(folder.name, 0o755)
+    conda.create(Path(folder.name, "conda"), ["openjdk=17"])
+    return folder
+
+
 class Node:
     def __init__(self, release, folder):
         self.release = release
@@ -46,7 +56,7 @@ class Node:
         subprocess.run(["chown", "-R", str(self._user), path], check=True)
 
     def start(self, *, has_master=True):
-        java = str(Path(shutil.which("java")).resolve().parents[1])
+        java = f"{java_installation().name}/conda/lib/jvm"
         options = "-Xms400m -Xmx400m -XX:TieredStopAtLevel=1"
         environment = {"PATH": os.environ["PATH"], "JAVA_HOME": java, "ES_JAVA_HOME": java}
         environment |= {"ES_JAVA_OPTS": options, "OPENSEARCH_JAVA_OPTS": options}

@@ -145,7 +145,7 @@ def test_the_installed_operator_moves_only_what_fits_and_only_in_a_window(replic
         replicas.edit(storage=storage("400Mi"))
         await_reason("MaintenancePending")
         assert len(replicas.volumes()) == 2
-        triad("maintain", "p")
+        triad("maintain", "p", "--yes")  # the smaller volume also lowers the retention by size
         await_reason("DataDoesNotFit")
         assert replicas.pod_uids() == pods
         replicas.edit(storage=storage("700Mi"))

@@ -11,6 +11,7 @@ lazy from common.cli.connection.endpoint import deployed_stateful_set as deploye
 lazy from common.cli.connection.endpoint import read_data as read_data
 lazy from common.cli.connection.endpoint import read_endpoint as read_endpoint
 lazy from common.cli.connection.resource import resource_in_effect as resource_in_effect
+lazy from common.cli.errors import USAGE as USAGE
 lazy from common.cli.errors import CommandError as CommandError
 lazy from common.cli.features.application import IN_POD_TEMPLATE as IN_POD_TEMPLATE
 lazy from common.cli.features.application import RESTARTED_AT as RESTARTED_AT

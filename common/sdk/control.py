@@ -12,6 +12,8 @@ lazy from common.control.commands.flags import add_switch as add_switch
 lazy from common.control.commands.offline import build_world as build_world
 lazy from common.control.commands.plan_command import print_error as print_error
 lazy from common.control.commands.plan_command import write_output as write_output
+lazy from common.control.diagnosis import Diagnosis as Diagnosis
+lazy from common.control.diagnosis import Link as Link
 lazy from common.control.errors.failures import NAME_TAKEN as NAME_TAKEN
 lazy from common.control.errors.failures import RECONCILE_FAILED as RECONCILE_FAILED
 lazy from common.control.key import owner_key as owner_key

@@ -17,6 +17,7 @@ lazy from common.cli.doctor.profile import Profile as Profile
 lazy from common.cli.doctor.profile import profile_of as profile_of
 lazy from common.cli.doctor.secrets import selected_keys as selected_keys
 lazy from common.cli.doctor.survey import Namespace as Namespace
+lazy from common.cli.doctor.survey import Reads as Reads
 lazy from common.cli.doctor.survey import Survey as Survey
 lazy from common.cli.doctor.survey import Unreadable as Unreadable
 lazy from common.cli.doctor.survey import all_containers as all_containers

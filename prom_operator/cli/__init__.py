@@ -9,6 +9,11 @@ def _server(version: str, kind: str, plural: str, short_name: str) -> ClusterKin
     return ClusterKind(resource, (kind.lower(), short_name), ("podMetadata", "annotations", RESTARTED_AT))
 
 
+def _configuration(version: str, kind: str, short_name: str) -> ClusterKind:
+    resource = Resource("monitoring.coreos.com", version, kind, f"{kind.lower()}s")
+    return ClusterKind(resource, (kind.lower(), short_name))
+
+
 APPLICATION = Application(
     title="Prometheus",
     package="prom_operator",
@@ -24,6 +29,14 @@ APPLICATION = Application(
     rehearsal=ClusterKind(
         Resource("data.triad.dev", "v1", "PrometheusRehearsal", "prometheusrehearsals"),
         ("prometheusrehearsal", "promrehearsal", "rehearsal"),
+    ),
+    diagnosed=(
+        _configuration("v1", "ServiceMonitor", "smon"),
+        _configuration("v1", "PodMonitor", "pmon"),
+        _configuration("v1", "Probe", "prb"),
+        _configuration("v1alpha1", "ScrapeConfig", "scfg"),
+        _configuration("v1", "PrometheusRule", "promrule"),
+        _configuration("v1alpha1", "AlertmanagerConfig", "amcfg"),
     ),
     cluster_field="prometheusName",
     position=3,

@@ -43,27 +43,50 @@ def status(session: Session, name: str | None, watch: bool, output: str | None) 
         views.print_changes(view, api, output)
 
 
+def _labels(context: click.Context, parameter: click.Parameter, pairs: tuple[str, ...]) -> dict[str, str]:
+    for pair in pairs:
+        if "=" not in pair or pair.startswith("="):
+            raise click.BadParameter(f"{pair!r} is not a label such as severity=page")
+    return dict(pair.split("=", 1) for pair in pairs)
+
+
 @click.command()
 @click.argument("name", type=CLUSTER_OR_REHEARSAL)
+@click.option(
+    "--alert",
+    multiple=True,
+    metavar="LABEL=VALUE",
+    callback=_labels,
+    help="Show where Alertmanager routes an alert with this label. Repeat it for each label.",
+)
 @output_flag
 @with_session
-def why(session: Session, name: str, output: str | None) -> None:
-    """Explain what blocks a cluster, snapshot, restore, rehearsal or user: the rule, since when, cause and remedy.
+def why(session: Session, name: str, alert: dict[str, str], output: str | None) -> None:
+    """Explain what blocks a resource, or why a monitor, rule or route has no effect, with the remedy.
 
-    Name the last four with their kind, or as snapshot/NAME, restore/NAME, rehearsal/NAME or user/NAME. The exit code
-    does not depend on whether something blocks it.
+    Name anything but a cluster with its kind. snapshot/NAME, restore/NAME, rehearsal/NAME and user/NAME work for every
+    application, and service/NAME says whether a Service is scraped. The exit code does not depend on the answer.
 
     \b
       triad why db
       triad why etcdrestore/undo
+      triad why servicemonitor/shop
     """
     from common.cli.status import render
     from common.cli.status.explain import explain, find_resource
 
-    data = explain(session.api, find_resource(session.api, session.namespace, name))
+    resource = find_resource(session.api, session.namespace, name)
+    if alert or resource.kind in resource.application.diagnosed:
+        from common.cli.status.diagnosis import diagnosis_data, diagnosis_lines
+
+        data = diagnosis_data(session.api, resource, alert)
+        lines = diagnosis_lines(data)
+    else:
+        data = explain(session.api, resource)
+        lines = render.why_lines(data, session.api.now())
     if output:
         terminal.write_data(data, output)
     else:
-        terminal.show(render.why_lines(data, session.api.now()))
+        terminal.show(lines)
     for text in render.omissions(data):
         terminal.note(text)

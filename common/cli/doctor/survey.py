@@ -44,53 +44,14 @@ class Unreadable(Exception):
     """A read was denied or failed. The message is a sentence that says which."""
 
 
-class Survey:
-    """The clusters that a command is about, and cached reads of their surroundings."""
+class Reads:
+    """Cached reads of the API server."""
 
-    def __init__(self, api: Api, scope: str | None, reference: str = "") -> None:
+    def __init__(self, api: Api) -> None:
         self.api = api
-        self.scope = scope
-        self.reference = reference
-        self.unlisted: list[str] = []
-        """The kinds of clusters that the user may not list."""
         self._lists: dict[tuple[Resource, str | None, str], dict[str, list[Object]] | str] = {}
         self._discovery: dict[str, set[str]] = {}
         self._verdicts: dict[str, Data] = {}
-        self.clusters = self._find_clusters()
-        named = {cluster.application for cluster in self.clusters}
-        self.applications = [application for application in applications() if not reference or application in named]
-
-    def _find_clusters(self) -> list[Cluster]:
-        with suppress(Forbidden):  # or a misspelled namespace would pass as an empty one
-            if self.scope and self.api.get(NAMESPACE, None, self.scope) is None:
-                raise CommandError(f"Namespace {self.scope} does not exist. Select another with -n.")
-        if self.reference and self.scope:
-            return [find_cluster(self.api, self.scope, self.reference)]
-        try:
-            listing = list_clusters(self.api, self.scope, self.reference)
-        except Forbidden:
-            if self.scope is None:
-                raise
-            self.unlisted = [kind.key for application in applications() for kind in application.clusters]
-            return []
-        if self.reference and not listing.clusters:
-            raise ClusterNotFound(f"Cannot find {self.reference} in any namespace.")
-        self.unlisted = [kind.key for kind, _ in listing.forbidden if self.serves(kind.resource)]
-        return listing.clusters
-
-    @cached_property
-    def namespaces(self) -> list[Namespace]:
-        """The namespace of the command, or with -A each one that has a cluster."""
-        clusters: dict[str, list[Cluster]] = {self.scope: []} if self.scope else {}
-        for cluster in self.clusters:
-            clusters.setdefault(cluster.namespace, []).append(cluster)
-        return [Namespace(self, name, found) for name, found in clusters.items()]
-
-    @cached_property
-    def job_defaults(self) -> dict[Application, JobDefaults]:
-        """The image and pull Secrets of each operator that publishes them in its CRDs, which every user can read."""
-        found = {application: published_defaults(self.api, application) for application in self.applications}
-        return {application: defaults for application, defaults in found.items() if defaults is not None}
 
     def serves(self, resource: Resource) -> bool:
         """Whether API discovery lists a kind. Every user may ask."""
@@ -130,6 +91,52 @@ class Survey:
             return self.api.get(resource, namespace, name)
         except ApiError as error:
             raise Unreadable(explain(error, f"get {resource.qualified_name}")) from None
+
+
+class Survey(Reads):
+    """The clusters that a command is about, and cached reads of their surroundings."""
+
+    def __init__(self, api: Api, scope: str | None, reference: str = "") -> None:
+        super().__init__(api)
+        self.scope = scope
+        self.reference = reference
+        self.unlisted: list[str] = []
+        """The kinds of clusters that the user may not list."""
+        self.clusters = self._find_clusters()
+        named = {cluster.application for cluster in self.clusters}
+        self.applications = [application for application in applications() if not reference or application in named]
+
+    def _find_clusters(self) -> list[Cluster]:
+        with suppress(Forbidden):  # or a misspelled namespace would pass as an empty one
+            if self.scope and self.api.get(NAMESPACE, None, self.scope) is None:
+                raise CommandError(f"Namespace {self.scope} does not exist. Select another with -n.")
+        if self.reference and self.scope:
+            return [find_cluster(self.api, self.scope, self.reference)]
+        try:
+            listing = list_clusters(self.api, self.scope, self.reference)
+        except Forbidden:
+            if self.scope is None:
+                raise
+            self.unlisted = [kind.key for application in applications() for kind in application.clusters]
+            return []
+        if self.reference and not listing.clusters:
+            raise ClusterNotFound(f"Cannot find {self.reference} in any namespace.")
+        self.unlisted = [kind.key for kind, _ in listing.forbidden if self.serves(kind.resource)]
+        return listing.clusters
+
+    @cached_property
+    def namespaces(self) -> list[Namespace]:
+        """The namespace of the command, or with -A each one that has a cluster."""
+        clusters: dict[str, list[Cluster]] = {self.scope: []} if self.scope else {}
+        for cluster in self.clusters:
+            clusters.setdefault(cluster.namespace, []).append(cluster)
+        return [Namespace(self, name, found) for name, found in clusters.items()]
+
+    @cached_property
+    def job_defaults(self) -> dict[Application, JobDefaults]:
+        """The image and pull Secrets of each operator that publishes them in its CRDs, which every user can read."""
+        found = {application: published_defaults(self.api, application) for application in self.applications}
+        return {application: defaults for application, defaults in found.items() if defaults is not None}
 
 
 @dataclass(frozen=True)

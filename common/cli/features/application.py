@@ -55,6 +55,8 @@ class Application:
     user: ClusterKind | None = None
     """The kind of its user resources, whose `POLICY` is in the module `users`."""
     rehearsal: ClusterKind | None = None
+    diagnosed: tuple[ClusterKind, ...] = ()
+    """The kinds whose effect `triad why` follows link by link, with the module `why`."""
     position: int = 100
     """Applications are listed in ascending order of this. If two have the same kind, the first keeps it."""
 

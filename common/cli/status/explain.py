@@ -10,6 +10,7 @@ from common.cli import reasons
 from common.cli.applications import applications
 from common.cli.clusters import find_cluster, is_ready, list_clusters, parse_reference
 from common.cli.errors import CommandError
+from common.cli.features.application import Application, ClusterKind
 from common.cli.features.cluster import Cluster
 from common.cli.features.status import known_facts, status_module
 from common.cli.features.values import seconds, value
@@ -36,12 +37,12 @@ if TYPE_CHECKING:
 
 
 def find_resource(api: Api, namespace: str, reference: str) -> Cluster:
-    """Return the cluster, snapshot, restore, rehearsal or user that `[KIND/]NAME` means. Raises CommandError."""
+    """Return the cluster or other resource that `[KIND/]NAME` means. Raises CommandError."""
     prefix, _, name = reference.rpartition("/")
     kinds = [
         (application, kind)
         for application in applications()
-        for kind in filter(None, (*application.feature("status").RUN_KINDS, application.rehearsal, application.user))
+        for kind in _other_kinds(application)
         if prefix.lower().removesuffix(f".{kind.resource.group}") in (*kind.names, kind.resource.plural)
     ]
     if not kinds:
@@ -60,6 +61,11 @@ def find_resource(api: Api, namespace: str, reference: str) -> Cluster:
     if not found:
         raise forbidden[0] if forbidden else CommandError(f"Cannot find {reference} in namespace {namespace}.")
     return found[0]
+
+
+def _other_kinds(application: Application) -> Iterator[ClusterKind]:
+    runs = application.feature("status").RUN_KINDS
+    return filter(None, (*runs, application.rehearsal, application.user, *application.diagnosed))
 
 
 def explain(api: Api, resource: Cluster) -> Data:

@@ -24,17 +24,25 @@ MAX_RESPONSE_BYTES = 16 << 20
 MAX_CONCURRENT_PODS = 16
 
 
-def get_from_pod(api: Api, namespace: str, pod: str, endpoint: Endpoint, path: str) -> bytes:
+def get_from_pod(
+    api: Api,
+    namespace: str,
+    pod: str,
+    endpoint: Endpoint,
+    path: str,
+    timeout: float = TIMEOUT_SECONDS,
+    max_bytes: int = MAX_RESPONSE_BYTES,
+) -> bytes:
     """Return the body of a response. Raises CommandError."""
     errors: list[str] = []
     credentials = base64.b64encode(f"{endpoint.user}:".encode() + endpoint.password).decode()
     headers = {"Authorization": f"Basic {credentials}"} if endpoint.user else {}
     with Tunnel(api, namespace, lambda: pod, endpoint.port, on_error=errors.append) as tunnel:
         try:
-            with closing(_connection(endpoint, tunnel.local_port)) as connection:
+            with closing(_connection(endpoint, tunnel.local_port, timeout)) as connection:
                 connection.request("GET", endpoint.path.rstrip("/") + path, headers=headers)
                 response = connection.getresponse()
-                body = response.read(MAX_RESPONSE_BYTES)
+                body = response.read(max_bytes)
         except (OSError, HTTPException) as error:
             raise CommandError(errors[0] if errors else f"Pod {pod} does not answer: {error}") from None
     if response.status != 200:
@@ -60,11 +68,11 @@ def scrape(api: Api, pods: Sequence[Object], endpoint: Endpoint, names: Sequence
     return {name: result for name, result in results.items() if isinstance(result, dict)}
 
 
-def _connection(endpoint: Endpoint, port: int) -> HTTPConnection:
+def _connection(endpoint: Endpoint, port: int, timeout: float) -> HTTPConnection:
     if not endpoint.tls:
-        return HTTPConnection(LOOPBACK, port, timeout=TIMEOUT_SECONDS)
+        return HTTPConnection(LOOPBACK, port, timeout=timeout)
     # The API server has authenticated the pod, and no certificate names a forwarded port.
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname = False
     context.verify_mode = ssl.CERT_NONE
-    return HTTPSConnection(LOOPBACK, port, timeout=TIMEOUT_SECONDS, context=context)
+    return HTTPSConnection(LOOPBACK, port, timeout=timeout, context=context)

@@ -2,27 +2,22 @@
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Iterator
 
 from common.sdk import CustomResource
 from common.sdk.cli import Cluster, value
 from common.sdk.doctor import Finding
 from common.sdk.kube import NAMESPACE
-from prom_operator.api.shared import LabelSelector
 from prom_operator.cli.monitoring.needs import Need, endpoints_of
 from prom_operator.cli.monitoring.server import MONITORING, Server
 from prom_operator.config.prometheus import kubernetes_sd
 from prom_operator.config.prometheus.job import honor_settings
-from prom_operator.server.selection.selectors import Labels, matches, select_namespaces, selectors_for
-
-_SELECTOR_PREFIXES = {"PodMonitor": "podMonitor", "ServiceMonitor": "serviceMonitor", "PrometheusRule": "rule"}
-_NAMESPACE_NAME = "kubernetes.io/metadata.name"
+from prom_operator.diagnosis.selection import NAMESPACE_NAME, label_gaps, namespace_gaps
 
 
 def gaps(server: Server, cluster: Cluster, need: Need, found: CustomResource) -> Iterator[Finding]:
     """Yield all that keeps one candidate from meeting a need. Raises Unreadable."""
-    unselected = [*_label_gaps(server, cluster, need, found), *_namespace_gaps(server, found)]
+    unselected = list(_selection_gaps(server, cluster, need, found))
     yield from unselected
     yield from _enforcement_gaps(server, cluster, need, found)
     if need.target_namespace:
@@ -39,55 +34,16 @@ def gaps(server: Server, cluster: Cluster, need: Need, found: CustomResource) ->
         yield from server.discovery_gaps({"scrape_configs": server.jobs_of(found)})
 
 
-def label_edits(selector: LabelSelector, labels: Labels) -> list[str]:
-    """Return the arguments of `kubectl label` after which the selector matches.
-
-    There are none if a label has to change or go, because another server may select by it.
-    """
-    added = dict(selector.match_labels)
-    for item in selector.match_expressions:
-        if item.operator in ("In", "Exists"):
-            added.setdefault(item.key, item.values[0] if item.values else "true")
-    if not matches(selector, {**added, **labels}):
-        return []
-    return [shlex.quote(f"{key}={text}") for key, text in added.items() if key not in labels]
-
-
-def _label_gaps(server: Server, cluster: Cluster, need: Need, found: CustomResource) -> Iterator[Finding]:
-    resource = found.kind.resource
-    meta = found.metadata
-    selector, _ = selectors_for(resource, server.spec)
-    if selector is not None and matches(selector, meta.labels):
-        return
-    field = f"spec.{_SELECTOR_PREFIXES[resource.kind]}Selector"
-    if selector is None:
-        remedy = f"Set its {field}; {{}} selects all."
-    elif edits := " ".join(label_edits(selector, meta.labels)):
-        subject = f"{resource.plural} {meta.name}"
-        if need.is_generated:
-            subject = f"{cluster.kind.resource.qualified_name} {cluster.name}"
-        remedy = f"Run `kubectl -n {meta.namespace} label {subject} {edits}`, or set monitoring.labels with Helm."
-    else:
-        remedy = f"Its {field} rules out a label of the {resource.kind}. Change either."
-    yield MONITORING.warning(f"{server} does not select {_named(found)}", remedy)
-
-
-def _namespace_gaps(server: Server, found: CustomResource) -> Iterator[Finding]:
-    resource = found.kind.resource
-    namespace = found.metadata.namespace
-    _, selector = selectors_for(resource, server.spec)
-    labels: Labels = {}
-    if selector is not None and selector != LabelSelector():
-        listed = server.survey.by_namespace(NAMESPACE, None, f"{_NAMESPACE_NAME}={namespace}").get("", ())
-        labels = value(next(iter(listed), None), dict, "metadata", "labels")
-    if namespace in select_namespaces(selector, server.cluster.namespace, {namespace: labels}):
-        return
-    remedy = (
-        f"Include the namespace in its spec.{_SELECTOR_PREFIXES[resource.kind]}NamespaceSelector; {{}} selects all."
-    )
-    if selector is not None and (edits := label_edits(selector, labels)):
-        remedy = f"Run `kubectl label namespace {namespace} {' '.join(edits)}`."
-    yield MONITORING.warning(f"{server} selects no {resource.kind} in namespace {namespace}", remedy)
+def _selection_gaps(server: Server, cluster: Cluster, need: Need, found: CustomResource) -> Iterator[Finding]:
+    labeled = f"{cluster.kind.resource.qualified_name} {cluster.name}" if need.is_generated else ""
+    for gap in label_gaps(found, server, labeled):
+        with_helm = gap.remedy.replace("`.", "`, or set monitoring.labels with Helm.")
+        yield MONITORING.warning(gap.message, with_helm)
+    gaps = list(namespace_gaps(found, server, None))
+    if not all(gap.is_problem for gap in gaps):
+        listed = server.survey.by_namespace(NAMESPACE, None, f"{NAMESPACE_NAME}={found.metadata.namespace}").get("", ())
+        gaps = list(namespace_gaps(found, server, value(next(iter(listed), None), dict, "metadata", "labels")))
+    yield from (MONITORING.warning(gap.message, gap.remedy) for gap in gaps)
 
 
 def _enforcement_gaps(server: Server, cluster: Cluster, need: Need, found: CustomResource) -> Iterator[Finding]:

@@ -25,6 +25,7 @@ from common.sdk.doctor import (
 from common.sdk.kube import ENDPOINT_SLICE
 from prom_operator.api.v1 import KIND, PrometheusSpec
 from prom_operator.cli.discovery import configurations, discovery_permissions
+from prom_operator.config.errors import ResourceRef
 from prom_operator.config.prometheus.compat import NEWEST_KNOWN
 from prom_operator.config.prometheus.context import PrometheusContext
 from prom_operator.server.names import RULES_LABEL
@@ -42,10 +43,11 @@ class Server:
     def __init__(self, survey: Survey, cluster: Cluster) -> None:
         self.survey = survey
         self.cluster = cluster
+        self.ref = ResourceRef("Prometheus", cluster.namespace, cluster.name)
         self._denied = cache(self._review)
 
     def __str__(self) -> str:
-        return f"Prometheus {self.cluster.namespace}/{self.cluster.name}"
+        return str(self.ref)
 
     @cached_property
     def spec(self) -> PrometheusSpec:

@@ -91,6 +91,11 @@ def kubernetes_sd_configs(
 def role_selectors(selector: LabelSelector, roles: Sequence[str]) -> list[dict[str, str]]:
     """Return the selectors with which the API server filters targets, as an alternative to relabeling."""
     check_selector(selector)
+    return [{"role": role, "label": selector_text(selector)} for role in roles]
+
+
+def selector_text(selector: LabelSelector) -> str:
+    """Return a selector as kubectl and the API server take it."""
     terms = [(name, f"{name}={value}") for name, value in selector.match_labels.items()]
     for item in selector.match_expressions:
         match item.operator:
@@ -100,8 +105,7 @@ def role_selectors(selector: LabelSelector, roles: Sequence[str]) -> list[dict[s
                 terms.append((item.key, item.key))
             case "DoesNotExist":
                 terms.append((item.key, f"!{item.key}"))
-    label = ",".join(term for _, term in sorted(terms))
-    return [{"role": role, "label": label} for role in roles]
+    return ",".join(term for _, term in sorted(terms))
 
 
 def label_selector_steps(selector: LabelSelector, what: str) -> list[relabeling.Step]:

@@ -2,7 +2,7 @@ import msgspec
 import pytest
 
 from prom_operator.api.shared import LabelSelector
-from prom_operator.cli.monitoring.gaps import label_edits
+from prom_operator.diagnosis.selection import label_edits
 
 
 @pytest.mark.parametrize(

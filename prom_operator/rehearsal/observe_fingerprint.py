@@ -5,8 +5,6 @@ from __future__ import annotations
 import json
 from collections.abc import Awaitable, Callable, Iterator, Sequence
 from itertools import groupby
-from typing import NamedTuple
-from urllib.parse import urlencode
 
 import msgspec
 from msgspec import Struct
@@ -24,19 +22,15 @@ from prom_operator.rehearsal.objects import PORT, hidden_by, serves_tls
 from prom_operator.rehearsal.observation import Fingerprint, ShardSamples
 from prom_operator.rehearsal.observe import restore_status
 from prom_operator.server.names import COPY
-from prom_operator.server.reloads.observe_reloader import Listener, Unreachable, read_metrics
+from prom_operator.server.observe_api import PodApi
+from prom_operator.server.reloads.observe_reloader import Listener, Unreachable
 from prom_operator.server.workload.pod import route_prefix
 
 MAX_METRICS = 10
 MAX_WINDOWS = 12
 WINDOW_SECONDS = 300
-QUERY_TIMEOUT_SECONDS = 20.0
 
 ObserveServer = Callable[[Key, CustomResource, World], Awaitable[Observation]]
-
-
-class _Response(Struct):
-    data: msgspec.Raw
 
 
 class _BuildInfo(Struct):
@@ -49,23 +43,6 @@ class _Series(Struct):
 
 class _Matrix(Struct):
     result: list[_Series]
-
-
-class Server(NamedTuple):
-    """The query API of one pod."""
-
-    address: str
-    listener: Listener
-    route: str = ""
-
-    async def get[Data](self, path: str, type_: type[Data], **parameters: object) -> Data:
-        """Return the data of a response, or raise Unreachable."""
-        url = f"{self.route}/api/v1/{path}?{urlencode(parameters)}"
-        body = await read_metrics(self.address, self.listener, url, QUERY_TIMEOUT_SECONDS)
-        try:
-            return msgspec.json.decode(msgspec.json.decode(body, type=_Response).data, type=type_, strict=False)
-        except msgspec.DecodeError:
-            raise Unreachable(f"unexpected response from /api/v1/{path}") from None
 
 
 async def fingerprint(
@@ -104,14 +81,14 @@ def _time_ranges(parts: Sequence[RestoredSamples]) -> Iterator[ShardSamples]:
         yield ShardSamples(shard=shard, start=int(start), end=int(end) + 1)  # the status rounds down
 
 
-def _server(name: str, copy: CustomResource, world: World) -> Server:
+def _server(name: str, copy: CustomResource, world: World) -> PodApi:
     pod = world.store(POD).get(copy.metadata.namespace, name)
     if pod is None or not pod.ready:
         raise Unreachable("it is not ready")
-    return Server(pod.status.pod_ip, Listener(PORT, serves_tls(copy.spec)), route_prefix(copy.spec))
+    return PodApi(pod.status.pod_ip, Listener(PORT, serves_tls(copy.spec)), route_prefix(copy.spec))
 
 
-async def read_samples(server: Server, shard: ShardSamples) -> ShardSamples:
+async def read_samples(server: PodApi, shard: ShardSamples) -> ShardSamples:
     """Query the time range of `shard`, for the metrics that it has counted before, if any. Raises Unreachable."""
     version = (await server.get("status/buildinfo", _BuildInfo)).version
     names = await server.get("label/__name__/values", list[str], start=shard.start, end=shard.end)

@@ -76,13 +76,19 @@ async def read_reloader(address: str, listener: Listener) -> Reading:
     return Reading(succeeded == 1, *counters)
 
 
-async def read_metrics(address: str, listener: Listener, path: str = "/metrics", seconds: float | None = None) -> bytes:
+async def read_metrics(
+    address: str,
+    listener: Listener,
+    path: str = "/metrics",
+    seconds: float | None = None,
+    max_bytes: int = MAX_RESPONSE_BYTES,
+) -> bytes:
     """Return the metrics of a container, or raise Unreachable. During a rollout, it may still use the other scheme."""
     host = _host(address, listener.port)
     first, second = ("https", "http") if listener.tls else ("http", "https")
     try:
         async with asyncio.timeout(seconds or TIMEOUT_SECONDS):
-            return await _get(f"{first}://{host}{path}") or await _get(f"{second}://{host}{path}")
+            return await _get(f"{first}://{host}{path}", max_bytes) or await _get(f"{second}://{host}{path}", max_bytes)
     except ResponseTooLarge as error:
         raise Unreachable(str(error)) from None
     except TimeoutError:
@@ -95,7 +101,7 @@ async def probe(address: str, port: int) -> Response:
     """Return how the server at a pod's IP address responds."""
     try:
         async with asyncio.timeout(TIMEOUT_SECONDS):
-            await _get(f"http://{_host(address, port)}/-/healthy")
+            await _get(f"http://{_host(address, port)}/-/healthy", MAX_RESPONSE_BYTES)
     except Unreachable, ResponseTooLarge:
         return Response.ANSWERED
     except TimeoutError:
@@ -109,7 +115,7 @@ def _host(address: str, port: int) -> str:
     return f"[{address}]:{port}" if ":" in address else f"{address}:{port}"
 
 
-async def _get(url: str) -> bytes:
+async def _get(url: str, max_bytes: int) -> bytes:
     """Return the response, or nothing if the scheme may be wrong."""
     try:
         async with (
@@ -120,6 +126,6 @@ async def _get(url: str) -> bytes:
                 return b""
             if response.status != 200:
                 raise Unreachable(f"HTTP status {response.status}")
-            return await read_body(response, MAX_RESPONSE_BYTES, retained=False)
+            return await read_body(response, max_bytes, retained=False)
     except aiohttp.ClientSSLError:
         return b""

@@ -83,7 +83,7 @@ class Server(ConformanceAdapter):
     def run_job(self, pod):
         return self.jobs.run(pod)
 
-    async def metrics(self, url):
+    async def metrics(self, url, max_bytes):
         address = urlsplit(url)
         if (pod := self.kubernetes.pod_at(address.hostname)) is None:
             raise ConnectionRefusedError

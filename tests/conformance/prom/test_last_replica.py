@@ -118,10 +118,10 @@ def test_pods_that_the_operator_cannot_reach_are_still_restarted(error, hidden, 
         pods = scenario.adapter.members()
         addresses = [pod.ip for pod in pods[:hidden]]
 
-        async def get(url):
+        async def get(url, max_bytes):
             if urlsplit(url).hostname in addresses:
                 raise error
-            return await scenario.adapter.metrics(url)
+            return await scenario.adapter.metrics(url, max_bytes)
 
         with patch("prom_operator.server.reloads.observe_reloader._get", get):
             scenario.user.edit(OTHER_EDIT)

@@ -11,8 +11,9 @@ import pytest
 from deploy.local.builds import PROMETHEUS_VERSION
 from deploy.local.releases import OLDEST, binaries
 from prom_operator.rehearsal.observation import ShardSamples
-from prom_operator.rehearsal.observe_fingerprint import Server, read_samples
+from prom_operator.rehearsal.observe_fingerprint import read_samples
 from prom_operator.rehearsal.rules import server_error
+from prom_operator.server.observe_api import PodApi
 from prom_operator.server.reloads.observe_reloader import Listener, Unreachable
 from tests.support.ports import free_port
 from tests.support.prom.observations import applied, rules
@@ -60,7 +61,7 @@ def read(version, data, shard):
 
     def attempt():
         try:
-            return asyncio.run(read_samples(Server("127.0.0.1", Listener(port, tls=False)), shard))
+            return asyncio.run(read_samples(PodApi("127.0.0.1", Listener(port, tls=False)), shard))
         except Unreachable:
             return None
 

@@ -21,7 +21,7 @@ from prom_operator.server.observe_views import REFERENCE_KINDS, SelectableView
 from prom_operator.server.selection.observe_references import ReferenceCache
 from prom_operator.server.selection.selectors import (
     is_selectable,
-    matches,
+    matches_namespace,
     selectors_for,
     selects,
     selects_namespaces,
@@ -84,16 +84,19 @@ def _specs(world: World, *kinds: str) -> Iterator[tuple[Key, ServerSpec]]:
 def _keys_selecting(
     resource: Resource, old: SelectableView[object] | None, new: SelectableView[object] | None, world: World
 ) -> Iterator[Key]:
-    """Yield the resources that select the old or the new state of an object."""
+    """Yield the resources that may select the old or the new state of an object."""
     if old is not None and new is not None and new.has_same_inputs(old):
         return
     states = [state for state in (old, new) if state is not None]
     namespace = states[0].metadata.namespace
     namespace_object: Object | None = world.store(NAMESPACE).get("", namespace)
-    namespace_labels = namespace_object.metadata.labels if namespace_object is not None else {}
+    namespace_labels = namespace_object.metadata.labels if namespace_object is not None else None
     for key, spec in _specs(world, *ALL_SERVERS):
         selector, namespaces = selectors_for(resource, spec)
-        inside = key.namespace == namespace if namespaces is None else matches(namespaces, namespace_labels)
+        if namespaces is None:
+            inside = key.namespace == namespace
+        else:
+            inside = matches_namespace(namespaces, namespace, namespace_labels) is not False
         if inside and any(selects(selector, state.metadata.labels) for state in states):
             yield key
 

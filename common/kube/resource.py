@@ -74,6 +74,9 @@ SERVICE_MONITOR = Resource("monitoring.coreos.com", "v1", "ServiceMonitor", "ser
 POD_MONITOR = Resource("monitoring.coreos.com", "v1", "PodMonitor", "podmonitors")
 CERTIFICATE = Resource("cert-manager.io", "v1", "Certificate", "certificates")
 
+NAMESPACE_NAME_LABEL = "kubernetes.io/metadata.name"
+"""The API server sets it on every Namespace."""
+
 BUILT_IN = (
     POD, SERVICE, CONFIG_MAP, SECRET, PVC, SERVICE_ACCOUNT, NAMESPACE, NODE, STATEFUL_SET, DEPLOYMENT,
     DISRUPTION_BUDGET, NETWORK_POLICY, JOB, CRON_JOB, STORAGE_CLASS, LEASE, EVENT, CRD, ROLE, ROLE_BINDING,

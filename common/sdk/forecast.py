@@ -1,6 +1,8 @@
 """What `triad plan` predicts."""
 
 lazy from common.cli.features.forecast import Edit as Edit
+lazy from common.cli.features.references import ObjectReference as ObjectReference
+lazy from common.cli.features.references import named_at as named_at
 lazy from common.cli.features.resizes import predict_resizes as predict_resizes
 lazy from common.cli.features.resizes import with_resizes as with_resizes
 lazy from common.cli.preview.diff import changes as changes
@@ -22,6 +24,7 @@ lazy from common.engine.forecast.pause import paused_forecast as paused_forecast
 lazy from common.engine.forecast.result import DataLoss as DataLoss
 lazy from common.engine.forecast.result import Forecast as Forecast
 lazy from common.engine.forecast.result import Restart as Restart
+lazy from common.engine.forecast.result import UncheckedSelection as UncheckedSelection
 lazy from common.engine.forecast.simulation import Simulation as Simulation
 lazy from common.engine.forecast.templates import Template as Template
 lazy from common.engine.forecast.templates import Templates as Templates
@@ -29,5 +32,6 @@ lazy from common.engine.forecast.templates import is_equivalent as is_equivalent
 
 # isort: split
 # Supporting types
+lazy from common.cli.features.references import IfMissing as IfMissing
 lazy from common.cli.preview.diff import Change as Change
 lazy from common.engine.forecast.result import Resize as Resize

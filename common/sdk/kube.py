@@ -42,6 +42,7 @@ lazy from common.kube.resource import DISRUPTION_BUDGET as DISRUPTION_BUDGET
 lazy from common.kube.resource import ENDPOINT_SLICE as ENDPOINT_SLICE
 lazy from common.kube.resource import ENDPOINTS as ENDPOINTS
 lazy from common.kube.resource import NAMESPACE as NAMESPACE
+lazy from common.kube.resource import NAMESPACE_NAME_LABEL as NAMESPACE_NAME_LABEL
 lazy from common.kube.resource import NETWORK_POLICY as NETWORK_POLICY
 lazy from common.kube.resource import NODE as NODE
 lazy from common.kube.resource import PERSISTENT_VOLUME as PERSISTENT_VOLUME

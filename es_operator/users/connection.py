@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from common.sdk import JsonMapping, Reason
 from common.sdk.certificates import dns_names, matches_hostname
+from common.sdk.kube import NAMESPACE_NAME_LABEL
 from common.sdk.workload import as_mappings
 from es_operator.api.security import ClientAddress
 from es_operator.cluster.observation import Observation
 from es_operator.workload.services import client_services
-
-NAMESPACE_LABEL = "kubernetes.io/metadata.name"
 
 
 def declared_address(observed: Observation) -> ClientAddress | None:
@@ -41,7 +40,7 @@ def network_warning(observed: Observation, namespace: str) -> Reason | None:
     return Reason(
         "NamespaceNotInPolicy",
         f"No peer in the cluster's spec.networkPolicy.http names namespace {namespace}, so its pods may be unable to "
-        f"connect. Ask the cluster's owner to add a namespaceSelector for {NAMESPACE_LABEL}: {namespace}.",
+        f"connect. Ask the cluster's owner to add a namespaceSelector for {NAMESPACE_NAME_LABEL}: {namespace}.",
     )
 
 
@@ -49,7 +48,7 @@ def _selects(peer: JsonMapping, namespace: str, cluster_namespace: str) -> bool:
     selector = peer.get("namespaceSelector")
     if not isinstance(selector, dict):
         return "podSelector" in peer and namespace == cluster_namespace
-    if selector.get("matchLabels") not in (None, {}, {NAMESPACE_LABEL: namespace}):
+    if selector.get("matchLabels") not in (None, {}, {NAMESPACE_NAME_LABEL: namespace}):
         return False
     return all(_holds(expression, namespace) for expression in as_mappings(selector.get("matchExpressions")))
 
@@ -57,4 +56,4 @@ def _selects(peer: JsonMapping, namespace: str, cluster_namespace: str) -> bool:
 def _holds(expression: JsonMapping, namespace: str) -> bool:
     values = expression.get("values")
     operator = "In" if isinstance(values, list) and namespace in values else "NotIn"
-    return expression.get("key") == NAMESPACE_LABEL and expression.get("operator") in (operator, "Exists")
+    return expression.get("key") == NAMESPACE_NAME_LABEL and expression.get("operator") in (operator, "Exists")

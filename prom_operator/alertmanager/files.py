@@ -13,10 +13,11 @@ from common.sdk.workload import NOT_READ
 from prom_operator.alertmanager.arguments import CLUSTER_TLS_FILE
 from prom_operator.alertmanager.observation import Observation
 from prom_operator.alertmanager.template_files import CheckedTemplates, check_templates
+from prom_operator.api.alertmanager_config import AlertmanagerConfigSpec, Receiver, Route
 from prom_operator.config.alertmanager.base import base_config
 from prom_operator.config.alertmanager.context import AlertmanagerContext
 from prom_operator.config.alertmanager.file_access import GENERATED_KEY
-from prom_operator.config.alertmanager.fragment import ConfigFragment, config_fragment
+from prom_operator.config.alertmanager.fragment import ConfigFragment, SelectedConfig, config_fragment
 from prom_operator.config.alertmanager.generate import NULL_RECEIVER_CONFIG, BaseConfig, merge_config, read_config
 from prom_operator.config.alertmanager.integrations import UNREAD_GLOBALS
 from prom_operator.config.errors import ConfigError, Skipped, as_config_error
@@ -32,6 +33,8 @@ from prom_operator.server.workload.pod import version_of_image
 from prom_operator.server.workload.web import WebConfig
 
 _SHRINK = "Move some AlertmanagerConfigs to another Alertmanager"
+_UNREAD_BASE = AlertmanagerConfigSpec(route=Route(receiver="null"), receivers=(Receiver(name="null"),))
+"""Stands in for an AlertmanagerConfig that an offline plan does not have, so that the rest is still checked."""
 
 
 class AlertmanagerFiles(Struct, frozen=True, kw_only=True):
@@ -123,11 +126,11 @@ def _base_config(observed: Observation) -> tuple[str, Mapping[str, str]]:
     """Return the user's base configuration and its TLS files."""
     configured = observed.spec.alertmanager_configuration
     if configured is not None:
-        if isinstance(observed.base, ConfigError) or observed.base is None:
-            why = observed.base or ConfigError("ReferenceMissing", "AlertmanagerConfig not found")
-            raise ConfigError.at(why.code, "spec.alertmanagerConfiguration", why.message)
+        base = observed.base or SelectedConfig(observed.meta.namespace, configured.name, _UNREAD_BASE)
+        if isinstance(base, ConfigError):
+            raise ConfigError.at(base.code, "spec.alertmanagerConfiguration", base.message)
         web.require_references(observed, configured.templates, "spec.alertmanagerConfiguration.templates")
-        return base_config(configured, observed.base, observed.context, observed.values)
+        return base_config(configured, base, observed.context, observed.values)
     return (NULL_RECEIVER_CONFIG if observed.user_config in ("", NOT_READ) else observed.user_config), {}
 
 

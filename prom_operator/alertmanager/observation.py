@@ -30,7 +30,8 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
     am_configs: tuple[SelectedConfig, ...] = ()
     """Sorted by namespace and name."""
     base: SelectedConfig | ConfigError | None = None
-    """The AlertmanagerConfig that spec.alertmanagerConfiguration names, if any."""
+    """The AlertmanagerConfig that spec.alertmanagerConfiguration names; None if it names none, or an offline plan
+    does not have it."""
     mounted: str = ""
     """The UID and resourceVersion of the user's configuration Secret, which the pods mount for its templates."""
     generated: bytes | Raw = b"{}"

@@ -33,7 +33,7 @@ async def observe(
 ) -> Observation:
     """Observe one Alertmanager."""
     spec = alertmanager_defaults(resource.hub.spec, settings_of(world))
-    selection = Selection(key, spec, world, [V1ALPHA1])
+    selection = Selection(key, spec, world)
     am_configs = selection.decoded(_selected(key, spec, selection))
     base = _base_config(key, spec, world)
     references = set(_references(key, spec))
@@ -80,6 +80,8 @@ def _base_config(key: Key, spec: AlertmanagerSpec, world: World) -> SelectedConf
         return None
     name = spec.alertmanager_configuration.name
     found: AlertmanagerConfigView | None = world.store(V1ALPHA1.resource).get(key.namespace, name)
+    if found is None and world.offline and world.lookup is None:
+        return None
     if found is None:
         return ConfigError("ReferenceMissing", f"AlertmanagerConfig {key.namespace}/{name} not found")
     return found.decoded

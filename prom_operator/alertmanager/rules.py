@@ -43,8 +43,8 @@ def refuse_missing_config(observed: Observation) -> None:
 
 def configured_condition(observed: Observation) -> Condition:
     """Return the Configured condition. A new Alertmanager may start before its configuration Secret exists."""
-    if observed.user_config == NOT_READ:
-        message = f"{_config_location(observed)} was not checked; add it to the files"
+    if location := _unread_config(observed):
+        message = f"{location} was not checked; add it to the files"
         return Condition(
             CONFIGURED, "Unknown", "NotObserved", message, (SpecFinding("NotObserved", message, error=False),)
         )
@@ -67,6 +67,14 @@ def report_unapplied_config(observed: Observation, outcome: Outcome) -> Plan | N
     else:
         condition = configured_condition(observed)
     return Plan(conditions=(condition,))
+
+
+def _unread_config(observed: Observation) -> str:
+    """Return the object with the base configuration, if a plan does not have it."""
+    configured = observed.spec.alertmanager_configuration
+    if configured is not None and observed.base is None:
+        return f"AlertmanagerConfig {observed.meta.namespace}/{configured.name}"
+    return _config_location(observed) if observed.user_config == NOT_READ else ""
 
 
 def _was_configured(observed: Observation) -> bool:

@@ -22,7 +22,6 @@ from common.cli.preview.dry_run import Outcome, dry_run
 from common.cli.preview.effects import predict, prepared_operator, submitted
 from common.cli.preview.live import preview_outcomes
 from common.cli.preview.namesakes import with_namesakes
-from common.cli.preview.pod_references import with_pod_references
 from common.cli.preview.references import LiveClusters, mounts, removed_keys
 from common.cli.preview.result import Preview, with_findings
 from common.cli.session import Session
@@ -71,7 +70,6 @@ def preview_live(
     assumed.unknown_keys.update(_written_by_operators(outcomes, api, ledger))
     # A namespace's users cannot read these, and what the operators then assume is reported with each cluster.
     previews = preview_outcomes(session, [o for o in outcomes if o.resource.namespaced or not o.unknown], assumed)
-    previews = with_pod_references(session, previews, documents)
     clusters = [kind.resource for application in applications() for kind in application.clusters]
     previews = with_namesakes(session, previews, clusters, allow_new=allow_new)
     return _checked(previews, session.namespace, removed_keys(outcomes, LiveClusters(api)))
@@ -176,7 +174,10 @@ async def _offline(application: Application, documents: Sequence[Document], name
             continue
         if key not in new:
             forecast = Forecast(
-                messages=await _next_steps(edit, key), findings=forecast.findings, selected=forecast.selected
+                messages=await _next_steps(edit, key),
+                findings=forecast.findings,
+                selected=forecast.selected,
+                unchecked=forecast.unchecked,
             )
             preview = replace(preview, action="update" if forecast.messages else "unchanged")
         previews.append(replace(preview, forecast=forecast))

@@ -1,20 +1,88 @@
-"""The Secrets and ConfigMaps that specs name, and the live clusters that name one."""
+"""The objects that specs name, and the live clusters that name a Secret or ConfigMap."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 
 from common.cli.api import Api, Object
 from common.cli.applications import applications
+from common.cli.features.application import Application
+from common.cli.features.references import IfMissing, ObjectReference
 from common.cli.features.values import value
 from common.cli.preview.dry_run import Outcome
 from common.control.checks.missing_mounts import missing_reason
 from common.control.plan import SpecFinding
 from common.kube.errors import Forbidden
-from common.kube.resource import CONFIG_MAP, SECRET
+from common.kube.resource import CONFIG_MAP, PVC, SECRET, SERVICE_ACCOUNT, STORAGE_CLASS, Resource
+from common.manifests.document import Document
+from common.resources.kind import Kind
 from common.resources.validate import FieldPath
 from common.workload.mounts import Mount, field_name, find_mounts, walk
+
+_PRIORITY_CLASS = Resource("scheduling.k8s.io", "v1", "PriorityClass", "priorityclasses", namespaced=False)
+_RUNTIME_CLASS = Resource("node.k8s.io", "v1", "RuntimeClass", "runtimeclasses", namespaced=False)
+_ATTRIBUTES_CLASS = Resource(
+    "storage.k8s.io", "v1", "VolumeAttributesClass", "volumeattributesclasses", namespaced=False
+)
+_KUBERNETES_FIELDS: Mapping[FieldPath, tuple[Resource, IfMissing]] = {
+    ("serviceAccountName",): (SERVICE_ACCOUNT, "no pods"),
+    ("priorityClassName",): (_PRIORITY_CLASS, "no pods"),
+    ("runtimeClassName",): (_RUNTIME_CLASS, "no pods"),
+    ("storageClassName",): (STORAGE_CLASS, "rules"),
+    ("volumeAttributesClassName",): (_ATTRIBUTES_CLASS, "note"),
+    ("persistentVolumeClaim", "claimName"): (PVC, "note"),
+    ("volume", "claimName"): (PVC, "rules"),
+}
+"""By the end of the field's path."""
+_ALWAYS_PRESENT = {
+    (SERVICE_ACCOUNT, "default"),
+    (_PRIORITY_CLASS, "system-cluster-critical"),
+    (_PRIORITY_CLASS, "system-node-critical"),
+}
+
+
+def named_objects(document: Document) -> Iterator[ObjectReference]:
+    """Yield all references of a manifest of one of the operators' kinds."""
+    manifest = document.object
+    for application in applications():
+        operator = application.operator()
+        for kind in (*operator.kinds, *operator.dependents):
+            if (kind.resource.api_version, kind.resource.kind) == (document.api_version, document.kind):
+                # A user resource names only the Secret that the operator writes for it.
+                data = {} if kind.family == "user" else references(manifest)
+                yield from (ObjectReference(path, (mount.resource,), mount.name) for mount, path in data.items())
+                yield from _kubernetes_objects(manifest)
+                yield from _own_resources(manifest, application, kind)
+                yield from application.feature("references").references(manifest)
+                return
+
+
+def _kubernetes_objects(manifest: Object) -> Iterator[ObjectReference]:
+    for path, name in walk(manifest.get("spec"), ("spec",)):
+        found = _KUBERNETES_FIELDS.get(path[-1:]) or _KUBERNETES_FIELDS.get(path[-2:])
+        if found is not None and name and isinstance(name, str):
+            resource, if_missing = found
+            if (resource, name) not in _ALWAYS_PRESENT:
+                yield ObjectReference(path, (resource,), name, if_missing=if_missing)
+
+
+def _own_resources(manifest: Object, application: Application, kind: Kind) -> Iterator[ObjectReference]:
+    """Yield the cluster that a resource belongs to, and the snapshot or cluster that it restores from."""
+    spec = value(manifest, dict, "spec")
+    clusters = [other for other in application.operator().kinds if other.is_cluster]
+    targets = tuple(other.resource for other in clusters if other.family == clusters[0].family)
+    fields: dict[tuple[str, ...], tuple[Resource, ...]] = {}
+    creates_cluster = kind.resource == application.restore and "template" in spec
+    if not kind.is_cluster and not creates_cluster:
+        fields[application.cluster_field,] = targets
+    for source in ("source", "restoreFrom"):
+        fields[source, "snapshotName"] = (application.snapshot,)
+        if not value(spec, dict, source, "destination"):
+            fields[source, "clusterName"] = targets
+    for path, resources in fields.items():
+        if resources and (name := value(spec, str, *path)):
+            yield ObjectReference(("spec", *path), resources, name, value(spec, str, "clusterNamespace"), "waits")
 
 
 def mounts(manifest: Object) -> dict[Mount, FieldPath]:

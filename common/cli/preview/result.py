@@ -189,6 +189,7 @@ def as_data(report: Report) -> dict[str, object]:
 
 def _resource(preview: Preview) -> dict[str, object]:
     rejection = preview.rejection and {"by": preview.rejection.by, **msgspec.to_builtins(preview.rejection.finding)}
+    forecast = msgspec.to_builtins(preview.forecast)
     return {
         "apiVersion": preview.api_version,
         "kind": preview.kind,
@@ -196,7 +197,7 @@ def _resource(preview: Preview) -> dict[str, object]:
         "name": preview.name,
         "action": preview.action,
         "changes": msgspec.to_builtins(preview.changes),
-        **{name: value for name, value in msgspec.to_builtins(preview.forecast).items() if name != "selected"},
+        **{name: value for name, value in forecast.items() if name not in ("selected", "unchecked")},
         "findings": msgspec.to_builtins(preview.findings),
         "rejection": rejection and {name: value for name, value in rejection.items() if name != "error"},
     }

@@ -9,6 +9,7 @@ from msgspec.structs import replace
 
 from common.cli.errors import CommandError
 from common.cli.preview import files, kustomize
+from common.cli.preview.absent import ReferenceCheck
 from common.cli.preview.coverage import Ledger
 from common.cli.preview.result import GATES, Report
 from common.cli.preview.unknown.resolve import Resolver
@@ -75,12 +76,14 @@ def _check(request: Request, documents: Sequence[Document], resolver: Resolver) 
         return Report(findings=findings), [d for d in documents if (d.api_version, d.kind) in kinds]
     checked: list[Document] = []
     if request.offline:
-        given = assume_offline(documents, resolver.provided, resolver.namespace, ledger)
+        given = assume_offline(documents, resolver.provided, ledger)
         previews = files.preview_offline(given, resolver.namespace)
+        previews = ReferenceCheck(given, resolver.namespace, None, ledger).run(previews)
         checked += (document for document, resource in files.relevant(documents) if resource in files.INPUTS)
     else:
         assumed = assume_live(session, documents, resolver.provided, ledger)
         previews = files.preview_live(session, documents, assumed, ledger, allow_new=request.allow_new)
+        previews = ReferenceCheck(documents, resolver.namespace, session.api, ledger).run(previews)
     previews = list(map(resolver.without_false_findings, previews))
     checked += (preview.document for preview in previews if preview.document is not None)
     is_empty = request.gates_effects and not request.allow_empty and not files.has_resources(previews)

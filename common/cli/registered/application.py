@@ -8,6 +8,7 @@ from common.cli.api import Api, Object
 from common.cli.features.application import IN_POD_TEMPLATE, Application, ClusterKind
 from common.cli.features.backup import Backup, JobPod, Place, Subject
 from common.cli.features.cluster import Cluster
+from common.cli.features.references import ObjectReference
 from common.cli.features.status import Facts, Summary
 from common.cli.features.values import value
 from common.cli.registered.forecast import Forecaster
@@ -35,7 +36,10 @@ def adapt(name: str, module: str, target: object) -> Application:
         for kind, own in zip(kinds, names, strict=True)
     )
     features = _Features(operator, app)
-    registered: dict[str, object] = {"operator": operator, "status": features, "doctor": features}
+    registered: dict[str, object] = {
+        "operator": operator,
+        **dict.fromkeys(("status", "doctor", "references"), features),
+    }
     registered["forecast"] = Forecaster(app)
     if app is None:
         package = module.partition(".")[0]
@@ -62,7 +66,7 @@ def _run_kind(kind: Kind) -> ClusterKind:
 
 
 class _Features:
-    """Stands in for the modules `status`, `doctor` and `backup`."""
+    """Stands in for the modules `status`, `doctor`, `references` and `backup`."""
 
     ADVISORY_REASONS = frozenset[str]()
 
@@ -76,6 +80,9 @@ class _Features:
     def secret_names(self, resource: CustomResource[object]) -> Iterable[str]:
         schedules = resource.spec.snapshots if isinstance(resource.spec, ClusterSpec) else ()
         return {name for schedule in schedules for name in schedule.destination.secret_names}
+
+    def references(self, manifest: Object) -> Iterable[ObjectReference]:
+        return ()
 
     def summary(self, cluster: Cluster) -> Summary:
         size = value(cluster.spec, int, "size") or value(cluster.spec, int, "replicas")

@@ -16,6 +16,7 @@ from common.control.operator import Operator, World
 from common.control.plan import Refused
 from common.kube.informer import Watch
 from common.kube.objects import Object
+from common.kube.resource import NAMESPACE_NAME_LABEL
 from common.kube.store import HasMeta, Store
 from common.kube.unstructured import Unstructured, decode_unstructured
 from common.manifests.document import Document, Finding, InputError, Unreadable
@@ -146,7 +147,9 @@ def _as_stored(document: Document, owners: Mapping[str, str], namespace: str) ->
         raise InvalidFile(document.finding("metadata.name", "metadata.name", message, error=True))
     metadata = {name: value for name, value in document.object["metadata"].items() if value is not None}
     manifest = {**document.object, "metadata": metadata}
-    if document.kind != "Namespace" and metadata.get("namespace", "") == "":
+    if document.kind == "Namespace":
+        metadata["labels"] = {**as_mapping(metadata.get("labels")), NAMESPACE_NAME_LABEL: document.name}
+    elif metadata.get("namespace", "") == "":
         metadata["namespace"] = namespace
     identity = _identity(manifest, metadata.get("namespace", ""), metadata["name"])
     digest = hashlib.sha256(identity.encode()).hexdigest()

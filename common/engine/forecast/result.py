@@ -35,6 +35,16 @@ class DataLoss(msgspec.Struct, frozen=True):
     """Whether the cluster keeps all of this data on other members."""
 
 
+class UncheckedSelection(msgspec.Struct, frozen=True):
+    """A resource that may or may not be selected."""
+
+    subject: tuple[str, str, str]
+    """Its kind, namespace and name."""
+    field: str
+    """The path of the selector."""
+    message: str
+
+
 class Forecast(msgspec.Struct, frozen=True, rename="camel"):
     """The effects of an edit."""
 
@@ -59,3 +69,4 @@ class Forecast(msgspec.Struct, frozen=True, rename="camel"):
     waits: tuple[OperationStatus, ...] = ()
     """The operations that would have to wait for another one."""
     resizes: tuple[Resize, ...] = ()
+    unchecked: tuple[UncheckedSelection, ...] = ()

@@ -32,6 +32,8 @@ async def forecast(edit: Edit) -> Forecast:
     if resource is not None and resource.kind.key == v1_user.KIND.key:
         return predict_user(edit.before.resource(edit.key), resource)
     if resource is not None and resource.kind.key == v1_config.KIND.key:
+        if find_cluster(edit.after, edit.key.namespace, resource.spec.cluster_name) is None:
+            return Forecast(messages=(f"Its items are applied only if cluster {resource.spec.cluster_name} exists.",))
         return predict_config(await observe_config(edit.key, resource, edit.after))
     if resource is not None and resource.kind.one_shot is None and resource.hub.takeover is not None:
         observed = await observe(edit.key, resource, edit.after)

@@ -33,11 +33,12 @@ from common.sdk.control import (
     is_rejected,
     stored_spec,
 )
-from common.sdk.forecast import Edit, Forecast, paused_forecast, retention_losses
+from common.sdk.forecast import Edit, Forecast, UncheckedSelection, paused_forecast, retention_losses
 from common.sdk.kube import NAMESPACE, LookupForbidden
 from common.sdk.operations import CLOSED_WINDOW, OPERATION_WAITS, hibernation_blocker, observe_operations
 from common.sdk.recovery import OPTIONAL_RESTORE_NOTE
 from prom_operator.api import v1_snapshot
+from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.cli.forecast.desired import (
     BUILDERS,
     Desired,
@@ -72,7 +73,9 @@ from prom_operator.server.names import RULER, SERVER
 from prom_operator.server.observation import ServerSpec, Workload
 from prom_operator.server.operations.admission import CONFIGURATION_WAITS
 from prom_operator.server.operations.windows import RestartingEdit, restarting_edit
+from prom_operator.server.selection.observe import Selection
 from prom_operator.server.selection.observe_references import ReferenceCache, ReferencedData
+from prom_operator.server.selection.selectors import SELECTABLE_KINDS, namespace_selector_field
 
 
 async def prepare(world: World, keys: Iterable[Key]) -> Operator:
@@ -153,7 +156,16 @@ async def forecast(edit: Edit) -> Forecast:
         # The plan lacks these while an adoption or a recreation comes first.
         findings=(*after.findings, *(item.finding for item in after.skipped)),
         selected=frozenset((*_selected(after), *(item.ref for item in after.skipped))),
+        unchecked=tuple(_unchecked_selections(observed, edit.after)),
     )
+
+
+def _unchecked_selections(observed: Workload, world: World) -> Iterator[UncheckedSelection]:
+    selection = Selection(observed.key, observed.spec, world)
+    for kind in (*SELECTABLE_KINDS, V1ALPHA1):
+        for item in selection.undecided(kind.resource):
+            message = f"The labels of Namespace {item.metadata.namespace} are unknown, and a server selects by them"
+            yield UncheckedSelection(item.ref, namespace_selector_field(kind.resource, observed.spec), message)
 
 
 def _snapshot_forecast(edit: Edit) -> Forecast:

@@ -9,12 +9,14 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from common.sdk import Resource
+from common.sdk.kube import NAMESPACE_NAME_LABEL
 from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.api.monitors import POD_MONITOR_KIND, PROBE_KIND, SERVICE_MONITOR_KIND
 from prom_operator.api.rules import PROMETHEUS_RULE, PROMETHEUS_RULE_KIND
 from prom_operator.api.scrape_configs import SCRAPE_CONFIG_KIND
 from prom_operator.api.shared import LabelSelector, SelectorRequirement
 from prom_operator.api.v1 import CommonSpec
+from prom_operator.config.errors import crd_name
 from prom_operator.server.observation import ServerSpec
 
 Labels = Mapping[str, str]
@@ -43,11 +45,24 @@ def selects(selector: LabelSelector | None, labels: Labels) -> bool:
     return selector is not None and matches(selector, labels)
 
 
-def select_namespaces(selector: LabelSelector | None, own: str, known: Mapping[str, Labels]) -> frozenset[str]:
-    """Return the selected namespaces. `known` maps each namespace to its labels."""
+def matches_namespace(selector: LabelSelector, name: str, labels: Labels | None) -> bool | None:
+    """Whether the selector matches a namespace. Return None if that depends on labels that are not known."""
+    if labels is not None:
+        return matches(selector, labels)
+    by_name = LabelSelector(
+        match_labels={key: value for key, value in selector.match_labels.items() if key == NAMESPACE_NAME_LABEL},
+        match_expressions=tuple(item for item in selector.match_expressions if item.key == NAMESPACE_NAME_LABEL),
+    )
+    if not matches(by_name, {NAMESPACE_NAME_LABEL: name}):
+        return False
+    return True if by_name == selector else None
+
+
+def select_namespaces(selector: LabelSelector | None, own: str, known: Mapping[str, Labels | None]) -> frozenset[str]:
+    """Return the namespaces that are certainly selected. `known` maps each namespace to its labels, or to None."""
     if selector is None:
         return frozenset((own,))
-    return frozenset(name for name, labels in known.items() if matches(selector, labels))
+    return frozenset(name for name, labels in known.items() if matches_namespace(selector, name, labels))
 
 
 def _matches_requirement(item: SelectorRequirement, labels: Labels) -> bool:
@@ -71,6 +86,11 @@ def selectors_for(resource: Resource, spec: ServerSpec) -> tuple[LabelSelector |
     """Return the object selector and namespace selector for a type. Both are None if the kind cannot select it."""
     prefix = _FIELD_PREFIXES[resource]
     return getattr(spec, f"{prefix}_selector", None), getattr(spec, f"{prefix}_namespace_selector", None)
+
+
+def namespace_selector_field(resource: Resource, spec: ServerSpec) -> str:
+    """Return the path of the namespace selector for a type that the server can select."""
+    return "spec." + crd_name(spec, f"{_FIELD_PREFIXES[resource]}_namespace_selector")
 
 
 def selects_namespaces(spec: ServerSpec) -> bool:

@@ -107,3 +107,20 @@ def test_service_account_must_be_in_the_cluster_or_in_the_input(cluster, namespa
 def test_service_that_the_api_server_would_reject_fails(triad):
     resource = etcd(service={"annotations": {"not a key": "a"}})
     assert "rejects the resulting Service" in triad("plan", "-f", "-", stdin=text(resource), code=1).stdout
+
+
+def test_object_that_the_user_may_not_read_is_not_checked(triad):
+    server = manifest(MONITORING, "Prometheus", "p", {"priorityClassName": "high"})
+    (entry,) = triad.json("plan", "-f", "-", stdin=text(server))["notChecked"]
+    assert (entry["cause"], entry["field"]) == ("unread", "spec.priorityClassName")
+
+
+def test_labels_of_a_namespace_that_does_not_exist_yet_are_not_guessed(kubeconfig, namespace):
+    tenants = {"matchExpressions": [{"key": "platform", "operator": "DoesNotExist"}]}
+    selectors = {"podMonitorSelector": {"matchLabels": {"test": namespace}}, "podMonitorNamespaceSelector": tenants}
+    server = manifest(MONITORING, "Prometheus", "p", selectors, namespace=namespace)
+    spec = {"selector": {}, "podMetricsEndpoints": [{"port": "metrics"}]}
+    monitor = manifest(MONITORING, "PodMonitor", "web", spec, namespace=f"{namespace}-new", labels={"test": namespace})
+    (entry,) = Triad(kubeconfig).json("plan", "-f", "-", stdin=text(server, monitor))["notChecked"]
+    assert (entry["kind"], entry["name"]) == ("PodMonitor", "web")
+    assert f"labels of Namespace {namespace}-new are unknown" in entry["message"]

@@ -17,16 +17,13 @@ from common.cli.preview.unknown.syntax import STAND_IN, fits
 from common.cli.session import Session
 from common.kube.errors import Forbidden
 from common.manifests.document import Document
-from common.resources.validate import format_path
 from common.text import format_names
 from common.workload.mounts import NOT_READ, Mount
 
 _PEM_SUFFIXES = (".crt", ".key", ".pem")
 
 
-def assume_offline(
-    documents: Sequence[Document], provided: Sequence[Provided], namespace: str, ledger: Ledger
-) -> list[Document]:
+def assume_offline(documents: Sequence[Document], provided: Sequence[Provided], ledger: Ledger) -> list[Document]:
     """Return the documents and the provided objects. One without data counts as having any key."""
     result = list(documents)
     for item in provided:
@@ -35,12 +32,6 @@ def assume_offline(
         manifest["metadata"] = {**manifest["metadata"], "namespace": item.namespace}
         # A Secret in the files wins over a controller that adds to it.
         result.insert(len(result) if item.is_written else 0, dataclasses.replace(item.document, object=manifest))
-    given = {(document.kind, document.namespace or namespace, document.name) for document in result}
-    for document, mount, field in _references(documents):
-        if (mount.resource.kind, document.namespace or namespace, mount.name) not in given:
-            message = f"{mount.resource.kind} {mount.name} is not in the input, and is assumed to exist"
-            ledger.name(document, "absent", message, field)
-            given.add((mount.resource.kind, document.namespace or namespace, mount.name))
     return result
 
 
@@ -49,7 +40,7 @@ def assume_live(
 ) -> Assumptions:
     """Give each object its live values, and a placeholder for each new one."""
     selected = defaultdict(list)
-    for document, mount, _ in _references(documents):
+    for document, mount in _references(documents):
         selected[mount.resource.kind, document.namespace or session.namespace, mount.name].append(mount.key)
     assumed = Assumptions()
     clusters = LiveClusters(session.api)
@@ -105,18 +96,18 @@ def _users(item: Provided, namespace: str, clusters: LiveClusters) -> Iterator[s
             yield f"{cluster['kind']} {cluster['metadata']['name']}"
 
 
-def _references(documents: Sequence[Document]) -> Iterator[tuple[Document, Mount, str]]:
+def _references(documents: Sequence[Document]) -> Iterator[tuple[Document, Mount]]:
     """A user resource names only the Secret that the operator writes for it."""
     for document in documents:
         if (kind := files.kind_of(document)) is not None and kind.family != "user":
-            yield from ((document, mount, format_path(path)) for mount, path in references(document.object).items())
+            yield from ((document, mount) for mount in references(document.object))
 
 
 def _with_unknown_names(documents: Sequence[Document], provided: Sequence[Provided]) -> Iterator[Provided]:
     """Yield the objects that a reference may or may not find, because either side has a variable."""
     names = [*((item.resource.kind, item.name) for item in provided), *((d.kind, d.name) for d in documents)]
     patterns = [(kind, name.split(STAND_IN)) for kind, name in names if STAND_IN in name and name != STAND_IN]
-    for document, mount, _ in _references(documents):
+    for document, mount in _references(documents):
         may_match = any(kind == mount.resource.kind and fits(parts, mount.name) for kind, parts in patterns)
         if may_match or STAND_IN in mount.name or STAND_IN in mount.key:
             yield Provided(document, mount.resource, mount.name, document.namespace, "variable", {}, True)

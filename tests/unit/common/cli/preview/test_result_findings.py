@@ -142,7 +142,9 @@ def test_plan_agrees_with_the_status_on_mutated_examples(plan, tmp_path):
     for file in {finding["file"] for finding in run()["findings"] if finding["error"]}:
         del cases[(tmp_path / file).stem]
         (tmp_path / file).unlink()
-    entries = {(entry["kind"], entry["name"]): entry for entry in run()["resources"]}
+    data = run()
+    entries = {(entry["kind"], entry["name"]): entry for entry in data["resources"]}
+    without_server = {entry["name"] for entry in data["notChecked"] if entry["field"] == "spec.prometheusName"}
     compared = 0
     for operator in (application.operator() for application in applications()):
         world, keys = load_world(operator, ["db.yaml", "cases"])
@@ -151,7 +153,9 @@ def test_plan_agrees_with_the_status_on_mutated_examples(plan, tmp_path):
             status = build_status(operator, world.resource(key), asyncio.run(plan_for(operator, key, world)), 0)
             entry = entries[mutated["kind"], key.name]
             compared = compared + 1
-            assert disagreement(entry, status["conditions"], selected=judge is not mutated) == ""
+            expected = "PrometheusMissing" if key.name in without_server else None  # the plan says "not checked"
+            conditions = [condition for condition in status["conditions"] if condition["reason"] != expected]
+            assert disagreement(entry, conditions, selected=judge is not mutated) == ""
     assert compared == len(cases) > 100
 
 

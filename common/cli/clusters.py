@@ -41,7 +41,7 @@ def parse_reference(reference: str) -> tuple[list[tuple[Application, ClusterKind
     prefix, _, name = reference.rpartition("/")
     if not _NAME.fullmatch(name):
         raise CommandError(f"{reference!r} is not a name such as db or etcd/db", USAGE)
-    kinds = [(a, kind) for a, kind in all_kinds() if not prefix or prefix.lower() in _spellings(kind)]
+    kinds = [(a, kind) for a, kind in all_kinds() if not prefix or prefix.lower() in spellings(kind)]
     if not kinds:
         known = ", ".join(kind.names[0] for _, kind in all_kinds())
         raise CommandError(f"Unknown kind {prefix!r}. Use one of: {known}", USAGE)
@@ -53,7 +53,8 @@ def all_kinds() -> list[tuple[Application, ClusterKind]]:
     return [(application, kind) for application in applications() for kind in application.clusters]
 
 
-def _spellings(kind: ClusterKind) -> set[str]:
+def spellings(kind: ClusterKind) -> set[str]:
+    """Return all that a user may write before `/NAME`, in lower case."""
     resource = kind.resource
     names = {*kind.names, resource.kind.lower(), resource.plural}
     return names | {f"{name}.{resource.group}" for name in names}

@@ -63,16 +63,22 @@ def explain(
     of_run: bool = False,
     of_user: bool = False,
     of_rehearsal: bool = False,
+    of_configuration: bool = False,
 ) -> Explanation:
     """Return the entry of a reason of an operator. It is empty for a reason that this release does not know.
 
     Some names have several entries: for a cluster, for a snapshot or restore (`of_run`), for a user, for a
-    rehearsal, and as a type or step.
+    rehearsal, for a configuration object, and as a type or step.
     """
 
     def rank(section: dict[str, Any]) -> tuple[bool, ...]:
         title = section["title"].lower()
-        subjects = {"rehearsal": of_rehearsal, "user": of_user, "snapshot": of_run}
+        subjects = {
+            "rehearsal": of_rehearsal,
+            "user": of_user,
+            "snapshot": of_run,
+            "configuration object": of_configuration,
+        }
         return "column" in section, *((subject in title) != desired for subject, desired in subjects.items())
 
     for section in sorted((*sections(package), *sections("common")), key=rank):

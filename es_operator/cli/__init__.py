@@ -10,7 +10,7 @@ APPLICATION = Application(
     clusters=(
         ClusterKind(
             Resource("data.triad.dev", "v1", "ElasticsearchCluster", "elasticsearchclusters"),
-            ("es", "elasticsearch"),
+            ("es", "elasticsearch", "escluster"),
             ("restartedAt",),  # not in the node sets: the next apply would replace their list, and restart them again
         ),
         ClusterKind(
@@ -29,6 +29,9 @@ APPLICATION = Application(
     user=ClusterKind(
         Resource("data.triad.dev", "v1", "ElasticsearchUser", "elasticsearchusers"),
         ("esuser", "elasticsearchuser", "user"),
+    ),
+    configurations=(
+        ClusterKind(Resource("data.triad.dev", "v1", "ElasticsearchConfig", "elasticsearchconfigs"), ("esconfig",)),
     ),
     position=2,
 )

@@ -239,7 +239,7 @@
       share roles of `spec.auth.roles`.
     ApiKeysUnchecked: The API keys cannot be listed, so a revoked user may still have one. | Check the health of the
       `.security` index.
-- title: Elasticsearch configuration
+- title: Elasticsearch configuration objects
   text: These are reasons of an ElasticsearchConfig and of its items.
   entries:
     InSync: Every item matches the spec.
@@ -247,6 +247,8 @@
     Idle: No item is being written.
     ClusterNotReady: The cluster does not exist, has not started or is paused. | Check `spec.clusterName`.
     ItemInvalid: The name of an item cannot be used. | Rename or remove the item.
+    NameTaken: The cluster has an item of this name that this resource did not create. | Rename the item, or follow the
+      message to take it over.
     ItemRejected: The cluster rejects an item, or its deletion. | Correct what the message names.
     SettingOverridden: A transient setting takes precedence over the item. | Reset it with the request in the message.
     DependencyFailed: An item names another one that could not be created. | Correct the other item.

@@ -1,4 +1,4 @@
-"""Renders the verdict of `triad status` and `triad why` on each cluster, user and rehearsal."""
+"""Renders the verdict of `triad status` and `triad why` on each cluster, rehearsal, user and configuration object."""
 
 from __future__ import annotations
 
@@ -8,18 +8,18 @@ from msgspec.structs import replace
 
 from common.cli.doctor.findings import Check, Finding, join_first
 from common.cli.doctor.survey import Namespace, Survey, Unreadable
-from common.cli.features.application import Application
+from common.cli.features.application import Application, ClusterKind
 from common.cli.features.cluster import Cluster
 from common.cli.features.status import status_module
 from common.cli.features.values import value
+from common.cli.status.auxiliary import belongs_to
 from common.cli.status.overview import Data, schedule_warnings
 from common.cli.status.rehearsals import copy_data, copy_note, is_unfinished
-from common.cli.status.users import is_user_of
+from common.cli.status.state import BROKEN_STATES, cluster_state
 from common.kube.resource import POD
 
 HEALTH = Check("Health")
 _AS_REQUESTED = ("Ready", "Hibernated", "Standby")
-_BROKEN = ("Degraded", "Unavailable", "Rejected")
 
 
 def check_health(namespace: Namespace) -> Iterator[Finding]:
@@ -56,15 +56,21 @@ def check_rehearsals(namespace: Namespace) -> Iterator[Finding]:
                 yield from judge_verdict(namespace.survey.verdict(Cluster(application, kind, found)))
 
 
-def check_users(survey: Survey, application: Application) -> Iterator[Finding]:
-    """Report the user resources, also in namespaces without a cluster. Raises Unreadable."""
-    kind = application.user
-    if kind is None or not survey.serves(kind.resource):
+def check_auxiliary(survey: Survey, application: Application, kind: ClusterKind) -> Iterator[Finding]:
+    """Report the users or configuration objects of a kind, also in namespaces without a cluster. Raises Unreadable."""
+    if not survey.serves(kind.resource):
         return
     for namespace, listed in survey.by_namespace(kind.resource, survey.scope).items():
-        for user in (Cluster(application, kind, found) for found in listed):
-            if not survey.reference or any(is_user_of(user, cluster) for cluster in survey.clusters):
-                yield from (replace(finding, namespace=namespace) for finding in judge_verdict(survey.verdict(user)))
+        for resource in (Cluster(application, kind, found) for found in listed):
+            cluster = next((cluster for cluster in survey.clusters if belongs_to(resource, cluster)), None)
+            if survey.reference and cluster is None:
+                continue
+            verdict = survey.verdict(resource)
+            is_hibernated = cluster is not None and cluster_state(cluster).name == "Hibernated"
+            if is_hibernated and kind in application.configurations and verdict["state"] == "Progressing":
+                yield replace(HEALTH.ok(f"{resource} waits for {cluster} to resume"), namespace=namespace)
+            else:
+                yield from (replace(finding, namespace=namespace) for finding in judge_verdict(verdict))
 
 
 def judge_verdict(verdict: Data) -> Iterator[Finding]:
@@ -74,7 +80,7 @@ def judge_verdict(verdict: Data) -> Iterator[Finding]:
     headline = f"{reference} is {state}"
     blockers = [] if state in _AS_REQUESTED else verdict["blockers"]
     if problems := [*blockers[:1], *verdict["causes"][:1]]:
-        report = HEALTH.failed if state in _BROKEN and not verdict["settled"] else HEALTH.warning
+        report = HEALTH.failed if state in BROKEN_STATES and not verdict["settled"] else HEALTH.warning
         yield report(f"{headline}: {'; '.join(map(_described, problems))}", _remedy(problems, verdict))
     elif POD.qualified_name in verdict["forbidden"]:
         yield HEALTH.not_checked(f"{headline} by its status, but you may not list {join_first(verdict['forbidden'])}")

@@ -25,7 +25,8 @@ def run_checks(survey: Survey, *, jobs: bool) -> list[Finding]:
     for namespace in survey.namespaces:
         findings += (replace(found, namespace=namespace.name) for found in _check_namespace(namespace, jobs=jobs))
     for application in survey.applications:
-        findings += guarded(health.HEALTH, health.check_users(survey, application))
+        for kind in application.auxiliary:
+            findings += guarded(health.HEALTH, health.check_auxiliary(survey, application, kind))
     for application in applications():
         for check in profile_of(application).shared_checks:
             findings += check(survey)

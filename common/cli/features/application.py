@@ -55,10 +55,17 @@ class Application:
     user: ClusterKind | None = None
     """The kind of its user resources, whose `POLICY` is in the module `users`."""
     rehearsal: ClusterKind | None = None
+    configurations: tuple[ClusterKind, ...] = ()
+    """The kinds that configure the cluster that they name, and report the result in their conditions."""
     diagnosed: tuple[ClusterKind, ...] = ()
     """The kinds whose effect `triad why` follows link by link, with the module `why`."""
     position: int = 100
     """Applications are listed in ascending order of this. If two have the same kind, the first keeps it."""
+
+    @property
+    def auxiliary(self) -> tuple[ClusterKind, ...]:
+        """The kinds that manage something inside a cluster: users and configuration objects."""
+        return self.configurations if self.user is None else (self.user, *self.configurations)
 
     def feature(self, name: str) -> Any:
         """Import the module of its `cli` package that a command needs, such as `connect`. Raises CommandError."""

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
 
 from common.cli.api import Api, Object
+from common.cli.errors import USAGE, CommandError
 from common.cli.features.application import IN_POD_TEMPLATE, Application, ClusterKind
 from common.cli.features.backup import Backup, JobPod, Place, Subject
 from common.cli.features.cluster import Cluster
@@ -12,6 +14,7 @@ from common.cli.features.references import ObjectReference
 from common.cli.features.status import Facts, Summary
 from common.cli.features.values import value
 from common.cli.registered.forecast import Forecaster
+from common.control.diagnosis import Diagnosis, Link
 from common.control.key import Key
 from common.control.operator import Operator
 from common.features.rehearsal.api import FAMILY as REHEARSAL
@@ -29,52 +32,60 @@ def adapt(name: str, module: str, target: object) -> Application:
     operator = target if app is None else build_operator(app)
     if not isinstance(operator, Operator):
         raise TypeError(f"expected an Operator or a ReplicatedApplication, but got {type(target).__name__}")
-    kinds = [kind for kind in operator.kinds if kind.is_cluster]
-    names = [(name if len(kinds) == 1 else kind.singular, *kind.short_names) for kind in kinds]
-    clusters = tuple(
-        ClusterKind(kind.resource, own, IN_POD_TEMPLATE if app else (), hasattr(kind.spec, "paused"))
-        for kind, own in zip(kinds, names, strict=True)
-    )
     features = _Features(operator, app)
-    registered: dict[str, object] = {
-        "operator": operator,
-        **dict.fromkeys(("status", "doctor", "references"), features),
-    }
-    registered["forecast"] = Forecaster(app)
+    registered: dict[str, object] = dict.fromkeys(("status", "doctor", "references", "why"), features)
+    registered |= {"operator": operator, "forecast": Forecaster(app)}
+    unused = operator.kinds[0].resource
+    application = Application(
+        title=name,
+        package=module.partition(".")[0],
+        operator_name=operator.name,
+        clusters=_cluster_kinds(name, operator, restartable=app is not None),
+        snapshot=unused,
+        restore=unused,
+        has_backups=False,
+        registered=registered,
+        configurations=tuple(_named(kind) for kind in operator.kinds if kind.auxiliary),
+        diagnosed=tuple(_named(kind) for kind in operator.dependents if kind.storage),
+    )
     if app is None:
-        package = module.partition(".")[0]
-        unused = operator.kinds[0].resource
-        return Application(name, package, operator.name, clusters, unused, unused, False, registered)
-    registered["backup"] = features
+        return application
     snapshot, restore = (kind.resource for kind in app.run_kinds)
-    rehearsal = next((_run_kind(kind) for kind in operator.kinds if kind.family == REHEARSAL), None)
-    return Application(
-        name,
-        app.package,
-        operator.name,
-        clusters,
-        snapshot,
-        restore,
-        bool(app.backups),
-        registered,
-        rehearsal=rehearsal,
+    return replace(
+        application,
+        package=app.package,
+        snapshot=snapshot,
+        restore=restore,
+        has_backups=bool(app.backups),
+        registered={**registered, "backup": features},
+        rehearsal=next((_named(kind, kind.family) for kind in operator.kinds if kind.family == REHEARSAL), None),
     )
 
 
-def _run_kind(kind: Kind) -> ClusterKind:
-    return ClusterKind(kind.resource, (kind.singular, kind.family))
+def _cluster_kinds(name: str, operator: Operator, *, restartable: bool) -> tuple[ClusterKind, ...]:
+    kinds = [kind for kind in operator.kinds if kind.is_cluster]
+    own_name = (name,) if len(kinds) == 1 else ()
+    restart_field = IN_POD_TEMPLATE if restartable else ()
+    return tuple(
+        ClusterKind(kind.resource, (*own_name, *_named(kind).names), restart_field, hasattr(kind.spec, "paused"))
+        for kind in kinds
+    )
+
+
+def _named(kind: Kind, *aliases: str) -> ClusterKind:
+    return ClusterKind(kind.resource, (kind.singular, *kind.short_names, *aliases))
 
 
 class _Features:
-    """Stands in for the modules `status`, `doctor`, `references` and `backup`."""
+    """Stands in for the modules `status`, `doctor`, `references`, `why` and `backup`."""
 
     ADVISORY_REASONS = frozenset[str]()
 
     def __init__(self, operator: Operator, app: ReplicatedApplication | None) -> None:
         self.BACKUP_KINDS = frozenset([app.kind.resource.kind] if app and app.backups else ())
         self.BACKUP = _ReplicatedBackups(app) if app else None
-        runs = (kind for kind in operator.kinds if not kind.is_cluster and kind.family != REHEARSAL)
-        self.RUN_KINDS = tuple(map(_run_kind, runs))
+        runs = (kind for kind in operator.kinds if kind.one_shot is not None and kind.family != REHEARSAL)
+        self.RUN_KINDS = tuple(_named(kind, kind.family) for kind in runs)
         self.DELETES = (POD, PVC, CRON_JOB) if app else ()
 
     def secret_names(self, resource: CustomResource[object]) -> Iterable[str]:
@@ -83,6 +94,11 @@ class _Features:
 
     def references(self, manifest: Object) -> Iterable[ObjectReference]:
         return ()
+
+    def diagnose(self, api: Api, resource: Cluster, alert: Mapping[str, str]) -> Iterable[Diagnosis]:
+        if alert:
+            raise CommandError(f"--alert does not apply to {resource}.", USAGE)
+        return [Link("Effect").not_checked("The operator reports it on the resources that use this one")]
 
     def summary(self, cluster: Cluster) -> Summary:
         size = value(cluster.spec, int, "size") or value(cluster.spec, int, "replicas")

@@ -13,11 +13,11 @@ from common.cli.errors import CommandError
 from common.cli.features.cluster import Cluster
 from common.cli.features.status import Facts, known_facts, status_module
 from common.cli.features.values import mappings, value
+from common.cli.status.auxiliary import read_configurations, read_users
 from common.cli.status.causes import claim_names, pod_status
 from common.cli.status.crashes import find_crashes
 from common.cli.status.overview import Data, Reader, Workload, summarize
 from common.cli.status.rehearsals import current_rehearsals, is_unfinished
-from common.cli.status.users import read_users
 from common.kube.errors import ApiError
 from common.kube.resource import PVC, Resource
 
@@ -78,8 +78,10 @@ def describe(api: Api, cluster: Cluster, ask: Callable[[Api, Cluster, Sequence[O
     ]
     workload = Workload(sum(map(is_ready, pods)), next(iter(pods), None))
     users, unlisted_users = read_users(api, cluster)
+    configurations, unlisted_configurations = read_configurations(api, cluster)
     details = {
         "users": users,
+        "configurations": configurations,
         "certificatesExpire": value(cluster.object, str, "status", "certificatesExpire"),
         "restores": [_restore_data(run) for run in restores.result() if is_unfinished(run)],
         "rehearsals": rehearsals.result(),
@@ -91,7 +93,7 @@ def describe(api: Api, cluster: Cluster, ask: Callable[[Api, Cluster, Sequence[O
         **summarize(cluster, None if listed is None else workload, snapshots.result(), find_crashes(pods, api.now())),
         **known_facts(details),
         "members": list(map(known_facts, members)),
-        "forbidden": [*sorted(reader.forbidden), *unlisted_users],
+        "forbidden": [*sorted(reader.forbidden), *unlisted_users, *unlisted_configurations],
     }
 
 

@@ -8,25 +8,27 @@ from typing import TYPE_CHECKING
 
 from common.cli import reasons
 from common.cli.applications import applications
-from common.cli.clusters import find_cluster, is_ready, list_clusters, parse_reference
-from common.cli.errors import CommandError
+from common.cli.clusters import all_kinds, find_cluster, is_ready, list_clusters, parse_reference, spellings
+from common.cli.errors import USAGE, CommandError
 from common.cli.features.application import Application, ClusterKind
 from common.cli.features.cluster import Cluster
 from common.cli.features.status import known_facts, status_module
 from common.cli.features.values import seconds, value
 from common.cli.status import causes
+from common.cli.status.auxiliary import read_configurations
 from common.cli.status.causes import Cause, Events, event_time, is_member
 from common.cli.status.crashes import find_crashes
 from common.cli.status.overview import Data, Reader
 from common.cli.status.rehearsals import copy_data
 from common.cli.status.state import (
+    BROKEN_STATES,
     EDIT_PENDING,
     NOT_RECONCILED,
     ReportedCondition,
     State,
+    auxiliary_state,
     cluster_state,
     run_state,
-    user_state,
     warnings,
 )
 from common.kube.errors import Forbidden
@@ -43,9 +45,10 @@ def find_resource(api: Api, namespace: str, reference: str) -> Cluster:
         (application, kind)
         for application in applications()
         for kind in _other_kinds(application)
-        if prefix.lower().removesuffix(f".{kind.resource.group}") in (*kind.names, kind.resource.plural)
+        if prefix.lower() in spellings(kind)
     ]
     if not kinds:
+        _require_cluster_kind(prefix)
         return find_cluster(api, namespace, reference)
     parse_reference(name)
     found = []
@@ -65,13 +68,20 @@ def find_resource(api: Api, namespace: str, reference: str) -> Cluster:
 
 def _other_kinds(application: Application) -> Iterator[ClusterKind]:
     runs = application.feature("status").RUN_KINDS
-    return filter(None, (*runs, application.rehearsal, application.user, *application.diagnosed))
+    return filter(None, (*runs, application.rehearsal, *application.auxiliary, *application.diagnosed))
+
+
+def _require_cluster_kind(prefix: str) -> None:
+    """Unlike the commands that take only clusters, name every kind in the error."""
+    if prefix and not any(prefix.lower() in spellings(kind) for _, kind in all_kinds()):
+        known = (kind.names[0] for app in applications() for kind in (*app.clusters, *_other_kinds(app)))
+        raise CommandError(f"Unknown kind {prefix!r}. Use one of: {', '.join(known)}", USAGE)
 
 
 def explain(api: Api, resource: Cluster) -> Data:
     """Return what `triad why` shows, as plain data."""
-    if resource.kind == resource.application.user:
-        return _verdict(resource, user_state(resource), Events(()))
+    if resource.kind in resource.application.auxiliary:
+        return _verdict(resource, auxiliary_state(resource), Events(()))
     reader = Reader(api, resource.namespace)
     is_run = _is_run(resource)
     members = reader.members(resource)
@@ -87,10 +97,12 @@ def explain(api: Api, resource: Cluster) -> Data:
     if is_run and state.name == "Progressing" and not any("remedy" in blocker for blocker in verdict["blockers"]):
         # It may wait for its cluster, or for a Job of that cluster.
         found += (c for target in _targets(api, resource) for c in _causes(reader, target, events, api.now()))
+    configurations, unlisted = ([], []) if is_run else read_configurations(api, resource)
     return verdict | {
+        **known_facts({"configurations": [item for item in configurations if item["state"] in BROKEN_STATES]}),
         "causes": _grouped(found),
         "warnings": [*(_explained(resource, finding) for finding in crashes.warnings), *verdict["warnings"]],
-        "forbidden": sorted(set(reader.forbidden)),
+        "forbidden": [*sorted(set(reader.forbidden)), *unlisted],
     }
 
 
@@ -132,7 +144,7 @@ def blocker_data(resource: Cluster, finding: ReportedCondition, events: Events) 
 
 
 def _is_run(resource: Cluster) -> bool:
-    return resource.kind not in (*resource.application.clusters, resource.application.user)
+    return resource.kind not in (*resource.application.clusters, *resource.application.auxiliary)
 
 
 def _explained(resource: Cluster, finding: ReportedCondition) -> Data:
@@ -145,12 +157,13 @@ def _explained(resource: Cluster, finding: ReportedCondition) -> Data:
         of_run=_is_run(resource),
         of_user=is_user,
         of_rehearsal=resource.kind == application.rehearsal,
+        of_configuration=resource.kind in application.configurations,
     )
     return {"reason": finding.reason, "message": finding.message, **known_facts(explanation._asdict())}
 
 
 def _arguments(resource: Cluster) -> reasons.Arguments:
-    """The commands of a remedy take the cluster, also where a snapshot, restore, rehearsal or user has the finding."""
+    """The commands of a remedy take the cluster, also where another kind of resource has the finding."""
     namespace = f"-n {resource.namespace}"
     if resource.kind in resource.application.clusters:
         return reasons.Arguments(resource.argument, namespace)

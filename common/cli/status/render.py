@@ -75,6 +75,9 @@ def detail_lines(data: Data, now: float) -> list[Line]:
     if users := data.get("users"):
         cells = ((user["name"], user["namespace"], _state(user), user.get("reason", "-")) for user in users)
         lines += [[], *table(("USER", "NAMESPACE", "STATE", "REASON"), cells)]
+    if configurations := data.get("configurations"):
+        states = ((item["reference"], _state(item), item.get("reason", "-")) for item in configurations)
+        lines += [[], *table(("CONFIGURATION", "STATE", "REASON"), states)]
     if data["operations"]:
         lines += [[], [Styled("Operations", "bold")], *map(_operation, data["operations"])]
     if data["blockers"]:
@@ -86,7 +89,15 @@ def detail_lines(data: Data, now: float) -> list[Line]:
 
 
 def why_lines(data: Data, now: float) -> list[Line]:
-    """Return the explanation of what blocks a resource."""
+    """Return the explanation of what blocks a resource, and of the failed configuration objects of a cluster."""
+    lines = _verdict_lines(data, now)
+    for failed in data.get("configurations", ()):
+        fields = {"Object": failed["reference"], "Remedy": f"Run `triad why {_argument(failed)}`."}
+        lines += _section("Configuration failed with ", failed, fields)
+    return lines
+
+
+def _verdict_lines(data: Data, now: float) -> list[Line]:
     is_cluster = any(kind.key == data["kind"] for _, kind in all_kinds())  # `triad status` takes no other kind
     if not data["blockers"] and not data["causes"] and (is_cluster or not data["warnings"]):
         also = ", ".join(warning["reason"] for warning in data["warnings"])

@@ -1,4 +1,4 @@
-"""The state of a cluster, snapshot, restore or user, and the conditions that block it. Pure.
+"""The state of a cluster, snapshot, restore, user or configuration object, and the conditions that block it. Pure.
 
 The state comes from the conditions that every release writes. `Ready` can only add a blocker.
 """
@@ -26,6 +26,7 @@ StateName = Literal[
     "Scheduled", "Succeeded", "Failed", "Hibernated", "Standby",
 ]  # fmt: skip
 
+BROKEN_STATES = ("Degraded", "Unavailable", "Rejected")
 NOT_RECONCILED = "NeverReconciled"
 EDIT_PENDING = "EditNotReconciled"
 PODS_DISAGREE = "PodsContradictStatus"
@@ -115,17 +116,22 @@ def run_state(run: Cluster) -> State:
     return State("Progressing", (result,) if result.type else ())
 
 
-def user_state(user: Cluster) -> State:
-    """Return the state of a user resource."""
-    by_type = conditions_by_type(user)
-    if (stale := _not_current(user, by_type)) is not None:
+def auxiliary_state(resource: Cluster) -> State:
+    """Return the state of a user or configuration object."""
+    by_type = conditions_by_type(resource)
+    if (stale := _not_current(resource, by_type)) is not None:
         return stale
     if (accepted := by_type.get("Accepted", _TRUE)).status == "False":
         return State("Rejected", (accepted,))
-    ready = by_type.get("Ready", ReportedCondition("NotObserved", "The status has no Ready condition"))
-    if ready.status == "True":
+    if "Ready" not in by_type and _FAILED in by_type:  # a registered application's kind need not have Ready
+        return State("Degraded", (by_type[_FAILED],))
+    if (ready := by_type.get("Ready", _TRUE)).status == "True":
         return State("Ready", settled=True)
-    return State("Progressing" if ready.reason in _USER_WAITS else "Degraded", (ready,))
+    if (degraded := by_type.get("Degraded", ReportedCondition())).status == "True":
+        return State("Degraded", (degraded,))
+    progress = by_type.get("Progressing", ReportedCondition())
+    waits = ready.reason in _USER_WAITS or (progress.status, progress.reason) == ("True", ready.reason)
+    return State("Progressing" if waits and "Stalled" not in by_type else "Degraded", (ready,))
 
 
 def warnings(cluster: Cluster, state: State) -> list[ReportedCondition]:

@@ -28,7 +28,9 @@ _NAME_LISTS: Mapping[tuple[str, ...], Resource] = {
     ("monitoring.coreos.com", "spec", "secrets"): SECRET,
     ("monitoring.coreos.com", "spec", "configMaps"): CONFIG_MAP,
 }
-_IN_EVERY_NAMESPACE = ("kube-root-ca.crt", "openshift-service-ca.crt")
+ROOT_CA = "kube-root-ca.crt"
+IN_EVERY_NAMESPACE = (ROOT_CA, "openshift-service-ca.crt")
+"""The ConfigMaps that the platform creates."""
 
 
 class Mount(NamedTuple):
@@ -50,7 +52,7 @@ def find_mounts(spec: object, group: str = "") -> dict[Mount, FieldPath]:
         elif isinstance(value, Mapping) and (resource := _SOURCES.get(names[-2:])):
             for mount in _required(resource, value):
                 found.setdefault(mount, path)
-    return {mount: path for mount, path in found.items() if mount.name not in ("", *_IN_EVERY_NAMESPACE)}
+    return {mount: path for mount, path in found.items() if mount.name not in ("", *IN_EVERY_NAMESPACE)}
 
 
 def walk(root: object, path: FieldPath = ()) -> Iterator[tuple[FieldPath, Any]]:

@@ -39,9 +39,11 @@ from common.manifests.document import Document, Finding
 from common.manifests.sizes import check_size
 from common.resources.kind import Kind
 from common.resources.validate import format_path
+from common.workload.mounts import ROOT_CA
 
 INPUTS = (SECRET, CONFIG_MAP, NAMESPACE, STORAGE_CLASS)
 """The built-in kinds that users write and operators read."""
+_TOKEN_SECRET = "kubernetes.io/service-account-token"  # noqa: S105 - a type
 
 
 def check_files(documents: Sequence[Document], namespace: str | None) -> list[Finding]:
@@ -68,6 +70,7 @@ def preview_live(
     api = session.api
     outcomes = assumed.added_to(dry_runs(session, documents, assumed.documents))
     assumed.unknown_keys.update(_written_by_operators(outcomes, api, ledger))
+    assumed.unknown_keys.update(_written_by_kubernetes(outcomes, api))
     # A namespace's users cannot read these, and what the operators then assume is reported with each cluster.
     previews = preview_outcomes(session, [o for o in outcomes if o.resource.namespaced or not o.unknown], assumed)
     clusters = [kind.resource for application in applications() for kind in application.clusters]
@@ -107,6 +110,18 @@ def _written_by_operators(outcomes: Sequence[Outcome], api: Api, ledger: Ledger)
                     message = f"{problem}. Create it, unless the operator does for {owner.resource.kind} {owner.name}"
                     ledger.name(outcome.document, "absent", message, format_path(path))
                     yield identity
+
+
+def _written_by_kubernetes(outcomes: Sequence[Outcome], api: Api) -> Iterator[tuple[str, str, str]]:
+    """Yield what a controller fills once it is applied: a new token Secret, and the CA of a new namespace."""
+    new = [outcome for outcome in outcomes if outcome.before is None and outcome.namespace]
+    for outcome in new:
+        if outcome.resource == SECRET and value(outcome.after, str, "type") == _TOKEN_SECRET:
+            yield SECRET.kind, outcome.namespace, outcome.name
+    for namespace in {outcome.namespace for outcome in new}:
+        with suppress(Forbidden):
+            if api.get(CONFIG_MAP, namespace, ROOT_CA) is None:
+                yield CONFIG_MAP.kind, namespace, ROOT_CA
 
 
 def _may_write(owner: Outcome, name: str) -> bool:

@@ -18,7 +18,7 @@ from common.kube.resource import CONFIG_MAP, PVC, SECRET, SERVICE_ACCOUNT, STORA
 from common.manifests.document import Document
 from common.resources.kind import Kind
 from common.resources.validate import FieldPath
-from common.workload.mounts import Mount, field_name, find_mounts, walk
+from common.workload.mounts import IN_EVERY_NAMESPACE, Mount, field_name, find_mounts, walk
 
 _PRIORITY_CLASS = Resource("scheduling.k8s.io", "v1", "PriorityClass", "priorityclasses", namespaced=False)
 _RUNTIME_CLASS = Resource("node.k8s.io", "v1", "RuntimeClass", "runtimeclasses", namespaced=False)
@@ -36,6 +36,7 @@ _KUBERNETES_FIELDS: Mapping[FieldPath, tuple[Resource, IfMissing]] = {
 }
 """By the end of the field's path."""
 _ALWAYS_PRESENT = {
+    *((CONFIG_MAP, name) for name in IN_EVERY_NAMESPACE),
     (SERVICE_ACCOUNT, "default"),
     (_PRIORITY_CLASS, "system-cluster-critical"),
     (_PRIORITY_CLASS, "system-node-critical"),
@@ -43,7 +44,11 @@ _ALWAYS_PRESENT = {
 
 
 def named_objects(document: Document) -> Iterator[ObjectReference]:
-    """Yield all references of a manifest of one of the operators' kinds."""
+    """Yield the references of a manifest of one of the operators' kinds, except to what every cluster has."""
+    return (found for found in _all_references(document) if (found.resources[0], found.name) not in _ALWAYS_PRESENT)
+
+
+def _all_references(document: Document) -> Iterator[ObjectReference]:
     manifest = document.object
     for application in applications():
         operator = application.operator()
@@ -63,8 +68,7 @@ def _kubernetes_objects(manifest: Object) -> Iterator[ObjectReference]:
         found = _KUBERNETES_FIELDS.get(path[-1:]) or _KUBERNETES_FIELDS.get(path[-2:])
         if found is not None and name and isinstance(name, str):
             resource, if_missing = found
-            if (resource, name) not in _ALWAYS_PRESENT:
-                yield ObjectReference(path, (resource,), name, if_missing=if_missing)
+            yield ObjectReference(path, (resource,), name, if_missing=if_missing)
 
 
 def _own_resources(manifest: Object, application: Application, kind: Kind) -> Iterator[ObjectReference]:

@@ -7,6 +7,7 @@ import pytest
 from deploy.local.tools import tool
 from tests.integration.cli.test_plan import MONITORING, by_name, etcd, manifest, secret, text
 from tests.support.cli import Triad
+from tests.support.prom.stack import stack
 
 GATE = ("--fail-on", "restart,data-loss")
 
@@ -124,3 +125,10 @@ def test_labels_of_a_namespace_that_does_not_exist_yet_are_not_guessed(kubeconfi
     (entry,) = Triad(kubeconfig).json("plan", "-f", "-", stdin=text(server, monitor))["notChecked"]
     assert (entry["kind"], entry["name"]) == ("PodMonitor", "web")
     assert f"labels of Namespace {namespace}-new are unknown" in entry["message"]
+
+
+def test_new_stack_has_no_error_although_kubernetes_has_yet_to_write_its_token_and_ca(kubeconfig, namespace):
+    plan = Triad(kubeconfig).json("plan", "-f", "-", stdin=text(*stack(f"{namespace}-new")), code=None)
+    own = [entry for entry in plan["resources"] if entry["action"] != "affected"]
+    assert {entry["action"] for entry in own} == {"create"}
+    assert [finding for entry in own for finding in entry["findings"] if finding["error"]] == []

@@ -14,13 +14,8 @@ from prom_operator.api.alertmanager_config import AlertmanagerConfigSpec, Receiv
 from prom_operator.config.alertmanager.compat import requirement, unsupported_fields
 from prom_operator.config.alertmanager.context import AlertmanagerContext
 from prom_operator.config.alertmanager.file_access import file_references
-from prom_operator.config.alertmanager.routes import (
-    equality_matcher,
-    inhibit_rule,
-    is_read_in_any_case,
-    route,
-    unsupported_in_children,
-)
+from prom_operator.config.alertmanager.matcher_syntax import LabelMatcher
+from prom_operator.config.alertmanager.routes import inhibit_rule, is_read_in_any_case, route, unsupported_in_children
 from prom_operator.config.alertmanager.time_intervals import time_intervals
 from prom_operator.config.alertmanager.validation import check_intervals, check_receivers, check_route
 from prom_operator.config.alertmanager.writer import SectionWriter
@@ -101,9 +96,25 @@ def config_fragment(
 
     Raises ConfigError for anything that Alertmanager would reject, so that other resources are not affected.
     """
-    config = convert_config(am_config, context, settings, resolved)
-    if context.enforces_namespace(am_config.namespace):
-        config = _enforce_namespace(config, am_config.namespace)
+    return _for_merging(convert_config(am_config, context, settings, resolved), am_config.namespace, context)
+
+
+def generated_route(am_config: SelectedConfig, context: AlertmanagerContext, *, is_base: bool) -> JsonDict | None:
+    """Return the resource's route as the configuration has it, or raise ConfigError. This needs no Secret."""
+    if am_config.spec.route is None:
+        return None
+    own = route(am_config.spec.route, am_config.qualify, "spec.route", context)
+    return own if is_base else _for_merging(ConfigFragment(route=own), am_config.namespace, context).route
+
+
+def namespace_matcher(namespace: str) -> LabelMatcher:
+    """Return the matcher that restricts a resource to the alerts of its namespace."""
+    return LabelMatcher(NAMESPACE_LABEL, "=", namespace)
+
+
+def _for_merging(config: ConfigFragment, namespace: str, context: AlertmanagerContext) -> ConfigFragment:
+    if context.enforces_namespace(namespace):
+        config = _enforce_namespace(config, namespace)
     if config.route is not None:
         # Later fragments and the routes of the base configuration must also receive the alert.
         config = replace(config, route={**config.route, "continue": True})
@@ -167,7 +178,7 @@ def _check_files(receivers: Iterable[JsonDict], context: AlertmanagerContext, na
 
 def _enforce_namespace(config: ConfigFragment, namespace: str) -> ConfigFragment:
     """Add a namespace matcher, so that a team cannot receive or inhibit the alerts of other namespaces."""
-    own = equality_matcher(NAMESPACE_LABEL, namespace)
+    own = str(namespace_matcher(namespace))
     rules = tuple(
         {**rule, **{m: _with_matcher(rule.get(m, []), own) for m in ("target_matchers", "source_matchers")}}
         for rule in config.inhibit_rules

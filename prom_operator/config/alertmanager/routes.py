@@ -13,6 +13,7 @@ from prom_operator.api.alertmanager_config import InhibitRule, Matcher, Route
 from prom_operator.api.notifiers import KeyValue
 from prom_operator.config.alertmanager.compat import supported, unsupported_fields
 from prom_operator.config.alertmanager.context import AlertmanagerContext
+from prom_operator.config.alertmanager.matcher_syntax import LabelMatcher
 from prom_operator.config.alertmanager.templates import go_release, notification_template_error
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.syntax import duration_ms, not_a_duration, regex_error
@@ -23,9 +24,6 @@ QualifyName = Callable[[str], str]
 MAX_ROUTE_DEPTH = 50
 ALL_LABELS = "..."
 _PLAIN_NAME = re.compile(r"[a-zA-Z_][a-zA-Z0-9_]*")
-_MATCHER_NAME = re.compile(r"[a-zA-Z_:][a-zA-Z0-9_:]*")
-"""The names that need no quotes in a matcher, with any version."""
-_ESCAPED = str.maketrans({"\\": r"\\", "\n": r"\n", '"': r"\""})
 _FIELD_NAMES = {name.lower(): name for kind in (Route, Matcher, KeyValue) for name in kind.__struct_encode_fields__}
 _MATCH_TYPES = ("=", "!=", "=~", "!~")
 
@@ -149,11 +147,6 @@ def matchers(spec: Iterable[Matcher], path: str, context: AlertmanagerContext) -
     return [_matcher(item, f"{path}[{i}]", context) for i, item in enumerate(spec)]
 
 
-def equality_matcher(name: str, value: str) -> str:
-    """Return the matcher `name="value"`."""
-    return f'{name}="{value.translate(_ESCAPED)}"'
-
-
 def label_name(name: str, path: str, *, utf8_names: bool) -> str:
     """Return `name` if it is a valid label name, or raise ConfigError."""
     if not name or not (utf8_names or _PLAIN_NAME.fullmatch(name)):
@@ -167,10 +160,9 @@ def _matcher(spec: Matcher, path: str, context: AlertmanagerContext) -> str:
         raise ConfigError.at(
             "InvalidMatcher", f"{path}.matchType", f"{kind!r} must be one of {', '.join(_MATCH_TYPES)}"
         )
-    name = spec.name
-    if not _MATCHER_NAME.fullmatch(name):
-        label_name(name, f"{path}.name", utf8_names=context.utf8_names)
-        name = f'"{name.translate(_ESCAPED)}"'
-    if kind in ("=~", "!~") and (problem := regex_error(spec.value, go_release(context.version))) is not None:
+    matcher = LabelMatcher(spec.name, kind, spec.value)
+    if not matcher.has_plain_name:
+        label_name(spec.name, f"{path}.name", utf8_names=context.utf8_names)
+    if matcher.is_regex and (problem := regex_error(spec.value, go_release(context.version))) is not None:
         raise ConfigError.at("InvalidRegex", f"{path}.value", problem)
-    return f'{name}{kind}"{spec.value.translate(_ESCAPED)}"'
+    return str(matcher)

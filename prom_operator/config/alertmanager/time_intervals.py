@@ -1,12 +1,16 @@
-"""Convert and validate time intervals. One invalid range makes Alertmanager reject the whole configuration.
+"""Convert, validate and evaluate time intervals. One invalid range makes Alertmanager reject the whole configuration.
 
 Source: Alertmanager, timeinterval/timeinterval.go.
 """
 
 from __future__ import annotations
 
+import calendar
 import re
 from collections.abc import Callable
+from datetime import datetime
+from typing import Any
+from zoneinfo import ZoneInfo
 
 from common.sdk import JsonMapping, Version
 from prom_operator.api.alertmanager_config import DayOfMonthRange, TimeInterval, TimePeriod, TimeRange
@@ -60,6 +64,29 @@ def check_period(version: Version, spec: JsonMapping, path: str) -> None:
                 first, last = _bounds(text, read, f"{path}.{name}[{i}]", wraps=wraps)
                 if name == "days_of_month":
                     _days(DayOfMonthRange(start=first, end=last), f"{path}.{name}[{i}]")
+
+
+def period_contains(spec: JsonMapping, moment: datetime) -> bool:
+    """Whether a period in Alertmanager's own format contains a UTC time. Raises KeyError for an unknown location."""
+    if location := spec.get("location"):
+        moment = moment.astimezone(ZoneInfo(location))
+    month_days = calendar.monthrange(moment.year, moment.month)[1]
+
+    def day(word: str) -> int:
+        return int(word) if int(word) > 0 else month_days + int(word) + 1
+
+    def is_within(text: str, read: Callable[[str], int | None], current: int, *, wraps: bool = False) -> bool:
+        first, last = _bounds(text, read, "", wraps=True)
+        return not last < current < first if wraps and first > last else first <= current <= last
+
+    contains: dict[str, Callable[[Any], bool]] = {
+        "times": lambda item: item["start_time"] <= f"{moment:%H:%M}" < item["end_time"],
+        "weekdays": lambda text: is_within(text, _weekday_name, moment.isoweekday() % 7, wraps=True),
+        "days_of_month": lambda text: is_within(text, day, moment.day),
+        "months": lambda text: is_within(text, _any_month, moment.month, wraps=True),
+        "years": lambda text: is_within(text, _integer, moment.year),
+    }
+    return all(any(map(contains[name], filter(None, spec[name]))) for name in contains if name in spec)
 
 
 def _weekday_name(word: str) -> int | None:

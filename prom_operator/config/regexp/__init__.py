@@ -1,1 +1,1 @@
-"""Check regular expressions as Go does."""
+"""Check and match regular expressions as Go does."""

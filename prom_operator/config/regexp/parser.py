@@ -21,7 +21,7 @@ _UNICODE_CLASS_SIZE = 100
 _COUNT = r"0|[1-9][0-9]*+"
 _CHARACTER = r"\\(?:0[0-7]{0,2}|[1-7][0-7]{1,2}|x[0-9a-fA-F]{2}|x\{[0-9a-fA-F]++\}|[afnrtv]|(?![0-9a-zA-Z])[\0-\x7f])"
 _UNICODE_CLASS = r"\\[pP](?:\{[^}]{0,64}\}|[^{])"
-_TOKEN = re.compile(
+TOKEN = re.compile(
     rf"""(?P<text>[^\\()\[{{|*+?^$]++)
     |(?P<repeat>(?:[*+?]|\{{(?P<least>{_COUNT})(?P<comma>,(?P<most>{_COUNT})?)?\}})\??)
     |(?P<bar>\|)
@@ -36,7 +36,7 @@ _TOKEN = re.compile(
     |(?P<other>\\[bdDsSwW]|\{{)""",
     re.VERBOSE | re.DOTALL | re.ASCII,
 )
-_MEMBER = re.compile(
+SET_MEMBER = re.compile(
     rf"(?P<unicode>{_UNICODE_CLASS})|\\[dDsSwW]|(?P<low>{_CHARACTER}|[^\\])(?:-(?!\])(?P<high>{_CHARACTER}|.))?",
     re.DOTALL,
 )
@@ -71,7 +71,7 @@ def matches_empty(pattern: str, go: tuple[int, int]) -> bool:
     kind = ""
     last_posix_end = pattern.rfind(":]")
     while at < len(pattern):
-        token = _TOKEN.match(pattern, at)
+        token = TOKEN.match(pattern, at)
         if token is None:
             raise RegexError(f"invalid {'group' if pattern[at] == '(' else 'escape sequence'} {pattern[at : at + 3]}")
         previous = kind
@@ -125,7 +125,7 @@ def _atoms(token: re.Match[str], go: tuple[int, int]) -> list[_Part]:
         _check_unicode_class(text, go)
         return [_Part(False, _UNICODE_CLASS_SIZE)]
     if kind == "escape":
-        _code_point(text)
+        code_point(text)
     elif kind == "quoted":
         text = token["literal"]
     if kind not in ("text", "quoted") or len(text) == 1:
@@ -174,19 +174,20 @@ def _set(pattern: str, start: int, last_posix_end: int, go: tuple[int, int]) -> 
                 raise RegexError(f"unknown character class {pattern[at : at + 10]}")
             at = found.end()
             continue
-        member = _MEMBER.match(pattern, at)
+        member = SET_MEMBER.match(pattern, at)
         if member is None:
             raise RegexError(f"invalid escape sequence {pattern[at : at + 2]}" if pattern[at:] else "missing closing ]")
         if member["unicode"]:
             _check_unicode_class(member[0], go)
             size += _UNICODE_CLASS_SIZE
-        elif member["low"] and _code_point(member["low"]) > _code_point(member["high"] or member["low"]):
+        elif member["low"] and code_point(member["low"]) > code_point(member["high"] or member["low"]):
             raise RegexError(f"invalid character range {member[0][:20]}")
         at = member.end()
     return at + 1, size
 
 
-def _code_point(character: str) -> int:
+def code_point(character: str) -> int:
+    """Return the code point of a character or of an escape sequence."""
     if character == "\\":
         raise RegexError("a character range must end with a single character")
     if len(character) == 1:

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 
 from msgspec import Struct
 from msgspec.structs import replace
 
 from common.sdk import Manifest, Refused, SpecFinding
+from common.sdk.control import Diagnosis
 from common.sdk.workload import NOT_READ
 from prom_operator.alertmanager.arguments import CLUSTER_TLS_FILE
 from prom_operator.alertmanager.observation import Observation
@@ -20,12 +21,13 @@ from prom_operator.config.alertmanager.file_access import GENERATED_KEY
 from prom_operator.config.alertmanager.fragment import ConfigFragment, SelectedConfig, config_fragment
 from prom_operator.config.alertmanager.generate import NULL_RECEIVER_CONFIG, BaseConfig, merge_config, read_config
 from prom_operator.config.alertmanager.integrations import UNREAD_GLOBALS
-from prom_operator.config.errors import ConfigError, Skipped, as_config_error
+from prom_operator.config.errors import ConfigError, ResourceRef, Skipped, as_config_error
 from prom_operator.config.packing import MAX_SECRET_BYTES, compress, pack_files, size_warning
 from prom_operator.config.published import published_text
 from prom_operator.config.references import references_in
 from prom_operator.config.strict.decode import NOT_CHECKED
 from prom_operator.config.yaml_text import dump_yaml
+from prom_operator.diagnosis.routes.resource import Membership, spec_problems
 from prom_operator.server.names import ALERTMANAGER
 from prom_operator.server.workload import web
 from prom_operator.server.workload.objects import asset_secrets, secret, web_secret
@@ -49,8 +51,10 @@ class AlertmanagerFiles(Struct, frozen=True, kw_only=True):
     gossip: WebConfig | None
     """The TLS configuration for cluster traffic, if any."""
     skipped: tuple[Skipped, ...]
+    ineffective: Mapping[ResourceRef, Sequence[Diagnosis]]
+    """The problems of the AlertmanagerConfigs that are loaded, but of which a route or a receiver gets no alert."""
     findings: tuple[SpecFinding, ...]
-    """What is wrong with the base configuration, or with the size of the whole."""
+    """Those as warnings, and what is wrong with the base configuration or with the size of the whole."""
     merged: int
     """The number of AlertmanagerConfigs in the configuration."""
     digest: str
@@ -90,6 +94,8 @@ def build_files(observed: Observation) -> AlertmanagerFiles:
     for part in parts:
         files.update(part.assets)
     chunks = tuple(pack_files(files.items()))
+    ineffective = _ineffective(observed, skipped)
+    warnings = (problem.finding(ref) for ref, problems in ineffective.items() for problem in problems)
     return AlertmanagerFiles(
         configuration=zipped,
         templates=templates,
@@ -97,10 +103,19 @@ def build_files(observed: Observation) -> AlertmanagerFiles:
         web_config=web_config,
         gossip=gossip,
         skipped=tuple(skipped),
-        findings=(*_findings(base, location), *templates.findings, *size_warning(len(zipped), _SHRINK)),
+        ineffective=ineffective,
+        findings=(*_findings(base, location), *templates.findings, *size_warning(len(zipped), _SHRINK), *warnings),
         merged=len(parts),
         digest=_digest(observed, templates, files),
     )
+
+
+def _ineffective(observed: Observation, skipped: Sequence[Skipped]) -> dict[ResourceRef, list[Diagnosis]]:
+    excluded = {item.ref for item in skipped}
+    members = [Membership(c, observed.name, observed.context) for c in observed.am_configs if c.ref not in excluded]
+    if isinstance(observed.base, SelectedConfig):
+        members.append(Membership(observed.base, observed.name, observed.context, is_base=True))
+    return {member.config.ref: problems for member in members if (problems := spec_problems(member))}
 
 
 def _image_context(observed: Observation) -> AlertmanagerContext:

@@ -161,6 +161,36 @@
     InvalidYAML: Configuration that you supplied as YAML cannot be parsed or merged.
     TooLarge: The output for one resource does not fit into a Secret or ConfigMap. Split the resource.
     NotUnderstood: The operator failed to process the resource. Report this as a bug.
+- title: Prometheus routes without effect
+  text: '`triad why` reports these for an AlertmanagerConfig, or for an alert. See
+    [An alert is not delivered](../prometheus/alerting.md#an-alert-is-not-delivered).'
+  entries:
+    RouteMissing: The AlertmanagerConfig has no route, so its receivers are not used. | Add `spec.route`.
+    RouteNeverMatches: The matchers of a route contradict each other, or the namespace matcher that the operator adds. |
+      Correct them, move the AlertmanagerConfig, or set the Alertmanager's `alertmanagerConfigMatcherStrategy`.
+    RouteShadowed: Earlier routes take every alert that a route matches. | Reorder the routes, or let the earlier ones
+      `continue`.
+    RouteNotLoaded: A pod of the Alertmanager lacks the current route. | Wait a few seconds, then run `triad why` for the
+      Alertmanager.
+    RestrictedToNamespace: The route gets only alerts whose `namespace` label is that of the AlertmanagerConfig. | Move
+      it, or set the Alertmanager's `alertmanagerConfigMatcherStrategy`.
+    PatternComparedLiterally: A matcher compares for equality with what looks like a regular expression. | Use `=~`.
+    MatcherNotSatisfied: A label of the alert does not satisfy a matcher. | Change the matcher or the alerting rule.
+    ReceiverUnused: No route names a receiver that has an integration. | Add a route, or remove the receiver.
+    ReceiverEmpty: A receiver has no integration, but an unknown field. | Correct the field's name.
+    NoSender: No Prometheus names a Service of the Alertmanager. | Add it to `spec.alerting.alertmanagers`.
+    AlertmanagerNotReached: A Prometheus has the wrong port, path or scheme for the Alertmanager. | Correct its
+      `spec.alerting.alertmanagers`.
+    NoAlertReceived: A Prometheus names the Alertmanager, which has received no alert yet.
+    NotificationsFail: Requests of a receiver fail. | Follow the message, and read the Alertmanager's log.
+    AlertDiscarded: The receiver has no integration, like the usual `null`. | Route the alert to another one.
+    AlertTakenEarlier: An earlier route takes the alert, and does not continue. | Reorder the routes.
+    AlertSilenced: An active silence matches the alert. | Wait, or expire the silence.
+    AlertInhibited: Another firing alert inhibits the alert. | Resolve that one, or narrow the inhibition rule.
+    AlertMutedByTime: A time interval mutes the route now. | Wait, or correct the interval.
+    AlertNotFiring: The Alertmanager has no alert with the given labels. The answer says what would happen to one.
+    AlertHasMoreLabels: A firing alert has further labels, and is muted or takes other routes. | Pass all of its labels.
+    OtherReceivers: Routes outside the AlertmanagerConfig take the alert too.
 - title: Prometheus snapshots and restores
   entries:
     NothingInTheWay: Snapshots can be taken.

@@ -2,15 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
-from common.sdk import SpecFinding
+from common.sdk import SpecFinding, Version, World
 from common.sdk.cli import Document, Position
 from common.sdk.control import build_world, compute_plan, condition_findings, rejection_finding
 from common.sdk.workload import as_mapping
+from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.config.alertmanager.compat import NEWEST_KNOWN as NEWEST_ALERTMANAGER
+from prom_operator.config.alertmanager.context import AlertmanagerContext
+from prom_operator.config.alertmanager.fragment import SelectedConfig
 from prom_operator.config.prometheus.compat import NEWEST_KNOWN
 from prom_operator.config.promql.dialect import FEATURE_FLAGS
+from prom_operator.diagnosis.routes.resource import Membership, spec_problems
 from prom_operator.operator import operator as new_operator
 
 _LAST_OF_V2 = (2, 55)
@@ -18,7 +22,7 @@ _SELECTED = ("serviceMonitor", "podMonitor", "probe", "scrapeConfig", "rule")
 
 
 async def check_unselected(documents: Sequence[Document], namespace: str) -> list[SpecFinding]:
-    """Return why the newest release would skip a resource, unless Prometheus 2 would take it."""
+    """Return why the newest release would skip a resource, unless Prometheus 2 would take it, and useless routes."""
     found = await _skipped(documents, namespace, NEWEST_KNOWN)
     confirmed = {finding.subject for finding in await _skipped(documents, namespace, _LAST_OF_V2)} if found else ()
     return [finding for finding in found if finding.subject in confirmed]
@@ -54,7 +58,16 @@ async def _skipped(documents: Sequence[Document], namespace: str, release: tuple
                 subjects = ((d.kind, d.namespace or namespace, d.name) for d in documents)
                 message = f"Not checked, because one server cannot hold all of the input: {refusal.message}"
                 found += (SpecFinding(refusal.reason, message, error=False, subject=subject) for subject in subjects)
-    return found
+    skipped = {finding.subject for finding in found if finding.error}
+    return [*found, *(finding for finding in _route_warnings(world) if finding.subject not in skipped)]
+
+
+def _route_warnings(world: World) -> Iterator[SpecFinding]:
+    """Yield what holds with any matcher strategy."""
+    context = AlertmanagerContext(namespace="", version=Version(*NEWEST_ALERTMANAGER, 0), strategy="None")
+    for config in (item.decoded for item in world.store(V1ALPHA1.resource).all()):
+        if isinstance(config, SelectedConfig):
+            yield from (problem.finding(config.ref) for problem in spec_problems(Membership(config, "any", context)))
 
 
 def _server(kind: str, release: tuple[int, int], selected: Sequence[str], **spec: object) -> Document:

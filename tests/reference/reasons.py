@@ -21,7 +21,7 @@ no event. If a reason is not listed for your application, look in the first sect
 A failed Job can also report a reason of Kubernetes, such as `DeadlineExceeded`."""
 
 _CAMEL_CASE = re.compile(r"(?=.*[a-z])[A-Z][A-Za-z0-9]+")
-_OTHER_CALLS = {"Column", "Resource", "TypeVar", "get", "getattr", "pop", "startswith", "endswith", "info"}
+_OTHER_CALLS = {"Column", "Link", "Resource", "TypeVar", "get", "getattr", "pop", "startswith", "endswith", "info"}
 
 
 def documented(package: str) -> set[str]:

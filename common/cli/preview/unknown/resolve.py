@@ -26,6 +26,9 @@ from common.workload.mounts import walk
 
 _SUBSTITUTE = f"Pass the output of `flux build kustomization` or `flux envsubst`; see {RENDERING_PAGE}"
 _DECRYPT = "Pipe in the output of `sops decrypt`"
+_ROUTE = ("spec", "route")
+_ROUTE_PROOFS = ("RouteNeverMatches", "RouteShadowed", "ReceiverUnused")
+"""These warnings rest on the whole tree of routes, not only on the field that they name."""
 _NAME = ("metadata", "name")
 _NAMESPACE = ("metadata", "namespace")
 
@@ -193,4 +196,5 @@ def _is_false_rejection(rejection: Rejection, guessed: Sequence[FieldPath]) -> b
 
 def _is_false(finding: Finding, guessed: Sequence[FieldPath]) -> bool:
     names_stand_in = not finding.error and STAND_IN in finding.message
-    return any(names_stand_in or is_about(finding, path) for path in guessed)
+    is_unproven = finding.reason in _ROUTE_PROOFS and any(path[:2] == _ROUTE for path in guessed)
+    return is_unproven or any(names_stand_in or is_about(finding, path) for path in guessed)

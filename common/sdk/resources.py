@@ -51,6 +51,7 @@ lazy from common.resources.shapes import Shapes as Shapes
 lazy from common.resources.shapes import field_path as field_path
 lazy from common.resources.shapes import ignored_paths as ignored_paths
 lazy from common.resources.spelling import nearest as nearest
+lazy from common.resources.typos import corrected as corrected
 lazy from common.text import epoch as epoch
 lazy from common.text import is_ip_address as is_ip_address
 

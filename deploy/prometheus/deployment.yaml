@@ -152,6 +152,16 @@ rules:
   - apiGroups: [""]
     resources: [services]
     verbs: [get, list, watch, create, patch, delete]  # delete: only for that plugin, to change owners
+  # Explain a monitor without targets, and tell it from one whose workload is scaled to zero. These are never watched.
+  - apiGroups: [apps]
+    resources: [deployments, daemonsets, replicasets]
+    verbs: [list]
+  - apiGroups: [""]
+    resources: [endpoints]
+    verbs: [list]
+  - apiGroups: [discovery.k8s.io]
+    resources: [endpointslices]
+    verbs: [list]
   # Manage the optional disruption budgets, and find those of others that select the same pods.
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]

@@ -1,6 +1,6 @@
 """What the `triad` command knows about Prometheus. Each command imports only the module that it needs."""
 
-from common.sdk import Application, ClusterKind, Resource
+from common.sdk import SERVICE, Application, ClusterKind, Resource
 from common.sdk.cli import RESTARTED_AT
 
 
@@ -37,6 +37,7 @@ APPLICATION = Application(
         _configuration("v1alpha1", "ScrapeConfig", "scfg"),
         _configuration("v1", "PrometheusRule", "promrule"),
         _configuration("v1alpha1", "AlertmanagerConfig", "amcfg"),
+        ClusterKind(SERVICE, ("service", "svc")),
     ),
     cluster_field="prometheusName",
     position=3,

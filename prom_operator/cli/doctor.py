@@ -30,6 +30,7 @@ from common.sdk.kube import CRON_JOB, SERVICE_ACCOUNT
 from common.sdk.workload import APPLICATION_LABEL
 from prom_operator.cli.discovery import configurations, discovery_permissions
 from prom_operator.cli.monitoring.check import check_monitoring
+from prom_operator.cli.why.survey import check_effects
 from prom_operator.server.names import BY_KIND
 
 DISCOVERY = Check("Discovery RBAC")
@@ -95,7 +96,7 @@ PROFILE = Profile(
     secret_names,
     [*permissions("patch", POD), *permissions("delete", SECRET, CONFIG_MAP, CRON_JOB)],
     checks={DISCOVERY.name: check_discovery},
-    shared_checks=[check_monitoring],
+    shared_checks=[check_monitoring, check_effects],
     alerts=Alerts(
         ["triad-prometheus"], scraped_pods=[(APPLICATION_LABEL, "prometheus"), (APPLICATION_LABEL, "alertmanager")]
     ),

@@ -31,6 +31,7 @@ from tests.bench import (
     standby,
     table,
     unrelated,
+    why,
 )
 from tests.bench.account import as_in_a_pod
 from tests.bench.baseline import bare_creator, moved, sample_objects
@@ -137,6 +138,7 @@ async def _measure_all(options: argparse.Namespace) -> dict[str, Any]:
     runs = {name: partial(_measure, name, *run) for name, run in _runs(options).items()}
     runs["status"] = partial(command.measure, options.listed)
     runs["plan"] = partial(asyncio.to_thread, plan.measure, options.listed)
+    runs["why"] = why.measure
     runs["unrelated"] = partial(unrelated.measure, options.unrelated, LOGS)
     runs["etcd-continuous"] = partial(asyncio.to_thread, continuous.measure)
     for provider in snapshots.PROVIDERS:

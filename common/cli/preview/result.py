@@ -210,6 +210,12 @@ def _located(finding: SpecFinding, document: Document | None) -> Finding:
     return document.locate(finding.message, finding.field, error=finding.error, reason=finding.reason)
 
 
+def with_warnings(preview: Preview, more: Iterable[SpecFinding]) -> Preview:
+    """Return a preview with further findings about its own object."""
+    placed = (_located(finding, preview.document) for finding in more)
+    return replace(preview, findings=(*preview.findings, *placed))
+
+
 def with_findings(previews: Sequence[Preview], more: Iterable[SpecFinding] = ()) -> list[Preview]:
     """Give each preview the findings about it, including those of the servers that select it.
 

@@ -11,6 +11,7 @@ from common.cli.errors import CommandError
 from common.cli.preview import files, kustomize
 from common.cli.preview.absent import ReferenceCheck
 from common.cli.preview.coverage import Ledger
+from common.cli.preview.ineffective import with_ineffective
 from common.cli.preview.result import GATES, Report
 from common.cli.preview.unknown.resolve import Resolver
 from common.cli.preview.unknown.secrets import assume_live, assume_offline
@@ -84,6 +85,7 @@ def _check(request: Request, documents: Sequence[Document], resolver: Resolver) 
         assumed = assume_live(session, documents, resolver.provided, ledger)
         previews = files.preview_live(session, documents, assumed, ledger, allow_new=request.allow_new)
         previews = ReferenceCheck(documents, resolver.namespace, session.api, ledger).run(previews)
+    previews = with_ineffective(previews, documents, resolver.namespace, None if request.offline else session.api)
     previews = list(map(resolver.without_false_findings, previews))
     checked += (preview.document for preview in previews if preview.document is not None)
     is_empty = request.gates_effects and not request.allow_empty and not files.has_resources(previews)

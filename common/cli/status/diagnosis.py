@@ -22,7 +22,10 @@ _STATES = {"failed": "Ineffective", "warning": "Degraded", "not checked": "Unkno
 
 
 class Why(Protocol):
-    """The module `cli.why` of an application that has `diagnosed` kinds."""
+    """The module `cli.why` of an application that has `diagnosed` kinds.
+
+    For `triad plan`, its submodule `manifests` has `check_effects(documents, namespace, api) -> list[SpecFinding]`.
+    """
 
     def diagnose(self, api: Api, resource: Cluster, alert: Mapping[str, str]) -> Iterable[Diagnosis]:
         """Follow the chain of an object, or the way of an alert with these labels. Raises CommandError."""

@@ -12,11 +12,12 @@ from common.sdk.control import Diagnosis, Link
 from common.sdk.doctor import Unreadable
 from common.sdk.resources import decode
 from prom_operator.api.alertmanager_config import V1ALPHA1
+from prom_operator.cli.why import monitors
 from prom_operator.cli.why.inspection import Inspection, Server
 from prom_operator.diagnosis.selection import SELECTING_KINDS, SELECTION, diagnose_selection
 from prom_operator.server.names import SELECTING_RESOURCES
 from prom_operator.server.selection.bindings import binding_state, decode_bindings
-from prom_operator.server.selection.selectors import SELECTABLE_KINDS
+from prom_operator.server.selection.selectors import MONITOR_KINDS, SELECTABLE_KINDS
 
 if TYPE_CHECKING:
     from common.sdk.cli import Object
@@ -27,7 +28,9 @@ KINDS = {kind.resource.kind: kind for kind in (*SELECTABLE_KINDS, V1ALPHA1)}
 
 Chain = Callable[[Inspection, CustomResource, Server], Iterable[Diagnosis]]
 """The links of one kind on one server that selects the object. It may raise Unreadable."""
-_CHAINS: Mapping[str, Chain] = {}
+_CHAINS: Mapping[str, Chain] = {
+    **{kind.resource.kind: monitors.diagnose for kind in MONITOR_KINDS},
+}
 
 
 def diagnose_object(inspection: Inspection, stored: Object) -> Iterator[Diagnosis]:

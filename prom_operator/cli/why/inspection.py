@@ -27,6 +27,7 @@ from common.sdk.doctor import Reads, Unreadable
 from common.sdk.kube import NAMESPACE
 from common.sdk.rehearsal import is_copy
 from prom_operator.cli import APPLICATION
+from prom_operator.cli.why.inventory import LiveInventory
 from prom_operator.config.errors import ResourceRef
 from prom_operator.server.names import ALL_SERVERS, SHARD
 from prom_operator.server.selection.selectors import Labels
@@ -108,6 +109,7 @@ class Inspection:
         """Whether many objects are diagnosed, so that one large request costs less than one for each."""
         self.unlisted: set[str] = set()
         """The kinds of which `servers` has returned only those at home, or none."""
+        self.inventory = LiveInventory(reads, in_bulk=is_survey)
         self.namespace_labels = cache(self._read_namespace_labels)
         self._home = home
         self._servers = cache(self._read_servers)
@@ -135,8 +137,9 @@ class Inspection:
         return servers
 
     def _read_namespace_labels(self, name: str) -> Labels | None:
-        """Return None if the user may not read the namespace."""
+        """Return None if the namespace does not exist yet, or the user may not read it."""
         try:
-            return value(self.reads.get(NAMESPACE, "", name), dict, "metadata", "labels")
+            found = self.reads.get(NAMESPACE, "", name)
         except Unreadable:
             return None
+        return None if found is None else value(found, dict, "metadata", "labels")

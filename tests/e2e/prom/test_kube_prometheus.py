@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections import Counter
 from collections.abc import Iterator, Mapping
 from pathlib import Path
@@ -17,7 +18,8 @@ from deploy.install.waiting import State, eventually
 from deploy.local.images.mirror import mirrored
 from tests.e2e.conftest import FAILED
 from tests.e2e.dump import dump
-from tests.e2e.prom.conftest import Server
+from tests.e2e.prom.conftest import GROUP, Server
+from tests.support.cli import Triad
 
 NAMESPACE = "monitoring"
 MANIFESTS = Path(__file__).parent / "kube_prometheus"
@@ -124,3 +126,30 @@ def test_operator_skips_no_resource(stack: Server) -> None:
     conditions = {c["type"]: c for c in stack.resource()["status"]["conditions"]}
     assert conditions["ConfigurationComplete"]["status"] == "True", conditions["ConfigurationComplete"]
     assert stack.restarts() == 0
+
+
+def test_healthy_stack_gets_no_finding(stack: Server, kubeconfig: str) -> None:
+    triad = Triad(kubeconfig)
+
+    def without_findings() -> State:
+        findings = triad.json("doctor", "-n", NAMESPACE, "--no-jobs", code=None)["findings"]
+        own = [finding for finding in findings if finding["check"] == "Monitors and rules"]
+        return State([finding["result"] for finding in own] == ["ok"], str(own))
+
+    eventually(without_findings, 120, "triad doctor")
+    assert triad.json("why", "-n", NAMESPACE, "service/node-exporter")["state"] == "OK"
+    for kind in ("ServiceMonitor", "PodMonitor", "PrometheusRule"):
+        listed = json.loads(stack.cluster.request("GET", stack.cluster.path(GROUP, kind, NAMESPACE)))["items"]
+        conditions = [c for one in listed for b in one.get("status", {}).get("bindings", ()) for c in b["conditions"]]
+        assert [condition for condition in conditions if "reason" in condition] == []
+
+
+def test_operator_reports_a_monitor_without_targets(stack: Server) -> None:
+    spec = {"selector": {"matchLabels": {"app": "absent"}}, "podMetricsEndpoints": [{"port": "metrics"}]}
+    stack.apply("PodMonitor", "without-targets", spec)
+
+    def reported() -> State:
+        status = stack.cluster.get(GROUP, "PodMonitor", NAMESPACE, "without-targets").get("status", {})
+        return State("NothingMatches" in str(status), str(status))
+
+    eventually(reported, 180, "the status of the monitor")

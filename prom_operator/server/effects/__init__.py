@@ -1,0 +1,1 @@
+"""Finds the selected monitors and rules that have no effect on a running server."""

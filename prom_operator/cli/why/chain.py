@@ -14,6 +14,7 @@ from common.sdk.resources import decode
 from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.cli.why import monitors
 from prom_operator.cli.why.inspection import Inspection, Server
+from prom_operator.cli.why.routes import diagnose_route
 from prom_operator.diagnosis.selection import SELECTING_KINDS, SELECTION, diagnose_selection
 from prom_operator.server.names import SELECTING_RESOURCES
 from prom_operator.server.selection.bindings import binding_state, decode_bindings
@@ -29,11 +30,14 @@ KINDS = {kind.resource.kind: kind for kind in (*SELECTABLE_KINDS, V1ALPHA1)}
 Chain = Callable[[Inspection, CustomResource, Server], Iterable[Diagnosis]]
 """The links of one kind on one server that selects the object. It may raise Unreadable."""
 _CHAINS: Mapping[str, Chain] = {
+    "AlertmanagerConfig": diagnose_route,
     **{kind.resource.kind: monitors.diagnose for kind in MONITOR_KINDS},
 }
 
 
-def diagnose_object(inspection: Inspection, stored: Object) -> Iterator[Diagnosis]:
+def diagnose_object(
+    inspection: Inspection, stored: Object, chains: Mapping[str, Chain] = _CHAINS
+) -> Iterator[Diagnosis]:
     """Follow the chain of an object on each server that selects it."""
     kind = stored["kind"]
     found = decode(KINDS[kind], stored)
@@ -42,14 +46,15 @@ def diagnose_object(inspection: Inspection, stored: Object) -> Iterator[Diagnosi
             found.problem.code, found.problem.message, "Correct the object.", found.problem.field
         )
         return
+    found.spec_json = msgspec.json.encode(stored.get("spec", {}))  # with the fields that decoding ignores
     servers, selection = select(inspection, found)
     yield from selection
     for server in servers:
         if (skipped := _skipped(found, server)) is not None:
             yield skipped
-        elif kind in _CHAINS:
+        elif kind in chains:
             try:
-                yield from _CHAINS[kind](inspection, found, server)
+                yield from chains[kind](inspection, found, server)
             except Unreadable as error:
                 yield SERVER.not_checked(str(error))
 

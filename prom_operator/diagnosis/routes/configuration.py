@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
+import msgspec
 import yaml
 
 from common.sdk import JsonMapping
@@ -15,6 +16,8 @@ from prom_operator.config.errors import ConfigError
 from prom_operator.config.strict.decode import LOADER, Format
 from prom_operator.config.yaml_text import compose_yaml
 from prom_operator.diagnosis.routes.tree import Route, read_matchers, read_route
+
+STATUS_PATH = "/api/v2/status"
 
 
 class InhibitRule(NamedTuple):
@@ -34,6 +37,26 @@ class Configuration(NamedTuple):
     inhibit_rules: Sequence[InhibitRule]
     intervals: Mapping[str, Sequence[JsonMapping]]
     """The periods of each time interval."""
+
+    def users_of(self, integration: str) -> list[str]:
+        """Return the receivers that have this type of integration, and to which a route leads."""
+        return [name for name in self.route.receivers if integration in self.integrations.get(name, ())]
+
+
+class _LoadedConfig(msgspec.Struct):
+    original: str
+
+
+class _Status(msgspec.Struct):
+    config: _LoadedConfig
+
+
+def loaded_text(status: bytes) -> str:
+    """Return the configuration in a response of STATUS_PATH. It is empty if the response is something else."""
+    try:
+        return msgspec.json.decode(status, type=_Status).config.original
+    except msgspec.DecodeError:
+        return ""
 
 
 def read_configuration(text: str, context: AlertmanagerContext) -> Configuration:

@@ -58,6 +58,14 @@ def diagnose_notifications(
             yield _integration(receiver, integration, config, deliveries)
 
 
+def failing_now(receiver: str, integration: str, namespace: str, stateful_set: str) -> Diagnosis:
+    """Return the verdict on a receiver whose requests were seen to keep failing. It has no numbers, which change."""
+    command = f"kubectl logs -n {namespace} statefulset/{stateful_set} -c alertmanager"
+    return NOTIFICATIONS.warning(
+        _REASON, f"The {integration} requests of {receiver} keep failing", f"For the error, run `{command}`."
+    )
+
+
 def _integration(receiver: str, integration: str, config: Configuration, deliveries: Deliveries) -> Diagnosis:
     counters = [
         counter
@@ -77,7 +85,7 @@ def _integration(receiver: str, integration: str, config: Configuration, deliver
             command = f"kubectl logs -n {deliveries.namespace} {pod} -c alertmanager"
             message = f"The {subject} have failed in the last {LOG_MINUTES} minutes{cause}"
             return problem(_REASON, message, f"{remedy} For the error, run `{command}`.".lstrip())
-    users = [name for name in config.route.receivers if integration in config.integrations.get(name, ())]
+    users = config.users_of(integration)
     if users == [receiver] or any("receiver_name" in counter.labels for counter in counters):
         message = f"{failed} of {sent} {subject} have failed since the counters were reset"
         remedy = "Search the log of the Alertmanager's pods for the receiver."

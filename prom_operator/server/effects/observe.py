@@ -15,8 +15,9 @@ from common.sdk import Key, World
 from common.sdk.control import Diagnosis
 from prom_operator.config.errors import ResourceRef
 from prom_operator.server.effects.observe_monitors import MonitorEffects
+from prom_operator.server.effects.observe_notifications import NotificationEffects
 from prom_operator.server.full_disks.observation import metrics_port
-from prom_operator.server.names import AGENT, SERVER, SHARD, ServerNames
+from prom_operator.server.names import AGENT, ALERTMANAGER, SERVER, SHARD, ServerNames
 from prom_operator.server.observation import Workload
 from prom_operator.server.observe import running_pods
 from prom_operator.server.observe_api import PodApi
@@ -41,6 +42,7 @@ class Effects(Protocol):
 _CHECKS: Mapping[ServerNames, Sequence[Callable[[], Effects]]] = {
     SERVER: (MonitorEffects,),
     AGENT: (MonitorEffects,),
+    ALERTMANAGER: (NotificationEffects,),
 }
 
 

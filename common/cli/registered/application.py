@@ -17,6 +17,7 @@ from common.cli.registered.forecast import Forecaster
 from common.control.diagnosis import Diagnosis, Link
 from common.control.key import Key
 from common.control.operator import Operator
+from common.control.plan import SpecFinding
 from common.features.rehearsal.api import FAMILY as REHEARSAL
 from common.kube.resource import CRON_JOB, POD, PVC
 from common.replicated import objects
@@ -24,6 +25,8 @@ from common.replicated.api import ClusterSpec
 from common.replicated.application import ReplicatedApplication
 from common.replicated.operator import build_operator
 from common.resources.kind import CustomResource, Kind
+
+_MODULES = ("status", "doctor", "references", "why", "why.manifests")
 
 
 def adapt(name: str, module: str, target: object) -> Application:
@@ -33,7 +36,7 @@ def adapt(name: str, module: str, target: object) -> Application:
     if not isinstance(operator, Operator):
         raise TypeError(f"expected an Operator or a ReplicatedApplication, but got {type(target).__name__}")
     features = _Features(operator, app)
-    registered: dict[str, object] = dict.fromkeys(("status", "doctor", "references", "why"), features)
+    registered: dict[str, object] = dict.fromkeys(_MODULES, features)
     registered |= {"operator": operator, "forecast": Forecaster(app)}
     unused = operator.kinds[0].resource
     application = Application(
@@ -99,6 +102,9 @@ class _Features:
         if alert:
             raise CommandError(f"--alert does not apply to {resource}.", USAGE)
         return [Link("Effect").not_checked("The operator reports it on the resources that use this one")]
+
+    def check_effects(self, documents: Sequence[object], namespace: str, api: Api | None) -> list[SpecFinding]:
+        return []
 
     def summary(self, cluster: Cluster) -> Summary:
         size = value(cluster.spec, int, "size") or value(cluster.spec, int, "replicas")

@@ -171,3 +171,9 @@ def test_doctor_lists_the_configurations():
     assert doctor(search()) == {"broken": "failed", "working": "ok", "waiting": "warning", "foreign": "failed"}
     assert "foreign" not in doctor(search(), "es/db")
     assert doctor(search("Hibernated=True Hibernated", "Available=False Hibernated"))["waiting"] == "ok"
+
+
+def test_kind_that_a_registered_application_only_watches_is_planned(tmp_path):
+    file = tmp_path / "hint.yaml"
+    file.write_text("{apiVersion: sample.triad.dev/v1, kind: Hint, metadata: {name: one}, spec: {priority: 1}}")
+    assert "Hint shop/one will be created" in run(StoredApi({}), "plan", "--offline", "-f", str(file))

@@ -55,6 +55,7 @@ from prom_operator.kubelet.act import maintain_kubelet_service
 from prom_operator.observe_metrics import OPERATOR_METRICS
 from prom_operator.prometheus.analyze import analyze
 from prom_operator.prometheus.observe import observe, stateful_objects
+from prom_operator.prometheus.observe_comparisons import with_comparisons
 from prom_operator.rehearsal import observe as rehearsal
 from prom_operator.rehearsal.objects import check_access, isolate
 from prom_operator.rehearsal.observe_fingerprint import ObserveServer, fingerprint
@@ -151,7 +152,7 @@ def operator(cache: ReferenceCache | None = None) -> Operator:
     def server[Observed: Workload](
         kinds_: tuple[Kind, ...], observe_: Observe, analyze_: Callable[[Observed], Plan]
     ) -> Reconciler:
-        observe_ = with_routine_operations(with_versions(with_reports(with_safe_defaults(observe_))))
+        observe_ = with_routine_operations(with_versions(with_reports(with_comparisons(with_safe_defaults(observe_)))))
         return Reconciler(kinds_, observe_, analyze_, partial(act, cache=cache))
 
     observe_prometheus = partial(observe, cache=cache)

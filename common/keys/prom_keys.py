@@ -26,6 +26,9 @@ INHERITED = record(
     "inherited", ["StatefulSet"], ValueType.TEXT, "The pod template that was adopted from prometheus-operator."
 )
 RETAINED = record("retained", ["StatefulSet"], ValueType.TEXT, "When a surplus shard was scaled down.")
+COMPARISON = record(
+    "comparison", ["StatefulSet"], ValueType.TEXT, "Whether a rollout waits for the comparison of its first pod."
+)
 PARTITION_BEFORE_PAUSE = record(
     "partition-before-pause", ["StatefulSet"], ValueType.NUMBER, "The partition to restore once no PVC is Terminating."
 )

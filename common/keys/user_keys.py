@@ -115,7 +115,13 @@ ACCEPT_RISKS = setting(
     ValueType.TEXT,
     "Accepts these risks, separated by commas: `OpenService`, `PlaintextPassword`, `SharedIssuer`, `MixedTokens`, "
     "`AbandonedVolumes`, `HistoryExpires`, `VolumesInOtherZone`, `NoRecoveryKey`, `CopyMissesSnapshots`, "
-    "`BucketExpiresObjects`.",
+    "`BucketExpiresObjects`, `BreakingChanges`, `MonitoringLost`.",
+)
+KEEP_V2_DEFAULTS = setting(
+    "keep-v2-defaults",
+    ["Prometheus", "PrometheusAgent"],
+    BOOLEAN,
+    "Whether Prometheus 3 scrapes and writes as Prometheus 2 did. An upgrade from 2.x sets it unless you have.",
 )
 
 # Backups and recovery

@@ -274,7 +274,7 @@ WAIVERS = {
     Exemption.ROLLOUT_BEGUN: Waiver(
         _ROLLOUTS,
         (Type.PAUSE, Type.CLOSED_WINDOW, Type.SNAPSHOT),
-        "The StatefulSet controller finishes the rollout of a Prometheus shard by itself. The next shard waits.",
+        "Kubernetes finishes the rollout of a Prometheus shard once its first pod is compared. The next shard waits.",
     ),
     Exemption.INDEPENDENT_MEMBERS: Waiver(
         (Type.HIBERNATE,),

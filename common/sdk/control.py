@@ -2,6 +2,8 @@
 
 lazy from common.control.annotations.check import invalid_value as invalid_value
 lazy from common.control.checks.missing_mounts import missing_pod_secrets as missing_pod_secrets
+lazy from common.control.checks.risks import accepted_risks as accepted_risks
+lazy from common.control.checks.risks import consent_hint as consent_hint
 lazy from common.control.checks.risks import has_predecessor as has_predecessor
 lazy from common.control.checks.risks import refuse_open_services as refuse_open_services
 lazy from common.control.checks.risks import refuse_unless_accepted as refuse_unless_accepted

@@ -117,7 +117,7 @@ def _interruptions(key: Key, server: CustomResource, world: World) -> dict[str, 
     """Return the operations that have stopped a replica or are about to, by its name."""
     found = {}
     for shard in observe_shards(key, world):
-        rolling = shard.rolling and not _is_stalled(shard, pods_rejected=bool(server.condition(RECONCILE_FAILED)))
+        rolling = shard.rolling and not _is_stalled(shard, server)
         pods = {pod.ordinal: pod for pod in shard.pods}
         for ordinal in range(max(1, shard.desired)):
             name = f"{shard.name}-{ordinal}"
@@ -136,8 +136,11 @@ def _start_of(pod: str) -> Operation:
     return Operation(OperationType.RESTART, f"the start of {pod}", started=True)
 
 
-def _is_stalled(shard: Shard, *, pods_rejected: bool) -> bool:
+def _is_stalled(shard: Shard, server: CustomResource) -> bool:
     """A rollout that is stuck at another pod must not stop the backups."""
+    if shard.stopped_by_comparison or (shard.held_for_comparison and server.spec.paused):
+        return True
+    pods_rejected = bool(server.condition(RECONCILE_FAILED))
     awaited = (pod for pod in shard.pods if pod.terminating or not pod.outdated)
     stuck = any(not (pod.ready or pod.starting or pod.stopping) for pod in awaited)
     return stuck or (pods_rejected and len(shard.pods) < shard.desired)

@@ -11,6 +11,8 @@
     Configured: Whether an Alertmanager runs with a base configuration that you supplied.
     ReloadSucceeded: Whether the last reload succeeded in every ready pod. See
       [Failed reloads](../prometheus/failure-modes.md#failed-reloads).
+    RolloutCompared: Whether the first updated replica had the targets and rule results of the others. See
+      [Upgrades](../prometheus/upgrades.md#the-first-updated-replica-is-compared).
     DisksHaveRoom: Appears when a server cannot write to its volume, or that cannot be checked. See
       [Full volumes](../prometheus/failure-modes.md#full-volumes).
     DisruptionBudgetApplied: Whether the operator maintains the PodDisruptionBudgets that the annotation
@@ -27,6 +29,9 @@
       message names.
     DowngradeNotPossible: The older version could not read the data, or would start with the wrong retention. | Follow
       the steps in the message. See [Upgrades](../prometheus/upgrades.md).
+    BreakingChanges: The new version would change what a rule, a monitor or a setting does. | Make the
+      [edits](../prometheus/upgrades.md#upgrade-from-2x-to-3x) in the message, or add the reason to the annotation
+      `triad.dev/accept-risks`.
     ArgumentTaken: An additional argument is one that the operator sets. | Use the corresponding spec field instead.
     ConfigurationNearlyTooLarge: The compressed configuration fills over 80% of a Secret. | Select fewer resources, or
       divide them among several instances.
@@ -59,6 +64,11 @@
     ChangingVolumes: The pods restart on new volumes, one at a time. | If it lasts, check the events of the pod that it
       waits for, and of its PVC.
     RollingShards: Further shards are updated when all pods of the current shard are ready.
+    ComparingReplicas: A rollout waits until its first pod has the targets and rule results of the other replicas.
+    ReplicasMatch: The first pod of the last rollout had the targets and rule results of the other replicas.
+    ReplicasNotCompared: The last rollout went on without that comparison. The message says why.
+    MonitoringLost: A rollout is stopped, because its first pod has lost targets or rule results. | Revert the edit, fix
+      the cause, or add the reason to the annotation `triad.dev/accept-risks`.
     StorageClassStays: PVCs have another StorageClass than the spec, and no move is in progress. | To start one, remove
       `storageClassName`, and set it again once that edit is accepted.
     ConfigurationWaits: The configuration needs pods with a new template, and their rollout waits for a snapshot or
@@ -245,6 +255,8 @@
     PauseRollout: Raises the partition of a StatefulSet so that no pod is replaced.
     HoldRollout: Sets the update strategy of a StatefulSet to `OnDelete`, so that its last live replica keeps running.
     ResumeRollout: Sets the partition of a StatefulSet so that a paused or stuck rollout continues.
+    PauseForComparison: Sets the partition of a StatefulSet so that its rollout waits after the first pod.
+    EndComparison: Removes that partition, so that the other pods restart.
     KeepPods: Records that an adopted StatefulSet keeps its pod template.
     DropKeys: Removes keys that another operator left in a ConfigMap or Secret.
     RemoveFinalizer: Removes prometheus-operator's finalizer from an adopted resource.

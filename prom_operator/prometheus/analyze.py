@@ -8,6 +8,7 @@ from common.sdk.recovery import report_search
 from prom_operator.prometheus.observation import Observation
 from prom_operator.prometheus.rules import apply, prometheus_status, refuse_invalid
 from prom_operator.prometheus.sidecar_secrets import first_secrets_annotation
+from prom_operator.prometheus.upgrade import record_v2_defaults
 from prom_operator.restore.initial_rules import (
     PROMETHEUS,
     await_initial_restore,
@@ -26,7 +27,11 @@ def _findings(observed: Observation, outcome: Outcome) -> Plan:
     if not outcome.is_accepted:
         return report_search(reported_search(observed), PROMETHEUS, "undecided")
     search = report_search(reported_search(observed), PROMETHEUS, data_origin(observed))
-    return combine(search, Plan(annotations=first_secrets_annotation(observed)))
+    return combine(
+        search,
+        Plan(annotations=first_secrets_annotation(observed)),
+        None if outcome.is_halted else record_v2_defaults(observed),
+    )
 
 
 def _apply(observed: Observation) -> Plan:

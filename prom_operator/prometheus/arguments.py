@@ -61,6 +61,14 @@ def reloads_by_signal(spec: PrometheusSpec) -> bool:
     return spec.reload_strategy == "ProcessSignal"
 
 
+def receives_samples(spec: PrometheusSpec) -> bool:
+    """Whether clients can push samples, by remote write or OTLP."""
+    options = {*spec.enable_features, *(item.name.lstrip("-") for item in spec.additional_args)}
+    return (
+        spec.enable_remote_write_receiver or _otlp_enabled(spec) or any(name.endswith("-receiver") for name in options)
+    )
+
+
 def _generated(spec: PrometheusSpec, version: Version, agent: bool, web_config_file: bool) -> Arguments:
     yield "config.file", CONFIG_FILE
     yield from _agent_storage(spec) if agent else _storage(spec, version)

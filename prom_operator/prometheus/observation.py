@@ -9,6 +9,7 @@ from msgspec import Raw, Struct
 
 from common.sdk import JobSettings, JsonDict, ObjectMeta, Version
 from common.sdk.recovery import BackupSearch
+from common.sdk.resources import user_keys
 from prom_operator.api.v1 import DEFAULT_VERSION, PrometheusSpec
 from prom_operator.config.errors import ResourceRef, Selected
 from prom_operator.config.prometheus.context import ZONE_VARIABLES, PrometheusContext
@@ -18,6 +19,7 @@ from prom_operator.config.prometheus.split import JOB_FILE_COUNTS
 from prom_operator.config.references import reloader_variables
 from prom_operator.config.rule_files.generate import SelectedRule
 from prom_operator.config.version import parse
+from prom_operator.prometheus import v2_defaults
 from prom_operator.restore.restored_volumes import STATE_ANNOTATION
 from prom_operator.server.defaults.size_limit import limited_spec
 from prom_operator.server.names import AGENT, COPY, RESTORED_COPY, SERVER, PrometheusNames
@@ -91,6 +93,10 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
     """Helm, or a GitOps or backup tool, has created the resource."""
     initial_restore: InitialRestore = InitialRestore()
     copy_source: CopySource | None = None
+    is_accepted: bool = False
+    """`spec` is the last accepted one."""
+    previous_features: tuple[str, ...] = ()
+    """The feature flags of the last accepted spec, while `spec` is an edit of it."""
 
     @property
     def selected(self) -> tuple[Selected, ...]:
@@ -111,17 +117,43 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
         active = (shard for shard in self.shards if shard.number < self.shard_count)
         if (strategy := self.spec.sharding_strategy) and strategy.zones and all(shard.has_zone for shard in active):
             own |= ZONE_VARIABLES
-        oldest = min((version for item in self.running if (version := parse(item.version)) is not None), default=None)
+        spec = v2_defaults.with_http2(self.spec) if self.keeps_v2_defaults else self.spec
+        # Prometheus 2 rejects a file with the settings for scrapes, and could not restart.
+        scrapes_as_v2 = self.keeps_v2_defaults and not self.runs_v2
         return PrometheusContext(
             self.meta.namespace,
             self.valid_version,
             self.shard_count,
-            self.spec,
+            v2_defaults.with_escaped_names(spec, self.valid_version) if scrapes_as_v2 else spec,
             own,
             agent=self.is_agent,
             pods_have_zones=self.pods_have_zones,
-            oldest_running=oldest,
+            oldest_running=self.oldest_running,
+            fallback_protocol=v2_defaults.FALLBACK_PROTOCOL if scrapes_as_v2 else None,
         )
+
+    @cached_property
+    def oldest_running(self) -> Version | None:
+        """The lowest version among the pods and the StatefulSets."""
+        return min((version for item in self.running if (version := parse(item.version)) is not None), default=None)
+
+    @property
+    def deployed_version(self) -> Version | None:
+        """The highest version among the StatefulSets, or among the pods while those are being recreated."""
+        versions = [shard.version for shard in self.shards] or [item.version for item in self.pod_versions]
+        return max(filter(None, map(parse, versions)), default=None)
+
+    @property
+    def runs_v2(self) -> bool:
+        """Whether a pod runs Prometheus 2, or would start with it."""
+        return self.oldest_running is not None and self.oldest_running.major < 3
+
+    @property
+    def keeps_v2_defaults(self) -> bool:
+        """Whether the spec asks for Prometheus 3, and the server is to scrape and write as it did before."""
+        setting = self.meta.annotations.get(user_keys.KEEP_V2_DEFAULTS)
+        is_v3 = self.version is not None and self.version.major >= 3
+        return is_v3 and (self.runs_v2 if setting is None else setting == "true")
 
     @cached_property
     def version_without_retention_flags(self) -> Version | None:

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from common.sdk import POD, PVC, SECRET, CustomResource, Key, Object, ObjectMeta, Resource, World
 from common.sdk.backups import CREATED_BY_RESTORE, initial_restore_name, key_prefix
-from common.sdk.control import is_tool_managed, spec_before_edit
+from common.sdk.control import is_tool_managed, spec_before_edit, stored_spec
 from common.sdk.recovery import BackupSearch, Location, copy_location, observe_search
 from common.sdk.rehearsal import is_rehearsal_copy, original_of
 from common.sdk.resources import epoch, prom_keys
@@ -45,6 +45,7 @@ async def observe(key: Key, resource: CustomResource, world: World, cache: Refer
     selection = Selection(key, spec, world)
     monitors = selection.decoded(selection.matching(*MONITOR_VIEWS))
     rule_sets = selection.decoded(selection.matching(PrometheusRuleView))
+    before = spec_before_edit(resource)
     observed = Observation(
         key=key,
         meta=resource.metadata,
@@ -63,11 +64,13 @@ async def observe(key: Key, resource: CustomResource, world: World, cache: Refer
         tool_managed=is_tool_managed(resource),
         initial_restore=_observe_initial_restore(key, resource.metadata, world),
         copy_source=_observe_copy_source(key, resource.metadata, world) if names is COPY else None,
+        is_accepted=before is None and bool(stored_spec(resource)),
+        previous_features=() if before is None else before.enable_features,
     )
     if observed.version is not None and (omitted := unsupported_fields(spec, observed.version)):
         observed = replace(observed, ignored_fields=omitted)
     observed = await observe_workload(observed, resource, world, cache, _references(key, spec, monitors))
-    if zones(spec) and (before := spec_before_edit(resource)) is not None and zones(before) != zones(spec):
+    if zones(spec) and before is not None and zones(before) != zones(spec):
         return replace(observed, misplaced_pvcs=await _misplaced_pvcs(observed, world))
     return observed
 

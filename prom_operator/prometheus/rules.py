@@ -14,6 +14,7 @@ from common.sdk.kube import QuantityError, parse_quantity
 from common.sdk.resources import TIME_PATTERN
 from prom_operator.api.v1 import Query
 from prom_operator.config.packing import compress
+from prom_operator.config.prometheus.compat import NEWEST_KNOWN
 from prom_operator.config.prometheus.retention import RETENTION_IN_FILE_SINCE
 from prom_operator.config.syntax import duration_ms, not_a_size, size_bytes
 from prom_operator.config.version import parse
@@ -24,6 +25,7 @@ from prom_operator.prometheus.observation import MAX_SHARDS, Observation
 from prom_operator.prometheus.probes import refuse_failing_probes
 from prom_operator.prometheus.topology import zones
 from prom_operator.prometheus.uncorrected import uncorrected_config, uncorrected_pods
+from prom_operator.prometheus.upgrade import refuse_breaking_changes
 from prom_operator.server import status
 from prom_operator.server.calls import CreateConfiguration
 from prom_operator.server.rollout.adoption import replace_adopted
@@ -72,6 +74,7 @@ def refuse_invalid(observed: Observation) -> None:
         check(observed)
     refuse_misplaced_pvcs(observed)
     refuse_expiring_history(observed)
+    refuse_breaking_changes(observed)
 
 
 def _check_shards(observed: Observation) -> None:
@@ -113,9 +116,24 @@ def _check_downgrade(observed: Observation, version: Version) -> None:
     This is a precaution: releases up to 3.16 still write the old format, and 2.53 can read data from 3.5.
     """
     runs = max((v for v in (parse(s.version) for s in observed.shards) if v is not None), default=None)
-    if runs is not None and runs.major >= 3 and version < MIN_DOWNGRADE_FROM_V3:
+    if (
+        runs is not None
+        and runs.major >= 3
+        and version < MIN_DOWNGRADE_FROM_V3
+        and not _reverts_stop(observed, version)
+    ):
         message = f"{version} cannot read data written by {runs}; downgrade to {MIN_DOWNGRADE_FROM_V3} first"
         raise Refused.at("DowngradeNotPossible", "spec.version", message)
+
+
+def _reverts_stop(observed: Observation, version: Version) -> bool:
+    """Whether only the first pod of a stopped rollout has left this version. The other replicas have the data too."""
+    for shard in observed.shards:
+        runs = parse(shard.version) or version
+        is_stopped = shard.stopped_by_comparison and any(parse(pod.version) == version for pod in shard.pods)
+        if runs != version and not (is_stopped and (runs.major, runs.minor) <= NEWEST_KNOWN):
+            return False
+    return True
 
 
 def _check_durations(observed: Observation) -> None:

@@ -10,12 +10,14 @@ import json
 from typing import cast
 
 from common.sdk import JsonDict, JsonMapping, ObjectMeta, Refused
+from common.sdk.control import accepted_risks
 from common.sdk.rehearsal import CheckAccess, CopySpec, Isolation
 from common.sdk.resources import decode_spec, prom_keys, user_keys, with_recorded_fields
 from common.sdk.workload import as_mapping
 from prom_operator.api import v1
 from prom_operator.api.v1 import PrometheusSpec, ScrapingSpec
 from prom_operator.config.version import parse
+from prom_operator.diagnosis.upgrade.changes import BREAKING_CHANGES
 from prom_operator.rehearsal.copy_objects import SYNTAX_CHECK_SINCE
 from prom_operator.rehearsal.observation import Source
 from prom_operator.server.names import COPY, SERVER
@@ -84,12 +86,17 @@ def isolate(spec: JsonDict, source: Source, isolation: Isolation) -> CopySpec:
         labels={**common.get("labels", {}), **source.labels},
         annotations={
             **common.get("annotations", {}),
+            **({user_keys.ACCEPT_RISKS: BREAKING_CHANGES} if _accepts_breaking_changes(isolation) else {}),
             user_keys.COMMON_METADATA: json.dumps(common),
             prom_keys.REHEARSAL_SNAPSHOT: source.snapshot_name,
             CONTROLLER_ID: copy_controller_id(source.controller_id),
         },
         pod_labels=tuple(COPY.owned_labels(name) | COPY.pod_selector(name, n) for n in range(spec["shards"])),
     )
+
+
+def _accepts_breaking_changes(isolation: Isolation) -> bool:
+    return BREAKING_CHANGES in accepted_risks(isolation.original.metadata)
 
 
 def _limit_selection(spec: JsonDict, isolation: Isolation) -> None:
@@ -119,6 +126,8 @@ def _note_differences(spec: JsonMapping, isolation: Isolation) -> None:
     isolation.note(_NO_WAL)
     if (version := parse(spec["version"])) is not None and version < SYNTAX_CHECK_SINCE:
         isolation.note(f"promtool does not check the configuration for {version}; that needs {SYNTAX_CHECK_SINCE}")
+    if _accepts_breaking_changes(isolation) and spec["version"] != isolation.current["version"]:
+        isolation.note(f"The risk {BREAKING_CHANGES} is accepted, so only `triad plan` lists what the version changes")
     for field in NOT_LOADED_FIELDS:
         if spec.get(field) != isolation.current.get(field):
             isolation.note(f"The edit of spec.{field} is validated, but its effect is not rehearsed")

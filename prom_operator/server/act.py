@@ -103,6 +103,17 @@ def _stateful_set_patch(call: calls.StatefulSetCall) -> dict[str, object]:
             return {"metadata": {"uid": uid}, "spec": {"updateStrategy": {"type": "OnDelete", "rollingUpdate": None}}}
         case calls.ResumeRollout(partition=partition):
             return _rollout_patch(call, partition, None)
+        case calls.PauseForComparison() | calls.EndComparison():
+            return _comparison_patch(call)
+
+
+def _comparison_patch(call: calls.PauseForComparison | calls.EndComparison) -> dict[str, object]:
+    annotations = {names.COMPARISON_ANNOTATION: call.record}
+    rolling_update = call.rolling_update if isinstance(call, calls.EndComparison) else {"partition": call.partition}
+    return {
+        "metadata": {"uid": call.uid, "resourceVersion": call.resource_version, "annotations": annotations},
+        "spec": {"updateStrategy": {"rollingUpdate": rolling_update}},
+    }
 
 
 def _rollout_patch(

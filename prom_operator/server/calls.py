@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import ClassVar, NamedTuple
 
-from common.sdk import Manifest
+from common.sdk import JsonMapping, Manifest
 from common.sdk.forecast import InertCall, PredictedCall, SimulatedCluster
 from common.sdk.workload import VolumeRefresh
 from prom_operator.config.errors import ResourceRef
@@ -166,6 +166,30 @@ class ResumeRollout(DerivedCall, frozen=True):
     """None if the update strategy no longer has a partition."""
 
 
+class PauseForComparison(DerivedCall, frozen=True):
+    """Set the partition that holds a rollout after its first pod, and record the phase of the comparison."""
+
+    stateful_set: str
+    uid: str
+    resource_version: str
+    record: str
+    partition: int
+
+
+class EndComparison(DerivedCall, frozen=True):
+    """Give a StatefulSet the partition of the spec again, so that its rollout continues."""
+
+    destructive: ClassVar[bool] = True
+
+    stateful_set: str
+    uid: str
+    resource_version: str
+    record: str | None
+    """None removes it."""
+    rolling_update: JsonMapping | None
+    """The merge patch for these settings. None removes them."""
+
+
 class CreateRestore(InertCall, frozen=True):
     """Create the PrometheusRestore that fills the volumes of a new Prometheus, unless it exists."""
 
@@ -214,6 +238,13 @@ class ReleaseClaim(InertCall, frozen=True):
 
 
 StatefulSetCall = (
-    PatchAdoptedStatefulSet | RetainShard | ScaleShard | PauseRollout | SetOnDeleteStrategy | ResumeRollout
+    PatchAdoptedStatefulSet
+    | RetainShard
+    | ScaleShard
+    | PauseRollout
+    | SetOnDeleteStrategy
+    | ResumeRollout
+    | PauseForComparison
+    | EndComparison
 )
 MoveCall = CreateMoveClaim | RecordMove | ConfirmClaim | ConfirmUnused | ReleaseClaim

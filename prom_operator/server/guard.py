@@ -13,6 +13,7 @@ from msgspec.structs import replace
 from common.sdk import Plan, Step
 from common.sdk.engine import combine
 from prom_operator.server.calls import SetOnDeleteStrategy
+from prom_operator.server.comparison.rules import hold_rollouts, stopped_rollouts
 from prom_operator.server.full_disks.rollouts import keep_full_pods, pause_full_rollouts
 from prom_operator.server.observation import Workload
 from prom_operator.server.rollout.last_replica import hold_paused_rollouts, keep_last_replica
@@ -29,6 +30,7 @@ def guard(observed: Workload, proposal: Plan) -> Plan:
         pause_full_rollouts(observed, proposal.steps),
         pause_blocked_rollouts(observed),
         Plan((*_safe_steps(observed, resume_rollouts(observed)), *hold_paused_rollouts(observed))),
+        Plan(tuple(_safe_steps(observed, hold_rollouts(observed, steps))), reasons=stopped_rollouts(observed)),
         replace(proposal, steps=steps, provisional=proposal.provisional or is_postponed),
     )
 

@@ -33,6 +33,8 @@ RETAINED_ANNOTATION = prom_keys.RETAINED
 """StatefulSet annotation: when a surplus shard was scaled down, and the last spec in which it was surplus."""
 PVC_ANNOTATION = core_keys.CLAIM
 """StatefulSet annotation: the digest of the PVC template."""
+COMPARISON_ANNOTATION = prom_keys.COMPARISON
+"""StatefulSet annotation: how far the comparison of the replicas has come, and for which pod template."""
 PAUSED_ROLLOUT = prom_keys.PARTITION_BEFORE_PAUSE
 """StatefulSet annotation: the partition to restore after rollouts were paused for a Terminating PVC."""
 

@@ -36,6 +36,7 @@ from prom_operator.config.references import Reference, Value
 from prom_operator.config.syntax import duration_ms
 from prom_operator.config.version import parse
 from prom_operator.server.budgets.observation import Budgets
+from prom_operator.server.comparison.observation import Comparison
 from prom_operator.server.full_disks.observation import PodWrites, reports_full_volume
 from prom_operator.server.full_disks.silences import SilenceWrites
 from prom_operator.server.names import SERVER, ServerNames
@@ -129,6 +130,8 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     """The last reload of each pod that has been ready; None if pods are not checked, as under `plan`."""
     writes: tuple[PodWrites, ...] | None = None
     """The writes of each ready pod; None if pods are not checked."""
+    comparisons: Mapping[str, Comparison] | None = None
+    """The results of the last rollout, by the UID of the StatefulSet; None if replicas are not compared."""
     out_of_space: tuple[str, ...] = ()
     """The pods whose server last exited on a full volume, and is not ready again."""
     room_jobs: VolumeJobs = VolumeJobs()

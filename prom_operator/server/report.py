@@ -8,6 +8,7 @@ from common.sdk import Condition, Plan
 from common.sdk.engine import PAUSED, SHARED_CONDITIONS, Outcome, State, combine
 from common.sdk.operations import REBALANCING
 from prom_operator.server.budgets.rules import BUDGETED, reconcile_budgets
+from prom_operator.server.comparison.rules import MONITORING_LOST, comparison_condition
 from prom_operator.server.conditions import report_conditions
 from prom_operator.server.defaults.rules import PERSISTENT, RETENTION_FITS, defaults_conditions
 from prom_operator.server.observation import Workload
@@ -64,6 +65,7 @@ def _conditions_in(observed: Workload, outcome: Outcome) -> Iterator[Condition]:
         yield _rejected_edit(observed) or Condition("Reconciled", "Unknown", PAUSED.code, PAUSED.message)
     yield from at_risk_conditions(observed)
     yield from report_conditions(observed, refused=outcome.state is State.REJECTED)
+    yield from filter(None, [comparison_condition(observed)])
 
 
 def _conditions(observed: Workload, work: Plan) -> Iterator[Condition]:
@@ -73,11 +75,12 @@ def _conditions(observed: Workload, work: Plan) -> Iterator[Condition]:
         yield (_unreconciled(observed, work) or condition) if condition.type == "Reconciled" else condition
     yield from at_risk_conditions(observed)
     yield from report_conditions(observed)
+    yield from filter(None, [comparison_condition(observed)])
 
 
 def _unreconciled(observed: Workload, work: Plan) -> Condition | None:
-    """Waiting does not resolve a failed move, so Reconciled is then False."""
-    failed = next((reason for reason in work.reasons if reason.code in BLOCKED_MOVE_REASONS), None)
+    """Waiting does not resolve a failed move or a stopped rollout, so Reconciled is then False."""
+    failed = next((reason for reason in work.reasons if reason.code in (*BLOCKED_MOVE_REASONS, MONITORING_LOST)), None)
     if failed is not None:
         return Condition("Reconciled", "False", failed.code, failed.message)
     first = next((reason for reason in work.reasons if reason.code != REBALANCING), None)

@@ -39,7 +39,7 @@ ANNOTATIONS = re.compile(
     r"|(data|settled)-release|pending-move|static-volume-moves"
     r"|created-for-volume|es-volume-move|ignore-promotion|moved-from|move|rebalanced|volume-moves"
     r"|not-(after|before)|original-image|partition-before-pause|pod-defaults|restart[a-z-]*|retained|rotation|run"
-    r"|safe-defaults|size-limit"
+    r"|comparison|keep-v2-defaults|safe-defaults|size-limit"
     r"|running-versions|promote-at-revision|skip-rules|skip-safety-snapshot|trust-revision|version|when-scaled-down)"
     r"|kubectl\.kubernetes\.io/(default-container|restartedAt)|(pv|volume|volume\.beta)\.kubernetes\.io/[a-z-]+"
     r"|(batch|deployment|storageclass)\.kubernetes\.io/[a-z-]+|argocd\.argoproj\.io/(compare|sync)-options"

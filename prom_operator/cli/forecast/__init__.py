@@ -53,6 +53,7 @@ from prom_operator.cli.forecast.messages import (
     growth_messages,
     shortened_retention,
     storage_messages,
+    upgrade_messages,
 )
 from prom_operator.cli.forecast.pods import (
     Running,
@@ -139,7 +140,7 @@ async def forecast(edit: Edit) -> Forecast:
     messages = [*result.messages, *pvcs.messages, *storage_messages(before, after, pvcs_change=pvcs != Forecast())]
     losses = list(result.data_loss)
     messages += configuration_messages(before, after, restarts=bool(result.restarts))
-    messages += defaults_messages(before, after)
+    messages += (*defaults_messages(before, after), *upgrade_messages(observed))
     messages += (*growth_messages(before, after), *budget_messages(observed), *_window_messages(outside_window))
     if isinstance(observed, Observation) and data_origin(observed) == "optional":
         messages.append(OPTIONAL_RESTORE_NOTE)

@@ -10,11 +10,13 @@ from msgspec.structs import replace
 from common.sdk import Apply, Delete, JsonMapping
 from common.sdk.cli import format_size
 from common.sdk.forecast import DataLoss
+from common.sdk.resources import user_keys
 from prom_operator.api.thanos_ruler import ThanosRulerSpec
 from prom_operator.cli.forecast.desired import Desired
 from prom_operator.config.prometheus.retention import BINARY_DEFAULT_RETENTION, DEFAULT_RETENTION
 from prom_operator.config.syntax import duration_ms, size_bytes
 from prom_operator.prometheus.observation import Observation
+from prom_operator.prometheus.upgrade import record_v2_defaults, upgrade_changes
 from prom_operator.server import names
 from prom_operator.server.budgets.rules import reconcile_budgets
 from prom_operator.server.conditions import listed
@@ -38,6 +40,15 @@ def configuration_messages(before: Desired | None, after: Desired, *, restarts: 
         yield f"No longer selected: {listed(sorted(dropped), ', ')}."
     if before.observed.shard_count != after.observed.shard_count:
         yield "Targets move between shards; their earlier samples do not."
+
+
+def upgrade_messages(observed: Workload) -> Iterator[str]:
+    """Yield what a new version changes without holding the upgrade, or with the user's consent."""
+    if not isinstance(observed, Observation):
+        return
+    yield from (f"{change}." for change in upgrade_changes(observed))
+    if record_v2_defaults(observed) is not None:
+        yield f"The annotation {user_keys.KEEP_V2_DEFAULTS} is set, to scrape and write as Prometheus 2 does."
 
 
 def storage_messages(before: Desired | None, after: Desired, *, pvcs_change: bool) -> Iterator[str]:

@@ -20,6 +20,7 @@ from common.sdk.volumes import planned_moves
 from common.sdk.workload import as_mapping
 from prom_operator.cli.forecast.desired import Desired, keeps_adopted_pods
 from prom_operator.server import names
+from prom_operator.server.comparison.rules import accepts_stop
 from prom_operator.server.full_disks.rollouts import full_stateful_sets, must_keep_pods, rollout_blocker
 from prom_operator.server.observation import Workload, data_volume_name
 from prom_operator.server.operations.admission import scale_down
@@ -242,7 +243,8 @@ class _Prediction:
         rolling = as_mapping(strategy.get("rollingUpdate"))
         partition = self.after.observed.partition
         latest = self.running.stateful_set(shard.name).status.update_revision
-        held_below = shard.own_partition if must_keep_pods(self.after.observed, shard) else shard.partition
+        is_held = must_keep_pods(self.after.observed, shard) or accepts_stop(self.after.observed, shard)
+        held_below = shard.own_partition if is_held else shard.partition
         pinned = [n for n in pods if is_on_delete(shard.update_strategy) or n < held_below]
         due = [n for n, pod in pods.items() if changed or (n in pinned and pod.revision != latest)]
         replaced = [] if is_on_delete(strategy) else [n for n in due if n >= partition]

@@ -19,6 +19,7 @@ from prom_operator.config.strict.decode import LOADER, NOT_CHECKED, Format
 from prom_operator.config.yaml_text import PlainScalar, compose_yaml, dump_items, load_yaml, scalar
 
 _JOB = "prometheus.ScrapeConfig"
+_FALLBACK = "fallback_scrape_protocol"
 _STR_TAG = "tag:yaml.org,2002:str"
 _NUMBER_OR_BOOL = re.compile(r"[\w.+:-]+", re.ASCII)
 _GO_NON_STRING = re.compile(r"[yYnN]|[-+]?\.?[0-9][\w.+:-]*", re.ASCII)
@@ -133,7 +134,9 @@ def additional_scrape_configs(
         outcome = "Its previous version stays in effect" if previous else "The job is skipped"
         review.report(error.code, path, f"{error.message}{'' if error.message.endswith('?') else '.'} {outcome}")
         result += previous
-    return result
+    if context.fallback_protocol is None:
+        return result
+    return [{**job, _FALLBACK: job.get(_FALLBACK) or context.fallback_protocol} for job in result]
 
 
 def _published_job(name: str, config: str) -> list[JsonDict]:

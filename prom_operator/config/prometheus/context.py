@@ -43,11 +43,20 @@ class PrometheusContext:
     """Whether Kubernetes copies the zone label of a node to its pods."""
     oldest_running: Version | None = None
     """The lowest version among the existing pods. It affects no job."""
+    fallback_protocol: str | None = None
+    """For the jobs that name none."""
     fingerprint: bytes = field(init=False, default=b"")
 
     def __post_init__(self) -> None:
         """Compute the fingerprint used for equality and hashing."""
-        inputs = [self.version, self.shards, sorted(self.variables), self.agent, self.pods_have_zones]
+        inputs = [
+            self.version,
+            self.shards,
+            sorted(self.variables),
+            self.agent,
+            self.pods_have_zones,
+            self.fallback_protocol,
+        ]
         inputs += [getattr(self.spec, n) for n in _JOB_FIELDS]
         if self.spec.api_server_config is not None or self.spec.scrape_classes:
             inputs.append(self.namespace)

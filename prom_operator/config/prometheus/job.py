@@ -105,7 +105,7 @@ def complete_job(
     relabeling.check_generated(targets, context.version, legacy_names=context.legacy_names(names))
     metric_steps = context.relabelings(scrape_class.metric_relabelings, "scrapeClass.metricRelabelings", names)
     metric_steps += context.relabelings(series, path, names)
-    config |= limits(spec, context, scrape_class.fallback_scrape_protocol)
+    config |= limits(spec, context, scrape_class.fallback_scrape_protocol or context.fallback_protocol)
     config["relabel_configs"] = list(targets)
     config["metric_relabel_configs"] = [*metric_steps, *source.enforced_namespace] or None
     return compat.supported(config, compat.JOB, context.version)

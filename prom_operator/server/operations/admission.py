@@ -43,14 +43,14 @@ def rollout_operation(observed: Workload, description: str, *, repairs: bool, ne
 
 
 def is_repair(shard: Shard, desired: Manifest) -> bool:
-    """Whether a rollout is stuck, no pod can start, or a pod waits for a mount that `desired` does not need.
+    """Whether a rollout is stuck or stopped, no pod can start, or a pod waits for a mount that `desired` lacks.
 
     Otherwise, while a healthy pod runs, another's outage starts nothing.
     """
     failing = [pod for pod in shard.pods if pod.failing]
     stuck = any(pod.outdated for pod in shard.pods) and any(not pod.outdated for pod in failing)
     unmounted = shard.missing_mounts - mounted_objects(desired["spec"]["template"], only_required=True)
-    return stuck or shard.is_down or bool(unmounted)
+    return stuck or shard.stopped_by_comparison or shard.is_down or bool(unmounted)
 
 
 def waiting_configuration(operation: Operation, blocker: Operation) -> Reason:
@@ -118,6 +118,10 @@ def _changes(observed: Workload, plans: Iterable[Plan], apply: Callable[[Any], P
             found[shard.name] = [_rollout(observed, shard, manifests[shard.name], apply)]
         elif (resumed := resumed_rollout(observed, shard)) is not None:
             found[shard.name] = [resumed]
+        elif shard.held_for_comparison and shard.name in immutable_changes(observed):
+            # The new StatefulSet would have no partition.
+            obstacle = "the comparison of its replicas; see RolloutCompared"
+            found[shard.name] = [Operation(OperationType.RESTART, f"the recreation of {shard.name}", obstacle=obstacle)]
     for shard in shrinking_shards(observed):
         found.setdefault(shard.name, []).append(scale_down(observed))
     return found
@@ -164,7 +168,7 @@ def _next_ordinals(observed: Workload, shard: Shard) -> set[int]:
     if is_rejected or not all(pod.ready for pod in shard.pods):
         return set()
     missing = set(range(shard.desired)) - {pod.ordinal for pod in shard.pods}
-    if missing or (observed.min_ready_seconds and shard.available < shard.desired):
+    if missing or shard.held_for_comparison or (observed.min_ready_seconds and shard.available < shard.desired):
         return missing
     return {pod.ordinal for pod in shard.pods if pod.outdated}
 

@@ -75,7 +75,8 @@ def _missing(observed: Workload, old: PodVariant, template: Manifest, apply: Cal
 
 def _pins(shard: Shard, desired: Manifest) -> bool:
     strategy = desired["spec"]["updateStrategy"]
-    partition = (strategy.get("rollingUpdate") or {}).get("partition", shard.own_partition)
+    kept = 0 if shard.held_for_comparison else shard.own_partition
+    partition = (strategy.get("rollingUpdate") or {}).get("partition", kept)
     return is_on_delete(strategy) or bool(partition)
 
 

@@ -64,6 +64,10 @@ def _stuck_pod(shard: Shard) -> ServerPod | None:
         return None
     first = down[0] if shard.pod_management == "OrderedReady" else down[-1]
     waiting = sorted(pod for pod in shard.pods if pod.ordinal in down and pod.ordinal >= first)
-    if waiting and waiting[0].ordinal == first >= shard.partition and all(pod.outdated for pod in waiting):
+    if (
+        waiting
+        and waiting[0].ordinal == first >= max(shard.partition, shard.own_partition)
+        and all(pod.outdated for pod in waiting)
+    ):
         return waiting[0]
     return None

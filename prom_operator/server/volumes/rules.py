@@ -11,6 +11,7 @@ from common.sdk import POD, STATEFUL_SET, Apply, Delete, Plan, Reason, Refused, 
 from common.sdk.volumes import planned_moves
 from prom_operator.server.calls import (
     ConfirmClaims,
+    EndComparison,
     PatchAdoptedStatefulSet,
     PauseRollout,
     ResumeRollout,
@@ -68,7 +69,7 @@ def stateful_set_of(step: Step) -> str:
             return str(metadata["name"])
         case Delete(kind=STATEFUL_SET.kind, name=name):
             return name
-        case PatchAdoptedStatefulSet() | ResumeRollout() | ScaleShard() as call:
+        case PatchAdoptedStatefulSet() | ResumeRollout() | EndComparison() | ScaleShard() as call:
             return call.stateful_set
         case Delete(kind=POD.kind, name=name):
             return name.rpartition("-")[0]

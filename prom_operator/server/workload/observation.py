@@ -6,6 +6,7 @@ from msgspec import Struct
 
 from common.sdk import JsonMapping, Manifest
 from common.sdk.workload import ObservedPod, VolumeRefresh
+from prom_operator.server.comparison.observation import ComparisonRecord, Phase
 
 
 class ServerPod(ObservedPod, frozen=True, kw_only=True):
@@ -27,6 +28,11 @@ class ServerPod(ObservedPod, frozen=True, kw_only=True):
     last_refresh: VolumeRefresh = VolumeRefresh()
     """The last volume refresh that was requested for the pod."""
     reloader_image: str = ""
+
+    @property
+    def answers(self) -> bool:
+        """Whether its API can be expected to answer."""
+        return self.ready and bool(self.address) and not self.terminating
 
 
 class PodVariant(Struct, frozen=True):
@@ -91,16 +97,41 @@ class Shard(Struct, frozen=True, kw_only=True):
     """Not all pods have been ready with the current template yet."""
     pinned_pods: tuple[PodVariant, ...] = ()
     """The outdated pods, while it is `pinned`."""
+    finished_revision: str = ""
+    """That of the last template with which all pods have been ready."""
+    comparison: ComparisonRecord | None = None
 
     @property
     def partition(self) -> int:
-        """Pods with a lower ordinal are not updated."""
+        """Pods with a lower ordinal are not updated. A comparison is a part of its rollout, and does not count."""
+        return 0 if self.held_for_comparison and self.partition_before_pause is None else self._stored_partition
+
+    @property
+    def _stored_partition(self) -> int:
         return int((self.update_strategy.get("rollingUpdate") or {}).get("partition") or 0)
 
     @property
     def own_partition(self) -> int:
         """The partition that it has when its rollouts are not paused."""
-        return self.partition if self.partition_before_pause is None else self.partition_before_pause
+        return self._stored_partition if self.partition_before_pause is None else self.partition_before_pause
+
+    @property
+    def held_for_comparison(self) -> bool:
+        """Whether `own_partition` keeps the other pods from restarting until the first has been compared with them."""
+        return self.comparison is not None and self.comparison.phase is not Phase.FINISHED
+
+    @property
+    def stopped_by_comparison(self) -> bool:
+        """Whether the first pod with the present template has lost targets or rule results."""
+        return self.comparison == ComparisonRecord(Phase.STOPPED, self.template_digest)
+
+    @property
+    def pods_to_compare(self) -> list[ServerPod]:
+        """The pods that are held, followed by the updated one. Empty unless all of them are ready."""
+        pods = sorted(pod for pod in self.pods if pod.ordinal <= self.own_partition)
+        if not (self.held_for_comparison and self.generation_observed and 1 < len(pods) == self.own_partition + 1):
+            return []
+        return pods if all(pod.answers for pod in pods) and not pods[-1].outdated else []
 
     @property
     def pinned(self) -> bool:

@@ -22,6 +22,7 @@ from common.sdk.workload import KIND_LABEL, decode_spec, observe_pod, parse_refr
 from prom_operator.config.prometheus.retention import retention_flags
 from prom_operator.config.references import ReferenceKind, reloader_variables
 from prom_operator.server import names
+from prom_operator.server.comparison.observation import parse_record
 from prom_operator.server.observation import ADOPTION_ANNOTATION, INPUT_HASH, pod_version
 from prom_operator.server.observe_views import PodView, find_referenced
 from prom_operator.server.reloads.pod_inputs import mounted_objects
@@ -94,6 +95,8 @@ def observe_shards(key: Key, world: World) -> Iterator[Shard]:
             revision=status.update_revision,
             missing_mounts=missing,
             unfinished=status.current_revision not in ("", status.update_revision),
+            finished_revision=status.current_revision,
+            comparison=parse_record(annotations_.get(names.COMPARISON_ANNOTATION, "")),
         )
 
 

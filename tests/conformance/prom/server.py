@@ -98,9 +98,15 @@ class Server(ConformanceAdapter):
         samples = pod.volume.data or ()
         return {
             "status/buildinfo": {"version": self.version_of(pod).removeprefix("v")},
+            "status/runtimeinfo": {"startTime": "2026-01-01T00:00:00Z", "reloadConfigSuccess": True},
+            "targets": {"activeTargets": self.targets(pod)},
+            "rules": {"groups": []},
             "label/__name__/values": ["up"],
             "query_range": {"result": [{"values": [[2, str(len(samples))]]}]},
         }[path]
+
+    def targets(self, pod):
+        return [{"scrapePool": "app", "health": "up", "scrapeInterval": "30s"}]
 
     @abstractmethod
     def server_metrics(self, pod):

@@ -114,6 +114,7 @@ def test_upgrade_passes(original):
 def test_flag_that_only_the_new_version_refuses_fails(original, triad):
     original.apply("Secret", "age", stringData={"key.txt": age_key()})
     original.deploy({"clientEncryption": {"secretName": "age"}}, additionalArgs=[{"name": REMOVED_FLAG}])
+    original.server.annotate({"triad.dev/accept-risks": "BreakingChanges"})  # or the copy would not try the flag
 
     status = original.rehearse(triad, original.edited(version=NEW), kill=True)
 
@@ -121,3 +122,39 @@ def test_flag_that_only_the_new_version_refuses_fails(original, triad):
     assert f"unknown long flag '--{REMOVED_FLAG}'" in status["message"]
     assert status["killedIn"] == ["Pending", "Restoring", "Applying", "CleaningUp"]
     assert original.is_the_only_client().ready
+
+
+def test_rule_that_the_new_version_would_silence_holds_the_upgrade(original, triad):
+    server = original.server
+
+    def apply_rule(matcher):
+        rule = {"record": "slo:fast", "expr": f"sum(prometheus_http_request_duration_seconds_bucket{{{matcher}}})"}
+        server.apply("PrometheusRule", "slo", {"groups": [{"name": "g", "rules": [rule]}]})
+
+    def reason(type_):
+        return next((c["reason"] for c in server.resource()["status"]["conditions"] if c["type"] == type_), "")
+
+    apply_rule('le="1"')
+    original.deploy()
+    named = f"PrometheusRule {original.namespace}/slo"
+    plan = triad("plan", "-f", "-", stdin=json.dumps(original.edited(version=NEW)), code=None)
+    assert plan.returncode and named in " ".join((plan.stdout + plan.stderr).split())
+    status = original.rehearse(triad, original.edited(version=NEW))
+    assert status["phase"] == "Failed" and named in status["message"]
+
+    server.edit(replicas=2)
+    server.wait(2)
+    before = {pod["metadata"]["uid"] for pod in server.pods()}
+    server.edit(version=NEW)
+    eventually(lambda: State(reason("Accepted") == "BreakingChanges", reason("Accepted")), 60)
+    assert {pod["metadata"]["uid"] for pod in server.pods()} == before
+
+    server.annotate({"triad.dev/accept-risks": "BreakingChanges"})
+    eventually(lambda: State(reason("RolloutCompared") == "MonitoringLost", reason("RolloutCompared")), 300)
+    assert server.pods()[0]["metadata"]["uid"] in before
+    assert server.query("slo:fast", "prometheus-p-0")
+
+    apply_rule(r'le=~"1(\\.0)?"')
+    eventually(lambda: State(reason("RolloutCompared") == "ReplicasMatch", reason("RolloutCompared")), 300)
+    eventually(lambda: State(before.isdisjoint(pod["metadata"]["uid"] for pod in server.pods()), "an old pod"), 120)
+    server.wait(2)

@@ -116,3 +116,17 @@
     before: '"args": [f"{_CONFIG_FLAG}={_DIRECTORY}/{_FILE}", *_without_config_file(server.get("args") or ())],'
     after: '"args": list(server.get("args") or ()),'
   caught_by: tests/unit/prom_operator/rehearsal/test_copy_objects.py::test_replaced_arguments_cannot_name_another_configuration[own0]
+
+- name: An upgrade that silences a rule is not held
+  edits:
+  - file: prom_operator/prometheus/upgrade.py
+    before: 'if observed.is_accepted or observed.unread:'
+    after: 'if True:'
+  caught_by: tests/unit/prom_operator/prometheus/test_upgrade.py::test_a_held_upgrade_keeps_the_last_accepted_spec_in_effect
+
+- name: A rollout continues after its first pod has lost targets
+  edits:
+  - file: prom_operator/server/comparison/rules.py
+    before: 'elif result is None or result.losses:'
+    after: 'elif result is None:'
+  caught_by: tests/unit/prom_operator/server/comparison/test_rules.py::test_a_loss_keeps_the_partition

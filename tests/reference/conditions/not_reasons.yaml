@@ -19,6 +19,7 @@ Kubernetes resources and their limits: [
 states of listed snapshots: [Archived, Complete, Corrupt, Partial]
 answers of the lineage: [StartEmpty, Restore, Follow, Wait, Owner, Recreated, Returned, Successor]
 states of a restored Prometheus PVC: [Abandoned, Unfinished]
+phases of the comparison of Prometheus replicas: [Comparing, Stopped, Finished]
 fields of storage responses: [ETag, EnumerationResults, ListBucketResult, Name, NextMarker, Parts, UploadId, Uploads]
 internal marks of a plan: [Deferred, Call]
 changes of etcd's users and roles: [Allow, Enable, Forbid, GiveRole, TakeRole]

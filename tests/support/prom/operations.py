@@ -1,7 +1,7 @@
 """Put a `Deployed` server into the middle of an operation, and read what its plan does about the others."""
 
 from common.sdk import timestamp
-from prom_operator.server.names import TEMPLATE_ANNOTATION
+from prom_operator.server.names import COMPARISON_ANNOTATION, TEMPLATE_ANNOTATION
 from tests.support.prom.deployed import Deployed
 from tests.support.prom.observations import applied, resource
 
@@ -77,6 +77,17 @@ def replace_pod(world, name):
     labels = world.stateful_sets[world.name]["spec"]["template"]["metadata"]["labels"]
     world.pods[name]["metadata"]["labels"] = {**labels, "controller-revision-hash": "new"}
     world.put(world.pods[name])
+
+
+def hold_rollout(world, phase):
+    """Update the first pod, and let the second wait in this phase of their comparison."""
+    start_rollout(world, logLevel="error")
+    replace_pod(world, "prometheus-x-1")
+    digest = world.stateful_sets[world.name]["metadata"]["annotations"][TEMPLATE_ANNOTATION]
+    strategy = {"type": "RollingUpdate", "rollingUpdate": {"partition": 1}}
+    world.change_stateful_set(
+        annotations={COMPARISON_ANNOTATION: f"{phase} {digest}"}, spec={"updateStrategy": strategy}
+    )
 
 
 def finish_rollout(world):

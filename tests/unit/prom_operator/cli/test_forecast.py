@@ -17,6 +17,7 @@ from prom_operator.server.names import TEMPLATE_ANNOTATION
 from tests.support.prom.deployed import CLOSED, NO_BUDGET, SPECS, Deployed
 from tests.support.prom.handover import AdoptedCluster
 from tests.support.prom.observations import NAMESPACE, Cluster, resource, rules, service_monitor
+from tests.support.prom.operations import hold_rollout
 
 DELETE = {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete", "whenDeleted": "Delete"}}
 RETAIN = {"shardRetentionPolicy": {"whenScaled": "Retain"}}
@@ -296,3 +297,22 @@ def test_a_lower_retention_of_snapshots_or_their_copy_is_a_loss(own, copied, sub
     edit = Edit(after.operator, Key(v1_snapshot.KIND.key, NAMESPACE, "s"), keeping(3, 3).world, after.world)
     for loss, subject in zip(asyncio.run(forecast(edit)).data_loss, subjects, strict=True):
         assert f"The next run of {subject} deletes" in str(loss)
+
+
+def test_an_upgrade_to_3_lists_what_it_changes():
+    silent = rules("slo", {"record": "fast", "expr": 'x{le="1"}'})
+    accept = {"triad.dev/accept-risks": "BreakingChanges"}
+    messages = "\n".join(
+        predict({"version": "v3.14.0"}, silent, annotate=accept, version="v2.53.3", ruleSelector={}).messages
+    )
+    assert 'PrometheusRule default/slo: in rule fast, le="1" misses "1.0"' in messages
+    assert "dashboards" in messages and "keep-v2-defaults" in messages
+
+
+def test_accepting_a_loss_restarts_the_pods_that_were_held():
+    def stop(world):
+        world.accept()
+        hold_rollout(world, "Stopped")
+
+    assert not predict({}, prepare=stop).restarts
+    assert waves(predict({}, prepare=stop, annotate={"triad.dev/accept-risks": "MonitoringLost"})) == [(1, "0")]

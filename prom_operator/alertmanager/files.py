@@ -110,11 +110,12 @@ def build_files(observed: Observation) -> AlertmanagerFiles:
     )
 
 
-def _ineffective(observed: Observation, skipped: Sequence[Skipped]) -> dict[ResourceRef, list[Diagnosis]]:
+def _ineffective(observed: Observation, skipped: Sequence[Skipped]) -> dict[ResourceRef, Sequence[Diagnosis]]:
+    context = replace(observed.context, generated=b"{}")  # it is part of the key of a cache
     excluded = {item.ref for item in skipped}
-    members = [Membership(c, observed.name, observed.context) for c in observed.am_configs if c.ref not in excluded]
+    members = [Membership(c, observed.name, context) for c in observed.am_configs if c.ref not in excluded]
     if isinstance(observed.base, SelectedConfig):
-        members.append(Membership(observed.base, observed.name, observed.context, is_base=True))
+        members.append(Membership(observed.base, observed.name, context, is_base=True))
     return {member.config.ref: problems for member in members if (problems := spec_problems(member))}
 
 

@@ -18,7 +18,7 @@ REQUESTS = "alertmanager_notification_requests_total"
 FAILED_REQUESTS = "alertmanager_notification_requests_failed_total"
 LOG_MINUTES = 15
 """A failed notification is repeated after each group_interval, which is 5 minutes by default."""
-_REASON = "NotificationsFail"
+NOTIFICATIONS_FAIL = "NotificationsFail"
 _CAUSES = (
     (r"\btemplate: |execute template", "a template fails", "Correct the template, or add the file that defines it."),
     (r"status code (40[137])\b", "the service answers with HTTP {}", "Check the receiver's credentials."),
@@ -62,7 +62,7 @@ def failing_now(receiver: str, integration: str, namespace: str, stateful_set: s
     """Return the verdict on a receiver whose requests were seen to keep failing. It has no numbers, which change."""
     command = f"kubectl logs -n {namespace} statefulset/{stateful_set} -c alertmanager"
     return NOTIFICATIONS.warning(
-        _REASON, f"The {integration} requests of {receiver} keep failing", f"For the error, run `{command}`."
+        NOTIFICATIONS_FAIL, f"The {integration} requests of {receiver} keep failing", f"For the error, run `{command}`."
     )
 
 
@@ -84,12 +84,12 @@ def _integration(receiver: str, integration: str, config: Configuration, deliver
             cause, remedy = _cause(error)
             command = f"kubectl logs -n {deliveries.namespace} {pod} -c alertmanager"
             message = f"The {subject} have failed in the last {LOG_MINUTES} minutes{cause}"
-            return problem(_REASON, message, f"{remedy} For the error, run `{command}`.".lstrip())
+            return problem(NOTIFICATIONS_FAIL, message, f"{remedy} For the error, run `{command}`.".lstrip())
     users = config.users_of(integration)
     if users == [receiver] or any("receiver_name" in counter.labels for counter in counters):
         message = f"{failed} of {sent} {subject} have failed since the counters were reset"
         remedy = "Search the log of the Alertmanager's pods for the receiver."
-        return (NOTIFICATIONS.warning if failed >= sent else NOTIFICATIONS.note)(_REASON, message, remedy)
+        return (NOTIFICATIONS.warning if failed >= sent else NOTIFICATIONS.note)(NOTIFICATIONS_FAIL, message, remedy)
     if deliveries.logs:
         return NOTIFICATIONS.ok(f"The log shows no failed {subject} in the last {LOG_MINUTES} minutes")
     return NOTIFICATIONS.not_checked(

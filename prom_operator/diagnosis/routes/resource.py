@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
+from functools import lru_cache
 
 from msgspec import Struct
 
@@ -75,12 +76,13 @@ def diagnose_spec(member: Membership) -> Iterator[Diagnosis]:
     yield from _receivers(member.config, route)
 
 
-def spec_problems(member: Membership) -> list[Diagnosis]:
+@lru_cache(maxsize=1024)
+def spec_problems(member: Membership) -> tuple[Diagnosis, ...]:
     """Return the problems among those checks. An invalid route has none, because it is reported as skipped."""
     try:
-        return [check for check in diagnose_spec(member) if check.is_problem]
+        return tuple(check for check in diagnose_spec(member) if check.is_problem)
     except Exception:  # nor may a bug that one resource triggers stop the reconcile of the Alertmanager
-        return []
+        return ()
 
 
 def field_of(position: Position) -> str:

@@ -22,7 +22,7 @@ from tests.support.prom.observations import alertmanager_config
 from tests.support.prom.routes import STACK_CONFIG, route, webhook
 from tests.support.waiting import eventually
 
-pytestmark = pytest.mark.timeout(1500)  # without a cache, Alertmanager is built first
+pytestmark = [pytest.mark.compiled, pytest.mark.timeout(1500)]  # without a cache, Alertmanager is built first
 
 DOWN = {"alertname": "Down", "namespace": "shop", "severity": "critical"}
 

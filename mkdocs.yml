@@ -102,7 +102,7 @@ nav:
       - Configure:
           - Scrape targets: prometheus/scraping.md
           - Scrape kubelets: prometheus/kubelets.md
-          - Validate rules: prometheus/rules.md
+          - Troubleshoot rules: prometheus/rules.md
           - Send alerts: prometheus/alerting.md
           - Configure TLS: prometheus/tls.md
           - Set the operator's flags: prometheus/flags.md

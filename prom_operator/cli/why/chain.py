@@ -12,7 +12,7 @@ from common.sdk.control import Diagnosis, Link
 from common.sdk.doctor import Unreadable
 from common.sdk.resources import decode
 from prom_operator.api.alertmanager_config import V1ALPHA1
-from prom_operator.cli.why import monitors
+from prom_operator.cli.why import monitors, rules
 from prom_operator.cli.why.inspection import Inspection, Server
 from prom_operator.cli.why.routes import diagnose_route
 from prom_operator.diagnosis.selection import SELECTING_KINDS, SELECTION, diagnose_selection
@@ -32,6 +32,7 @@ Chain = Callable[[Inspection, CustomResource, Server], Iterable[Diagnosis]]
 _CHAINS: Mapping[str, Chain] = {
     "AlertmanagerConfig": diagnose_route,
     **{kind.resource.kind: monitors.diagnose for kind in MONITOR_KINDS},
+    "PrometheusRule": rules.diagnose,
 }
 
 

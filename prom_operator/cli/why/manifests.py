@@ -13,15 +13,18 @@ from common.sdk.cli import Document, value
 from common.sdk.control import Diagnosis
 from common.sdk.doctor import Reads
 from common.sdk.resources import decode
+from prom_operator.api.rules import PrometheusRuleSpec
 from prom_operator.api.shared import LabelSelector
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.cli.why.chain import KINDS
 from prom_operator.cli.why.inspection import Inspection
 from prom_operator.config.errors import ResourceRef
+from prom_operator.config.rule_files.generate import SelectedRule
 from prom_operator.diagnosis.discovery import check_discovery, discovery_context, search_of
 from prom_operator.diagnosis.inventory import Inventory, Listed, Pod, Unknown, converted
 from prom_operator.diagnosis.jobs import MonitorSpec, jobs_of
 from prom_operator.diagnosis.pools import without_endpoints
+from prom_operator.diagnosis.rules.enforcement import diagnose_enforcement, enforced_label_of
 from prom_operator.diagnosis.selection import SELECTING_KINDS, diagnose_selection
 from prom_operator.server.names import ALL_SERVERS
 from prom_operator.server.selection.selectors import Labels, matches
@@ -54,6 +57,10 @@ def _links(ref: ResourceRef, found: CustomResource, planned: _Planned) -> Iterat
     selecting, selection = diagnose_selection(found, servers, planned.namespace_labels(ref.namespace))
     if planned.live is None or planned.live.unlisted.isdisjoint(kinds):
         yield from selection
+    if isinstance(found.spec, PrometheusRuleSpec):
+        source = SelectedRule(ref.namespace, ref.name, found.metadata.uid, found.spec)
+        for server in selecting:
+            yield from diagnose_enforcement(source, server.ref, enforced_label_of(source, server.spec))
     if not isinstance(found.spec, MonitorSpec):
         return
     if not (jobs := jobs_of(ref, found.spec)):

@@ -11,6 +11,7 @@ import msgspec
 from common.sdk import Version
 from prom_operator.api.scraping import ScrapeClass
 from prom_operator.api.shared import RelabelConfig
+from prom_operator.api.thanos_ruler import ThanosRulerSpec
 from prom_operator.api.v1 import ScrapingSpec
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.prometheus import relabeling
@@ -105,14 +106,19 @@ class PrometheusContext:
 
     def enforced_namespace(self, resource: str, namespace: str, name: str) -> str:
         """Return the enforced namespace label for a resource, or an empty string if none applies."""
-        exempt = any(
-            x.resource == resource and x.namespace == namespace and x.name in ("", name)
-            for x in self.spec.excluded_from_enforcement
-        ) or any(
-            resource == "prometheusrules" and (x.rule_namespace, x.rule_name) == (namespace, name)
-            for x in getattr(self.spec, "prometheus_rules_excluded_from_enforce", ())
-        )
-        return "" if exempt else self.spec.enforced_namespace_label
+        return enforced_namespace_label(self.spec, resource, namespace, name)
+
+
+def enforced_namespace_label(spec: ScrapingSpec | ThanosRulerSpec, resource: str, namespace: str, name: str) -> str:
+    """Return the label that a server enforces on a resource, or an empty string if none applies."""
+    exempt = any(
+        x.resource == resource and x.namespace == namespace and x.name in ("", name)
+        for x in spec.excluded_from_enforcement
+    ) or any(
+        resource == "prometheusrules" and (x.rule_namespace, x.rule_name) == (namespace, name)
+        for x in getattr(spec, "prometheus_rules_excluded_from_enforce", ())
+    )
+    return "" if exempt else spec.enforced_namespace_label
 
 
 class JobSource(NamedTuple):

@@ -16,8 +16,9 @@ from common.sdk.control import Diagnosis
 from prom_operator.config.errors import ResourceRef
 from prom_operator.server.effects.observe_monitors import MonitorEffects
 from prom_operator.server.effects.observe_notifications import NotificationEffects
+from prom_operator.server.effects.observe_rules import RuleEffects
 from prom_operator.server.full_disks.observation import metrics_port
-from prom_operator.server.names import AGENT, ALERTMANAGER, SERVER, SHARD, ServerNames
+from prom_operator.server.names import AGENT, ALERTMANAGER, RULER, SERVER, SHARD, ServerNames
 from prom_operator.server.observation import Workload
 from prom_operator.server.observe import running_pods
 from prom_operator.server.observe_api import PodApi
@@ -40,9 +41,10 @@ class Effects(Protocol):
 
 
 _CHECKS: Mapping[ServerNames, Sequence[Callable[[], Effects]]] = {
-    SERVER: (MonitorEffects,),
+    SERVER: (MonitorEffects, RuleEffects),
     AGENT: (MonitorEffects,),
     ALERTMANAGER: (NotificationEffects,),
+    RULER: (RuleEffects,),
 }
 
 

@@ -171,6 +171,27 @@
     InvalidYAML: Configuration that you supplied as YAML cannot be parsed or merged.
     TooLarge: The output for one resource does not fit into a Secret or ConfigMap. Split the resource.
     NotUnderstood: The operator failed to process the resource. Report this as a bug.
+- title: Prometheus rules without effect
+  text: '`triad why` reports these for a PrometheusRule. See [Troubleshoot rules](../prometheus/rules.md).'
+  entries:
+    NoRules: The PrometheusRule is empty. | Add a group with rules.
+    RuleNotLoaded: A pod of the server lacks the rule file. | Wait two minutes, then run `triad why` for the server.
+    RuleOutdated: A pod of the server evaluates an earlier revision. | Wait two minutes, then run `triad why` for the
+      server.
+    RuleEvaluationFailed: The last evaluation of a rule ended with an error. | Follow the message.
+    NamespaceEnforced: The server's `enforcedNamespaceLabel` hides the series that a rule selects. | Move the rule, or add
+      it to `spec.excludedFromEnforcement`.
+    MetricNotFound: The server has had no metric of that name for a day. | Correct the name, or scrape its source.
+    LabelNotFound: The series lack a label that a selector requires. | Change the matcher or the monitor.
+    LabelValueNotFound: The series have other values than a matcher requires. | Correct it, unless it selects a state
+      that has not occurred.
+    NoSeries: A selector matches no series now, which may be correct.
+    NoResult: A recording rule has no result, although each of its selectors matches. | Check its comparisons, its
+      ranges, and the labels on both sides of each operator.
+    SplitByShards: Each shard evaluates a rule on only its own targets. | Use a ThanosRuler that queries all shards.
+    AlertPending: The condition of an alert holds, but not yet for as long as `for` requires.
+    AlertFiring: An alert is firing.
+    NoAlertmanager: The server has no Alertmanager to send alerts to. | Add one, or correct its Service and port.
 - title: Prometheus routes without effect
   text: '`triad why` reports these for an AlertmanagerConfig, or for an alert. See
     [An alert is not delivered](../prometheus/alerting.md#an-alert-is-not-delivered).'

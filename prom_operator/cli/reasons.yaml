@@ -192,6 +192,57 @@
     AlertPending: The condition of an alert holds, but not yet for as long as `for` requires.
     AlertFiring: An alert is firing.
     NoAlertmanager: The server has no Alertmanager to send alerts to. | Add one, or correct its Service and port.
+- title: Prometheus monitors without effect
+  text: '`triad why` reports these for a monitor or a Service, and the first three also for rules and routes. The operator
+    writes those about missing targets to `status.bindings`. See
+    [Find a missing target](../prometheus/scraping.md#find-a-missing-target).'
+  remedy: Follow the advice in the message.
+  entries:
+    NoServer: No resource of a kind that selects the object exists. | Create one, unless another system reads the object.
+    NotSelected: The selector of the server does not match the labels of the object.
+    NamespaceNotSelected: The namespace selector of the server does not match the namespace of the object.
+    NotLoaded: The server selects the monitor, but does not have its job.
+    NoEndpointsListed: The monitor lists no endpoint, so it has no job.
+    NothingMatches: The selector of the monitor matches no Service, pod or Ingress.
+    SelectsPodLabels: A ServiceMonitor has the labels of the pods, but must match those of the Service.
+    OtherNamespace: The selector matches only in a namespace that the monitor does not search.
+    PortNotFound: The Service, its endpoints or the containers do not declare the port.
+    ServiceSelectsNoPod: No pod or workload has the labels that the Service selects.
+    NoRunningPods: The workload should have pods, but none has an IP address.
+    ScaledToZero: The workload has no replicas, or is a CronJob between runs. This is only a note. | Nothing.
+    PodsFinished: All pods have succeeded or failed. This is only a note. | Nothing.
+    ExternalName: A Service of this type has no endpoints.
+    NoEndpoints: A Service without a selector has no addresses.
+    WrongDiscoveryRole: The addresses are in an EndpointSlice but Prometheus reads Endpoints, or the reverse.
+    DiscoveryForbidden: The ServiceAccount of the server may not list and watch the objects.
+    NotDiscovered: The objects exist, but the server has not discovered them.
+    NothingDiscovered: The discovery mechanism of a ScrapeConfig returns no target. This is only a note.
+    DroppedByRelabeling: A relabeling step drops every target.
+    InvalidTarget: Prometheus rejects the address or a label that a target has after relabeling.
+    NoTargetFound: A monitor that searches other namespaces has no target. The operator reveals nothing about those. |
+      Run `triad why` for the monitor.
+    NoMonitor: No monitor selects the Service or its pods.
+    NearMiss: A monitor was probably meant to select the Service.
+    NoTargetOfService: A monitor selects the Service, but has only other targets.
+    ConnectionRefused: Nothing listens on the address of the target.
+    ConnectionClosed: The target closes the connection without an answer, often because it expects TLS.
+    HostNotFound: The host name of the target does not resolve.
+    ScrapeTimeout: The target does not answer in time, or the network drops the request.
+    SchemeMismatch: One side uses TLS, and the other does not.
+    CertificateNameMismatch: The certificate of the target lacks the name or address that Prometheus uses.
+    CertificateNotTrusted: Prometheus does not trust the CA of the target.
+    TargetCertificateExpired: The certificate of the target is not valid at this time.
+    ClientCertificateRejected: The target requires a client certificate that it trusts.
+    ScrapeUnauthorized: The target answers with HTTP 401.
+    ScrapeForbidden: The target answers with HTTP 403.
+    PathNotFound: The target answers with HTTP 404.
+    TargetError: The target answers with another HTTP error.
+    LimitExceeded: The scrape exceeds a limit on samples, labels, targets or size.
+    NotMetrics: The answer is not in a format of Prometheus.
+    ContentTypeRejected: Prometheus 3 does not know the Content-Type of the answer.
+    FileNotMounted: The monitor names a file that the Prometheus container lacks.
+    ScrapeFailed: The scrape fails with an error that has no known cause.
+    SamplesDropped: Metric relabeling drops every sample.
 - title: Prometheus routes without effect
   text: '`triad why` reports these for an AlertmanagerConfig, or for an alert. See
     [An alert is not delivered](../prometheus/alerting.md#an-alert-is-not-delivered).'

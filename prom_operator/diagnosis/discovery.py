@@ -14,9 +14,9 @@ from prom_operator.config.prometheus import kubernetes_sd
 from prom_operator.config.prometheus.compat import NEWEST_KNOWN
 from prom_operator.config.prometheus.context import PrometheusContext
 from prom_operator.diagnosis.inventory import EVERYTHING, Ingress, Inventory, Listed, Pod, Service, Unknown
-from prom_operator.diagnosis.jobs import Job
 from prom_operator.diagnosis.near_misses import difference, labels_text, nearest
 from prom_operator.diagnosis.pods import ContainerPort, check_container_port, check_pods, without_pods, workloads
+from prom_operator.diagnosis.scrape_job import Job
 from prom_operator.diagnosis.selection import label_edits
 from prom_operator.diagnosis.services import check_service
 from prom_operator.server.selection.selectors import matches

@@ -16,7 +16,7 @@ from prom_operator.config.errors import ResourceRef
 from prom_operator.config.prometheus.context import PrometheusContext
 from prom_operator.diagnosis.discovery import DISCOVERY, check_discovery, search_of
 from prom_operator.diagnosis.inventory import Inventory
-from prom_operator.diagnosis.jobs import Job, MonitorSpec, endpoints_field
+from prom_operator.diagnosis.scrape_job import Job, MonitorSpec, endpoints_field
 
 RBAC = Link("RBAC")
 TARGETS = Link("Targets")

@@ -9,8 +9,8 @@ from msgspec import Struct
 
 from common.sdk import format_names
 from common.sdk.control import Diagnosis, Link
-from prom_operator.diagnosis.jobs import Job
 from prom_operator.diagnosis.pools import TARGETS
+from prom_operator.diagnosis.scrape_job import Job
 
 SCRAPE = Link("Scrape")
 ALL_SAMPLES_DROPPED = "scrape_samples_post_metric_relabeling == 0 and scrape_samples_scraped > 0"

@@ -274,7 +274,7 @@ def apply(observed: Observation) -> Plan:
         observed, adoption, files=files, digest=digest, servers=servers, stateful_sets=desired, other_secrets=secrets
     )
     selected = (*(m.ref for m in observed.monitors), *(r.ref for r in observed.rule_sets))
-    bindings = update_bindings(observed.bindings, rendered.skipped, selected, observed.selected)
+    bindings = update_bindings(observed, observed.bindings, rendered.skipped)
     conditions = list(prometheus_conditions(observed, rendered))
     if observed.retention is None or not rendered.configuration:  # otherwise the configuration overrides the flags
         conditions += report_outdated_flags(observed, desired[0])

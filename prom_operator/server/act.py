@@ -36,6 +36,7 @@ from prom_operator.server.rollout.act import confirm_restart
 from prom_operator.server.selection.bindings import Binding, BindingState, binding_state, with_binding
 from prom_operator.server.selection.observe_references import ObjectId, ReferenceCache, ReferencedData
 from prom_operator.server.selection.selectors import SELECTABLE_KINDS
+from prom_operator.server.status import has_no_effect
 from prom_operator.server.volumes.act import act_on_move
 
 _RESOURCES = {kind.resource.kind: kind.resource for kind in SELECTABLE_KINDS}
@@ -188,7 +189,7 @@ async def write_binding(
         _cache_binding(key, ref, state, cache)
     else:
         remembered.pop(ref, None)
-    if state is not None and not state.accepted:
+    if state is not None and (not state.accepted or has_no_effect(state)):
         await _record_event(key, resource, live, state, client, now)
 
 
@@ -203,7 +204,8 @@ def _cache_binding(key: Key, ref: ResourceRef, state: BindingState | None, cache
 async def _record_event(
     key: Key, resource: Resource, live: BoundResource, state: BindingState, client: Client, now: float
 ) -> None:
-    message = f"Skipped by {names.SELECTING_RESOURCES[key.kind].kind} {key.namespace}/{key.name}: {state.message}"
+    server = f"{names.SELECTING_RESOURCES[key.kind].kind} {key.namespace}/{key.name}"
+    message = f"{'No effect on' if state.accepted else 'Skipped by'} {server}: {state.message}"
     event = event_manifest(names.OPERATOR, resource, live.metadata, "Warning", state.reason, "Configure", message, now)
     try:
         await client.create(event)

@@ -34,7 +34,7 @@ class CreateConfiguration(InertCall, frozen=True):
 
 
 class WriteBindingStatus(InertCall, frozen=True):
-    """Write to the status of monitors and rules whether they are skipped, and why."""
+    """Write to the status of monitors and rules whether they are skipped or without effect, and why."""
 
     printed_name: ClassVar[str] = "TellVerdicts"
 

@@ -22,6 +22,7 @@ from common.sdk import (
     OperationType,
     Version,
 )
+from common.sdk.control import Diagnosis
 from common.sdk.kube import QuantityError, to_bytes
 from common.sdk.operations import Imbalance, hibernation_operation, resume_operation
 from common.sdk.resources import prom_keys
@@ -128,6 +129,8 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     """The paths of the fields of `spec` that are set but have no effect."""
     reloads: tuple[PodReload, ...] | None = None
     """The last reload of each pod that has been ready; None if pods are not checked, as under `plan`."""
+    effects: Mapping[ResourceRef, Diagnosis | None] = {}
+    """Why a selected object has no effect, or None if it has one. An object that is absent has not been checked."""
     writes: tuple[PodWrites, ...] | None = None
     """The writes of each ready pod; None if pods are not checked."""
     comparisons: Mapping[str, Comparison] | None = None

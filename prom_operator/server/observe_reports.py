@@ -12,6 +12,7 @@ from common.sdk.control import json_in_effect
 from common.sdk.rehearsal import is_rehearsal_copy
 from prom_operator.api.ignored import ignored_fields
 from prom_operator.server.budgets.observe import observe_budgets
+from prom_operator.server.effects.observe import EffectChecks
 from prom_operator.server.full_disks.observation import ROOM_APPLICATION
 from prom_operator.server.full_disks.observe import WriteChecks
 from prom_operator.server.observation import Workload
@@ -24,9 +25,10 @@ SPEC_CACHE_SIZE = 1024
 
 
 def with_reports(observe: Observe) -> Observe:
-    """Extend `observe` with the ignored fields of the spec in effect, and the reloads and writes of the pods."""
+    """Extend `observe` with the ignored fields of the spec in effect, and what the background checks have found."""
     checks = ReloadChecks()
     writes = WriteChecks()
+    effects = EffectChecks()
 
     async def observe_all(key: Key, resource: CustomResource, world: World) -> Workload:
         if not is_rehearsal_copy(resource.metadata):
@@ -43,6 +45,7 @@ def with_reports(observe: Observe) -> Observe:
             ignored_fields=(*(path for path in always if path not in explained), *observed.ignored_fields),
             budgets=observe_budgets(observed, world),
             reloads=checks.observe(key, world, tls=tls),
+            effects=effects.observe(observed, world),
             writes=pod_writes,
             out_of_space=out_of_space,
             room_jobs=observe_jobs(key, world, ROOM_APPLICATION, with_pods=measured),

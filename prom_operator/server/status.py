@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import islice
 
 from common.sdk import Condition, CustomResource, JsonDict, Kind, SpecFinding, Step
-from common.sdk.control import RECONCILE_FAILED, failing_condition
+from common.sdk.control import RECONCILE_FAILED, Diagnosis, failing_condition
 from common.sdk.volumes import terminating_pvcs_condition
 from prom_operator.config.errors import ResourceRef, Selected, Skipped
 from prom_operator.config.packing import NEARLY_TOO_LARGE
@@ -114,23 +114,33 @@ def config_warnings(found: Sequence[SpecFinding]) -> Iterator[Condition]:
 
 
 def update_bindings(
-    reported: Mapping[ResourceRef, BindingState],
-    skipped: Iterable[Skipped],
-    selected: Iterable[ResourceRef],
-    decoded: Iterable[Selected] = (),
+    observed: Workload, reported: Mapping[ResourceRef, BindingState], skipped: Iterable[Skipped]
 ) -> Iterator[Step]:
-    """Report skipped resources and ignored fields in their own status: their authors may not see the server."""
-    problem = {
-        item.ref: BindingState(
-            True, conditions.NOT_ACTED_ON, conditions.ignored_message(", ".join(item.ignored_fields))
-        )
-        for item in decoded
-        if item.ignored_fields
-    }
+    """Report in a resource's own status that it is skipped or has no effect: its author may not see the server."""
+    selected = observed.selected
+    states = ((item.ref, _binding_state(item, observed.effects, reported.get(item.ref))) for item in selected)
+    problem = {ref: state for ref, state in states if state is not None}
     problem |= {item.ref: BindingState(False, item.code, item.message) for item in skipped}
-    changes = binding_changes(reported, problem, selected)
+    changes = binding_changes(reported, problem, (item.ref for item in selected))
     if updates := tuple(islice(changes, MAX_BINDING_UPDATES)):
         yield Step(WriteBindingStatus(updates), "Updating the status of monitors and rules", quiet=True)
+
+
+def _binding_state(
+    item: Selected, effects: Mapping[ResourceRef, Diagnosis | None], reported: BindingState | None
+) -> BindingState | None:
+    """A reported cause stays until the next check, so that a restart of the operator does not clear it."""
+    ignored = conditions.ignored_message(", ".join(item.ignored_fields)) if item.ignored_fields else ""
+    if (cause := effects.get(item.ref)) is not None:
+        return BindingState(True, cause.reason, conditions.shortened(f"{cause.text} {ignored}".strip()))
+    if item.ref not in effects and reported is not None and has_no_effect(reported):
+        return reported
+    return BindingState(True, conditions.NOT_ACTED_ON, ignored) if ignored else None
+
+
+def has_no_effect(state: BindingState) -> bool:
+    """Whether a binding says that an accepted resource has no effect."""
+    return state.accepted and state.reason not in ("", conditions.NOT_ACTED_ON)
 
 
 def selection_counts(

@@ -82,7 +82,7 @@ def apply(observed: Observation) -> Plan:
     web_files = [web_secret(observed, rendered.web_config)] if rendered.web_config.content else []
     reconciled = Condition("Reconciled", "True", "Applied", f"{sum(map(len, rendered.rules))} rule files")
     report = Plan(
-        steps=tuple(update_bindings(observed.bindings, rendered.skipped, selected, observed.selected)),
+        steps=tuple(update_bindings(observed, observed.bindings, rendered.skipped)),
         conditions=(reconciled, config_complete(rendered.skipped, "rule")),
         metrics=selection_counts([PROMETHEUS_RULE_KIND], selected, rendered.skipped),
     )

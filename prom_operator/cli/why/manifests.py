@@ -22,9 +22,9 @@ from prom_operator.config.errors import ResourceRef
 from prom_operator.config.rule_files.generate import SelectedRule
 from prom_operator.diagnosis.discovery import check_discovery, discovery_context, search_of
 from prom_operator.diagnosis.inventory import Inventory, Listed, Pod, Unknown, converted
-from prom_operator.diagnosis.jobs import MonitorSpec, jobs_of
 from prom_operator.diagnosis.pools import without_endpoints
 from prom_operator.diagnosis.rules.enforcement import diagnose_enforcement, enforced_label_of
+from prom_operator.diagnosis.scrape_job import MonitorSpec, jobs_of
 from prom_operator.diagnosis.selection import SELECTING_KINDS, diagnose_selection
 from prom_operator.server.names import ALL_SERVERS
 from prom_operator.server.selection.selectors import Labels, matches

@@ -20,7 +20,6 @@ from prom_operator.cli.discovery import ROLES
 from prom_operator.cli.why.inspection import Inspection, Server
 from prom_operator.config.errors import ResourceRef
 from prom_operator.diagnosis.discovery import Search, check_discovery, discovery_context, search_of
-from prom_operator.diagnosis.jobs import Job, jobs_of
 from prom_operator.diagnosis.pools import (
     DROPPED,
     NOT_DISCOVERED,
@@ -36,6 +35,7 @@ from prom_operator.diagnosis.pools import (
     with_label_values,
     without_endpoints,
 )
+from prom_operator.diagnosis.scrape_job import Job, jobs_of
 from prom_operator.diagnosis.scrapes import ALL_SAMPLES_DROPPED, Target, check_scrapes
 
 

@@ -22,7 +22,7 @@ from prom_operator.config.errors import ResourceRef
 from prom_operator.config.prometheus.kubernetes_sd import requested_namespaces
 from prom_operator.diagnosis.discovery import discovery_context
 from prom_operator.diagnosis.inventory import Pod, Service, Unknown
-from prom_operator.diagnosis.jobs import jobs_of
+from prom_operator.diagnosis.scrape_job import jobs_of
 from prom_operator.diagnosis.scrapes import SCRAPE, Target, check_scrapes
 from prom_operator.diagnosis.services import check_service
 from prom_operator.diagnosis.unmonitored import MONITORS, unmonitored, without_own_target

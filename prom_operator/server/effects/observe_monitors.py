@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
-from typing import Any, cast
+from typing import Any
 from urllib.parse import urlencode
 
 from common.sdk import World
@@ -17,7 +17,6 @@ from prom_operator.config.prometheus.fragment import Monitor
 from prom_operator.config.prometheus.kubernetes_sd import selector_text
 from prom_operator.diagnosis.discovery import discovery_context, search_of
 from prom_operator.diagnosis.inventory import Listed, Unknown
-from prom_operator.diagnosis.jobs import MonitorSpec, jobs_of
 from prom_operator.diagnosis.pools import (
     POOL_METRICS,
     TARGETS,
@@ -26,6 +25,7 @@ from prom_operator.diagnosis.pools import (
     parse_pools,
     without_endpoints,
 )
+from prom_operator.diagnosis.scrape_job import MonitorSpec, jobs_of
 from prom_operator.server.observation import Workload
 from prom_operator.server.observe_api import MAX_RESPONSE_BYTES, TIMEOUT_SECONDS, PodApi
 from prom_operator.server.reloads.observe_reloader import read_metrics
@@ -57,7 +57,7 @@ class MonitorEffects:
         verdicts: dict[ResourceRef, Diagnosis | None] = {}
         earlier, self._empty_polls = self._empty_polls, {}
         for monitor in monitors:
-            spec = cast("MonitorSpec", monitor.spec)
+            spec: Any = monitor.spec
             jobs = jobs_of(monitor.ref, spec)
             if any(job.name in pools and pools[job.name].active for job in jobs):
                 verdicts[monitor.ref] = None

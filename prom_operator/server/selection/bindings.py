@@ -1,6 +1,6 @@
 """The `status.bindings` of monitors and rules, in prometheus-operator's format.
 
-Only resources that were ever skipped or had an ignored field get a binding, which saves thousands of writes.
+Only resources that were ever skipped, without effect or partly ignored get a binding, which saves thousands of writes.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from prom_operator.server.names import SELECTING_RESOURCES
 
 
 class BindingState(NamedTuple):
-    """Whether a server accepts a resource, and why it skips the resource or some of its fields."""
+    """Whether a server accepts a resource, and why all or a part of it has no effect."""
 
     accepted: bool
     reason: str = ""

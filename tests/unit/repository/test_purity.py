@@ -14,6 +14,8 @@ ALLOWED = {
     ("common.replicated.application", "pathlib"),  # only as a type
     ("prom_operator.config.strict.decode", "importlib.resources"),  # and the lists of fields
     ("common.manifests.parse", "codecs"),  # uses only the byte order marks
+    ("common.limits.metrics", "prometheus_client.parser"),  # these two parse text in memory
+    ("common.limits.metrics", "prometheus_client.samples"),
     ("prom_operator.config.errors", "traceback"),  # names the source line of an unexpected error
     ("prom_operator.config.errors", "pathlib"),
     ("prom_operator.config.alertmanager.mounts", "pathlib"),  # these two use only PurePosixPath

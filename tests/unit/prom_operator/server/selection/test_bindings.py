@@ -104,3 +104,9 @@ def test_bindings_of_other_servers_are_kept() -> None:
     assert result[0] == other
     assert result[1]["conditions"][0]["message"] == "m"
     assert with_binding(key, None, result, 3, "now") == [other]
+
+
+def test_cause_stays_until_the_monitor_is_checked_again() -> None:
+    cluster = Cluster(prometheus(**EVERYTHING))
+    put_with_binding(cluster, pod_monitor("m"), BindingState(True, "PortNotFound", "x"))
+    assert binding_updates(cluster) == {}

@@ -88,6 +88,7 @@ lazy from common.control.verdict import rejection_finding as rejection_finding
 
 # isort: split
 # Supporting types
+lazy from common.control.diagnosis import Result as Result
 lazy from common.control.metrics import ClusterMetrics as ClusterMetrics
 lazy from common.control.reconcile.references import References as References
 lazy from common.control.spec.accepted_spec import Rejection as Rejection

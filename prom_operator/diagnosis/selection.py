@@ -8,16 +8,16 @@ from typing import Protocol
 
 from common.sdk import CustomResource, Resource
 from common.sdk.control import Diagnosis, Link
+from common.sdk.kube import NAMESPACE_NAME_LABEL
 from prom_operator.api.alertmanager import AlertmanagerSpec
 from prom_operator.api.shared import LabelSelector
 from prom_operator.config.errors import ResourceRef
 from prom_operator.config.prometheus.kubernetes_sd import selector_text
 from prom_operator.server.observation import ServerSpec
-from prom_operator.server.selection.selectors import Labels, matches, selectors_for
+from prom_operator.server.selection.selectors import Labels, matches, matches_namespace, selectors_for
 
 SELECTION = Link("Selection")
 NOT_SELECTED = "NotSelected"
-NAMESPACE_NAME = "kubernetes.io/metadata.name"
 SELECTING_KINDS = {
     "ServiceMonitor": ("Prometheus", "PrometheusAgent"),
     "PodMonitor": ("Prometheus", "PrometheusAgent"),
@@ -106,14 +106,14 @@ def namespace_gaps(found: CustomResource, server: Selecting, labels: Labels | No
     if selector is None:
         if namespace == server.ref.namespace:
             return
-    elif labels is None and _keys(selector) - {NAMESPACE_NAME}:
-        yield SELECTION.not_checked(f"The labels of Namespace {namespace} are unknown, and {server.ref} tests them")
-        return
     else:
-        known = {**(labels or {}), NAMESPACE_NAME: namespace}
-        if matches(selector, known):
+        known = None if labels is None else {**labels, NAMESPACE_NAME_LABEL: namespace}
+        is_selected = matches_namespace(selector, namespace, known)
+        if is_selected is None:
+            yield SELECTION.not_checked(f"The labels of Namespace {namespace} are unknown, and {server.ref} tests them")
+        if is_selected is not False:
             return
-        if edits := label_edits(selector, known):
+        if known is not None and (edits := label_edits(selector, known)):
             remedy = f"Run `kubectl label namespace {namespace} {' '.join(edits)}`."
     message = f"{server.ref} selects no {resource.kind} in namespace {namespace}"
     yield SELECTION.failed("NamespaceNotSelected", message, remedy, "metadata.namespace")
@@ -141,10 +141,6 @@ def unmet_part(selector: LabelSelector, labels: Labels) -> LabelSelector:
             item for item in selector.match_expressions if not matches(LabelSelector(match_expressions=(item,)), labels)
         ),
     )
-
-
-def _keys(selector: LabelSelector) -> set[str]:
-    return {*selector.match_labels, *(item.key for item in selector.match_expressions)}
 
 
 def _selector_prefix(resource: Resource) -> str:

@@ -7,12 +7,12 @@ from collections.abc import Iterator
 from common.sdk import CustomResource
 from common.sdk.cli import Cluster, value
 from common.sdk.doctor import Finding
-from common.sdk.kube import NAMESPACE
+from common.sdk.kube import NAMESPACE, NAMESPACE_NAME_LABEL
 from prom_operator.cli.monitoring.needs import Need, endpoints_of
 from prom_operator.cli.monitoring.server import MONITORING, Server
 from prom_operator.config.prometheus import kubernetes_sd
 from prom_operator.config.prometheus.job import honor_settings
-from prom_operator.diagnosis.selection import NAMESPACE_NAME, label_gaps, namespace_gaps
+from prom_operator.diagnosis.selection import label_gaps, namespace_gaps
 
 
 def gaps(server: Server, cluster: Cluster, need: Need, found: CustomResource) -> Iterator[Finding]:
@@ -41,7 +41,9 @@ def _selection_gaps(server: Server, cluster: Cluster, need: Need, found: CustomR
         yield MONITORING.warning(gap.message, with_helm)
     gaps = list(namespace_gaps(found, server, None))
     if not all(gap.is_problem for gap in gaps):
-        listed = server.survey.by_namespace(NAMESPACE, None, f"{NAMESPACE_NAME}={found.metadata.namespace}").get("", ())
+        listed = server.survey.by_namespace(NAMESPACE, None, f"{NAMESPACE_NAME_LABEL}={found.metadata.namespace}").get(
+            "", ()
+        )
         gaps = list(namespace_gaps(found, server, value(next(iter(listed), None), dict, "metadata", "labels")))
     yield from (MONITORING.warning(gap.message, gap.remedy) for gap in gaps)
 

@@ -113,6 +113,7 @@ rules:
       - probes/status
       - scrapeconfigs/status
       - prometheusrules/status
+      - alertmanagerconfigs/status
     verbs: [patch]
   - apiGroups: [data.triad.dev]
     resources: [prometheussnapshots, prometheusrestores]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from functools import cached_property
 
 from msgspec import Raw
@@ -12,10 +13,11 @@ from prom_operator.api.shared import SecretKey
 from prom_operator.config.alertmanager.context import AlertmanagerContext
 from prom_operator.config.alertmanager.fragment import SelectedConfig
 from prom_operator.config.alertmanager.mounts import Mount
-from prom_operator.config.errors import ConfigError, Selected
+from prom_operator.config.errors import ConfigError, ResourceRef, Selected
 from prom_operator.config.references import references_in, reloader_variables
 from prom_operator.server.names import ALERTMANAGER, ServerNames
 from prom_operator.server.observation import Workload
+from prom_operator.server.selection.bindings import BindingState
 
 CONFIG_KEY = "alertmanager.yaml"
 
@@ -32,6 +34,8 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
     base: SelectedConfig | ConfigError | None = None
     """The AlertmanagerConfig that spec.alertmanagerConfiguration names; None if it names none, or an offline plan
     does not have it."""
+    bindings: Mapping[ResourceRef, BindingState] = {}
+    """The bindings that this Alertmanager has reported on AlertmanagerConfigs."""
     mounted: str = ""
     """The UID and resourceVersion of the user's configuration Secret, which the pods mount for its templates."""
     generated: bytes | Raw = b"{}"

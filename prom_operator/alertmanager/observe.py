@@ -23,7 +23,7 @@ from prom_operator.server.defaults.settings import alertmanager_defaults
 from prom_operator.server.names import ALERTMANAGER
 from prom_operator.server.observe import observe_workload, resolve_references, secret_data
 from prom_operator.server.observe_views import AlertmanagerConfigView, SelectableView, find_referenced
-from prom_operator.server.selection.observe import Selection
+from prom_operator.server.selection.observe import Selection, reported_bindings
 from prom_operator.server.selection.observe_references import ReferenceCache
 from prom_operator.settings import settings_of
 
@@ -45,6 +45,7 @@ async def observe(
         am_configs=am_configs,
         unreadable=tuple(selection.unreadable),
         base=base,
+        bindings=reported_bindings(key, world, cache, [V1ALPHA1]),
         mounted=_secret_revision(key, spec, world),
         generated=secret_data(key.namespace, ALERTMANAGER.config_secret(key.name), world),
     )

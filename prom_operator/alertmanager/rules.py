@@ -7,7 +7,7 @@ from functools import partial
 
 from msgspec.structs import replace
 
-from common.sdk import STATEFUL_SET, Apply, Condition, Delete, Manifest, Plan, Refused, SpecFinding
+from common.sdk import STATEFUL_SET, Apply, Condition, Delete, Manifest, Plan, Refused, SpecFinding, Step
 from common.sdk.engine import Outcome
 from common.sdk.workload import NOT_READ
 from prom_operator.alertmanager.files import (
@@ -20,12 +20,13 @@ from prom_operator.alertmanager.observation import Observation
 from prom_operator.alertmanager.pod import stateful_set
 from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.config.alertmanager.file_access import GENERATED_KEY
+from prom_operator.diagnosis.routes.notifications import NOTIFICATIONS_FAIL
 from prom_operator.server.names import ALERTMANAGER
 from prom_operator.server.operations.admission import CONFIGURATION_WAITS
 from prom_operator.server.rollout.corrections import uncorrected_spec
 from prom_operator.server.rollout.rules import has_desired_template, has_desired_volume
 from prom_operator.server.rules import apply_unsharded
-from prom_operator.server.status import config_complete, config_warnings, selection_counts
+from prom_operator.server.status import config_complete, config_warnings, selection_counts, update_bindings
 from prom_operator.server.workload.web import probe_files
 
 CONFIGURED = "Configured"
@@ -104,7 +105,7 @@ def apply(observed: Observation) -> Plan:
         observed,
         stateful_set(observed, rendered),
         partial(_uncorrected_stateful_sets, observed, rendered),
-        Plan(conditions=conditions, metrics=counts),
+        Plan(tuple(_update_bindings(observed, rendered)), conditions=conditions, metrics=counts),
         files=list(file_secrets(observed, rendered)),
         web_files=list(web_secrets(observed, rendered, probe_files(observed.spec, rendered.web_config.scheme))),
         other_inputs=[*web_secrets(observed, rendered, {}), *_copied_secret_revision(observed)],
@@ -114,6 +115,14 @@ def apply(observed: Observation) -> Plan:
     if (error := rendered.templates.error) is not None and _replaces_pods(observed, plan):
         raise Refused(error.code, f"{error.message}. The pods are not replaced, because they would not start")
     return plan
+
+
+def _update_bindings(observed: Observation, rendered: AlertmanagerFiles) -> Iterator[Step]:
+    """A problem of a spec is reported first, and ends with its edit. Failing notifications end only with a poll."""
+    edited = {ref: None for ref, state in observed.bindings.items() if state.reason != NOTIFICATIONS_FAIL}
+    proven = {ref: problems[0] for ref, problems in rendered.ineffective.items()}
+    effects = {**edited, **observed.effects, **proven}
+    return update_bindings(replace(observed, effects=effects), observed.bindings, rendered.skipped)
 
 
 def _replaces_pods(observed: Observation, plan: Plan) -> bool:

@@ -27,6 +27,7 @@ from common.sdk import (
 from common.sdk.control import Tolerated, event_manifest
 from common.sdk.kube import HIBERNATED_REPLICAS, Forbidden, Invalid, NotFound, annotate_pod
 from prom_operator.api import v1_restore
+from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.config.errors import ResourceRef
 from prom_operator.config.references import Reference
 from prom_operator.server import calls, names
@@ -39,7 +40,7 @@ from prom_operator.server.selection.selectors import SELECTABLE_KINDS
 from prom_operator.server.status import has_no_effect
 from prom_operator.server.volumes.act import act_on_move
 
-_RESOURCES = {kind.resource.kind: kind.resource for kind in SELECTABLE_KINDS}
+_RESOURCES = {kind.resource.kind: kind.resource for kind in (*SELECTABLE_KINDS, V1ALPHA1)}
 
 
 async def act(call: Call, key: Key, world: World, client: Client, cache: ReferenceCache) -> None:

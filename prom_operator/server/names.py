@@ -168,5 +168,5 @@ RULER = ServerNames(
 )
 BY_KIND = {names.kind.key: names for names in (SERVER, AGENT)}
 ALL_SERVERS = {names.kind.key: names for names in (SERVER, AGENT, ALERTMANAGER, RULER)}
-SELECTING_RESOURCES = {names.kind.key: names.resource for names in (SERVER, AGENT, RULER)}
-"""The resource types that select monitors or rules, by kind key."""
+SELECTING_RESOURCES = {key: names.resource for key, names in ALL_SERVERS.items()}
+"""The resource types that select monitors, rules or AlertmanagerConfigs, by kind key."""

@@ -16,7 +16,6 @@ from prom_operator.cli.why import monitors, rules
 from prom_operator.cli.why.inspection import Inspection, Server
 from prom_operator.cli.why.routes import diagnose_route
 from prom_operator.diagnosis.selection import SELECTING_KINDS, SELECTION, diagnose_selection
-from prom_operator.server.names import SELECTING_RESOURCES
 from prom_operator.server.selection.bindings import binding_state, decode_bindings
 from prom_operator.server.selection.selectors import MONITOR_KINDS, SELECTABLE_KINDS
 
@@ -75,7 +74,7 @@ def select(inspection: Inspection, found: CustomResource) -> tuple[list[Server],
 def _skipped(found: CustomResource, server: Server) -> Diagnosis | None:
     key = Key(server.cluster.kind.key, server.ref.namespace, server.ref.name)
     bindings = decode_bindings(msgspec.json.encode(found.status))
-    state = binding_state(key, bindings) if key.kind in SELECTING_RESOURCES else None
+    state = binding_state(key, bindings)
     if state is None or state.accepted:
         return None
     message = f"The operator skips it for {server.ref}: {state.message}"

@@ -87,7 +87,8 @@ def binding_changes(
     for ref, state in problem.items():
         if reported.get(ref) != state:
             yield ref, state
-    existing = set(selected) if reported else set()
+    # A resource that cannot be decoded is only in `problem`.
+    existing = {*selected, *problem} if reported else set()
     for ref, state in reported.items():
         if ref not in existing:
             yield ref, None

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from common.sdk import Key, Resource, World
+from common.sdk import Key, Kind, Resource, World
 from common.sdk.kube import NAMESPACE
 from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.config.errors import ConfigError, ResourceRef
@@ -79,10 +79,12 @@ class Selection:
         return tuple(found)
 
 
-def reported_bindings(key: Key, world: World, cache: ReferenceCache) -> dict[ResourceRef, BindingState]:
+def reported_bindings(
+    key: Key, world: World, cache: ReferenceCache, kinds: Iterable[Kind] = SELECTABLE_KINDS
+) -> dict[ResourceRef, BindingState]:
     """Return the bindings that a server has reported, from the statuses and from the cache."""
     result = dict(cache.bindings.get(key, {}))
-    for kind in SELECTABLE_KINDS:
+    for kind in kinds:
         for item in world.store(kind.resource).all():
             if item.bindings and (state := binding_state(key, item.bindings)) is not None:
                 result[item.ref] = state

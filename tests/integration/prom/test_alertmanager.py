@@ -34,6 +34,12 @@ class Alerting:
         """Create an AlertmanagerConfig and return the API server's response."""
         return self._create(version, "AlertmanagerConfig", name, spec)
 
+    def read_team(self, name: str) -> Any:
+        """Return an AlertmanagerConfig."""
+        return self._custom.get_namespaced_custom_object(
+            GROUP, "v1alpha1", self.space.name, "alertmanagerconfigs", name
+        )
+
     def _create(self, version: str, kind: str, name: str, spec: Any) -> Any:
         body = {"apiVersion": f"{GROUP}/{version}", "kind": kind, "metadata": {"name": name}, "spec": spec}
         plural = f"{kind.lower()}s"
@@ -67,6 +73,16 @@ def test_configs_of_both_api_versions_are_merged_with_their_credentials(alerting
     space.core.create_namespaced_secret(space.name, {"metadata": {"name": "s"}, "stringData": {"u": "me"}})
     eventually(lambda: alerting.configuration().count("username: me") == 2, alerting.configuration)
     assert f"name: {space.name}/two/n" in alerting.configuration()
+
+
+def test_route_without_effect_is_reported_on_its_own_resource(alerting: Alerting) -> None:
+    alerting.create()
+    route = {"receiver": "us", "matchers": [{"name": "namespace", "value": "elsewhere"}]}
+    alerting.team("lost", {"route": route, "receivers": [{"name": "us"}]})
+    (event,) = eventually(lambda: alerting.space.events("lost"))
+    assert event.startswith("Warning RouteNeverMatches: ")
+    (binding,) = alerting.read_team("lost")["status"]["bindings"]
+    assert (binding["resource"], binding["conditions"][0]["reason"]) == ("alertmanagers", "RouteNeverMatches")
 
 
 def test_base_configuration_is_updated_unless_it_is_invalid(alerting: Alerting) -> None:

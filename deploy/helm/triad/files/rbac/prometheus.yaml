@@ -51,6 +51,7 @@ namespaced:
       - probes/status
       - scrapeconfigs/status
       - prometheusrules/status
+      - alertmanagerconfigs/status
     verbs: [patch]
   - apiGroups: [data.triad.dev]
     resources: [prometheussnapshots, prometheusrestores]

@@ -54,27 +54,32 @@ _CAUSES = (
 )
 
 
-def diagnose_evaluation(rules: Iterable[Located], server: ResourceRef) -> Iterator[Diagnosis]:
-    """Yield a diagnosis for each rule whose last evaluation failed. A rule may be given once for each pod."""
+def diagnose_evaluation(rules: Iterable[Located], server: ResourceRef, *, quotes: bool = True) -> Iterator[Diagnosis]:
+    """Yield a diagnosis for each rule whose last evaluation failed. A rule may be given once for each pod.
+
+    Without `quotes`, it has no label values and no text of the server, for a reader who may not query that server.
+    """
     reported: set[str] = set()
     for path, rule in rules:
         if rule.health == "err" and path not in reported:
             reported.add(path)
-            cause, remedy = _explain(rule.last_error)
+            cause, remedy = _explain(rule.last_error, quotes=quotes)
             yield EVALUATION.failed(RULE_FAILS, f"{server} fails to evaluate {rule}: {cause}", remedy, f"{path}.expr")
 
 
-def _explain(error: str) -> tuple[str, str]:
-    if (duplicates := _explain_duplicates(error)) is not None:
+def _explain(error: str, *, quotes: bool) -> tuple[str, str]:
+    if (duplicates := _explain_duplicates(error, quotes=quotes)) is not None:
         return duplicates
     for text, cause, remedy in _CAUSES:
         if text in error:
             return cause, remedy
+    if not quotes:
+        return "the error has no known cause", "Run `triad why` for the PrometheusRule to read it."
     # The error of a remote read or a Thanos query has its URL, which can hold credentials.
     return _URL.sub(r"\1\2", error[: MAX_ERROR_CHARS * 10])[:MAX_ERROR_CHARS], "Run the expression as a query."
 
 
-def _explain_duplicates(error: str) -> tuple[str, str] | None:
+def _explain_duplicates(error: str, *, quotes: bool) -> tuple[str, str] | None:
     """Name the labels in which the two series of a many-to-many error differ."""
     found = _DUPLICATES.search(error)
     pair = vector_selectors(f"{found[2]} + {found[3]}") if found else []
@@ -87,8 +92,10 @@ def _explain_duplicates(error: str) -> tuple[str, str] | None:
     values = sorted(quoted(series.get(labels[0], "")) for series in (first, second))
     cause = (
         f"the {found[1]} side of an operator has two {pair[0].metric or 'matching'} series where it needs one; "
-        f"they differ in {', '.join(labels)} ({labels[0]} is {' and '.join(values)})"
+        f"they differ in {', '.join(labels)}"
     )
+    if quotes:
+        cause += f" ({labels[0]} is {' and '.join(values)})"
     if _SCRAPE_LABELS.issuperset(labels) and "instance" in first:
         return cause, "The same target is scraped twice. Delete the extra Service or monitor."
     return cause, f"Aggregate that side with `max without ({', '.join(labels)}) (...)`, or select one of them."

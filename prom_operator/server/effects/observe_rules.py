@@ -22,8 +22,8 @@ class RuleEffects:
     """A rule is reported from its second failing poll, since a replaced pod briefly leaves duplicate series."""
 
     def __init__(self) -> None:
-        self._failing: dict[ResourceRef, tuple[PrometheusRuleSpec, Diagnosis]] = {}
-        """The spec and the first failure of each PrometheusRule that failed in the last poll."""
+        self._failing: dict[ResourceRef, PrometheusRuleSpec] = {}
+        """The spec of each PrometheusRule that failed in the last poll."""
 
     async def poll(
         self, observed: Workload, shards: Sequence[PodApi], world: World
@@ -44,12 +44,9 @@ class RuleEffects:
                 verdicts[source.ref] = None
             if "err" not in health or (failure := _first_failure(source, pods, server, spec)) is None:
                 continue
-            earlier_spec, first = earlier.get(source.ref, (None, failure))
-            if earlier_spec == source.spec:
-                # An error quotes arbitrary series, so each poll could otherwise rewrite the status.
-                failure = first if (first.field, first.remedy) == (failure.field, failure.remedy) else failure
+            if earlier.get(source.ref) == source.spec:
                 verdicts[source.ref] = failure
-            self._failing[source.ref] = (source.spec, failure)
+            self._failing[source.ref] = source.spec
         return verdicts
 
 
@@ -58,4 +55,4 @@ def _first_failure(
 ) -> Diagnosis | None:
     label = enforced_label_of(source, spec)
     rules = (located for pod in pods for located in located_rules(source, pod, label))
-    return next(diagnose_evaluation(rules, server), None)
+    return next(diagnose_evaluation(rules, server, quotes=False), None)

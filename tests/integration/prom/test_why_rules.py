@@ -2,11 +2,13 @@
 
 import asyncio
 import copy
+import re
 from types import SimpleNamespace
 from typing import NamedTuple
 from urllib.parse import urlsplit
 
 import pytest
+from msgspec.structs import replace
 
 from common.resources.decode import decode
 from prom_operator.api.v1 import KIND
@@ -238,7 +240,7 @@ def test_rules_share_their_requests(server):
     assert len([target for target in once if not target.startswith("/api/v1/query?")]) == 3
 
 
-def test_the_operator_reports_what_why_does_from_the_second_failing_poll(server):
+def test_the_operator_reports_the_cause_without_label_values_from_the_second_failing_poll(server):
     resource = decode(KIND, server.stored)
     not_loaded = prometheus_rule("new", {"record": "new", "expr": "up"})
     sources = [selected(stored) for stored in (*ALL, not_loaded)]
@@ -248,7 +250,11 @@ def test_the_operator_reports_what_why_does_from_the_second_failing_poll(server)
     first, second = (asyncio.run(effects.poll(observed, pods, None)) for _ in range(2))
     failing = {selected(found.stored).ref: found.stored for found in CASES if found.reason == FAILS}
     assert first == {selected(stored).ref: None for stored in ALL if stored not in failing.values()}
-    assert second == first | {ref: problems(server.why(stored))[0] for ref, stored in failing.items()}
+    assert second.keys() == first.keys() | failing.keys()
+    for ref, stored in failing.items():
+        shown = problems(server.why(stored))[0]
+        assert second[ref] == replace(shown, message=re.sub(r' \(\w+ is ".*"\)$', "", shown.message))
+    assert [cause.message for cause in second.values() if cause and '"' in cause.message] == []
 
 
 JOINED = prometheus_rule("joined", {"record": "pod:memory", "expr": "container_memory_rss * on (pod) kube_pod_info"})

@@ -31,3 +31,9 @@ def test_an_unknown_error_is_shortened():
 def test_duplicates_that_cannot_be_read_get_the_general_cause():
     error = "on the right hand-side of the operation: [{a b}, {c}];many-to-many matching not allowed"
     assert "max by" in diagnose(error)[0].remedy
+
+
+def test_the_status_of_a_rule_quotes_nothing_of_the_server():
+    rules = [(PATH, LoadedRule("a", health="err", last_error='unexpected {customer="acme"}'))]
+    (diagnosis,) = diagnose_evaluation(rules, SERVER, quotes=False)
+    assert "acme" not in diagnosis.text

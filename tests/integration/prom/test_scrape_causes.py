@@ -18,7 +18,7 @@ from tests.support.waiting import eventually
 
 REPORTED_WITHIN = 150  # seconds; the operator needs two polls that find the job
 
-pytestmark = pytest.mark.timeout(400)
+pytestmark = [pytest.mark.compiled, pytest.mark.timeout(400)]  # it starts a control plane of its own
 
 
 def cases_by_name(ports, elsewhere):

@@ -9,11 +9,12 @@ from collections.abc import Iterable
 
 import yaml
 
-from common.sdk import POD, SECRET, SERVICE, JsonDict, Resource
+from common.sdk import POD, SECRET, SERVICE, JsonDict
 from common.sdk.cli import Cluster
 from common.sdk.doctor import Permission, Survey, all_fields, inflate, permissions
 from common.sdk.kube import ENDPOINT_SLICE, ENDPOINTS, NAMESPACE, NODE
 from common.sdk.workload import as_mapping, as_mappings
+from prom_operator.diagnosis.inventory import Ingress
 from prom_operator.server.names import BY_KIND
 
 CONFIG_KEY = "prometheus.yaml.gz"
@@ -22,7 +23,7 @@ ROLES = {
     "service": (SERVICE,),
     "endpoints": (ENDPOINTS, SERVICE, POD),
     "endpointslice": (ENDPOINT_SLICE, SERVICE, POD),
-    "ingress": (Resource("networking.k8s.io", "v1", "Ingress", "ingresses"),),
+    "ingress": (Ingress.RESOURCE,),
     "node": (NODE,),
 }
 """What Prometheus lists and watches for each role of `kubernetes_sd_configs`."""

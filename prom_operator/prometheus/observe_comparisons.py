@@ -6,7 +6,6 @@ import asyncio
 from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import partial
-from urllib.parse import quote
 
 from msgspec.structs import replace
 
@@ -16,14 +15,11 @@ from prom_operator.prometheus.observation import Observation
 from prom_operator.server.comparison import observe_replicas
 from prom_operator.server.comparison.losses import Scope
 from prom_operator.server.comparison.observation import Comparison, Phase
-from prom_operator.server.full_disks.observation import metrics_port
 from prom_operator.server.observation import Workload
 from prom_operator.server.observe import Observe
-from prom_operator.server.observe_api import PodApi
-from prom_operator.server.reloads.observe_reloader import Listener
+from prom_operator.server.observe_api import pod_api
 from prom_operator.server.selection.selectors import is_config_unmanaged
 from prom_operator.server.workload.observation import ServerPod, Shard
-from prom_operator.server.workload.pod import route_prefix
 
 STOPPED_POLL_SECONDS = 30.0
 MATCHES_TO_RESUME = 2
@@ -91,9 +87,9 @@ async def _compare(
     """After a loss, keep comparing: its cause may be fixed without another rollout."""
     key = observed.key
     *others, updated = pods
-    apis = [_api(observed, pod) for pod in others]
+    apis = [pod_api(observed, pod.address) for pod in others]
     scope = _scope(observed, changes_version=any(pod.version != updated.version for pod in others))
-    compare = partial(observe_replicas.compare, updated.name, _api(observed, updated), apis, scope)
+    compare = partial(observe_replicas.compare, updated.name, pod_api(observed, updated.address), apis, scope)
 
     def report(result: Comparison) -> None:
         if result != run.result:
@@ -111,12 +107,6 @@ async def _compare(
         matches = matches + 1 if result.matches else 0
         if result.losses or matches == MATCHES_TO_RESUME:
             report(result)
-
-
-def _api(observed: Observation, pod: ServerPod) -> PodApi:
-    web = observed.spec.web
-    listener = Listener(metrics_port(observed.names), web is not None and web.tls_config is not None)
-    return PodApi(pod.address, listener, quote(route_prefix(observed.spec)))
 
 
 def _scope(observed: Observation, *, changes_version: bool) -> Scope:

@@ -19,6 +19,7 @@ from common.sdk.doctor import Account, Unreadable, denied_permissions, describe_
 from prom_operator.cli.discovery import ROLES
 from prom_operator.cli.why.inspection import Inspection, Server
 from prom_operator.config.errors import ResourceRef
+from prom_operator.config.prometheus.context import PrometheusContext
 from prom_operator.diagnosis.discovery import Search, check_discovery, discovery_context, search_of
 from prom_operator.diagnosis.pools import (
     DROPPED,
@@ -75,7 +76,7 @@ def follow_job(inspection: Inspection, job: Job, server: Server) -> Iterator[Dia
         if targets := active_targets(inspection, job, server):
             yield from check_scrapes(job, targets, emptied_targets(server))
         else:
-            yield from _without_targets(inspection, job, server, search)
+            yield from _without_targets(inspection, job, server, context, search)
     except Unreadable as error:
         links = [] if search is None else check_discovery(job, search, inspection.inventory)
         yield from links
@@ -114,10 +115,11 @@ def _pools(server: Server) -> dict[str, Pool]:
     return parse_pools(server.ask("/metrics", {"name[]": POOL_METRICS}))
 
 
-def _without_targets(inspection: Inspection, job: Job, server: Server, search: Search | None) -> list[Diagnosis]:
+def _without_targets(
+    inspection: Inspection, job: Job, server: Server, context: PrometheusContext, search: Search | None
+) -> list[Diagnosis]:
     if (pool := _pools(server).get(job.name)) is None:
         return [not_loaded(job, server.ref, server.cluster.argument)]
-    context = discovery_context(server.ref.namespace, server.spec)
     *links, cause = explain_empty_pool(job, pool, context, inspection.inventory)
     if cause.reason not in (NOT_DISCOVERED, DROPPED):
         return [*links, cause]

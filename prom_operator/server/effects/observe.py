@@ -9,7 +9,6 @@ import asyncio
 import logging
 from collections.abc import Callable, Mapping, Sequence
 from typing import Protocol
-from urllib.parse import quote
 
 from common.sdk import Key, World
 from common.sdk.control import Diagnosis
@@ -17,13 +16,11 @@ from prom_operator.config.errors import ResourceRef
 from prom_operator.server.effects.observe_monitors import MonitorEffects
 from prom_operator.server.effects.observe_notifications import NotificationEffects
 from prom_operator.server.effects.observe_rules import RuleEffects
-from prom_operator.server.full_disks.observation import metrics_port
 from prom_operator.server.names import AGENT, ALERTMANAGER, RULER, SERVER, SHARD, ServerNames
 from prom_operator.server.observation import Workload
 from prom_operator.server.observe import running_pods
-from prom_operator.server.observe_api import PodApi
-from prom_operator.server.reloads.observe_reloader import Listener, Unreachable
-from prom_operator.server.workload.pod import route_prefix
+from prom_operator.server.observe_api import PodApi, pod_api
+from prom_operator.server.reloads.observe_reloader import Unreachable
 
 log = logging.getLogger(__name__)
 
@@ -107,6 +104,4 @@ def _one_pod_per_shard(observed: Workload, world: World) -> list[PodApi]:
     shards = [str(number) for number in range(observed.shard_count)]
     if not addresses.keys() >= set(shards):
         return []
-    tls = observed.spec.web is not None and observed.spec.web.tls_config is not None
-    listener = Listener(metrics_port(observed.names), tls)
-    return [PodApi(addresses[shard], listener, quote(route_prefix(observed.spec))) for shard in shards]
+    return [pod_api(observed, addresses[shard]) for shard in shards]

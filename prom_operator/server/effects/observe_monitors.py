@@ -27,8 +27,7 @@ from prom_operator.diagnosis.pools import (
 )
 from prom_operator.diagnosis.scrape_job import MonitorSpec, jobs_of
 from prom_operator.server.observation import Workload
-from prom_operator.server.observe_api import MAX_RESPONSE_BYTES, TIMEOUT_SECONDS, PodApi
-from prom_operator.server.reloads.observe_reloader import read_metrics
+from prom_operator.server.observe_api import PodApi
 
 POLLS_BETWEEN_DIAGNOSES = 10
 """A monitor that stays empty costs a few lists each time."""
@@ -51,7 +50,7 @@ class MonitorEffects:
         monitors = [item for item in observed.selected if isinstance(item, Monitor)]
         if not monitors or world.lookup is None:
             return {}
-        pools = parse_pools([await _read_metrics(shard) for shard in shards])
+        pools = parse_pools([await shard.read(f"/metrics?{_FILTER}") for shard in shards])
         context = discovery_context(observed.meta.namespace, observed.spec)
         lists = _Lists(world.lookup)
         verdicts: dict[ResourceRef, Diagnosis | None] = {}
@@ -68,11 +67,6 @@ class MonitorEffects:
                 if count % POLLS_BETWEEN_DIAGNOSES == 2:
                     verdicts[monitor.ref] = await _diagnose(monitor.ref, spec, pools, context, lists)
         return verdicts
-
-
-async def _read_metrics(shard: PodApi) -> bytes:
-    path = f"{shard.route}/metrics?{_FILTER}"
-    return await read_metrics(shard.address, shard.listener, path, TIMEOUT_SECONDS, MAX_RESPONSE_BYTES)
 
 
 async def _diagnose(

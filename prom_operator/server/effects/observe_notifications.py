@@ -14,8 +14,8 @@ from prom_operator.diagnosis.routes.configuration import STATUS_PATH, Configurat
 from prom_operator.diagnosis.routes.failure_history import History, Series, advance
 from prom_operator.diagnosis.routes.notifications import FAILED_REQUESTS, REQUESTS, Counter, failing_now
 from prom_operator.server.observation import Workload
-from prom_operator.server.observe_api import MAX_RESPONSE_BYTES, TIMEOUT_SECONDS, PodApi
-from prom_operator.server.reloads.observe_reloader import Unreachable, read_metrics
+from prom_operator.server.observe_api import PodApi
+from prom_operator.server.reloads.observe_reloader import Unreachable
 
 MAX_SAMPLES = 20_000
 
@@ -33,7 +33,7 @@ class NotificationEffects:
     ) -> dict[ResourceRef, Diagnosis | None]:
         """Blame a receiver only if the counters name it, or no other has that type of integration."""
         (pod,) = shards
-        samples = parse_samples(await _read(pod, "/metrics"), (REQUESTS, FAILED_REQUESTS), MAX_SAMPLES)
+        samples = parse_samples(await pod.read("/metrics"), (REQUESTS, FAILED_REQUESTS), MAX_SAMPLES)
         counters = (Counter(sample.name, sample.labels, sample.value) for sample in samples)
         self._histories = advance(self._histories if pod.address == self._address else {}, counters)
         self._address = pod.address
@@ -54,7 +54,7 @@ class NotificationEffects:
         return verdicts
 
     async def _configuration(self, observed: Workload, pod: PodApi) -> Configuration:
-        text = loaded_text(await _read(pod, STATUS_PATH))
+        text = loaded_text(await pod.read(STATUS_PATH))
         if self._loaded is None or self._loaded[0] != text:
             context = AlertmanagerContext(namespace=observed.meta.namespace, version=observed.valid_version)
             try:
@@ -68,7 +68,3 @@ def _owner(receiver: str) -> ResourceRef:
     """Return the AlertmanagerConfig that the name of a generated receiver starts with."""
     namespace, _, rest = receiver.partition("/")
     return ResourceRef("AlertmanagerConfig", namespace, rest.partition("/")[0])
-
-
-async def _read(pod: PodApi, path: str) -> bytes:
-    return await read_metrics(pod.address, pod.listener, pod.route + path, TIMEOUT_SECONDS, MAX_RESPONSE_BYTES)

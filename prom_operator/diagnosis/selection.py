@@ -76,8 +76,13 @@ def is_base_configuration(found: CustomResource, server: Selecting) -> bool:
     return base is not None and (server.ref.namespace, base.name) == (found.metadata.namespace, found.metadata.name)
 
 
-def label_gaps(found: CustomResource, server: Selecting, labeled: str = "") -> Iterator[Diagnosis]:
-    """Yield why the object selector does not match. `labeled` is the object to label, if another one."""
+def label_gaps(
+    found: CustomResource, server: Selecting, labeled: str = "", alternative: str = ""
+) -> Iterator[Diagnosis]:
+    """Yield why the object selector does not match.
+
+    `labeled` is the object to label, if another one. `alternative` is a clause with another way to set the labels.
+    """
     resource = found.kind.resource
     meta = found.metadata
     selector, _ = selectors_for(resource, server.spec)
@@ -89,7 +94,8 @@ def label_gaps(found: CustomResource, server: Selecting, labeled: str = "") -> I
         yield SELECTION.failed(NOT_SELECTED, message, f"Set its {field}; {{}} selects all.")
         return
     if edits := " ".join(label_edits(selector, meta.labels)):
-        remedy = f"Run `kubectl -n {meta.namespace} label {labeled or f'{resource.plural} {meta.name}'} {edits}`."
+        subject = labeled or f"{resource.plural} {meta.name}"
+        remedy = f"Run `kubectl -n {meta.namespace} label {subject} {edits}`{alternative}."
     else:
         unmet = selector_text(unmet_part(selector, meta.labels))
         remedy = f"Its {field} requires {unmet}, which rules out a label of the {resource.kind}. Change either."

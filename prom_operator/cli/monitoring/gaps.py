@@ -36,16 +36,17 @@ def gaps(server: Server, cluster: Cluster, need: Need, found: CustomResource) ->
 
 def _selection_gaps(server: Server, cluster: Cluster, need: Need, found: CustomResource) -> Iterator[Finding]:
     labeled = f"{cluster.kind.resource.qualified_name} {cluster.name}" if need.is_generated else ""
-    for gap in label_gaps(found, server, labeled):
-        with_helm = gap.remedy.replace("`.", "`, or set monitoring.labels with Helm.")
-        yield MONITORING.warning(gap.message, with_helm)
+    for gap in label_gaps(found, server, labeled, ", or set monitoring.labels with Helm"):
+        yield MONITORING.warning(gap.message, gap.remedy)
     gaps = list(namespace_gaps(found, server, None))
-    if not all(gap.is_problem for gap in gaps):
-        listed = server.survey.by_namespace(NAMESPACE, None, f"{NAMESPACE_NAME_LABEL}={found.metadata.namespace}").get(
-            "", ()
-        )
-        gaps = list(namespace_gaps(found, server, value(next(iter(listed), None), dict, "metadata", "labels")))
+    if not all(gap.is_problem for gap in gaps):  # the selector tests more than the name
+        gaps = list(namespace_gaps(found, server, _namespace_labels(server, found.metadata.namespace)))
     yield from (MONITORING.warning(gap.message, gap.remedy) for gap in gaps)
+
+
+def _namespace_labels(server: Server, name: str) -> dict[str, str]:
+    listed = server.survey.by_namespace(NAMESPACE, None, f"{NAMESPACE_NAME_LABEL}={name}").get("", ())
+    return value(next(iter(listed), None), dict, "metadata", "labels")
 
 
 def _enforcement_gaps(server: Server, cluster: Cluster, need: Need, found: CustomResource) -> Iterator[Finding]:

@@ -12,8 +12,8 @@ from common.sdk.resources import PROMETHEUS_DURATION_PATTERN, did_you_mean
 from prom_operator.config.regexp.parser import RegexError, matches_empty
 
 _GO_SINCE = (
-    ((3, 7), (1, 25)), ((2, 55), (1, 23)), ((2, 53), (1, 22)), ((2, 47), (1, 21)), ((2, 35), (1, 18)),
-    ((2, 26), (1, 16)), ((0, 0), (1, 15)),
+    ((3, 16), (1, 27)), ((3, 7), (1, 25)), ((2, 55), (1, 23)), ((2, 53), (1, 22)), ((2, 47), (1, 21)),
+    ((2, 35), (1, 18)), ((2, 26), (1, 16)), ((0, 0), (1, 15)),
 )  # fmt: skip
 MAX_QUOTED_CHARS = 200  # how much of a regular expression a message includes
 

@@ -36,10 +36,13 @@ _SEPARATORS = str.maketrans("", "", "_- ")
 _ONE_WORD_SCRIPTS = {name for name in _SCRIPTS | _SCRIPTS_OF_GO_1_21 if name == name.capitalize()}
 _FOLDED = {name.translate(_SEPARATORS).lower() for name in _CATEGORIES | _ALIASES_OF_GO_1_25 | _ONE_WORD_SCRIPTS}
 """Go 1.25 ignores case and separators in a name, and so no longer finds scripts such as Old_Italic."""
+_FOLDED_SCRIPTS = {name.translate(_SEPARATORS).lower() for name in _SCRIPTS | _SCRIPTS_OF_GO_1_21}
+"""Go 1.27 finds them again."""
 
 
 def is_unicode_class(name: str, go: tuple[int, int]) -> bool:
     """Whether a Go release knows the class."""
     if go >= (1, 25):
-        return name.isascii() and name.translate(_SEPARATORS).lower() in _FOLDED
+        folded = name.translate(_SEPARATORS).lower()
+        return name.isascii() and (folded in _FOLDED or (go >= (1, 27) and folded in _FOLDED_SCRIPTS))
     return name in _CATEGORIES or name in _SCRIPTS or (go >= (1, 21) and name in _SCRIPTS_OF_GO_1_21)

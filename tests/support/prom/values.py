@@ -12,8 +12,7 @@ from random import Random
 from typing import Any, NamedTuple
 
 from deploy.local.releases import binaries
-from prom_operator.config.syntax import duration_ms, parse_url, prometheus_go, regex_error, size_bytes
-from prom_operator.config.version import parse
+from prom_operator.config.syntax import duration_ms, parse_url, regex_error, size_bytes
 from prom_operator.config.yaml_text import dump_yaml
 from tests.support.prom.templates import mutate
 
@@ -101,14 +100,21 @@ def config_verdicts(program: Path, texts: Sequence[str]) -> list[bool]:
     return [name in accepted for name in names]
 
 
+def _go_of(promtool: Path) -> tuple[int, int]:
+    """The syntax comes from Go's library, and a local build may have another Go than the official release."""
+    shown = subprocess.run([promtool, "--version"], check=True, capture_output=True, text=True)
+    major, minor = re.search(r"go version: +go(\d+)\.(\d+)", shown.stdout + shown.stderr).groups()
+    return int(major), int(minor)
+
+
 def disagreements(release: str, kind: str, texts: Sequence[str]) -> list[tuple[str, bool]]:
     """Return each value that only one of us and the release's promtool accepts, and whether that is us."""
-    version = parse(release)
+    promtool = binaries("prometheus", release) / "promtool"
     (_, _, job, accepts) = KINDS[kind]
-    assert version is not None
     configs = [dump_yaml({"scrape_configs": [{"job_name": "j", **job(text)}]}) for text in texts]
-    theirs = config_verdicts(binaries("prometheus", release) / "promtool", configs)
+    theirs = config_verdicts(promtool, configs)
     assert 0.1 < sum(theirs) / len(texts) < 0.9, "the verdicts are not balanced"
-    ours = (accepts(text, prometheus_go(version)) for text in texts)
+    go = _go_of(promtool)
+    ours = (accepts(text, go) for text in texts)
     found = [(text, we) for text, we, they in zip(texts, ours, theirs, strict=True) if we != they]
     return [(text, we) for text, we in found if we or kind != "url" or not _ODD_HOST.search(text)]

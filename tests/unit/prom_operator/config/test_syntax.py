@@ -88,6 +88,7 @@ def test_version_round_trips(major: int, minor: int, patch: int) -> None:
         (r"\p{Kawi}", Version(2, 47, 0), Version(2, 42, 0)),
         (r"\p{Letter}", Version(3, 7, 0), Version(3, 6, 0)),
         (r"\p{Old_Italic}", Version(3, 6, 0), Version(3, 7, 0)),
+        (r"\p{Old_Italic}", Version(3, 16, 0), Version(3, 14, 0)),
     ],
 )
 def test_regex_syntax_depends_on_the_version(regex: str, accepts: Version, rejects: Version) -> None:

@@ -12,7 +12,8 @@ from random import Random
 from typing import Any, NamedTuple
 
 from deploy.local.releases import binaries
-from prom_operator.config.syntax import duration_ms, parse_url, regex_error, size_bytes
+from prom_operator.config.syntax import duration_ms, parse_url, prometheus_go, regex_error, size_bytes
+from prom_operator.config.version import parse
 from prom_operator.config.yaml_text import dump_yaml
 from tests.support.prom.templates import mutate
 
@@ -100,11 +101,12 @@ def config_verdicts(program: Path, texts: Sequence[str]) -> list[bool]:
     return [name in accepted for name in names]
 
 
-def _go_of(promtool: Path) -> tuple[int, int]:
-    """The syntax comes from Go's library, and a local build may have another Go than the official release."""
+def _go_of(promtool: Path, release: str) -> tuple[int, int]:
+    """Return the Go of the official release, unless this build has 1.27 or later, which accepts more scripts."""
     shown = subprocess.run([promtool, "--version"], check=True, capture_output=True, text=True)
     major, minor = re.search(r"go version: +go(\d+)\.(\d+)", shown.stdout + shown.stderr).groups()
-    return int(major), int(minor)
+    built_with = int(major), int(minor)
+    return built_with if built_with >= (1, 27) else prometheus_go(parse(release))
 
 
 def disagreements(release: str, kind: str, texts: Sequence[str]) -> list[tuple[str, bool]]:
@@ -114,7 +116,7 @@ def disagreements(release: str, kind: str, texts: Sequence[str]) -> list[tuple[s
     configs = [dump_yaml({"scrape_configs": [{"job_name": "j", **job(text)}]}) for text in texts]
     theirs = config_verdicts(promtool, configs)
     assert 0.1 < sum(theirs) / len(texts) < 0.9, "the verdicts are not balanced"
-    go = _go_of(promtool)
+    go = _go_of(promtool, release)
     ours = (accepts(text, go) for text in texts)
     found = [(text, we) for text, we, they in zip(texts, ours, theirs, strict=True) if we != they]
     return [(text, we) for text, we in found if we or kind != "url" or not _ODD_HOST.search(text)]

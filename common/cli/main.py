@@ -36,7 +36,7 @@ COMMANDS = {
     "connect": ("connect", "Forward a local port to a cluster, with credentials for its client."),
     "migrate": ("plan", "Print the resource that takes over an Elasticsearch cluster from ECK or Helm."),
     "doctor": ("doctor", "Check permissions, storage classes, images and bucket access."),
-    "report": ("doctor", "Write a support archive without secrets."),
+    "support-bundle": ("doctor", "Write a support archive without secrets."),
     "schemas": ("plan", "Write JSON Schemas for editors and kubeconform."),
     "completion": ("completion", "Print the completion script for a shell."),
 }

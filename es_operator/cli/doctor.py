@@ -1,4 +1,4 @@
-"""What `triad doctor` and `triad report` know about Elasticsearch."""
+"""What `triad doctor` and `triad support-bundle` know about Elasticsearch."""
 
 from __future__ import annotations
 

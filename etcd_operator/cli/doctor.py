@@ -1,4 +1,4 @@
-"""What `triad doctor` and `triad report` know about etcd."""
+"""What `triad doctor` and `triad support-bundle` know about etcd."""
 
 from __future__ import annotations
 

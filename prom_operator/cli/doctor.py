@@ -1,4 +1,4 @@
-"""What `triad doctor` and `triad report` know about Prometheus, and the check of its RBAC for service discovery."""
+"""What `doctor` and `support-bundle` know about Prometheus, and the check of its RBAC for service discovery."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""`triad doctor` and `triad report`."""
+"""`triad doctor` and `triad support-bundle`."""
 
 from __future__ import annotations
 
@@ -45,11 +45,11 @@ def doctor(session: Session, name: str, no_jobs: bool, output: str | None) -> in
 
 @click.command()
 @click.argument("name", required=False, default="", type=CLUSTER_NAME)
-@click.option("--file", type=click.Path(), help="Archive to create. Default: triad-report-<time>.tar.gz.")
+@click.option("--file", type=click.Path(), help="Archive to create. Default: triad-support-<time>.tar.gz.")
 @click.option("--no-logs", is_flag=True, help="Omit logs and termination messages.")
 @all_namespaces_flag
 @with_session
-def report(session: Session, name: str, file: str | None, no_logs: bool) -> None:
+def support_bundle(session: Session, name: str, file: str | None, no_logs: bool) -> None:
     """Write a support archive for a namespace or one cluster: resources, events, logs and doctor's findings.
 
     Secrets and inline credentials are removed. Logs can still contain application data, such as keys and queries, so
@@ -57,17 +57,17 @@ def report(session: Session, name: str, file: str | None, no_logs: bool) -> None
     never overwritten.
 
     \b
-      triad report etcd/db
-      triad report -A --no-logs --file support.tar.gz
+      triad support-bundle etcd/db
+      triad support-bundle -A --no-logs --file support.tar.gz
     """
     if file in ("", "-"):
         raise click.BadParameter("must be the path of a new file, such as support.tar.gz", param_hint="--file")
     from common.cli.doctor.findings import join_first
     from common.cli.doctor.survey import Survey
-    from common.cli.report.collect import Report
+    from common.cli.support_bundle.collect import Bundle
 
-    path = Path(file or time.strftime("triad-report-%Y%m%d-%H%M%S.tar.gz", time.gmtime()))
-    contents = Report(Survey(session.api, session.scope, name), with_logs=not no_logs)
+    path = Path(file or time.strftime("triad-support-%Y%m%d-%H%M%S.tar.gz", time.gmtime()))
+    contents = Bundle(Survey(session.api, session.scope, name), with_logs=not no_logs)
     files = contents.write(path)
     for reason, items in contents.omitted.items():
         warn(f"Omitted {join_first(items, 3)}. {reason}.")

@@ -1,4 +1,4 @@
-"""What `doctor` and `report` need to know about an application, from `<operator>/cli/doctor.py`."""
+"""What `doctor` and `support-bundle` need to know about an application, from `<operator>/cli/doctor.py`."""
 
 from __future__ import annotations
 

@@ -79,7 +79,7 @@ def command_permissions(applications: Sequence[Application]) -> dict[str, list[P
             *permissions("get", SECRET, CONFIG_MAP),
         ],
         "doctor": [*inspect, *job, *permissions("get", SECRET)],
-        "report": [*inspect, *logs, *permissions("list", SECRET)],
+        "support-bundle": [*inspect, *logs, *permissions("list", SECRET)],
     }
 
 

@@ -1,4 +1,4 @@
-"""Reads the objects that `doctor` and `report` look at, once each, and remembers what could not be read."""
+"""Reads the objects that `doctor` and `support-bundle` look at, once each, and remembers what could not be read."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""`triad doctor` finds real faults, and `triad report` removes secrets from the logs of real pods."""
+"""`triad doctor` finds real faults, and `triad support-bundle` removes secrets from the logs of real pods."""
 
 import base64
 import secrets
@@ -98,7 +98,7 @@ def test_doctor_names_each_fault_and_passes_once_they_are_fixed(triad, cluster, 
     assert fixed["Buckets"].startswith("ok") and fixed["Images"] == "ok: 2 images pulled\n"
 
 
-def test_report_removes_the_secrets_that_a_crashing_container_prints(triad, cluster, namespace, tmp_path):
+def test_support_bundle_removes_the_secrets_that_a_crashing_container_prints(triad, cluster, namespace, tmp_path):
     stored = f"{secrets.token_hex(8)}/+ &"
     inline = secrets.token_hex(8)
     script = (
@@ -127,7 +127,7 @@ def test_report_removes_the_secrets_that_a_crashing_container_prints(triad, clus
     key = base64.b64decode(cluster.get("v1", "Secret", namespace, "db-server-tls")["data"]["tls.key"]).decode()
     hidden = [stored, stored[:16], inline, *key.splitlines()[1:-2]]
 
-    triad("report", "--file", tmp_path / "logs.tar.gz")
+    triad("support-bundle", "--file", tmp_path / "logs.tar.gz")
     archive = Unpacked(tmp_path / "logs.tar.gz")
     logs = f"namespaces/{namespace}/logs/db-0"
     assert archive.leaks(hidden) == {}
@@ -136,7 +136,7 @@ def test_report_removes_the_secrets_that_a_crashing_container_prints(triad, clus
     assert "ready to serve client requests" in archive[f"{logs}/etcd.log"]
     assert "helper starts [redacted]" in archive[f"namespaces/{namespace}/Pod/db-0.yaml"]
 
-    triad("report", "db", "--no-logs", "--file", tmp_path / "quiet.tar.gz")
+    triad("support-bundle", "db", "--no-logs", "--file", tmp_path / "quiet.tar.gz")
     quiet = Unpacked(tmp_path / "quiet.tar.gz")
     assert quiet.leaks([*hidden, "helper starts"]) == {}
     assert not any(name.endswith(".log") for name in quiet)

@@ -71,8 +71,8 @@ def test_every_command(triad, workstation, scripts, cluster, namespace, bucket, 
     triad("backup", name, *destination)
     assert len(triad.json("backups", name)["snapshots"]) == 1
     assert bucket.name in triad("doctor", name).stdout
-    triad("report", name, "--file", "report.tar.gz")
-    with tarfile.open(tmp_path / "report.tar.gz") as archive:
+    triad("support-bundle", name, "--file", "support.tar.gz")
+    with tarfile.open(tmp_path / "support.tar.gz") as archive:
         content = b"".join(archive.extractfile(member).read() for member in archive if member.isfile())
     assert pod["metadata"]["name"].encode() in content and bucket.keys[1].encode() not in content
     copy = json.dumps(tour.copy_manifest())

@@ -52,5 +52,5 @@ def test_the_example_is_typed_and_has_the_commands(example_operator, scripts, db
     triad("restart", "db", "--wait")
     assert before.isdisjoint(pod["metadata"]["uid"] for pod in db.pods().values())
     assert bucket.name in triad("doctor", "db").stdout
-    triad("report", "db", "--file", "report.tar.gz")
+    triad("support-bundle", "db", "--file", "support.tar.gz")
     assert "does not support postgres" in triad("connect", "db", code=1).stderr

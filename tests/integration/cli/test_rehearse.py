@@ -207,8 +207,8 @@ def test_other_commands_show_a_rehearsal_and_its_copy(cluster, namespace, triad,
     set_status("EtcdCluster", conditions=[quoted])
     assert triad.json("status", "db")["rehearsals"] == [{"name": "try", "phase": "Failed", "message": output}]
     assert triad.json("why", "rehearsal/try")["blockers"][0]["remedy"]
-    triad("report", "--no-logs", "--file", tmp_path / "report.tar.gz")
-    archive = Unpacked(tmp_path / "report.tar.gz")
+    triad("support-bundle", "--no-logs", "--file", tmp_path / "support.tar.gz")
+    archive = Unpacked(tmp_path / "support.tar.gz")
     assert archive.leaks([PASSWORD, "word-in-a-script", "the-encoded-specs", line]) == {}
     assert "CheckFailed" in archive[f"namespaces/{namespace}/{KIND}.data.triad.dev/try.yaml"]
 

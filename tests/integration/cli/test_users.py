@@ -80,7 +80,7 @@ def test_rejected_user_is_shown_by_every_command(shared, kubeconfig, cluster, na
     }
     cluster.apply(binding, namespace)
     cluster.patch(OURS, shared.kind, namespace, "cart", {"metadata": {"labels": {"mistake": PASSWORD}}})
-    triad("report", "--file", tmp_path / "report.tar.gz")
-    archive = Unpacked(tmp_path / "report.tar.gz")
+    triad("support-bundle", "--file", tmp_path / "support.tar.gz")
+    archive = Unpacked(tmp_path / "support.tar.gz")
     assert archive.leaks([PASSWORD]) == {}
     assert message in archive[f"namespaces/{namespace}/{shared.kind}.data.triad.dev/cart.yaml"]

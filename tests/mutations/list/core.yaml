@@ -243,9 +243,9 @@
     after: 'if field := "":'
   caught_by: tests/unit/common/features/users/test_policy.py::test_another_namespace_gets_only_what_the_cluster_allows_it[shop-3-PermissionsNotAllowed]
 
-- name: A support report shows the values of environment variables
+- name: A support archive shows the values of environment variables
   edits:
-  - file: common/cli/report/redaction.py
+  - file: common/cli/support_bundle/redaction.py
     before: result[key] = self._setting(str(value.get("name", "")), item, depth)
     after: result[key] = item
-  caught_by: tests/unit/common/cli/report/test_redaction.py::test_the_value_of_an_unknown_environment_variable_is_withheld
+  caught_by: tests/unit/common/cli/support_bundle/test_redaction.py::test_the_value_of_an_unknown_environment_variable_is_withheld

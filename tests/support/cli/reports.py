@@ -1,4 +1,4 @@
-"""Reads the results of `triad doctor` and `triad report`."""
+"""Reads the results of `triad doctor` and `triad support-bundle`."""
 
 import base64
 import re
@@ -25,8 +25,8 @@ class Unpacked(dict):
     def __init__(self, path):
         with tarfile.open(path) as tar:
             for member in tar:
-                assert member.isfile() and re.fullmatch(r"triad-report(/[\w-][\w.-]*)+", member.name), member.name
-                self[member.name.removeprefix("triad-report/")] = tar.extractfile(member).read().decode()
+                assert member.isfile() and re.fullmatch(r"triad-support(/[\w-][\w.-]*)+", member.name), member.name
+                self[member.name.removeprefix("triad-support/")] = tar.extractfile(member).read().decode()
 
     def data(self, name):
         return yaml.safe_load(self[name])

@@ -19,7 +19,7 @@ from common.cli.errors import CommandError
 from common.cli.terminal import printable
 from common.workload.scrubbing import Scrubber
 
-FOLDER = "triad-report"
+FOLDER = "triad-support"
 MAX_NAME_LENGTH = 200  # most file systems allow 255 bytes
 
 

@@ -8,7 +8,7 @@ import pytest
 
 from common.cli.applications import applications
 from common.cli.doctor.survey import all_fields
-from common.cli.report.redaction import Redactor
+from common.cli.support_bundle.redaction import Redactor
 from common.resources.schema import structural_schema
 
 KINDS = [kind for a in applications() for kind in (*a.operator().kinds, *a.operator().dependents)]

@@ -1,4 +1,4 @@
-"""`triad report` with a distinct canary in every place where a secret can hide."""
+"""`triad support-bundle` with a distinct canary in every place where a secret can hide."""
 
 import base64
 import gzip
@@ -177,7 +177,7 @@ def canaries(cluster, namespace, triad):
 def test_the_archive_has_the_facts_and_no_canary(triad, triad_as, kubeconfig, namespace, canaries, tmp_path):
     file = tmp_path / "all.tar.gz"
     folder = f"namespaces/{namespace}"
-    done = triad("report", "--file", file)
+    done = triad("support-bundle", "--file", file)
     archive = Unpacked(file)
     assert archive.leaks(canaries.values()) == {}
     assert not any(canary in done.stdout + done.stderr for canary in canaries.values())
@@ -210,16 +210,16 @@ def test_the_archive_has_the_facts_and_no_canary(triad, triad_as, kubeconfig, na
     assert sorted([*index["files"], "index.yaml"]) == sorted(archive)
 
     before = file.read_bytes()
-    assert "already exists" in triad("report", "--file", file, code=1).stderr
+    assert "already exists" in triad("support-bundle", "--file", file, code=1).stderr
     assert file.read_bytes() == before
 
-    Triad(kubeconfig)("report", "etcd/db", "-n", namespace, "--no-logs", "--file", tmp_path / "one.tar.gz")
+    Triad(kubeconfig)("support-bundle", "etcd/db", "-n", namespace, "--no-logs", "--file", tmp_path / "one.tar.gz")
     one = Unpacked(tmp_path / "one.tar.gz")
     assert one.leaks([*canaries.values(), "customer record 4711"]) == {}
     assert f"{folder}/Pod/db-0.yaml" in one and not any("search" in name for name in one)
 
     # Without Secrets, their values cannot be recognized, so the output of containers is withheld.
-    done = triad_as("view")("report", "--file", tmp_path / "view.tar.gz")
+    done = triad_as("view")("support-bundle", "--file", tmp_path / "view.tar.gz")
     assert "You may not list secrets" in done.stderr
     inline = [canaries[place] for place in ("bearer", "pod env", "userinfo", "setting", "accepted status", "pem")]
     assert Unpacked(tmp_path / "view.tar.gz").leaks([*inline, "customer record 4711"]) == {}

@@ -15,7 +15,7 @@ import msgspec
 
 from common.cli.doctor.survey import all_fields, inflate
 from common.cli.preview.merge import LAST_APPLIED
-from common.cli.report import allowlists
+from common.cli.support_bundle import allowlists
 from common.control.spec import accepted_spec
 from common.json_types import JsonDict, JsonMapping
 from common.resources.schema import ANYTHING, Schema

@@ -3,7 +3,7 @@
 import pytest
 
 from common.cli.errors import CommandError
-from common.cli.report.archive import Archive, new_tar
+from common.cli.support_bundle.archive import Archive, new_tar
 from common.workload.scrubbing import Scrubber
 from tests.support.cli.reports import Unpacked
 

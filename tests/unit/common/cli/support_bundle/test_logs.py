@@ -4,7 +4,7 @@ import logging
 
 import pytest
 
-from common.cli.report.logs import MAX_BYTES, MAX_READ_BYTES, only_namespace, tail
+from common.cli.support_bundle.logs import MAX_BYTES, MAX_READ_BYTES, only_namespace, tail
 from common.control.key import Key
 from common.control.process.logs import KeyValueFormatter
 

@@ -15,11 +15,11 @@ from common.cli.doctor.run import run_checks
 from common.cli.doctor.survey import Namespace, Survey, Unreadable, all_fields, event_time, name_of
 from common.cli.errors import CommandError
 from common.cli.features.cluster import Cluster
-from common.cli.report import logs
-from common.cli.report.archive import Archive, new_tar
-from common.cli.report.redaction import Redactor, without_quoted_output
 from common.cli.status.detail import describe
 from common.cli.status.explain import explain
+from common.cli.support_bundle import logs
+from common.cli.support_bundle.archive import Archive, new_tar
+from common.cli.support_bundle.redaction import Redactor, without_quoted_output
 from common.kube import resource as kinds
 from common.kube.errors import ApiError
 from common.kube.resource import CORE_EVENT, RESOURCE_QUOTA
@@ -47,7 +47,7 @@ ALWAYS_OMITTED = (
 )
 
 
-class Report:
+class Bundle:
     """The contents of one archive. All objects are redacted before anything is written, to learn their secrets."""
 
     def __init__(self, survey: Survey, *, with_logs: bool) -> None:
@@ -175,7 +175,7 @@ class Report:
 
     def _write_log(self, archive: Archive, log: logs.Log, *, of_operator: bool) -> None:
         if sum(archive.files.values()) > MAX_ARCHIVE_BYTES:
-            raise Unreadable("The archive has reached its size limit; report one namespace or cluster")
+            raise Unreadable("The archive has reached its size limit; collect one namespace or cluster")
         text, truncated = logs.read_log(self._survey.api, log)
         scope = self._survey.scope
         archive.add_log(log.path, logs.only_namespace(text, scope) if of_operator and scope else text)

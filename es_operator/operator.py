@@ -14,11 +14,12 @@ from common.sdk import (
     Watch,
     watch_owned,
 )
+from common.sdk.classes import class_reconciler
 from common.sdk.control import owned_state
 from common.sdk.engine import with_shared_features
 from common.sdk.kube import DEPLOYMENT, NETWORK_POLICY, NODE, STORAGE_CLASS, Deployment, fallback_unknown
 from es_operator.analyze import analyze
-from es_operator.api import v1_config, v1_restore, v1_snapshot
+from es_operator.api import v1_class, v1_config, v1_restore, v1_snapshot
 from es_operator.api.upgrade_policy import UPGRADE_POLICY
 from es_operator.backup import controller as backup_controller
 from es_operator.cluster.act import act
@@ -46,6 +47,7 @@ ROLES = Reconcilers(
     Reconciler((v1_config.KIND,), config_observe.observe, config_rules.analyze, config_act.act),
     users_controller.RECONCILER,
     RECONCILER,
+    class_reconciler(v1_class.KIND),
 )
 
 _DECLARED = Operator(

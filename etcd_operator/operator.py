@@ -14,6 +14,7 @@ from common.sdk import (
     Watch,
     watch_owned,
 )
+from common.sdk.classes import class_reconciler
 from common.sdk.control import CLUSTER_METRICS
 from common.sdk.engine import with_shared_features
 from common.sdk.kube import CERTIFICATE, CRD, DEPLOYMENT, POD_MONITOR, Deployment, fallback_crds
@@ -25,6 +26,7 @@ from etcd_operator.api import (
     coreos_v1beta2,
     coreos_v1beta2_backup,
     coreos_v1beta2_restore,
+    v1_class,
     v1_restore,
     v1_snapshot,
 )
@@ -71,6 +73,7 @@ ROLES = Reconcilers(
     Reconciler((v1_restore.KIND, coreos_v1beta2_restore.KIND), restores.observe, restores.analyze),
     user_reconciler(USER_APPLICATION),
     rehearsal_reconciler(REHEARSAL_APPLICATION),
+    class_reconciler(v1_class.KIND),
 )
 
 _DECLARED = Operator(

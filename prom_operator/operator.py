@@ -27,6 +27,7 @@ from common.sdk import (
     Watch,
     watch_owned,
 )
+from common.sdk.classes import class_reconciler
 from common.sdk.kube import (
     CRON_JOB,
     DISRUPTION_BUDGET,
@@ -41,7 +42,7 @@ from common.sdk.rehearsal import RehearsalApplication, rehearsal_reconciler, wit
 from common.sdk.workload import MANAGED_BY_LABEL
 from prom_operator.alertmanager.analyze import analyze as analyze_alertmanager
 from prom_operator.alertmanager.observe import observe as observe_alertmanager
-from prom_operator.api import alertmanager, thanos_ruler, v1_rehearsal, v1_restore, v1_snapshot
+from prom_operator.api import alertmanager, thanos_ruler, v1_class, v1_rehearsal, v1_restore, v1_snapshot
 from prom_operator.api.alertmanager_config import V1ALPHA1, V1BETA1
 from prom_operator.api.monitors import PROBE
 from prom_operator.api.rules import PROMETHEUS_RULE
@@ -163,6 +164,7 @@ def operator(cache: ReferenceCache | None = None) -> Operator:
         Reconciler((v1_snapshot.KIND,), snapshot.observe, analyze_snapshot, act_on_snapshot),
         Reconciler((v1_restore.KIND,), restore.observe, analyze_restore, act_on_restore),
         rehearsal_reconciler(rehearsal_application(observe_prometheus)),
+        class_reconciler(v1_class.KIND),
     )
     declared: Operator = Operator(
         name=names.OPERATOR,

@@ -17,6 +17,8 @@ def why_unmanaged(resource: CustomResource, world: World) -> str:
     A snapshot, restore or rehearsal belongs to the instance of its Prometheus, or else to that of the rehearsal's copy.
     Without either, its own metadata decides.
     """
+    if resource.kind.is_class:
+        return ""
     if name := getattr(resource.spec, "prometheus_name", None):
         find = partial(world.custom[v1.KIND.key].get, resource.metadata.namespace)
         resource = find(name) or find(copy_name(resource.metadata.uid)) or resource

@@ -7,6 +7,7 @@
     Stalled: Set to `True` when a resource cannot become `Ready` without manual action. Flux and Helm report it as failed.
     Accepted: Whether the spec is valid, and the API server admits its objects and pods. While the spec is invalid, an
       existing cluster is still reconciled with the last accepted spec, if there is one.
+    ClassRecorded: On the `monitoring.coreos.com` kinds, holds what the resource has taken from its class.
     Synced: Whether every item of an ElasticsearchConfig matches the cluster, or a user can log in with its Secret.
     ReconcileFailed: Set to `True` while a step fails or a pod cannot be created. The message has the object, the error
       and the remedy. See [Quotas and admission policies](../policies.md).

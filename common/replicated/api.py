@@ -23,6 +23,7 @@ from common.features.backups.one_time.kinds import (
     SnapshotDestination,
     run_kind,
 )
+from common.features.classes.api import class_kind
 from common.features.rehearsal.api import RehearsalOptions, rehearsal_kind
 from common.features.rehearsal.upgrade.api import RehearsalSettings
 from common.features.resize.decision import RESIZE_BLOCKED_REASONS
@@ -222,6 +223,13 @@ def rehearsal_kind_of(cluster: Kind[ClusterSpec]) -> Kind:
     text = f"A one-time test of an edit on a disposable copy of a {cluster.resource.kind}."
     declared: Kind = rehearsal_kind(_run_resource(cluster, "rehearsal"), spec, text, revision=cluster.revision)
     return replace(declared, categories=())
+
+
+def class_kind_of(cluster: Kind[ClusterSpec]) -> Kind:
+    """Return the class kind of a cluster kind: FooClass for FooCluster."""
+    resource = _run_resource(cluster, "class")
+    resource = Resource(resource.group, resource.version, resource.kind, f"{resource.kind.lower()}es", namespaced=False)
+    return class_kind(resource, cluster, revision=cluster.revision)
 
 
 def _run_resource(cluster: Kind[ClusterSpec], family: str) -> Resource:

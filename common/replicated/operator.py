@@ -18,6 +18,7 @@ from common.features.backups.schedules.limits import schedule_limits
 from common.features.backups.schedules.observation import ON_DEMAND_LABEL
 from common.features.certificates.act import CertificateDriver, CertificateSecrets
 from common.features.certificates.lifecycle import Certificates
+from common.features.classes.reconciler import class_reconciler
 from common.features.rehearsal.reconciler import rehearsal_reconciler
 from common.features.rehearsal.upgrade.policy import STANDARD_IMMEDIATE_FIELDS, UpgradePolicy
 from common.json_types import JsonDict
@@ -28,7 +29,7 @@ from common.kube.objects import Object
 from common.kube.unstructured import Unstructured
 from common.replicated import extra_objects, objects, origin, runs
 from common.replicated.analyze import analyze
-from common.replicated.api import ClusterSpec
+from common.replicated.api import ClusterSpec, class_kind_of
 from common.replicated.application import ClusterContext, ReplicatedApplication
 from common.replicated.certificates import with_members
 from common.replicated.observation import AdoptState, RecordState
@@ -66,6 +67,7 @@ def build_operator[AppSpecT: ClusterSpec, FactsT](application: ReplicatedApplica
         ]
         if app.rehearsals is not None:
             reconcilers.append(rehearsal_reconciler(rehearsal_application(app, app.rehearsals, partial(_blocker, app))))
+    reconcilers.append(class_reconciler(class_kind_of(app.kind)))
 
     def affected(resource: kinds.Resource, old: Object | None, new: Object | None, world: World) -> Iterable[Key]:
         metas = (found.metadata for found in (old, new) if found is not None)

@@ -14,6 +14,7 @@ from common.kube.objects import Object, ObjectMeta
 from common.kube.resource import Resource
 
 MAX_LABEL_LENGTH = 63  # limit of both label values and DNS labels
+CLASS_FAMILY = "class"
 DEFAULT_STATUS = {"observedGeneration": 0}
 """What the API server shows until the operator writes a status. kstatus takes a resource without one for ready."""
 
@@ -212,7 +213,12 @@ class Kind[SpecT = Any]:
     @property
     def is_cluster(self) -> bool:
         """Whether a resource of this kind runs an application."""
-        return self.one_shot is None and not self.auxiliary
+        return self.one_shot is None and not self.auxiliary and not self.is_class
+
+    @property
+    def is_class(self) -> bool:
+        """Whether a resource of this kind holds defaults and limits for clusters."""
+        return self.family == CLASS_FAMILY
 
     @property
     def key(self) -> str:

@@ -56,6 +56,8 @@ class Fault(NamedTuple):
     """Whether the type has no such field. Decoding ignores those."""
     warning: bool = False
     """Whether the value is valid, but unlikely to do what was meant."""
+    missing: bool = False
+    """Whether a required field is absent."""
 
     @property
     def field(self) -> str:
@@ -131,7 +133,7 @@ class _Search(NamedTuple):
                 yield Fault((*path, name), f"Unknown field{f'. Did you mean {meant}?' if meant else ''}", True)
         for name in (name for name, field in fields.items() if field.required and name not in given):
             valid = False
-            yield Fault((*path, name), f"Required, but missing. {_guidance(fields[name].type)}")
+            yield Fault((*path, name), f"Required, but missing. {_guidance(fields[name].type)}", missing=True)
         if valid and hasattr(type_.cls, "__post_init__"):
             yield from _contradiction(given, type_.cls, path)
 

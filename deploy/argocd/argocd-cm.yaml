@@ -34,16 +34,19 @@ data:
   resource.customizations.health.data.triad.dev_EtcdSnapshot: *health
   resource.customizations.health.data.triad.dev_EtcdRestore: *health
   resource.customizations.health.data.triad.dev_EtcdRehearsal: *health
+  resource.customizations.health.data.triad.dev_EtcdClass: *health
   resource.customizations.health.data.triad.dev_EtcdUser: *health
   resource.customizations.health.data.triad.dev_ElasticsearchCluster: *health
   resource.customizations.health.data.triad.dev_ElasticsearchSnapshot: *health
   resource.customizations.health.data.triad.dev_ElasticsearchRestore: *health
   resource.customizations.health.data.triad.dev_ElasticsearchRehearsal: *health
+  resource.customizations.health.data.triad.dev_ElasticsearchClass: *health
   resource.customizations.health.data.triad.dev_ElasticsearchConfig: *health
   resource.customizations.health.data.triad.dev_ElasticsearchUser: *health
   resource.customizations.health.data.triad.dev_PrometheusSnapshot: *health
   resource.customizations.health.data.triad.dev_PrometheusRestore: *health
   resource.customizations.health.data.triad.dev_PrometheusRehearsal: *health
+  resource.customizations.health.data.triad.dev_PrometheusClass: *health
   resource.customizations.health.etcd.database.coreos.com_EtcdCluster: *health
   resource.customizations.health.etcd.database.coreos.com_EtcdBackup: *health
   resource.customizations.health.etcd.database.coreos.com_EtcdRestore: *health

@@ -80,6 +80,7 @@ rules:
       - elasticsearchconfigs.data.triad.dev
       - elasticsearchusers.data.triad.dev
       - elasticsearchrehearsals.data.triad.dev
+      - elasticsearchclasses.data.triad.dev
     verbs: [get, patch]
   # Watch the custom resources. patch writes the annotations that survive an export and import.
   - apiGroups: [data.triad.dev, enterprises.upmc.com]
@@ -170,6 +171,16 @@ rules:
   - apiGroups: [""]
     resources: [secrets]
     verbs: [get, list, watch, create, patch, delete]
+  # Apply classes, which select namespaces by label. Without these permissions, everything else works.
+  - apiGroups: [data.triad.dev]
+    resources: [elasticsearchclasses]
+    verbs: [get, list, watch, patch]
+  - apiGroups: [data.triad.dev]
+    resources: [elasticsearchclasses/status]
+    verbs: [patch]
+  - apiGroups: [""]
+    resources: [namespaces]
+    verbs: [get]
   # Run rehearsals: create one before an upgrade, and delete its copy. Without these permissions, everything else works.
   - apiGroups: [data.triad.dev]
     resources: [elasticsearchrehearsals]

@@ -82,6 +82,7 @@ rules:
       - etcdrestores.etcd.database.coreos.com
       - etcdusers.data.triad.dev
       - etcdrehearsals.data.triad.dev
+      - etcdclasses.data.triad.dev
     verbs: [get, patch]
   # Watch the custom resources. patch writes the annotations that survive an export and import.
   - apiGroups: [data.triad.dev, etcd.database.coreos.com]
@@ -166,6 +167,16 @@ rules:
   - apiGroups: [cert-manager.io]
     resources: [certificates/status]
     verbs: [patch]
+  # Apply classes, which select namespaces by label. Without these permissions, everything else works.
+  - apiGroups: [data.triad.dev]
+    resources: [etcdclasses]
+    verbs: [get, list, watch, patch]
+  - apiGroups: [data.triad.dev]
+    resources: [etcdclasses/status]
+    verbs: [patch]
+  - apiGroups: [""]
+    resources: [namespaces]
+    verbs: [get]
   # Run rehearsals: create one before an upgrade, and delete its copy. Without these permissions, everything else works.
   - apiGroups: [data.triad.dev]
     resources: [etcdrehearsals]

@@ -86,6 +86,7 @@ rules:
       - prometheussnapshots.data.triad.dev
       - prometheusrestores.data.triad.dev
       - prometheusrehearsals.data.triad.dev
+      - prometheusclasses.data.triad.dev
     verbs: [get, patch]
   # Watch the workload resources and the configuration resources that they select.
   - apiGroups: [monitoring.coreos.com]
@@ -198,6 +199,13 @@ rules:
   - apiGroups: [""]
     resources: [namespaces]
     verbs: [get, list, watch]
+  # Apply classes, which select namespaces by label. Without these permissions, everything else works.
+  - apiGroups: [data.triad.dev]
+    resources: [prometheusclasses]
+    verbs: [get, list, watch, patch]
+  - apiGroups: [data.triad.dev]
+    resources: [prometheusclasses/status]
+    verbs: [patch]
   # Run rehearsals: create one before an upgrade, and delete its copy. Without these permissions, everything else works.
   - apiGroups: [data.triad.dev]
     resources: [prometheusrehearsals]

@@ -33,5 +33,9 @@ APPLICATION = Application(
     configurations=(
         ClusterKind(Resource("data.triad.dev", "v1", "ElasticsearchConfig", "elasticsearchconfigs"), ("esconfig",)),
     ),
+    cluster_class=ClusterKind(
+        Resource("data.triad.dev", "v1", "ElasticsearchClass", "elasticsearchclasses", namespaced=False),
+        ("elasticsearchclass", "class"),
+    ),
     position=2,
 )

@@ -27,5 +27,8 @@ APPLICATION = Application(
         Resource("data.triad.dev", "v1", "EtcdRehearsal", "etcdrehearsals"), ("etcdrehearsal", "rehearsal")
     ),
     user=ClusterKind(Resource("data.triad.dev", "v1", "EtcdUser", "etcdusers"), ("etcduser", "user")),
+    cluster_class=ClusterKind(
+        Resource("data.triad.dev", "v1", "EtcdClass", "etcdclasses", namespaced=False), ("etcdclass", "class")
+    ),
     position=1,
 )

@@ -40,5 +40,9 @@ APPLICATION = Application(
         ClusterKind(SERVICE, ("service", "svc")),
     ),
     cluster_field="prometheusName",
+    cluster_class=ClusterKind(
+        Resource("data.triad.dev", "v1", "PrometheusClass", "prometheusclasses", namespaced=False),
+        ("prometheusclass", "class"),
+    ),
     position=3,
 )

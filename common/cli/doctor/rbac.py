@@ -101,7 +101,7 @@ def check_user(survey: Survey) -> Iterator[Finding]:
 def operator_permissions(application: Application) -> list[Permission]:
     """Return what an operator needs in a namespace that it watches. Some watches are optional."""
     operator = application.operator()
-    kinds = [kind.resource for kind in operator.kinds]
+    kinds = [kind.resource for kind in operator.kinds if kind.resource.namespaced]
     watches = [watch for watch in operator.watches if watch.fallback is None and not watch.optional]
     owned = (w for w in watches if w.label_selector or w.resource == DISRUPTION_BUDGET)
     applied = [w.resource for w in owned if not w.only_metadata and w.resource not in (POD, PVC)]

@@ -55,6 +55,7 @@ class Application:
     user: ClusterKind | None = None
     """The kind of its user resources, whose `POLICY` is in the module `users`."""
     rehearsal: ClusterKind | None = None
+    cluster_class: ClusterKind | None = None
     configurations: tuple[ClusterKind, ...] = ()
     """The kinds that configure the cluster that they name, and report the result in their conditions."""
     diagnosed: tuple[ClusterKind, ...] = ()

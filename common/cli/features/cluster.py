@@ -27,8 +27,8 @@ class Cluster:
 
     @property
     def namespace(self) -> str:
-        """The namespace of the resource."""
-        return str(self.object["metadata"]["namespace"])
+        """The namespace of the resource, which is empty for a class."""
+        return str(self.object["metadata"].get("namespace", ""))
 
     @property
     def spec(self) -> dict[str, Any]:
@@ -53,7 +53,7 @@ class Cluster:
     @property
     def argument(self) -> str:
         """How a suggested command names it."""
-        return f"-n {self.namespace} {self}"
+        return f"-n {self.namespace} {self}" if self.namespace else str(self)
 
     def __str__(self) -> str:
         return f"{self.kind.names[0]}/{self.name}"

@@ -49,6 +49,7 @@ def adapt(name: str, module: str, target: object) -> Application:
         has_backups=False,
         registered=registered,
         configurations=tuple(_named(kind) for kind in operator.kinds if kind.auxiliary),
+        cluster_class=next((_named(kind) for kind in operator.kinds if kind.is_class), None),
         diagnosed=tuple(_named(kind) for kind in operator.dependents if kind.storage),
     )
     if app is None:

@@ -68,7 +68,8 @@ def find_resource(api: Api, namespace: str, reference: str) -> Cluster:
 
 def _other_kinds(application: Application) -> Iterator[ClusterKind]:
     runs = application.feature("status").RUN_KINDS
-    return filter(None, (*runs, application.rehearsal, *application.auxiliary, *application.diagnosed))
+    others = (application.rehearsal, application.cluster_class, *application.auxiliary, *application.diagnosed)
+    return filter(None, (*runs, *others))
 
 
 def _require_cluster_kind(prefix: str) -> None:
@@ -80,7 +81,7 @@ def _require_cluster_kind(prefix: str) -> None:
 
 def explain(api: Api, resource: Cluster) -> Data:
     """Return what `triad why` shows, as plain data."""
-    if resource.kind in resource.application.auxiliary:
+    if resource.kind in (*resource.application.auxiliary, resource.application.cluster_class):
         return _verdict(resource, auxiliary_state(resource), Events(()))
     reader = Reader(api, resource.namespace)
     is_run = _is_run(resource)
@@ -144,7 +145,8 @@ def blocker_data(resource: Cluster, finding: ReportedCondition, events: Events) 
 
 
 def _is_run(resource: Cluster) -> bool:
-    return resource.kind not in (*resource.application.clusters, *resource.application.auxiliary)
+    application = resource.application
+    return resource.kind not in (*application.clusters, *application.auxiliary, application.cluster_class)
 
 
 def _explained(resource: Cluster, finding: ReportedCondition) -> Data:

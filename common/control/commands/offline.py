@@ -78,7 +78,7 @@ def build_world(
     for document in documents:
         identity = (document.api_version, document.kind)
         if kind := own.get(identity):
-            resource = _decode_own(document, _as_stored(document, owners, namespace), kind)
+            resource = _decode_own(document, _as_stored(document, owners, namespace, kind.resource.namespaced), kind)
             _replace(world.custom[kind.key], resource)
             sources[Key(kind.key, resource.metadata.namespace, resource.metadata.name)] = document
         elif (watch := watched.get(identity)) and document.name:
@@ -140,7 +140,9 @@ def _identity(of: Mapping[str, Any], namespace: Any, name: Any) -> str:
     return f"{of.get('apiVersion')}/{of.get('kind')}/{namespace}/{name}"
 
 
-def _as_stored(document: Document, owners: Mapping[str, str], namespace: str) -> dict[str, Any]:
+def _as_stored(
+    document: Document, owners: Mapping[str, str], namespace: str, namespaced: bool = True
+) -> dict[str, Any]:
     """Fill in what the API server would, and drop the null metadata that `kubectl --dry-run` and charts write."""
     if not document.name:
         message = "Required. Set it to a name such as my-cluster"
@@ -149,6 +151,8 @@ def _as_stored(document: Document, owners: Mapping[str, str], namespace: str) ->
     manifest = {**document.object, "metadata": metadata}
     if document.kind == "Namespace":
         metadata["labels"] = {**as_mapping(metadata.get("labels")), NAMESPACE_NAME_LABEL: document.name}
+    elif not namespaced:
+        metadata.pop("namespace", None)
     elif metadata.get("namespace", "") == "":
         metadata["namespace"] = namespace
     identity = _identity(manifest, metadata.get("namespace", ""), metadata["name"])

@@ -241,7 +241,7 @@ class _Manager:
 
     def _unreadable_kinds(self) -> list[Kind]:
         """Return the optional kinds that kopf cannot watch in every namespace."""
-        namespaces = set(self.watched.accessible)
+        namespaces = {None, *self.watched.accessible}
         return [kind for kind in self._operator.kinds if self._world.custom[kind.key].forbidden & namespaces]
 
     async def _until_readable(self, kinds: Sequence[Kind]) -> None:

@@ -94,10 +94,12 @@ class ResourceSource:
     async def resync_optional(self, client: Client, kind: Kind, namespace: str | None) -> None:
         """Resync a kind that the operator can run without, and record whether it can be read."""
         forbidden = self._world.custom[kind.key].forbidden
+        namespace = namespace if kind.resource.namespaced else None
         try:
             await self._resync_kind(client, kind, namespace)
         except (Forbidden, NotFound) as error:
-            if namespace not in forbidden:
+            # An operator for some namespaces is installed without rights to cluster-scoped kinds.
+            if namespace not in forbidden and (kind.resource.namespaced or self._world.namespaces is None):
                 message = "Skipping a kind that cannot be read. Apply the RBAC and the CRDs of this release."
                 log.warning(message, extra={"kind": kind.key, "error": str(error)})
             forbidden.add(namespace)

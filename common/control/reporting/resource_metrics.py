@@ -59,7 +59,7 @@ class ResourceMetrics(Collector):
         for world, operator in self._operators.items():
             managed = list(_managed_resources(operator, world))
             counts.add_metric((operator.name,), len(managed))
-            for namespace in {resource.metadata.namespace for resource in managed}:
+            for namespace in {resource.metadata.namespace for resource in managed} - {""}:
                 namespaces.add_metric((operator.name, namespace, namespace), 1)
             for resource in managed:
                 key = Key(resource.kind.key, resource.metadata.namespace, resource.metadata.name)

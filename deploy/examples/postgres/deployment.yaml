@@ -22,6 +22,7 @@ rules:
       - postgressnapshots.example.triad.dev
       - postgresrestores.example.triad.dev
       - postgresrehearsals.example.triad.dev
+      - postgresclasses.example.triad.dev
     verbs: [get, patch]
   - apiGroups: [example.triad.dev]
     resources: ["*"]
@@ -33,6 +34,8 @@ rules:
       [configmaps, secrets, services, persistentvolumeclaims, statefulsets, jobs, cronjobs, poddisruptionbudgets]
     verbs: [get, list, watch, create, patch, delete]
   - {apiGroups: [""], resources: [persistentvolumes], verbs: [get]}
+  # Whether a class selects a namespace.
+  - {apiGroups: [""], resources: [namespaces], verbs: [get]}
   # Whether the node of a local volume is gone.
   - {apiGroups: [""], resources: [nodes], verbs: [list]}
   # What could select the pods of a rehearsal's copy.

@@ -89,6 +89,17 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
+  name: triad.read-classes
+  labels:
+    app.kubernetes.io/part-of: triad
+rules:
+  - apiGroups: [data.triad.dev]
+    resources: [elasticsearchclasses, etcdclasses, prometheusclasses]
+    verbs: [get, list, watch]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
   name: triad.select-namespaces
   labels:
     app.kubernetes.io/part-of: triad
@@ -143,3 +154,18 @@ rules:
   - apiGroups: [data.triad.dev]
     resources: [etcdclusters]
     verbs: [import-clusters]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: triad.read-classes
+  labels:
+    app.kubernetes.io/part-of: triad
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: triad.read-classes
+subjects:
+  - apiGroup: rbac.authorization.k8s.io
+    kind: Group
+    name: system:authenticated

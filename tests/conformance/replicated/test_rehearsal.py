@@ -59,6 +59,7 @@ def test_an_application_has_no_rehearsals_unless_it_asks():
     assert [kind.family for kind in sdk.build_operator(Cache.app).kinds if not kind.is_cluster] == [
         "snapshot",
         "restore",
+        "class",
     ]
 
 

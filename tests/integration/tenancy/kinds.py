@@ -4,7 +4,10 @@ from es_operator.operator import OPERATOR as ELASTICSEARCH
 from etcd_operator.operator import OPERATOR as ETCD
 from prom_operator.operator import OPERATOR as PROMETHEUS
 
-VERSIONS = [kind for operator in (ETCD, ELASTICSEARCH, PROMETHEUS) for kind in (*operator.kinds, *operator.dependents)]
+_SERVED = [kind for operator in (ETCD, ELASTICSEARCH, PROMETHEUS) for kind in (*operator.kinds, *operator.dependents)]
+VERSIONS = [kind for kind in _SERVED if not kind.is_class]
+CLASSES = [kind for kind in _SERVED if kind.is_class]
+"""Only cluster administrators write these."""
 LEGACY_ELASTICSEARCH = "ElasticsearchCluster.enterprises.upmc.com"
 
 

@@ -60,6 +60,34 @@ rules:
   {{- end }}
 {{- end }}
 
+{{- /* Classes are cluster-scoped, so a RoleBinding to view would not show them. They hold no secret. */}}
+{{- $classes := list }}
+{{- range $application, $_ := include "triad.operators" . | fromYaml }}
+{{- $classes = append $classes (print $application "classes") }}
+{{- end }}
+{{- if $classes }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+{{ include "triad.tenancy.metadata" (list . "read-classes") }}
+rules:
+  - apiGroups: [data.triad.dev]
+    resources: [{{ join ", " $classes }}]
+    verbs: [{{ $read }}]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+{{ include "triad.tenancy.metadata" (list . "read-classes") }}
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: {{ include "triad.tenancy.prefix" . }}.read-classes
+subjects:
+  - apiGroup: rbac.authorization.k8s.io
+    kind: Group
+    name: system:authenticated
+{{- end }}
+
 {{- /* Not aggregated: a cluster administrator binds these. Only the admission policies check the custom verbs. */}}
 {{- if .Values.prometheus.enabled }}
 ---

@@ -7,6 +7,7 @@ crds:
   - elasticsearchconfigs.data.triad.dev
   - elasticsearchusers.data.triad.dev
   - elasticsearchrehearsals.data.triad.dev
+  - elasticsearchclasses.data.triad.dev
 clusterScoped:
   - apiGroups: [storage.k8s.io]
     resources: [storageclasses]
@@ -19,6 +20,15 @@ clusterScoped:
     verbs: [list, watch]
   - apiGroups: [""]
     resources: [persistentvolumes]
+    verbs: [get]
+  - apiGroups: [data.triad.dev]
+    resources: [elasticsearchclasses]
+    verbs: [get, list, watch, patch]
+  - apiGroups: [data.triad.dev]
+    resources: [elasticsearchclasses/status]
+    verbs: [patch]
+  - apiGroups: [""]
+    resources: [namespaces]
     verbs: [get]
 namespaced:
   - apiGroups: [data.triad.dev, enterprises.upmc.com]

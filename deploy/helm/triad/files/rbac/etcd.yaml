@@ -9,6 +9,7 @@ crds:
   - etcdrestores.etcd.database.coreos.com
   - etcdusers.data.triad.dev
   - etcdrehearsals.data.triad.dev
+  - etcdclasses.data.triad.dev
 clusterScoped:
   - apiGroups: [storage.k8s.io]
     resources: [storageclasses]
@@ -19,6 +20,15 @@ clusterScoped:
   - apiGroups: [""]
     resources: [nodes]
     verbs: [list]
+  - apiGroups: [data.triad.dev]
+    resources: [etcdclasses]
+    verbs: [get, list, watch, patch]
+  - apiGroups: [data.triad.dev]
+    resources: [etcdclasses/status]
+    verbs: [patch]
+  - apiGroups: [""]
+    resources: [namespaces]
+    verbs: [get]
 namespaced:
   - apiGroups: [data.triad.dev, etcd.database.coreos.com]
     resources: [etcdclusters, etcdsnapshots, etcdbackups, etcdrestores, etcdusers]

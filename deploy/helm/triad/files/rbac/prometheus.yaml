@@ -13,6 +13,7 @@ crds:
   - prometheussnapshots.data.triad.dev
   - prometheusrestores.data.triad.dev
   - prometheusrehearsals.data.triad.dev
+  - prometheusclasses.data.triad.dev
 clusterScoped:
   - apiGroups: [storage.k8s.io]
     resources: [storageclasses]
@@ -26,6 +27,12 @@ clusterScoped:
   - apiGroups: [""]
     resources: [namespaces]
     verbs: [get, list, watch]
+  - apiGroups: [data.triad.dev]
+    resources: [prometheusclasses]
+    verbs: [get, list, watch, patch]
+  - apiGroups: [data.triad.dev]
+    resources: [prometheusclasses/status]
+    verbs: [patch]
 namespaced:
   - apiGroups: [monitoring.coreos.com]
     resources:

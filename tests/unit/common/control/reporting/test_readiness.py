@@ -16,6 +16,7 @@ CASES = cases()
 READY = CASES["ready"].stored
 ROLLING = CASES["rolling"].stored
 KINDS = [kind for operator in (ETCD, ES, PROM) for kind in operator.kinds]
+CLASSES = [kind for kind in KINDS if kind.is_class]
 DEFRAGMENTING = Plan(
     conditions=(
         Condition("Available", "True", "QuorumAnswers"),
@@ -32,10 +33,21 @@ def test_verdict(name):
 
 def test_every_kind_but_those_of_prometheus_operator_has_ready_and_a_default_status():
     ours = {kind for kind in KINDS if kind.resource.group != "monitoring.coreos.com"}
-    assert {case.stored.kind for case in CASES.values()} == ours == {kind for kind in KINDS if kind.readiness}
+    assert (
+        {case.stored.kind for case in CASES.values()} | set(CLASSES)
+        == ours
+        == {kind for kind in KINDS if kind.readiness}
+    )
     for kind in KINDS:
         schema = build_crds([kind])[0]["spec"]["versions"][0]["schema"]["openAPIV3Schema"]
         assert schema["properties"]["status"].get("default") == ({"observedGeneration": 0} if kind in ours else None)
+
+
+@pytest.mark.parametrize("kind", CLASSES, ids=lambda kind: kind.singular)
+def test_a_class_is_ready_if_it_is_valid(kind):
+    assert Stored(kind, {}).reconciled().verdict.startswith("True ")
+    invalid = {"sizes": 3} if len(kind.spec.cluster_kinds) == 1 else {"alertmanager": {"sizes": 3}}
+    assert Stored(kind, {"defaults": invalid}).reconciled().verdict == "False InvalidSpec Stalled"
 
 
 def test_the_default_status_counts_as_none():
@@ -106,7 +118,7 @@ def test_an_imported_result_does_not_replay_the_derived_conditions():
 
 
 def test_the_category_has_every_kind_that_runs_pods_and_that_a_viewer_may_list():
-    assert [kind.key for kind in KINDS if "triad" not in kind.categories] == [
+    assert [kind.key for kind in KINDS if "triad" not in kind.categories and kind.resource.namespaced] == [
         "ElasticsearchCluster.enterprises.upmc.com"
     ]
 

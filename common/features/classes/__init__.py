@@ -1,0 +1,1 @@
+"""Classes: the defaults and limits that a platform team sets once for many clusters."""

@@ -1,0 +1,120 @@
+"""The class kind of an operator."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Mapping
+from typing import Annotated, Any, ClassVar, Literal, cast
+
+import msgspec
+from msgspec import Meta, Struct, defstruct
+
+from common.features.classes.backups import ClassBackups
+from common.features.classes.rollout import ClassStatus, Rollout
+from common.features.classes.validation import check_class
+from common.json_types import JsonDict
+from common.kube.resource import Resource
+from common.resources.class_record import Limits
+from common.resources.fields import Embedded, doc
+from common.resources.kind import AGE_COLUMN, CLASS_FAMILY, Column, Kind, Readiness
+
+REVISION_LENGTH = 10
+
+
+class SelectorRequirement(Struct, frozen=True, omit_defaults=True):
+    """One expression of a label selector."""
+
+    key: Annotated[str, doc("Label key."), Meta(max_length=317)]
+    operator: Annotated[Literal["In", "NotIn", "Exists", "DoesNotExist"], doc("How to compare the label.")]
+    values: Annotated[list[str], doc("Values for the operators In and NotIn.")] = []
+
+
+class LabelSelector(Struct, rename="camel", frozen=True, omit_defaults=True):
+    """Selects objects by label. An empty selector matches everything."""
+
+    match_labels: Annotated[dict[str, str], doc("Labels that must all match.")] = {}
+    match_expressions: Annotated[list[SelectorRequirement], doc("Expressions that must all match.")] = []
+
+
+class ClassSpec(Struct, rename="camel", frozen=True, kw_only=True):
+    """The defaults and limits of the clusters that use the class."""
+
+    cluster_kinds: ClassVar[tuple[Kind, ...]] = ()
+    """The kinds that can use the class. If there are several, `defaults` and `limits` have a section for each."""
+
+    default: Annotated[bool, doc("Whether new clusters that name no class get this one.")] = False
+    namespace_selector: Annotated[
+        LabelSelector, doc("Namespaces whose clusters may use the class. If unset, all may.")
+    ] = LabelSelector()
+    defaults: Annotated[Embedded, doc("Any part of a cluster's spec. A value in the cluster's own spec wins.")] = {}
+    limits: Limits = Limits()
+    backups: ClassBackups | None = None
+    rollout: Rollout = Rollout()
+
+    def __post_init__(self) -> None:
+        for kind in self.cluster_kinds:
+            section = (section_name(kind),) if len(self.cluster_kinds) > 1 else ()
+            check_class(kind, self.defaults_for(kind), self.limits_for(kind), section)
+
+    def defaults_for(self, kind: Kind) -> JsonDict:
+        """Return the defaults of one kind as they are written: part of its spec, and perhaps `metadata`."""
+        return self.defaults if len(self.cluster_kinds) == 1 else getattr(self.defaults, section_name(kind))
+
+    def limits_for(self, kind: Kind) -> Limits:
+        """Return the limits of one kind."""
+        return self.limits if len(self.cluster_kinds) == 1 else getattr(self.limits, section_name(kind))
+
+
+def section_name(kind: Kind) -> str:
+    """Return the field of `defaults` and `limits` for one of several kinds, such as `thanosRuler`."""
+    name = kind.resource.kind
+    return name[0].lower() + name[1:]
+
+
+def class_revision(spec: ClassSpec) -> str:
+    """Return a digest of what a rollout carries to the clusters. The other fields apply at once."""
+    content = msgspec.json.encode([spec.defaults, spec.backups], order="sorted")
+    return hashlib.sha256(content).hexdigest()[:REVISION_LENGTH]
+
+
+def class_kind(resource: Resource, *clusters: Kind, revision: int = 1) -> Kind:
+    """Declare the cluster-scoped class kind of these cluster kinds."""
+    names = ", ".join(kind.resource.kind for kind in clusters)
+    return Kind(
+        resource=resource,
+        spec=_spec_type(clusters),
+        status=ClassStatus,
+        singular=resource.kind.lower(),
+        columns=(
+            Column("Default", ".spec.default", "boolean"),
+            Column("Revision", ".status.revision"),
+            Column("Status", '.status.conditions[?(@.type=="Ready")].reason'),
+            AGE_COLUMN,
+        ),
+        family=CLASS_FAMILY,
+        doc=f"Defaults and limits for resources of kind {names}.",
+        revision=revision,
+        readiness=Readiness(follows="Accepted"),
+        optional=True,
+    )
+
+
+def _spec_type(clusters: tuple[Kind, ...]) -> type[ClassSpec]:
+    fields = []
+    if len(clusters) > 1:
+        about = "Any part of the spec of a {}. Its triad.dev annotations go into metadata.annotations."
+        defaults: dict[Kind, tuple[Any, JsonDict]] = {
+            kind: (Annotated[Embedded, doc(about.format(kind.resource.kind))], {}) for kind in clusters
+        }
+        fields.append(_sections("defaults", "Defaults of each kind. A value in a resource itself wins.", defaults))
+        fields.append(_sections("limits", "Limits of each kind.", dict.fromkeys(clusters, (Limits, Limits()))))
+    namespace = {"__doc__": ClassSpec.__doc__, "cluster_kinds": clusters}
+    spec = defstruct(ClassSpec.__name__, fields, bases=(ClassSpec,), kw_only=True, namespace=namespace)
+    return cast("type[ClassSpec]", spec)
+
+
+def _sections(name: str, description: str, sections: Mapping[Kind, tuple[Any, Any]]) -> tuple[str, type, Any]:
+    fields = [(section_name(kind), type_, default) for kind, (type_, default) in sections.items()]
+    namespace = {"__doc__": description}
+    struct = defstruct(f"Class{name.title()}", fields, frozen=True, omit_defaults=True, namespace=namespace)
+    return name, struct, msgspec.field(default_factory=struct)

@@ -25,6 +25,8 @@ CURRENT_KEY = "key.txt"
 """In the Secret for client-side encryption: the key for new backups."""
 MORE_RECIPIENTS = "recipients.txt"
 """In the same Secret: further public keys that can read new backups."""
+IDENTITY_PREFIX = "AGE-SECRET-KEY-"
+"""The start of a line with a private key."""
 
 
 def key_names(present: Collection[str]) -> dict[str, str]:

@@ -18,8 +18,13 @@ from pathlib import Path
 from typing import Any, Literal, Self
 
 import boto3
+from botocore.auth import S3SigV4Auth
+from botocore.awsrequest import AWSRequest
 from botocore.config import Config
+from botocore.credentials import Credentials
 from botocore.exceptions import BotoCoreError, ClientError
+from botocore.httpsession import URLLib3Session
+from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
 from common.features.certificates.generate import generate_ca, issue_certificate
 from common.features.certificates.spec import Subject
@@ -39,6 +44,15 @@ REGION = "us-east-1"
 def role_arn(audience: str) -> str:
     """Return the ARN that MinIO derives from an OpenID client ID. Source: internal/config/identity/openid/openid.go."""
     return f"arn:minio:iam:::role/{base64url(hashlib.sha1(audience.encode(), usedforsecurity=False).digest())}"
+
+
+def _admin_payload(body: bytes, secret_key: str) -> bytes:
+    """Encrypt a short body for the admin API. Source: minio/madmin-go, EncryptData, with PBKDF2 and AES-GCM."""
+    salt = os.urandom(32)
+    nonce = os.urandom(8)
+    cipher = AESGCM(hashlib.pbkdf2_hmac("sha256", secret_key.encode(), salt, 8192))
+    last_fragment = b"\x80" + cipher.encrypt(nonce + bytes(4), b"", None)
+    return salt + b"\x02" + nonce + cipher.encrypt(nonce + (1).to_bytes(4, "little"), body, last_fragment)
 
 
 class MinIO:
@@ -145,6 +159,14 @@ class MinIO:
         if lock in ("GOVERNANCE", "COMPLIANCE"):
             rule = {"ObjectLockEnabled": "Enabled", "Rule": {"DefaultRetention": {"Mode": lock, "Days": 1}}}
             self.client.put_object_lock_configuration(Bucket=name, ObjectLockConfiguration=rule)
+
+    def add_access_key(self, access_key: str, secret_key: str, session_token: str = "") -> int:
+        """Ask for a new access key of the caller, as `mc admin accesskey create` does. Return the HTTP status."""
+        url = f"{self.url}/minio/admin/v3/add-service-account"
+        request = AWSRequest("PUT", url, data=_admin_payload(b"{}", secret_key))
+        S3SigV4Auth(Credentials(access_key, secret_key, session_token), "s3", REGION).add_auth(request)
+        with closing(URLLib3Session(verify=str(self.ca) if self.ca else True)) as session:
+            return int(session.send(request.prepare()).status_code)
 
     def files(self, bucket: str) -> list[str]:
         """Return the keys of a bucket's current objects."""

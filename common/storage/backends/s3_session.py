@@ -10,6 +10,7 @@ import functools
 import gzip
 import json
 import os
+from collections.abc import Sequence
 from contextlib import suppress
 from datetime import datetime
 from email.utils import parsedate_to_datetime
@@ -20,7 +21,7 @@ from common.json_types import JsonDict, JsonMapping
 from common.storage import failure
 from common.storage.failure import Failure
 from common.storage.runtime import mounted_secret
-from common.storage.secret_keys import ALL_KEY_NAMES, OWN_NAMES, key_names
+from common.storage.secret_keys import ALL_KEY_NAMES, CREDENTIAL_SETTINGS, OWN_NAMES, key_names
 from common.storage.transfer.s3_errors import ServerError, role_failure, sts_unreachable
 
 _AWS_FILES = {"credentials": "AWS_SHARED_CREDENTIALS_FILE", "config": "AWS_CONFIG_FILE"}
@@ -61,9 +62,30 @@ def create_session(secret: AwsSecret, config: object, *, web_identity: bool) -> 
     core.register("after-call.sts.AssumeRoleWithWebIdentity", _raise_if_refused)
     core.register("after-call-error.sts", _raise_unreachable)
     present = () if web_identity else [name for name in (*ALL_KEY_NAMES, *_AWS_FILES) if secret.path(name)]
-    paths = {argument: secret.path(name) for argument, name in key_names(present).items()}
+    names = key_names(present)
+    if len(names) == len(CREDENTIAL_SETTINGS):
+        core.get_component("credential_provider").insert_before("env", _session_provider(secret, list(names.values())))
+        return boto3.session.Session(botocore_session=core)
+    paths = {argument: secret.path(name) for argument, name in names.items()}
     keys = {argument: path.read_text(encoding="utf-8").strip() for argument, path in paths.items() if path is not None}
     return boto3.session.Session(botocore_session=core, **keys)
+
+
+def _session_provider(secret: AwsSecret, names: Sequence[str]) -> object:
+    """Return a provider that reads temporary keys for each request, because a transfer can outlast them."""
+    from botocore.credentials import CredentialProvider, Credentials, ReadOnlyCredentials
+
+    class MountedCredentials(Credentials):  # type: ignore[misc]
+        def get_frozen_credentials(self) -> object:
+            return ReadOnlyCredentials(*secret.consistent_texts(names))
+
+    class Provider(CredentialProvider):  # type: ignore[misc]
+        METHOD = "mounted-secret"
+
+        def load(self) -> object:
+            return MountedCredentials(*secret.consistent_texts(names))
+
+    return Provider()
 
 
 def _parse_timestamp(value: str) -> object:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import hashlib
+from collections.abc import Sequence
 from pathlib import Path
 
 from common.storage.failure import CREDENTIALS_MISSING, Failure
@@ -34,6 +35,13 @@ class MountedSecret:
         except OSError as error:
             problem = f"Cannot read {error.filename}: {error.strerror}"
             raise Failure(CREDENTIALS_MISSING, f"{problem}; check the pod's volumes and fsGroup") from None
+
+    def consistent_texts(self, names: Sequence[str]) -> list[str]:
+        """Return the values of keys from one version of the Secret, although the kubelet may replace it meanwhile."""
+        before = None
+        while (texts := [self.text(name) for name in names]) != before:
+            before = texts
+        return texts
 
     @property
     def ca(self) -> str | None:

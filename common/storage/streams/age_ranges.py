@@ -17,12 +17,12 @@ from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.kdf.hkdf import HKDF
 
 from common.storage.failure import CHECKSUM_MISMATCH, Failure
+from common.storage.streams.age_keys import identity_bytes
 
 _CHUNK_BYTES = 64 << 10
 _SEALED_BYTES = _CHUNK_BYTES + 16
 _STANZA = re.compile(rb"^-> X25519 ([A-Za-z0-9+/]{43})\n([A-Za-z0-9+/]{43})$", re.MULTILINE)
 _HEADER_END = re.compile(rb"\n--- [A-Za-z0-9+/]{43}\n(.{16})", re.DOTALL)
-_BECH32 = "QPZRY9X8GF2TVDW0S3JN54KHCE6MUA7L"
 
 
 class RangeReader:
@@ -55,18 +55,13 @@ class RangeReader:
 def _file_key(header: bytes, identities: Sequence[str]) -> bytes:
     for stanza in _STANZA.findall(header):
         share, wrapped = (base64.b64decode(field + b"=") for field in stanza)
-        for private in map(_private_key, identities):
+        for identity in identities:
+            private = X25519PrivateKey.from_private_bytes(identity_bytes(identity))
             with suppress(InvalidTag, ValueError):
                 shared = private.exchange(X25519PublicKey.from_public_bytes(share))
                 salt = share + private.public_key().public_bytes_raw()
                 return _cipher(shared, salt, b"age-encryption.org/v1/X25519").decrypt(bytes(12), wrapped, None)
     raise LookupError
-
-
-def _private_key(identity: str) -> X25519PrivateKey:
-    """Decode Bech32 without its checksum of six characters, which pyrage has verified."""
-    bits = "".join(f"{_BECH32.index(character):05b}" for character in identity.rpartition("1")[2][:-6])
-    return X25519PrivateKey.from_private_bytes(int(bits[:256], 2).to_bytes(32, "big"))
 
 
 def _cipher(secret: bytes, salt: bytes, info: bytes) -> ChaCha20Poly1305:

@@ -11,7 +11,7 @@ from typing import IO, TYPE_CHECKING
 
 from common.storage.failure import CHECKSUM_MISMATCH, KEY_INVALID, KEY_MISSING, Failure
 from common.storage.runtime.mounted_secret import MountedSecret
-from common.storage.secret_keys import CURRENT_KEY, MORE_RECIPIENTS
+from common.storage.secret_keys import CURRENT_KEY, IDENTITY_PREFIX, MORE_RECIPIENTS
 from common.storage.streams.pipe import piped, read_ahead
 
 if TYPE_CHECKING:
@@ -20,7 +20,6 @@ if TYPE_CHECKING:
 ENCRYPTED_SUFFIX = ".age"
 ReadRange = Callable[[int, int], bytes]
 """Reads a file, given an offset and a length."""
-_IDENTITY_PREFIX = "AGE-SECRET-KEY-"
 
 
 class Keyring:
@@ -109,7 +108,7 @@ class Keyring:
         invalid = []
         for name in names:
             for line in self._lines(name):
-                if not line.startswith(_IDENTITY_PREFIX):
+                if not line.startswith(IDENTITY_PREFIX):
                     continue
                 try:
                     identities.append(x25519.Identity.from_str(line))

@@ -58,6 +58,10 @@ class ClassRecord(Struct, rename="camel", frozen=True, kw_only=True, omit_defaul
     """Part of the cluster's spec."""
     annotations: dict[str, str] = {}
     limits: Limits = Limits()
+    backups: JsonDict = {}
+    """The class's field of that name, so that the cluster's credentials are renewed without the class."""
+    schedules: list[JsonDict] = []
+    """The schedules of a kind that has them in resources of their own."""
     crd_defaults: JsonDict = {}
     """By dotted path, the values that the installed CRD fills in where `defaults` has another."""
     sequence: int = 0

@@ -1,9 +1,11 @@
 """The `data.triad.dev/v1` ElasticsearchClass."""
 
 from common.sdk import Resource
-from common.sdk.classes import class_kind
+from common.sdk.classes import BackupSupport, class_kind
 from es_operator.api import v1
 
 KIND = class_kind(
-    Resource("data.triad.dev", "v1", "ElasticsearchClass", "elasticsearchclasses", namespaced=False), v1.KIND
+    Resource("data.triad.dev", "v1", "ElasticsearchClass", "elasticsearchclasses", namespaced=False),
+    v1.KIND,
+    backups=BackupSupport(client_encryption=False),
 )

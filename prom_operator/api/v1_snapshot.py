@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import Annotated, Literal
 
-from msgspec import Struct
+from msgspec import Meta, Struct
 
 from common.sdk import (
     Column,
@@ -31,7 +31,7 @@ from common.sdk.backups import (
     StatusBucket,
     run_kind,
 )
-from common.sdk.resources import CronSchedule, ObjectName, StatusMessage, TimeZone
+from common.sdk.resources import CronSchedule, ObjectName, StatusMessage, TimeZone, keyed
 
 
 class PrometheusSnapshotSpec(Struct, rename="camel", frozen=True, kw_only=True):
@@ -72,6 +72,17 @@ class PrometheusSnapshotSpec(Struct, rename="camel", frozen=True, kw_only=True):
             copy=self.copy,
         )
         return [schedule]
+
+
+class ClassSchedule(SnapshotSchedule, rename="camel", frozen=True, kw_only=True):
+    """A schedule in the defaults of a PrometheusClass. Each server gets a PrometheusSnapshot with these fields."""
+
+    jobs: JobSettings = JobSettings()
+    format: Literal["Archive", "Incremental"] = "Archive"
+    drill: CronSchedule | None = None
+
+
+ClassSchedules = Annotated[list[ClassSchedule], keyed("name"), Meta(max_length=16)]
 
 
 class SnapshotInfo(Struct, rename="camel", frozen=True, kw_only=True):

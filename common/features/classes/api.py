@@ -9,7 +9,8 @@ from typing import Annotated, Any, ClassVar, Literal, cast
 import msgspec
 from msgspec import Meta, Struct, defstruct
 
-from common.features.classes.backups import ClassBackups
+from common.features.classes.backups.api import ClassBackups
+from common.features.classes.backups.defaults import SCHEDULES, BackupSupport, backup_faults
 from common.features.classes.rollout import ClassStatus, Rollout
 from common.features.classes.validation import check_class
 from common.json_types import JsonDict
@@ -41,6 +42,7 @@ class ClassSpec(Struct, rename="camel", frozen=True, kw_only=True):
 
     cluster_kinds: ClassVar[tuple[Kind, ...]] = ()
     """The kinds that can use the class. If there are several, `defaults` and `limits` have a section for each."""
+    backup_support: ClassVar[BackupSupport] = BackupSupport()
 
     default: Annotated[bool, doc("Whether new clusters that name no class get this one.")] = False
     namespace_selector: Annotated[
@@ -54,7 +56,12 @@ class ClassSpec(Struct, rename="camel", frozen=True, kw_only=True):
     def __post_init__(self) -> None:
         for kind in self.cluster_kinds:
             section = (section_name(kind),) if len(self.cluster_kinds) > 1 else ()
-            check_class(kind, self.defaults_for(kind), self.limits_for(kind), section)
+            defaults = dict(self.defaults_for(kind))
+            for fault in backup_faults(kind, defaults, self.backups, self.backup_support, ("defaults", *section)):
+                raise ValueError(f"{fault.field}: {fault.message}")
+            if kind in self.backup_support.separate_schedules:
+                defaults.pop(SCHEDULES, None)
+            check_class(kind, defaults, self.limits_for(kind), section)
 
     def defaults_for(self, kind: Kind) -> JsonDict:
         """Return the defaults of one kind as they are written: part of its spec, and perhaps `metadata`."""
@@ -77,12 +84,12 @@ def class_revision(spec: ClassSpec) -> str:
     return hashlib.sha256(content).hexdigest()[:REVISION_LENGTH]
 
 
-def class_kind(resource: Resource, *clusters: Kind, revision: int = 1) -> Kind:
+def class_kind(resource: Resource, *clusters: Kind, revision: int = 1, backups: BackupSupport | None = None) -> Kind:
     """Declare the cluster-scoped class kind of these cluster kinds."""
     names = ", ".join(kind.resource.kind for kind in clusters)
     return Kind(
         resource=resource,
-        spec=_spec_type(clusters),
+        spec=_spec_type(clusters, backups or BackupSupport()),
         status=ClassStatus,
         singular=resource.kind.lower(),
         columns=(
@@ -99,7 +106,7 @@ def class_kind(resource: Resource, *clusters: Kind, revision: int = 1) -> Kind:
     )
 
 
-def _spec_type(clusters: tuple[Kind, ...]) -> type[ClassSpec]:
+def _spec_type(clusters: tuple[Kind, ...], backups: BackupSupport) -> type[ClassSpec]:
     fields = []
     if len(clusters) > 1:
         about = "Any part of the spec of a {}. Its triad.dev annotations go into metadata.annotations."
@@ -108,7 +115,7 @@ def _spec_type(clusters: tuple[Kind, ...]) -> type[ClassSpec]:
         }
         fields.append(_sections("defaults", "Defaults of each kind. A value in a resource itself wins.", defaults))
         fields.append(_sections("limits", "Limits of each kind.", dict.fromkeys(clusters, (Limits, Limits()))))
-    namespace = {"__doc__": ClassSpec.__doc__, "cluster_kinds": clusters}
+    namespace = {"__doc__": ClassSpec.__doc__, "cluster_kinds": clusters, "backup_support": backups}
     spec = defstruct(ClassSpec.__name__, fields, bases=(ClassSpec,), kw_only=True, namespace=namespace)
     return cast("type[ClassSpec]", spec)
 

@@ -1,0 +1,1 @@
+"""The backups of a class: one destination, with an identity, a folder and a key for each namespace."""

@@ -1,0 +1,79 @@
+"""What the `backups` of a class mean for one cluster: its destinations, and the Secrets that they name. Pure."""
+
+from __future__ import annotations
+
+import msgspec
+from msgspec import Struct
+
+from common.features.backups.api import AzureBlob, ClientEncryption, Destination, GoogleStorage
+from common.features.classes.backups.api import ClassBackups, ClassDestination, location_of
+from common.resources.class_record import stored_record
+from common.resources.kind import CustomResource
+from common.workload.manifests import json_digest
+from common.workload.rehearsal_copy import is_rehearsal_copy
+
+
+class Grant(Struct, frozen=True, kw_only=True):
+    """The access of one cluster. It extends to the backups of its whole namespace."""
+
+    backups: ClassBackups
+    namespace: str
+    application: str
+    name: str
+
+    @classmethod
+    def of(cls, backups: ClassBackups, cluster: CustomResource) -> Grant:
+        """Return the access of a cluster. Its own metadata decides the namespace, never anything that is stored."""
+        meta = cluster.metadata
+        application = cluster.kind.singular.removesuffix("cluster")
+        return cls(backups=backups, namespace=meta.namespace, application=application, name=meta.name)
+
+    @property
+    def places(self) -> tuple[ClassDestination, ...]:
+        """The class's destination, and that of the copies if it has one."""
+        return tuple(filter(None, (self.backups.destination, self.backups.copy_destination)))
+
+    @property
+    def keys_secret(self) -> str:
+        """The name of the Secret with the encryption keys."""
+        return f"{self.name}-{self.application}-backup-keys"
+
+    def credentials_secret(self, place: ClassDestination) -> str:
+        """Return a name that changes with the location, so that a running Job never gets the keys of another server."""
+        digest = json_digest(location_of(place))[:6]
+        return f"{self.name}-{self.application}-backup-{digest}"
+
+    @property
+    def secret_names(self) -> tuple[str, ...]:
+        """The Secrets that the operator writes for the cluster."""
+        keys = (self.keys_secret,) if self.backups.client_encryption else ()
+        return (*map(self.credentials_secret, self.places), *keys)
+
+    def destination(self, place: ClassDestination) -> Destination:
+        """Return the destination for a schedule or its copy. Backups are copied as they are, so a copy has no keys."""
+        azure = gcs = None
+        if place.azure is not None:
+            azure = AzureBlob(account=place.azure.account, container=place.azure.container_prefix + self.namespace)
+        if place.gcs is not None:
+            gcs = GoogleStorage(bucket=place.gcs.bucket_prefix + self.namespace)
+        encrypts = self.backups.client_encryption is not None and place == self.backups.destination
+        return Destination(
+            bucket=place.bucket,
+            azure=azure,
+            gcs=gcs,
+            prefix=f"{place.folder(self.namespace)}/{self.application}/{self.name}",
+            endpoint=place.endpoint,
+            region=place.region,
+            path_style=place.path_style,
+            encryption=place.encryption,
+            secret_name=self.credentials_secret(place),
+            client_encryption=ClientEncryption(secret_name=self.keys_secret) if encrypts else None,
+        )
+
+
+def recorded_grant(cluster: CustomResource) -> Grant | None:
+    """Return the access that a cluster has taken from its class. A rehearsal's copy uses that of its original."""
+    record = stored_record(cluster.status)
+    if record is None or not record.backups or is_rehearsal_copy(cluster.metadata):
+        return None
+    return Grant.of(msgspec.convert(record.backups, ClassBackups), cluster)

@@ -138,6 +138,7 @@ nav:
           - Let volumes grow: volume-growth.md
           - Move volumes: volume-moves.md
           - Rehearse an upgrade: rehearsal.md
+          - Roll out an edit of a class: class-rollouts.md
           - Set a maintenance window: maintenance-windows.md
           - Hibernate a cluster: hibernation.md
           - Rebalance pods: rebalancing.md

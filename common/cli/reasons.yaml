@@ -8,6 +8,8 @@
     Accepted: Whether the spec is valid, and the API server admits its objects and pods. While the spec is invalid, an
       existing cluster is still reconciled with the last accepted spec, if there is one.
     ClassRecorded: On the `monitoring.coreos.com` kinds, holds what the resource has taken from its class.
+    RolledOut: Whether the current revision of a class has passed all [waves](../class-rollouts.md). It is `Unknown`
+      meanwhile, and `False` while a failed cluster halts the rollout.
     Synced: Whether every item of an ElasticsearchConfig matches the cluster, or a user can log in with its Secret.
     ReconcileFailed: Set to `True` while a step fails or a pod cannot be created. The message has the object, the error
       and the remedy. See [Quotas and admission policies](../policies.md).
@@ -378,6 +380,24 @@
     UsersUnreadable: The operator cannot read the user resources of an allowed namespace, so their accounts stay as they
       are. | Let it watch that namespace, or remove the namespace from `spec.auth.allowedNamespaces`.
     WriteBinding: The step that writes a user's Secret.
+- title: Class rollouts
+  entries:
+    UpdatingClusters: Some clusters are carrying out the current revision.
+    Soaking: The updated clusters must stay healthy for the soak time before the rollout goes on.
+    WaitingForWindow: The remaining clusters of the wave have closed maintenance windows. | Wait, open a window with
+      `triad maintain`, or add the cluster to `spec.rollout.skip`.
+    WaitingForClusters: A cluster is paused or hibernated, or waits for its rehearsal or its next window. | Resume it, or
+      add it to `spec.rollout.skip`.
+    RolloutHalted: A cluster has failed with the current revision, so no further one gets it. | Run `triad why` for that
+      cluster. Then [revert or fix the class](../class-rollouts.md#when-a-rollout-halts).
+    ProgressDeadlineExceeded: A cluster has neither finished the revision nor replaced a pod within
+      `spec.rollout.progressDeadline`.
+    RolloutComplete: Every cluster of the class runs its current revision, or needs no change.
+    SomeClustersBehind: The revision has passed all waves, but the listed clusters do not run it or are not healthy. | If
+      one rejects a revert because it cannot be downgraded, set its current version in its own spec.
+    WaveStarted: The event with which a wave begins.
+    NamespacesUnreadable: A wave selects namespaces by label, and the operator may not read them. | Apply the RBAC rules
+      of this release, or select the clusters by their own labels.
 - title: Replicated applications
   text: These are the reasons of an operator that is [written with the SDK](../sdk/README.md).
   entries:

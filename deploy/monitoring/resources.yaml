@@ -157,11 +157,28 @@ spec:
           annotations:
             summary: "Clients of {{ $labels.namespace }}/{{ $labels.name }} must load its new CA by {{ $value | humanizeTimestamp }}"
             description: Restart each client that has run since before the CA rotation and does not reload its CA.
+        # A restart of a cluster that is soaking also halts a rollout, until the cluster has soaked again.
+        - alert: ClassRolloutHalted
+          expr: max by (kind, name) (last_over_time(triad_class_rollout_halted[3m])) == 1
+          for: 15m
+          labels:
+            severity: warning
+          annotations:
+            summary: "The rollout of {{ $labels.kind }} {{ $labels.name }} is halted, because a cluster has failed"
+            description: Run triad why for the class to see which one. Then revert or fix the class.
+        - alert: ClassRolloutWaiting
+          expr: group by (kind, name) (triad:condition{type="RolledOut", reason="WaitingForClusters"})
+          for: 24h
+          labels:
+            severity: warning
+          annotations:
+            summary: "The rollout of {{ $labels.kind }} {{ $labels.name }} has waited a day for a cluster to continue"
+            description: Run triad why for the class to see which one. To go on without it, add it to spec.rollout.skip.
         # ElasticsearchYellow allows an hour. A snapshot or restore that has ended reports its result to whoever started it.
         - record: triad:degraded
           expr: |
             (
-              triad:condition{type=~"Degraded|Stalled", status!="False", reason!="Yellow"}
+              triad:condition{type=~"Degraded|Stalled", status!="False", reason!~"Yellow|RolloutHalted"}
               or triad:condition{type=~"Accepted|Reconciled", status="False"}
               or triad:condition{type="Available", status="Unknown"}
               or triad:condition{type="Available", reason="SomePodsNotReady"}
@@ -189,7 +206,7 @@ spec:
                 problem="true",
                 # These have their own alerts.
                 type!~"SnapshotsSucceed|CopiesSucceed|DrillFailed|ClientRestartRequired|Superseded|EckDataMigrated",
-                reason!="CertificateExpires",
+                reason!~"CertificateExpires|RolloutHalted",
                 # These describe a choice in the spec.
                 type!~"Encrypted|MasterLossSurvivable|MemoryLimited|VersionTested|CredentialsInSecrets|RulesSkipped",
                 type!~"FieldsNotActedOn|ValuesPlausible|ConfigurationChecked|Unrestricted|NodesTakeShards|Balanced",
@@ -221,7 +238,7 @@ spec:
         - alert: ResourceNotReady
           expr: |
             group by (kind, namespace, name) (
-              triad:condition{type=~"Ready|Reconciled", status!="True", reason!~"Paused|MaintenancePending"}
+              triad:condition{type=~"Ready|Reconciled", status!="True", reason!~"Paused|MaintenancePending|RolloutHalted"}
             )
             unless on (kind, namespace, name) (
               ALERTS{alertstate="firing", alertname=~"ClusterUnavailable|ResourceDegraded|ConditionFailing|ClusterHeld"}

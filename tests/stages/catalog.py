@@ -147,6 +147,7 @@ RELEASE = (
     _e2e("etcd-import", "etcd", "import"),
     _e2e("etcd-enable-tls", "etcd", "enable_tls"),
     _e2e("etcd-upgrades", "etcd", "upgrade legacy_versions under_load"),
+    _e2e("etcd-class-rollout", "etcd", "class_rollout"),
     _e2e("cert-manager", "certificates", "etcd elasticsearch", ("cert-manager",)),
     _e2e("es-clusters", "es", "clusters extras"),
     _e2e("es-backup-security", "es", "snapshots security data_safety"),

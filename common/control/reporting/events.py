@@ -34,10 +34,11 @@ def event_manifest(
     reporter: str, resource: Resource, meta: ObjectMeta, level: str, reason: str, action: str, note: str, at: float
 ) -> dict[str, object]:
     """Return the manifest of an Event about an object. `at` is in seconds since the epoch."""
+    namespace = meta.namespace or "default"  # where Kubernetes keeps the events of cluster-scoped objects
     return {
         "apiVersion": EVENT.api_version,
         "kind": EVENT.kind,
-        "metadata": {"name": f"{meta.name[:200]}.{time.time_ns():x}", "namespace": meta.namespace},
+        "metadata": {"name": f"{meta.name[:200]}.{time.time_ns():x}", "namespace": namespace},
         "eventTime": f"{timestamp(at)[:-1]}.{int(at % 1 * 1e6):06d}Z",
         "reportingController": reporter,
         "reportingInstance": socket.gethostname()[:128],

@@ -4,14 +4,15 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Mapping
-from typing import Annotated, Any, ClassVar, Literal, cast
+from typing import Annotated, Any, ClassVar, cast
 
 import msgspec
-from msgspec import Meta, Struct, defstruct
+from msgspec import Struct, defstruct
 
 from common.features.classes.backups.api import ClassBackups
 from common.features.classes.backups.defaults import SCHEDULES, BackupSupport, backup_faults
-from common.features.classes.rollout import ClassStatus, Rollout
+from common.features.classes.rollout import HALTED, ROLLED_OUT, ClassStatus, Rollout
+from common.features.classes.selector import LabelSelector
 from common.features.classes.validation import check_class
 from common.json_types import JsonDict
 from common.kube.resource import Resource
@@ -20,21 +21,6 @@ from common.resources.fields import Embedded, doc
 from common.resources.kind import AGE_COLUMN, CLASS_FAMILY, Column, Kind, Readiness
 
 REVISION_LENGTH = 10
-
-
-class SelectorRequirement(Struct, frozen=True, omit_defaults=True):
-    """One expression of a label selector."""
-
-    key: Annotated[str, doc("Label key."), Meta(max_length=317)]
-    operator: Annotated[Literal["In", "NotIn", "Exists", "DoesNotExist"], doc("How to compare the label.")]
-    values: Annotated[list[str], doc("Values for the operators In and NotIn.")] = []
-
-
-class LabelSelector(Struct, rename="camel", frozen=True, omit_defaults=True):
-    """Selects objects by label. An empty selector matches everything."""
-
-    match_labels: Annotated[dict[str, str], doc("Labels that must all match.")] = {}
-    match_expressions: Annotated[list[SelectorRequirement], doc("Expressions that must all match.")] = []
 
 
 class ClassSpec(Struct, rename="camel", frozen=True, kw_only=True):
@@ -95,13 +81,16 @@ def class_kind(resource: Resource, *clusters: Kind, revision: int = 1, backups: 
         columns=(
             Column("Default", ".spec.default", "boolean"),
             Column("Revision", ".status.revision"),
+            Column("Updated", ".status.rollout.progress"),
+            Column("Wave", ".status.rollout.wave"),
+            Column("Rollout", f'.status.conditions[?(@.type=="{ROLLED_OUT}")].reason'),
             Column("Status", '.status.conditions[?(@.type=="Ready")].reason'),
             AGE_COLUMN,
         ),
         family=CLASS_FAMILY,
         doc=f"Defaults and limits for resources of kind {names}.",
         revision=revision,
-        readiness=Readiness(follows="Accepted"),
+        readiness=Readiness(stalled=frozenset({HALTED}), conditions=(ROLLED_OUT,), follows="Accepted"),
         optional=True,
     )
 

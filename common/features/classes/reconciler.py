@@ -1,21 +1,39 @@
-"""Reports whether a class is valid."""
+"""The reconciler of a class. It writes only the class's status, from which each cluster learns when it is its turn."""
 
 from __future__ import annotations
 
 from typing import NamedTuple
 
+import msgspec
+
 from common.control.key import Key
+from common.control.metrics import CLUSTER_METRICS
 from common.control.operator import Reconciler, World
 from common.control.plan import Plan
-from common.features.classes.api import ClassSpec, class_revision
+from common.features.classes.api import ClassSpec
+from common.features.classes.rollout import ClassStatus
+from common.features.classes.waves import report
+from common.features.classes.waves.census import Census
+from common.features.classes.waves.decision import decide, is_halted
+from common.features.classes.waves.observe import observe_census, stored_rollout
 from common.resources.kind import CustomResource, Kind
+
+CLUSTER_METRICS.add_gauges(
+    {
+        "class_clusters": "Number of clusters that use a class.",
+        "class_clusters_updated": "How many clusters of a class run its revision and are healthy, or need no change.",
+        "class_rollout_halted": "1 while a failed cluster halts the rollout of a class, and otherwise 0.",
+    }
+)
 
 
 class Observation(NamedTuple):
-    """A valid class."""
+    """A valid class and its clusters."""
 
     key: Key
-    spec: ClassSpec
+    resource: CustomResource[ClassSpec]
+    census: Census
+    now: float
 
 
 def class_reconciler(kind: Kind) -> Reconciler:
@@ -24,8 +42,25 @@ def class_reconciler(kind: Kind) -> Reconciler:
 
 
 async def _observe(key: Key, resource: CustomResource[ClassSpec], world: World) -> Observation:
-    return Observation(key, resource.spec)
+    return Observation(key, resource, await observe_census(resource, world), world.now)
 
 
-def _analyze(observed: Observation) -> Plan:
-    return Plan(status={"revision": class_revision(observed.spec)})
+def _analyze(observed: Observation) -> Plan[ClassStatus]:
+    before = stored_rollout(observed.resource)
+    decision = decide(observed.census, before, observed.now)
+    rollout = decision.status
+    stable_spec = observed.resource.status.get("stableSpec", "")
+    if rollout.stable_revision == rollout.revision:
+        spec = observed.resource.spec
+        stable_spec = msgspec.json.encode({"defaults": spec.defaults, "backups": spec.backups}, order="sorted").decode()
+    return Plan(
+        status=ClassStatus(revision=rollout.revision, rollout=rollout, stable_spec=stable_spec),
+        conditions=(report.rolled_out(observed.census, rollout),),
+        events=tuple(report.events(before, rollout)),
+        metrics={
+            "class_clusters": sum(wave.clusters for wave in rollout.waves),
+            "class_clusters_updated": sum(wave.updated for wave in rollout.waves),
+            "class_rollout_halted": is_halted(rollout.clusters),
+        },
+        requeue_after=decision.requeue_after,
+    )

@@ -70,6 +70,11 @@ def test_a_long_note_is_truncated_to_1024_bytes(note: str) -> None:
     assert note.startswith(recorded[:-1])
 
 
+def test_the_event_of_a_cluster_scoped_object_is_in_the_default_namespace():
+    event = event_manifest("toy", BOX.resource, ObjectMeta(name="b"), "Normal", "Filled", "Fill", "", 0.0)
+    assert (event["metadata"]["namespace"], event["regarding"]["namespace"]) == ("default", "")
+
+
 def test_an_outage_is_one_warning():
     recorded = events([UP, FINE], DOWN, Condition("Degraded", "True", "MembersDown"))
     assert [(level, reason) for level, reason, _ in recorded] == [("Warning", "QuorumLost"), ("Normal", "MembersDown")]

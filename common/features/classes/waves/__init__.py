@@ -1,0 +1,1 @@
+"""Rolls an edit of a class out to its clusters in waves."""

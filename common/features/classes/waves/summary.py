@@ -1,0 +1,66 @@
+"""What a rollout knows about one cluster. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from enum import Enum, auto
+
+from msgspec import Struct
+
+from common.json_types import JsonMapping
+from common.operations.window import Window
+from common.workload.manifests import json_digest
+
+_WITHOUT_RESTART = frozenset({"jobs", "maintenanceWindows", "objectives", "rehearsal", "service", "snapshots"})
+"""A change of these fields of a spec needs no maintenance window."""
+
+
+class Health(Enum):
+    """What the status of a cluster says about the revision in its record."""
+
+    SETTLED = auto()
+    """It is healthy, and runs its spec."""
+    BUSY = auto()
+    """It is carrying out a change, or its status describes an earlier spec."""
+    AWAITS_WINDOW = auto()
+    REHEARSING = auto()
+    STOPPED = auto()
+    """It is paused or hibernated."""
+    UNHEALTHY = auto()
+    """Members are down, as they also are during a restart."""
+    STALLED = auto()
+    """It needs manual action."""
+    REJECTED = auto()
+    """It refuses the spec, and keeps running the previous one."""
+
+
+class ClusterSummary(Struct, frozen=True, kw_only=True):
+    """A cluster that has a record of the class."""
+
+    name: str
+    """As namespace/name."""
+    uid: str
+    created: float = 0.0
+    labels: Mapping[str, str] = {}
+    namespace_labels: Mapping[str, str] = {}
+    revision: str
+    """The one in its record."""
+    changes: frozenset[str] = frozenset()
+    """The top-level fields of its effective spec that the current revision of the class would change."""
+    own_spec: JsonMapping = {}
+    health: Health = Health.SETTLED
+    reason: str = ""
+    """Why it is not settled. Its messages stay out of the class's status, which every team can read."""
+    warnings: Mapping[str, float] = {}
+    """When each problem that leaves it healthy began, such as failing snapshots, by reason."""
+    window: Window = Window()
+    updated_pods: int = 0
+
+    def overrides(self, fields: Iterable[str]) -> str:
+        """Return a digest of what its own spec sets in these fields."""
+        return json_digest({field: self.own_spec.get(field) for field in sorted(fields)})[:10]
+
+
+def needs_window(fields: Iterable[str]) -> bool:
+    """Whether a change of these fields may restart pods."""
+    return not _WITHOUT_RESTART.issuperset(fields)

@@ -10,7 +10,6 @@ from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from common.cli.applications import applications
-from common.cli.backup.image import published_defaults
 from common.cli.clusters import ClusterNotFound, find_cluster, list_clusters
 from common.cli.doctor.findings import Check, Finding
 from common.cli.errors import CommandError
@@ -33,6 +32,7 @@ from common.kube.resource import (
 from common.limits.compression import decompress
 from common.workload.job_defaults import JobDefaults
 from common.workload.names import APPLICATION_LABEL, INSTANCE_LABEL, KIND_LABEL, MANAGED_BY_LABEL
+lazy from common.cli.backup.image import published_defaults
 
 if TYPE_CHECKING:
     from common.cli.api import Api, Object

@@ -13,8 +13,8 @@ from common.sdk.doctor import Reads
 from prom_operator.api.alertmanager import KIND as ALERTMANAGER_KIND
 from prom_operator.cli.why.chain import diagnose_object
 from prom_operator.cli.why.inspection import Inspection, Server
-from prom_operator.cli.why.routes import diagnose_route, diagnose_routing
-from prom_operator.cli.why.service import diagnose_service
+lazy from prom_operator.cli.why.routes import diagnose_route, diagnose_routing
+lazy from prom_operator.cli.why.service import diagnose_service
 
 if TYPE_CHECKING:
     from common.sdk.cli import Api
@@ -33,7 +33,7 @@ def diagnose(api: Api, resource: Cluster, alert: Mapping[str, str]) -> Iterator[
 def _diagnose_alert(inspection: Inspection, resource: Cluster, alert: Mapping[str, str]) -> Iterator[Diagnosis]:
     kind = resource.kind.resource.kind
     if kind == "AlertmanagerConfig":
-        return diagnose_object(inspection, resource.object, {kind: partial(diagnose_route, alert=alert)})
+        return diagnose_object(inspection, resource.object, partial(diagnose_route, alert=alert))
     if kind != "Alertmanager":
         raise CommandError(f"--alert does not apply to {resource}. Name an Alertmanager or its configuration.", USAGE)
     server = Server(inspection.reads, resource, resource_in_effect(resource, ALERTMANAGER_KIND))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator
 from typing import TYPE_CHECKING
 
 import msgspec
@@ -12,12 +12,13 @@ from common.sdk.control import Diagnosis, Link
 from common.sdk.doctor import Unreadable
 from common.sdk.resources import decode
 from prom_operator.api.alertmanager_config import V1ALPHA1
-from prom_operator.cli.why import monitors, rules
 from prom_operator.cli.why.inspection import Inspection, Server
-from prom_operator.cli.why.routes import diagnose_route
 from prom_operator.diagnosis.selection import SELECTING_KINDS, SELECTION, diagnose_selection
 from prom_operator.server.selection.bindings import binding_state, decode_bindings
-from prom_operator.server.selection.selectors import MONITOR_KINDS, SELECTABLE_KINDS
+from prom_operator.server.selection.selectors import SELECTABLE_KINDS
+lazy from prom_operator.cli.why.monitors import diagnose as diagnose_monitor
+lazy from prom_operator.cli.why.routes import diagnose_route
+lazy from prom_operator.cli.why.rules import diagnose as diagnose_rule
 
 if TYPE_CHECKING:
     from common.sdk.cli import Object
@@ -28,17 +29,10 @@ KINDS = {kind.resource.kind: kind for kind in (*SELECTABLE_KINDS, V1ALPHA1)}
 
 Chain = Callable[[Inspection, CustomResource, Server], Iterable[Diagnosis]]
 """The links of one kind on one server that selects the object. It may raise Unreadable."""
-_CHAINS: Mapping[str, Chain] = {
-    "AlertmanagerConfig": diagnose_route,
-    **{kind.resource.kind: monitors.diagnose for kind in MONITOR_KINDS},
-    "PrometheusRule": rules.diagnose,
-}
 
 
-def diagnose_object(
-    inspection: Inspection, stored: Object, chains: Mapping[str, Chain] = _CHAINS
-) -> Iterator[Diagnosis]:
-    """Follow the chain of an object on each server that selects it."""
+def diagnose_object(inspection: Inspection, stored: Object, chain: Chain | None = None) -> Iterator[Diagnosis]:
+    """Follow the chain of an object on each server that selects it. `chain` replaces that of its kind."""
     kind = stored["kind"]
     found = decode(KINDS[kind], stored)
     if found.problem is not None:
@@ -52,11 +46,18 @@ def diagnose_object(
     for server in servers:
         if (skipped := _skipped(found, server)) is not None:
             yield skipped
-        elif kind in chains:
-            try:
-                yield from chains[kind](inspection, found, server)
-            except Unreadable as error:
-                yield SERVER.not_checked(str(error))
+            continue
+        try:
+            yield from (chain or _chain_of(kind))(inspection, found, server)
+        except Unreadable as error:
+            yield SERVER.not_checked(str(error))
+
+
+def _chain_of(kind: str) -> Chain:
+    """Only the chain that is used gets imported."""
+    if kind == "AlertmanagerConfig":
+        return diagnose_route
+    return diagnose_rule if kind == "PrometheusRule" else diagnose_monitor
 
 
 def select(inspection: Inspection, found: CustomResource) -> tuple[list[Server], list[Diagnosis]]:

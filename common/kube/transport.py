@@ -154,7 +154,7 @@ class Transport:
         query: Mapping[str, str] | None,
     ) -> URL:
         # Names can come from user input, so one such as `../../secrets/x` must not change the path.
-        at = resource.path(_segment(namespace), _segment(name), subresource)
+        at = resource.path(_segment(namespace) if resource.namespaced else None, _segment(name), subresource)
         query_string = "" if not query else "?" + "&".join(f"{k}={quote(v, safe='')}" for k, v in query.items())
         return URL(f"{self._access.server}{at}{query_string}", encoded=True)
 

@@ -88,6 +88,8 @@ async def _predict(application: Application, edit: Edit, client: Client | None) 
         return Forecast(messages=("It carries the record of an earlier run, so it does not run again.",))
     if (rejection := _rejection(resource, plan)) is not None:
         raise Refused(rejection.reason, rejection.message, field=rejection.field)
+    if resource.kind.is_class:
+        return Forecast()
     if resource.kind.family == REHEARSAL:
         return Forecast(messages=tuple(rehearsal_notes(resource, plan)))
     messages = () if client is None else await _validate_objects(client, plan, edit, resource)

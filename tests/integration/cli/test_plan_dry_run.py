@@ -97,7 +97,7 @@ def test_helm_removes_what_its_chart_set_and_keeps_its_markers(kubectl, expect):
     stored = kubectl("create", "-f", "-", "--field-manager=helm", manifest=etcd(FIRST, **markers))
     assert not expect("admin", etcd(FIRST)).changed
     after = expect("admin", etcd(SECOND)).after
-    assert after["spec"]["storage"]["whenDeleted"] != "Delete"
+    assert "whenDeleted" not in after["spec"].get("storage", {})
     assert visible(after)["metadata"] == visible(stored)["metadata"]
 
 

@@ -127,6 +127,7 @@ nav:
       - Verify, copy and download: cli/verify-copy-download.md
       - Work with a copy: copies.md
       - Recover a lost cluster: disaster-recovery.md
+      - Prove recoverability: recoverability.md
       - Configure Jobs: jobs.md
   - Operate:
       - One cluster:

@@ -27,6 +27,7 @@ from common.sdk import (
     Watch,
     watch_owned,
 )
+from common.sdk.backups import with_objectives
 from common.sdk.classes import class_reconciler
 from common.sdk.kube import (
     CRON_JOB,
@@ -184,7 +185,7 @@ def operator(cache: ReferenceCache | None = None) -> Operator:
         background=maintain_kubelet_service,
         instrumentation=OPERATOR_METRICS,
     )
-    return with_upgrade_hold(declared, UPGRADE_POLICY)
+    return with_upgrade_hold(with_objectives(declared), UPGRADE_POLICY)
 
 
 OPERATOR = operator()

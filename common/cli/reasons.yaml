@@ -30,6 +30,8 @@
       with a copy have it.
     DrillFailed: Set to `True` when the last restore drill of any schedule or shard failed. Only resources with a drill
       have it.
+    ObjectivesMet: Whether the backups meet the [recovery objectives](../recoverability.md). Only a cluster that states
+      any has it.
     NetworkIsolated: What the [NetworkPolicy of a drill or a restored copy](../network-policies.md#copies-and-drills) leaves
       open. It is `Unknown` while the policy exists, and `False` if the operator cannot create it.
     EarlierBackupsIgnored: Set to `True` when a running cluster lacks the data of an earlier one. It is `Unknown` until the
@@ -200,6 +202,17 @@
     EarlierBackupsExist: The schedules point to the backups of an earlier cluster. A new cluster waits, and one that has
       started keeps running without that data. | Restore the backups or go on without them, as the message describes.
     EarlierBackupsDismissed: An annotation confirms that the cluster should be empty.
+- title: Recovery objectives
+  text: These reasons appear on `ObjectivesMet`. `triad report` shows the figures.
+  entries:
+    Met: All recovery objectives are met.
+    DataLossTooHigh: A loss of the cluster would cost more writes than `maxDataLoss` allows. | Fix the backup that fails,
+      or take snapshots more often. `triad report {cluster}` says which.
+    RestoreTooSlow: The last drill or rehearsal took longer than `maxRestoreTime`. | Give the Jobs more resources or
+      faster storage, or raise the objective.
+    RestoreNotProven: The last drill has failed, or no restore has succeeded within `maxProofAge`. | Fix the drill, or
+      add one to a schedule. A rehearsal counts too.
+    NotVerified: The statuses do not show whether a recovery objective is met. | The message says what is missing.
 - title: Snapshots and restores
   text: >-
     These reasons appear on `Succeeded`, `SnapshotsSucceed` and `DrillFailed`, and in events. A one-time snapshot or a

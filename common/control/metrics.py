@@ -52,6 +52,8 @@ _CLUSTER_METRIC_HELP = {
     "copy_last_success_timestamp_seconds": "Unix time of the last successful run of the least recent scheduled copy.",
     "copy_age_seconds": "Seconds since the last successful run of the least recent scheduled copy.",
     "copy_failing": "1 while a scheduled copy is invalid or its last run has failed, and otherwise 0.",
+    "recovery_objectives_missed": "Number of recovery objectives that are missed. Absent if none is stated.",
+    "recovery_objectives_unknown": "Number of recovery objectives that are neither confirmed nor known to be missed.",
     "cluster_hibernated": "1 while a cluster is hibernated. Of its other metrics, only the conditions remain.",
     "cluster_starting": "1 from the creation or the resume of a cluster until it serves.",
     "volume_usage_ratio": "Usage of the fullest data volume, as a share of the size that it can grow to.",

@@ -330,6 +330,8 @@ class Operator[SpecT = Any, ObservationT = Any, StatusT = Any]:
     """Creates `World.hold`."""
     check_edit: Callable[[ObservationT, Plan, World], Awaitable[None]] | None = None
     """Raises Refused for an edit of a cluster that only its plan and further reads show to be harmful."""
+    review: Callable[[Key, Plan, World], Plan | None] | None = None
+    """Returns what to add to the finished plan of a cluster, in every state. It must not add steps."""
     renewals: Callable[[Key, CustomResource, World], Sequence[Step]] | None = None
     """Returns the certificate renewals of a cluster from the caches alone. They run when its observation fails."""
 

@@ -34,6 +34,7 @@ class ValueType(StrEnum):
     UID = "UID"
     WINDOWS = "list of windows"
     METADATA = "labels and annotations"
+    OBJECTIVES = "recovery objectives"
 
 
 Value = ValueType | tuple[str, ...]

@@ -132,6 +132,13 @@ RESTORE_FROM = setting(
     "Restores a new server from its backups, if there are any.",
     fields=("restoreFrom",),
 )
+RECOVERY_OBJECTIVES = setting(
+    "recovery-objectives",
+    ["Prometheus"],
+    ValueType.OBJECTIVES,
+    "What the backups must achieve, such as `{maxDataLoss: 7h, maxProofAge: 8d}`.",
+    fields=("recoveryObjectives",),
+)
 COPY_OF = setting(
     "copy-of",
     [On.CLUSTERS, "Prometheus"],

@@ -37,6 +37,7 @@ from common.resources.fields import Embedded, Image, Label, Quantity, Resources,
 from common.resources.kind import AGE_COLUMN, Column, Kind, Readiness, Scale
 from common.workload.client_service import ClientService
 from common.workload.common_metadata import CommonMetadata
+from common.workload.objectives import RecoveryObjectives
 from common.workload.volume_spec import VolumeSettings
 
 MAX_SIZE = 9
@@ -98,6 +99,7 @@ class ClusterSpec(Struct, rename="camel", frozen=True, kw_only=True):
     hibernated: Hibernated = False
     paused: Annotated[bool, doc("Stop changing the cluster. The status is still updated.")] = False
     rehearsal: RehearsalSettings | None = None
+    recovery_objectives: RecoveryObjectives | None = None
     rebalancing: ClassVar[str] = "Report"
 
 
@@ -120,6 +122,7 @@ class ClusterStatus(Struct, rename="camel", frozen=True, kw_only=True):
     snapshots: Annotated[list[SnapshotInfo], doc("Most recent snapshots, newest first.")] = []
     last_snapshot_time: snapshot.LastSnapshotTime = ""
     restored_from: Annotated[SnapshotInfo | None, doc("Snapshot that the cluster was created from.")] = None
+    backup_schedules: snapshot.ScheduleStatuses = []
     copies: snapshot.CopyStatuses = []
     certificates_expire: fields.CertificatesExpire = ""
     operations: OperationStatuses = []

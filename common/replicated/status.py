@@ -12,6 +12,7 @@ from common.control.objects.pvc_protection import terminating_pvcs_condition
 from common.control.plan import Condition, Plan, Reason
 from common.engine.application import Outcome
 from common.features.backups.copies.rules import copy_statuses
+from common.features.backups.schedules.schedule_status import schedule_status
 from common.operations import table
 from common.operations.gate import waiting_message
 from common.operations.report import OPERATION_WAITS
@@ -100,6 +101,7 @@ def _status(app: ReplicatedApplication, observed: ClusterObservation) -> Cluster
         selector=",".join(map("=".join, observed.selector.items())),
         snapshots=list(observed.snapshots.catalogue),
         last_snapshot_time=last.time if last else "",
+        backup_schedules=[schedule_status(observed.snapshots, schedule) for schedule in observed.spec.snapshots],
         copies=copy_statuses(observed.snapshots) or own.copies,  # an application may have a field of this name
         certificates_expire=timestamp(expires) if expires else "",
     )

@@ -153,8 +153,10 @@ lazy from common.features.backups.api import CopyStatus as CopyStatus
 lazy from common.features.backups.api import Encryption as Encryption
 lazy from common.features.backups.api import GoogleStorage as GoogleStorage
 lazy from common.features.backups.api import Retention as Retention
+lazy from common.features.backups.api import ScheduleStatus as ScheduleStatus
 lazy from common.features.backups.api import SnapshotSchedule as SnapshotSchedule
 lazy from common.features.backups.api import StorageLocation as StorageLocation
+lazy from common.features.backups.api import TimeSpan as TimeSpan
 lazy from common.features.backups.api import WebIdentity as WebIdentity
 lazy from common.features.backups.formats.result import BaseResult as BaseResult
 lazy from common.features.backups.formats.result import BaseSnapshotResult as BaseSnapshotResult
@@ -233,6 +235,7 @@ lazy from common.testing.kubernetes.pods import Processes as Processes
 lazy from common.testing.kubernetes.pods import Program as Program
 lazy from common.testing.kubernetes.volumes import Volume as Volume
 lazy from common.workload.maintenance_window import MaintenanceWindow as MaintenanceWindow
+lazy from common.workload.objectives import RecoveryObjectives as RecoveryObjectives
 lazy from common.workload.pvc import ObservedPVC as ObservedPVC
 
 # isort: split

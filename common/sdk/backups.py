@@ -1,11 +1,14 @@
 """The operator's part of snapshots, schedules, drills and restores."""
 
 lazy from common.features.backups.api import ENDPOINT_PATTERN as ENDPOINT_PATTERN
+lazy from common.features.backups.api import SCHEDULES_FIELD as SCHEDULES_FIELD
 lazy from common.features.backups.api import CopyStatuses as CopyStatuses
 lazy from common.features.backups.api import DrillStatus as DrillStatus
 lazy from common.features.backups.api import LastSnapshotTime as LastSnapshotTime
 lazy from common.features.backups.api import OptionalRestore as OptionalRestore
+lazy from common.features.backups.api import PassedDrill as PassedDrill
 lazy from common.features.backups.api import ScheduleName as ScheduleName
+lazy from common.features.backups.api import ScheduleStatuses as ScheduleStatuses
 lazy from common.features.backups.api import ScheduleWithDrill as ScheduleWithDrill
 lazy from common.features.backups.api import SnapshotPhase as SnapshotPhase
 lazy from common.features.backups.api import SnapshotTime as SnapshotTime
@@ -114,6 +117,7 @@ lazy from common.features.backups.schedules.rules import snapshot_metrics as sna
 lazy from common.features.backups.schedules.rules import snapshot_status as snapshot_status
 lazy from common.features.backups.schedules.schedule_metrics import drill_metrics as drill_metrics
 lazy from common.features.backups.schedules.schedule_metrics import schedule_metrics as schedule_metrics
+lazy from common.features.backups.schedules.schedule_status import schedule_status as schedule_status
 lazy from common.features.backups.workloads.arguments import S3_CREDENTIALS_DIRECTORY as S3_CREDENTIALS_DIRECTORY
 lazy from common.features.backups.workloads.arguments import bucket_options as bucket_options
 lazy from common.features.backups.workloads.arguments import connection_options as connection_options
@@ -145,6 +149,7 @@ lazy from common.features.backups.workloads.jobs import drill_name as drill_name
 lazy from common.features.backups.workloads.jobs import job_name as job_name
 lazy from common.features.backups.workloads.jobs import on_demand_job_name as on_demand_job_name
 lazy from common.features.backups.workloads.jobs import stream_name as stream_name
+lazy from common.features.recoverability.condition import with_objectives as with_objectives
 
 # isort: split
 # Supporting types

@@ -126,6 +126,25 @@ spec:
           annotations:
             summary: "The {{ $labels.task }} of schedule {{ $labels.schedule }} of {{ $labels.namespace }}/{{ $labels.name }} is overdue"
             description: A run was due and has not succeeded. Check for a stuck Job, and for a missing or suspended CronJob.
+        # These two do not give way to others: a failing backup is worse once it breaks what was promised.
+        - alert: RecoveryObjectiveMissed
+          expr: min by (kind, namespace, name) (last_over_time(triad_recovery_objectives_missed[3m])) > 0 unless triad:starting
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ $labels.kind }} {{ $labels.namespace }}/{{ $labels.name }} misses a recovery objective"
+            description: Run triad report for the figures. The condition ObjectivesMet names the objective.
+        - alert: RecoveryObjectiveUnconfirmed
+          expr: |
+            group by (kind, namespace, name) (triad:condition{type="ObjectivesMet", status="Unknown", reason="NotVerified"})
+            unless on (kind, namespace, name) (triad:starting or triad:condition{type="Hibernated", status="True"})
+          for: 1h
+          labels:
+            severity: warning
+          annotations:
+            summary: "A recovery objective of {{ $labels.namespace }}/{{ $labels.name }} cannot be confirmed"
+            description: The condition ObjectivesMet says what is missing, such as a restore drill.
         - record: triad:certificate_seconds_left
           expr: max by (kind, namespace, name) (last_over_time(triad_certificate_expiry_timestamp_seconds[3m])) - time()
         - record: triad:certificate_seconds_overdue
@@ -206,6 +225,7 @@ spec:
                 problem="true",
                 # These have their own alerts.
                 type!~"SnapshotsSucceed|CopiesSucceed|DrillFailed|ClientRestartRequired|Superseded|EckDataMigrated",
+                type!="ObjectivesMet",
                 reason!~"CertificateExpires|RolloutHalted",
                 # These describe a choice in the spec.
                 type!~"Encrypted|MasterLossSurvivable|MemoryLimited|VersionTested|CredentialsInSecrets|RulesSkipped",

@@ -73,6 +73,7 @@ class SnapshotSummary(Struct, rename="camel", frozen=True, kw_only=True):
     indices: Annotated[int, doc("Number of indices in the snapshot.")] = 0
     size: Annotated[int, doc("Total size of the indices in bytes, including files shared with earlier snapshots.")] = 0
     version: Annotated[str, doc("Elasticsearch version that the snapshot was taken from.")] = ""
+    partial: Annotated[bool, doc("Whether the snapshot was limited to some indices.")] = False
 
 
 class RestoreSource(Struct, rename="camel", frozen=True, kw_only=True):

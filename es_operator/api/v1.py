@@ -17,6 +17,7 @@ from common.sdk import (
     ObservedGeneration,
     OperationStatuses,
     Quantity,
+    RecoveryObjectives,
     RehearsalSettings,
     Resource,
     Resources,
@@ -25,7 +26,13 @@ from common.sdk import (
     doc,
     matching,
 )
-from common.sdk.backups import JOB_RESOURCES, CopyStatuses, DrillStatus, LastSnapshotTime
+from common.sdk.backups import (
+    JOB_RESOURCES,
+    CopyStatuses,
+    DrillStatus,
+    LastSnapshotTime,
+    ScheduleStatuses,
+)
 from common.sdk.control import LastAcceptedSpec
 from common.sdk.operations import Hibernated, MaintenanceWindows, Rebalancing
 from common.sdk.resources import AGE_COLUMN, CertificatesExpire, Image, ObjectName, Text, keyed
@@ -197,6 +204,7 @@ class ElasticsearchClusterSpec(Struct, rename="camel", kw_only=True):
     hibernated: Hibernated = False
     rebalancing: Rebalancing = "Report"
     rehearsal: RehearsalSettings | None = None
+    recovery_objectives: RecoveryObjectives | None = None
 
 
 NewestVersion = Annotated[
@@ -236,6 +244,7 @@ class ElasticsearchClusterStatus(Struct, rename="camel", kw_only=True):
     node_sets: Annotated[list[NodeSetStatus], doc("Node counts per StatefulSet.")] = []
     snapshots: Annotated[list[SnapshotSummary], doc("Most recent successful snapshots.")] = []
     last_snapshot_time: LastSnapshotTime = ""
+    backup_schedules: ScheduleStatuses = []
     copies: CopyStatuses = []
     drill: DrillStatus | None = None
     pending_nodes: Annotated[list[PendingNode], doc("The next 50 nodes to be restarted or removed, in order.")] = []
@@ -271,7 +280,7 @@ KIND = Kind(
     ),
     to_hub=hub_of,
     doc="An Elasticsearch cluster.",
-    revision=21,
+    revision=22,
     operations="spec",
     isolate_copy=isolate_copy,
     container_resources={

@@ -79,6 +79,7 @@ class SnapshotEntry(Struct, frozen=True, array_like=True):
     indices: int
     size: int
     version: str
+    partial: bool = False
 
 
 class SnapshotResult(BaseSnapshotResult[SnapshotEntry], frozen=True, kw_only=True):

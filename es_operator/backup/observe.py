@@ -23,6 +23,7 @@ from common.sdk.backups import (
 )
 from common.sdk.jobs import decode_result
 from common.sdk.recovery import BackupSearch, observe_search, schedule_locations
+from common.sdk.resources import epoch
 from common.sdk.workload import standard_labels
 from es_operator.api import v1, v1_restore, v1_snapshot
 from es_operator.api.snapshots import RestoreSource, SnapshotSummary
@@ -46,6 +47,7 @@ def _parse_snapshot_result(message: str, schedule: str) -> SnapshotOutcome[Snaps
             indices=one.indices,
             size=one.size,
             version=one.version,
+            partial=one.partial,
         )
 
     return snapshot_outcome(result, taken)
@@ -73,6 +75,7 @@ def _finished_drill(job: Job, pods: Sequence[Pod]) -> ObservedDrill:
     skipped = f"Skipped {'; '.join(result.skipped)}" if result.skipped else ""
     return ObservedDrill(
         name=run.name,
+        started=epoch(job.metadata.creation_timestamp),
         ended=end_time(job),
         succeeded=run.succeeded,
         key=result.key,

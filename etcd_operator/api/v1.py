@@ -20,6 +20,7 @@ from common.sdk import (
     ObservedGeneration,
     OperationStatuses,
     Quantity,
+    RecoveryObjectives,
     RehearsalSettings,
     Resource,
     Resources,
@@ -35,6 +36,7 @@ from common.sdk.backups import (
     LastSnapshotTime,
     OptionalRestore,
     ScheduleName,
+    ScheduleStatuses,
     SnapshotTime,
     reject_source_with_optional,
 )
@@ -318,6 +320,7 @@ class EtcdClusterSpec(Struct, rename="camel", frozen=True, kw_only=True):
     standby: Standby | None = None
     common_metadata: CommonMetadata | None = None
     rehearsal: RehearsalSettings | None = None
+    recovery_objectives: RecoveryObjectives | None = None
 
 
 class EtcdMember(Struct, rename="camel", frozen=True):
@@ -345,6 +348,7 @@ class EtcdClusterStatus(Struct, rename="camel", frozen=True, kw_only=True):
     alarms: Annotated[list[str], doc("Active etcd alarms: NOSPACE or CORRUPT.")] = []
     snapshots: Annotated[list[SnapshotTaken], doc("Most recent snapshots, newest first.")] = []
     last_snapshot_time: LastSnapshotTime = ""
+    backup_schedules: ScheduleStatuses = []
     copies: CopyStatuses = []
     drill: DrillStatus | None = None
     recovery: RecoveryStatus | None = None
@@ -373,7 +377,7 @@ KIND = Kind(
     columns=COLUMNS,
     scale=Scale(".spec.size", ".status.size", ".status.selector"),
     doc="An etcd cluster.",
-    revision=15,
+    revision=16,
     operations="spec",
     isolate_copy=isolate_copy,
     container_resources={"StatefulSet": "spec.resources", "Deployment": JOB_RESOURCES["Job"], **JOB_RESOURCES},

@@ -57,5 +57,5 @@ KIND = run_kind(
     EtcdRestoreStatus,
     columns=(PHASE_COLUMN, Column("Revision", ".status.revision", "integer"), KEY_COLUMN, MESSAGE_COLUMN),
     doc="A one-time restore of an etcd cluster from a snapshot or a continuous backup.",
-    revision=11,
+    revision=12,
 )

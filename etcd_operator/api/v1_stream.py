@@ -7,7 +7,7 @@ from typing import Annotated
 
 from msgspec import Struct
 
-from common.sdk import doc
+from common.sdk import TimeSpan, doc
 from common.sdk.backups import ScheduleWithDrill
 
 
@@ -49,3 +49,6 @@ class ContinuousBackupStatus(Struct, rename="camel", frozen=True, kw_only=True):
         ),
     ] = None
     last_gap: BackupGap | None = None
+    earlier_windows: Annotated[
+        list[TimeSpan] | None, doc("The last windows that a gap or a restore has ended, oldest first.")
+    ] = None

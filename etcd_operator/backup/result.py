@@ -8,7 +8,7 @@ from typing import Literal
 from msgspec import Struct
 
 from common.sdk import BaseSnapshotResult
-from common.sdk.jobs import MAX_LISTED_SNAPSHOTS, Manifest, encode_with_newest
+from common.sdk.jobs import Manifest, encode_with_newest
 
 KeyStyle = Literal["plain", "backup", "once", "2017"]
 """`plain` is `<prefix>/<time>-<revision>[-<schedule>].db`. `backup` and `once` are the periodic and one-time keys of an
@@ -43,4 +43,4 @@ def summarize_manifest(manifest: Manifest) -> SnapshotSummary:
 
 def encode_snapshot_result(result: SnapshotResult, newest: Sequence[Manifest] = ()) -> bytes:
     """Encode the termination message, with as many of the newest snapshots as fit."""
-    return encode_with_newest(result, [summarize_manifest(m) for m in newest[:MAX_LISTED_SNAPSHOTS]])
+    return encode_with_newest(result, [summarize_manifest(m) for m in newest])

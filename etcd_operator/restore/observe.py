@@ -300,6 +300,7 @@ def observe_drill(run: ObservedRestoreJob) -> ObservedDrill:
     replayed = f"Restored {describe_selection(selected)}" if selected is not None and selected.replay else ""
     return ObservedDrill(
         name=run.name,
+        started=run.started_at,
         ended=run.ended_at,
         succeeded=run.succeeded,
         key=selected.key if selected is not None else "",

@@ -8,7 +8,7 @@ from typing import Literal
 import msgspec
 from msgspec.structs import replace
 
-from common.sdk import Condition, Event, Plan
+from common.sdk import Condition, Event, Plan, TimeSpan
 from common.sdk.backups import STUCK_SECONDS, stream_name
 from common.sdk.kube import RESPONSE_TOO_LARGE
 from common.sdk.resources import epoch
@@ -24,6 +24,7 @@ STALLED_SECONDS = 30
 STATUS_INTERVAL_SECONDS = 20.0
 """The minimum time between status writes that only move the end of a window."""
 STARTING_POLL_SECONDS = 5.0
+MAX_EARLIER_WINDOWS = 10
 _DOES_NOT_START = "StreamerDoesNotStart"
 _NOT_RESPONDING = "StreamerNotResponding"
 _WARNING = "StreamCleanupFailed"
@@ -34,7 +35,7 @@ def report_streams(observed: Observation, *, idle: bool) -> Plan | None:
     schedules = [schedule for schedule in observed.spec.snapshots if schedule.continuous]
     if not schedules:
         return None
-    entries = [_status(observed, schedule) for schedule in schedules]
+    entries = [_status(observed, schedule, is_stopping=idle) for schedule in schedules]
     fields = ({name: value for name, value in msgspec.to_builtins(e).items() if value is not None} for e in entries)
     status = {"continuousBackup": list(fields)}
     if idle or (condition := _condition(observed)) is None:
@@ -105,7 +106,7 @@ def _is(status: Literal["True", "False", "Unknown"], reason: str, message: str) 
     return Condition(STREAM_CONDITION, status, reason, message)
 
 
-def _status(observed: Observation, schedule: EtcdSchedule) -> ContinuousBackupStatus:
+def _status(observed: Observation, schedule: EtcdSchedule, *, is_stopping: bool) -> ContinuousBackupStatus:
     """Keep the last known window while there is no report: it is needed most when everything is down."""
     previous = observed.streams.previous_status(schedule.name)
     streamer = observed.streams.streamer(schedule.name)
@@ -114,7 +115,7 @@ def _status(observed: Observation, schedule: EtcdSchedule) -> ContinuousBackupSt
     entry = replace(previous, lag_seconds=_round_lag(report.lag_seconds))
     if not report.windows:
         return entry
-    window = report.windows[-1]
+    *earlier, window = report.windows
     gap = report.last_gap
     entry = replace(
         entry,
@@ -122,7 +123,11 @@ def _status(observed: Observation, schedule: EtcdSchedule) -> ContinuousBackupSt
         first_revision=window.first_revision,
         first_time=window.first_time,
         last_gap=BackupGap(time=gap.time, message=gap.message) if gap is not None else None,
+        earlier_windows=[TimeSpan(w.first_time, w.last_time) for w in earlier[-MAX_EARLIER_WINDOWS:]] or None,
     )
+    # When the stream stops or falls behind, the status must say up to when it has everything, even without writes.
+    if is_stopping or entry.lag_seconds not in (0, previous.lag_seconds):
+        return replace(entry, last_revision=window.last_revision, last_time=window.last_time)
     idle = (window.timeline, window.last_revision) == (previous.timeline, previous.last_revision)
     recent = entry == previous and 0 <= observed.now - epoch(previous.last_time) < STATUS_INTERVAL_SECONDS
     if (idle and entry.first_time == previous.first_time) or recent:

@@ -27,6 +27,7 @@ from common.sdk.backups import (
     CopyStatuses,
     DrillStatus,
     LastSnapshotTime,
+    ScheduleStatuses,
     SnapshotTime,
     StatusBucket,
     run_kind,
@@ -121,6 +122,7 @@ class PrometheusSnapshotStatus(BaseRunStatus, rename="camel", frozen=True):
     bucket: StatusBucket = ""
     snapshots: Annotated[list[SnapshotInfo], doc("Stored snapshots, newest first.")] = []  # noqa: RUF012
     last_snapshot_time: LastSnapshotTime = ""
+    backup_schedules: ScheduleStatuses = []  # noqa: RUF012
     drill: DrillStatus | None = None
     shard_drills: Annotated[list[ShardDrill], doc("The last restore drill of each shard.")] = []  # noqa: RUF012
     copies: CopyStatuses = []  # noqa: RUF012
@@ -138,7 +140,7 @@ KIND = run_kind(
         MESSAGE_COLUMN,
     ),
     doc="On-demand or scheduled snapshots of a Prometheus.",
-    revision=7,
+    revision=8,
     short_names=("promsnap",),
     target="prometheus",
     readiness=Readiness(

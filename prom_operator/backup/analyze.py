@@ -29,6 +29,7 @@ from common.sdk.backups import (
     FINAL_PHASES,
     INVALID_COPY,
     INVALID_SCHEDULE,
+    SCHEDULES_FIELD,
     STARTING,
     JobTemplate,
     build_cron_job,
@@ -47,6 +48,7 @@ from common.sdk.backups import (
     run_operation,
     running_plan,
     schedule_metrics,
+    schedule_status,
     snapshot_condition,
     snapshot_events,
     snapshot_metrics,
@@ -58,6 +60,7 @@ from common.sdk.control import failing_condition
 from common.sdk.engine import combine
 from common.sdk.operations import OPERATION_WAITS
 from common.sdk.resources import epoch
+from common.sdk.workload import to_unstructured
 from prom_operator.api.v1 import KIND as PROMETHEUS
 from prom_operator.api.v1_snapshot import SnapshotInfo, shard_name
 from prom_operator.backup.drill_rules import drill_steps, with_drill_status
@@ -97,8 +100,18 @@ def analyze_snapshot(observed: SnapshotObservation) -> Plan:
     else:
         plan = with_drill_status(_scheduled(observed), observed)
         copies = report_copies(observed.snapshots, idle=observed.hibernated)
-        plan = combine(plan, copies, Plan(status=copies_status(observed.snapshots)))
+        plan = combine(plan, copies, Plan(status=copies_status(observed.snapshots) | _stored(observed)))
     return combine(Plan(tuple(discard_predecessors_jobs(observed))), plan)
+
+
+def _stored(observed: SnapshotObservation) -> JsonDict:
+    """Return what each shard has stored. That is still true while the Prometheus is missing or cannot be backed up."""
+    shards = [source.replica.shard for source in observed.sources]
+    statuses = (
+        msgspec.structs.replace(schedule_status(observed.snapshots, _schedule(observed, shard)), shard=shard)
+        for shard in shards or [status.shard for status in observed.snapshots.reported_schedules]
+    )
+    return {SCHEDULES_FIELD: to_unstructured(list(statuses))}
 
 
 def blocker(observed: SnapshotObservation) -> Reason | None:

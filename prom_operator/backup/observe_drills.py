@@ -14,6 +14,7 @@ from common.sdk.backups import (
     observe_cron_jobs,
     observe_job,
 )
+from common.sdk.resources import epoch
 from prom_operator.api.v1_snapshot import shard_name
 from prom_operator.backup.job_results import DrillResult
 from prom_operator.server.names import RESTORE_APPLICATION
@@ -45,6 +46,7 @@ def _finished_drills(key: Key, world: World) -> dict[str, list[ObservedDrill]]:
             run = observe_job(job, pods, DrillResult)
             drill = ObservedDrill(
                 name=run.name,
+                started=epoch(job.metadata.creation_timestamp),
                 ended=end_time(job),
                 succeeded=run.succeeded,
                 key=run.result.key,

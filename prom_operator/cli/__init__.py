@@ -44,5 +44,6 @@ APPLICATION = Application(
         Resource("data.triad.dev", "v1", "PrometheusClass", "prometheusclasses", namespaced=False),
         ("prometheusclass", "class"),
     ),
+    snapshots_have_schedules=True,
     position=3,
 )

@@ -173,9 +173,14 @@ def _check_installations(survey: Survey, application: Application) -> Iterator[F
         remedy = "Add it to the operator's --namespace, or to watchNamespaces in the Helm chart."
         yield report(f"{found[0]} does not watch namespace {survey.scope}", remedy)
     for installation in responsible:
-        lease_name = f"{application.operator_name}.triad.dev"
-        lease = survey.get(LEASE, installation.namespace, lease_name) if installation.elects_leader else None
+        lease = read_lease(survey, installation)
         yield judge_installation(installation, lease, survey.api.now(), _pod_causes(survey, installation))
+
+
+def read_lease(survey: Survey, installation: Installation) -> Object | None:
+    """Return the leader Lease of an operator, if it has one. Raises Unreadable."""
+    name = f"{installation.application.operator_name}.triad.dev"
+    return survey.get(LEASE, installation.namespace, name) if installation.elects_leader else None
 
 
 def _pod_causes(survey: Survey, installation: Installation) -> list[Cause]:

@@ -52,6 +52,8 @@ class Application:
     """For an application without a `cli` package: its `operator`, and what stands in for each module."""
     cluster_field: str = "clusterName"
     """The field of the snapshot, restore and rehearsal resources that names the cluster."""
+    snapshots_have_schedules: bool = False
+    """Whether the schedules are snapshot resources, and not part of a cluster's spec."""
     user: ClusterKind | None = None
     """The kind of its user resources, whose `POLICY` is in the module `users`."""
     rehearsal: ClusterKind | None = None

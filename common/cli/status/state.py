@@ -69,7 +69,7 @@ def cluster_state(cluster: Cluster, ready_pods: int | None = None) -> State:
     if by_type.get(STANDBY, ReportedCondition()).status == by_type.get("Ready", ReportedCondition()).status == "True":
         return State("Standby", (by_type[STANDBY],), settled=True)
     found = list(_problems(cluster, by_type))
-    desired = status_module(cluster).summary(cluster).desired
+    desired = 0 if ready_pods is None else status_module(cluster).summary(cluster).desired
     pods_missing = ready_pods is not None and ready_pods < desired
     if found:
         settled = not pods_missing and [finding.reason for _, finding in found] == ["Yellow"]

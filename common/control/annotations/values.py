@@ -20,6 +20,7 @@ from common.resources.validate import find_faults
 from common.text import epoch, timestamp
 from common.workload.common_metadata import CommonMetadata
 from common.workload.maintenance_window import MaintenanceWindow
+from common.workload.objectives import RecoveryObjectives
 from common.workload.yaml_loader import Loader
 
 MAX_WINDOWS_LENGTH = 4096
@@ -52,6 +53,8 @@ def value_problem(value: Value, text: str) -> str:
             f"{metadata} The generated objects keep their labels and annotations "
             "until it has a value such as {labels: {team: shop}}"
         )
+    if value is ValueType.OBJECTIVES and isinstance(objectives := parse_objectives(text), str):
+        return f"{objectives} No objective is checked until it has a value such as {{maxDataLoss: 7h}}"
     if value not in _FORMATS:
         return ""
     is_valid, expected = _FORMATS[value]
@@ -81,6 +84,10 @@ class _StrictMetadata(CommonMetadata, forbid_unknown_fields=True, frozen=True):
     """No schema rejects a misspelled field in an annotation."""
 
 
+class _StrictObjectives(RecoveryObjectives, forbid_unknown_fields=True, frozen=True):
+    """No schema rejects a misspelled field in an annotation."""
+
+
 @lru_cache(maxsize=256)
 def parse_windows(text: str) -> tuple[MaintenanceWindow, ...] | str:
     """Return the windows, or a sentence about what is wrong with them."""
@@ -93,6 +100,12 @@ def parse_windows(text: str) -> tuple[MaintenanceWindow, ...] | str:
 def parse_metadata(text: str) -> CommonMetadata | str:
     """Return the entries, or a sentence about what is wrong with them."""
     return parse_yaml(text, _StrictMetadata) if text else CommonMetadata()
+
+
+@lru_cache(maxsize=256)
+def parse_objectives(text: str) -> RecoveryObjectives | str:
+    """Return the objectives, or a sentence about what is wrong with them."""
+    return parse_yaml(text, _StrictObjectives) if text else RecoveryObjectives()
 
 
 def parse_yaml[T](text: str, type_: type[T]) -> T | str:

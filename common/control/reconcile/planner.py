@@ -70,6 +70,8 @@ async def compute_plan(
     plan = with_operation_status(world.hold.with_operations(key, plan), resource.kind)
     if resource.kind.is_cluster:
         plan = with_one_budget_per_pod(plan, key, world)
+        if operator.review is not None and plan.conditions:
+            plan = combine(plan, operator.review(key, plan, world))
     retained = observe_retained(operator, key, resource, world)
     return plan if retained is None else with_protection(plan, retained, world)
 

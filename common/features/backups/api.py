@@ -319,6 +319,45 @@ class ScheduleWithDrill(SnapshotSchedule, rename="camel", frozen=True, kw_only=T
     ] = None
 
 
+class TimeSpan(Struct, frozen=True, order=True):
+    """A period of time."""
+
+    start: Annotated[str, doc("Its start (RFC 3339).")]
+    end: Annotated[str, doc("Its end (RFC 3339).")]
+
+
+class ScheduleStatus(Struct, rename="camel", frozen=True, kw_only=True, omit_defaults=True):
+    """What a schedule has stored. The settings are those of its newest snapshot."""
+
+    name: Annotated[str, doc("Name of the schedule.")]
+    shard: Annotated[int, doc("For Prometheus, the index of the shard.")] = 0
+    suspended: Annotated[bool, doc("Whether the spec suspends the schedule.")] = False
+    destination: Annotated[str, doc("URL of the bucket, container or PVC.")] = ""
+    encryption: Annotated[str, doc("Client or Server. Absent if the default of the storage applies.")] = ""
+    oldest_time: Annotated[str, doc("Time of the oldest snapshot that is known (RFC 3339).")] = ""
+    newest_time: Annotated[str, doc("Time of the newest snapshot (RFC 3339).")] = ""
+    recovery_point: Annotated[str, doc("Time up to which the newest snapshot has the data (RFC 3339).")] = ""
+    size: Annotated[int, doc("Size of the newest snapshot in bytes.")] = 0
+    interval_seconds: Annotated[int, doc("Time between the two runs after the newest snapshot.")] = 0
+    gaps: Annotated[tuple[TimeSpan, ...], doc("The last periods between two snapshots in which a run is missing.")] = ()
+    omits: Annotated[str, doc("The data that the schedule does not ask for.")] = ""
+    lacks: Annotated[str, doc("Why the newest snapshot lacks data, such as CoverageShrank.")] = ""
+    risk: Annotated[str, doc("Why the backups would be lost with the cluster, such as VolumeNotRetained.")] = ""
+
+
+SCHEDULES_FIELD = "backupSchedules"
+ScheduleStatuses = Annotated[list[ScheduleStatus], doc("What each schedule has stored.")]
+
+
+class PassedDrill(Struct, rename="camel", frozen=True, kw_only=True):
+    """The last drill that succeeded. It is set only after a later one has failed."""
+
+    time: Annotated[str, doc("Time of the drill (RFC 3339).")] = ""
+    key: Annotated[str, doc("Key of the snapshot that was tested.")] = ""
+    duration_seconds: Annotated[int | None, doc("Time from the creation of its Job to the result.")] = None
+    unchecked: Annotated[str, doc("What it could not compare.")] = ""
+
+
 class DrillStatus(Struct, rename="camel", frozen=True, kw_only=True):
     """Result of the last restore drill."""
 
@@ -329,6 +368,8 @@ class DrillStatus(Struct, rename="camel", frozen=True, kw_only=True):
     unchecked: Annotated[str, doc("What a drill that succeeded could not compare. Absent if it compared all data.")] = (
         ""
     )
+    duration_seconds: Annotated[int | None, doc("Time from the creation of the Job to its success.")] = None
+    last_success: PassedDrill | None = None
 
 
 def reject_source_with_optional(restore_from: Struct, allowed: Collection[str]) -> None:

@@ -40,6 +40,8 @@ class Backups[S: SnapshotSchedule, T: SnapshotEntry](Struct, frozen=True, kw_onl
     risks: Callable[[], Sequence[SpecFinding]] = tuple
     volume_sharers: Callable[[SnapshotSchedule], str] = lambda schedule: ""
     """Names the pods that mount a schedule's PVC at the same time, if any do."""
+    omits: Callable[[S], str] = lambda schedule: ""
+    """Describes the data that a schedule does not ask for."""
     describe: Callable[[T], str]
     """Describes a snapshot for an event."""
     has_typed_status: bool = False

@@ -8,6 +8,7 @@ from msgspec.structs import replace
 
 from common.control.combine import combine
 from common.control.plan import Condition, Plan, Reason
+from common.features.backups.api import SCHEDULES_FIELD
 from common.features.backups.copies.rules import copies_status, report_copies
 from common.features.backups.driver import Backups
 from common.features.backups.recovery.rules import report_search
@@ -22,8 +23,10 @@ from common.features.backups.schedules.rules import (
     snapshot_status,
 )
 from common.features.backups.schedules.schedule_metrics import drill_metrics, schedule_metrics
+from common.features.backups.schedules.schedule_status import schedule_status
 from common.features.backups.steps import SCHEDULED_SNAPSHOT
 from common.operations.gate import Gate
+from common.workload.manifests import to_unstructured
 
 
 def report_backups(
@@ -40,6 +43,8 @@ def report_backups(
         drill_condition(backups.drills, backups.drillable_schedules),
     )
     status = {**snapshot_status(snapshots), **drill_status(backups.drills), **copies_status(snapshots)}
+    stored = [schedule_status(snapshots, schedule, omits=backups.omits(schedule)) for schedule in backups.schedules]
+    status[SCHEDULES_FIELD] = to_unstructured(stored)
     schedules: Plan = Plan(
         conditions=tuple(filter(None, conditions)),
         status={} if backups.has_typed_status else status,

@@ -90,6 +90,7 @@ class RehearsalStatus(Struct, rename="camel", frozen=True, kw_only=True, omit_de
     copy_name: Annotated[str, doc("Name of the disposable cluster in the same namespace.")] = ""
     backup: Annotated[str, doc("The backup that the copy was restored from.")] = ""
     backup_time: Annotated[str, doc("Time of that backup (RFC 3339).")] = ""
+    restored_all: Annotated[bool, doc("Whether the copy got all data, with nothing skipped or lacking.")] = False
     from_version: Annotated[str, doc("Version before the edit.")] = ""
     to_version: Annotated[str, doc("Version after the edit.")] = ""
     unchecked: Annotated[list[str], doc("How the copy differs from the original, and what was not rehearsed.")] = []

@@ -142,7 +142,8 @@ def _restore(observed: RehearsalObservation, copy: CustomResource) -> RehearsalP
     observed = reporting(observed, backup=backup.name, backup_time=backup.time)
     if observed.fingerprint is None:
         return _do(observed, PrepareCopy(copy.metadata.name, copy.metadata.uid), "Preparing the copy")
-    observed = noting(observed, *backup.unchecked, *copy_progress(copy.metadata).unchecked)
+    lacking = (*backup.unchecked, *copy_progress(copy.metadata).unchecked)
+    observed = reporting(noting(observed, *lacking), restored_all=not lacking)
     observed = recording(observed, fingerprint=observed.fingerprint, warnings=tuple(_warnings(copy)))
     return enter(ended(observed, f"Restored {backup.name}"), api.APPLYING, "Applying the edit")
 

@@ -17,7 +17,6 @@ from msgspec.structs import replace
 from common.sdk import Failure, format_names, timestamp
 from common.sdk.backups import after_retention
 from common.sdk.jobs import (
-    MAX_LISTED_SNAPSHOTS,
     BaseSnapshotRequest,
     Owner,
     encode_with_newest,
@@ -302,7 +301,8 @@ def _failure_of(done: SnapshotInfo) -> Failure | None:
 
 def snapshot_entry(one: SnapshotInfo) -> SnapshotEntry:
     """Summarize a snapshot for the termination message."""
-    return SnapshotEntry(one.snapshot, timestamp(one.taken), len(one.indices), one.size, one.version)
+    partial = (one.metadata or {}).get("indices", "*") != "*"
+    return SnapshotEntry(one.snapshot, timestamp(one.taken), len(one.indices), one.size, one.version, partial)
 
 
 async def _apply_retention(
@@ -323,7 +323,7 @@ async def _apply_retention(
             await retry_while_busy(lambda name=one.snapshot: snapshots.delete(request.repository, name))  # type: ignore[misc]
         kept = [snapshot_entry(s) for s in reversed(good) if s not in gone]
         locked = f"{OBJECT_LOCKED}: {describe_locks(locks)}" if locks else ""
-        return len(gone), kept[:MAX_LISTED_SNAPSHOTS], shrinkage_warning(needed) or locked
+        return len(gone), kept, shrinkage_warning(needed) or locked
     except Failure as failed:
         return 0, [], str(with_remedy(failed))
 

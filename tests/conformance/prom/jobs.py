@@ -63,7 +63,7 @@ class FakeJobs:
         key = f"{pod.option('prefix')}/{pod.name}.tar"
         self.bucket[key] = samples
         self._record(pod, key)
-        taken = SnapshotSummary(key, timestamp(self.kubernetes.now), 1, 1000, 2000, "")
+        taken = SnapshotSummary(key, timestamp(self.kubernetes.now), 1, 1000, int(self.kubernetes.now * 1000), "")
         return SnapshotResult(bucket="backups", shard=int(pod.option("shard") or 0), taken=taken, newest=(taken,))
 
     def _record(self, pod, key):

@@ -4,14 +4,17 @@ from __future__ import annotations
 
 from bisect import bisect_right
 from collections.abc import Callable, Sequence
+from itertools import pairwise
 
 import msgspec
 from msgspec import Struct
 
+from common.text import epoch, timestamp
 from common.workload.manifests import decode_or_none
 
 MAX_MESSAGE_BYTES = 4096
 MAX_LISTED_SNAPSHOTS = 20
+MAX_LONG_INTERVALS = 6
 
 
 class BaseResult(Struct, frozen=True, omit_defaults=True, rename="camel", kw_only=True):
@@ -36,6 +39,10 @@ class BaseSnapshotResult[E](BaseResult, frozen=True, kw_only=True):
     """Describes a lifecycle rule of the bucket that breaks the backups."""
     newest: tuple[E, ...] = ()
     """The schedule's complete snapshots, newest first, as many as fit in the message."""
+    oldest_time: str = ""
+    """The time of the oldest one, if it did not fit."""
+    long_intervals: tuple[tuple[int, int], ...] = ()
+    """The Unix times of the neighbors among those that did not fit which are furthest apart."""
 
 
 def decode_result[T](message: str, kind: type[T]) -> T | None:
@@ -51,14 +58,24 @@ def shorten(text: str, max_bytes: int) -> str:
 
 
 def encode_with_newest[E: BaseResult](result: E, newest: Sequence[Struct]) -> bytes:
-    """Encode a snapshot Job's result with as many of the newest snapshots as fit."""
+    """Encode a snapshot Job's result with as many of the newest snapshots as fit, and a summary of the others."""
     listed = tuple(newest)
-    message = fit_message(
-        lambda n: msgspec.json.encode(msgspec.structs.replace(result, newest=listed[:n])), len(listed)
-    )
+    times = [int(epoch(time)) for entry in listed if (time := getattr(entry, "time", ""))]
+
+    def write(count: int) -> bytes:
+        summary = _summarize(times[max(0, count - 1) :]) if count < len(times) else {}
+        return msgspec.json.encode(msgspec.structs.replace(result, newest=listed[:count], **summary))
+
+    message = fit_message(write, len(listed))
     return message or msgspec.json.encode(
         type(result)(reason=result.reason or "ResultTooLarge", message=result.message[:500])
     )
+
+
+def _summarize(newest_first: Sequence[int]) -> dict[str, object]:
+    """Only the operator knows when runs were due, so it decides which of the intervals are gaps."""
+    intervals = sorted(pairwise(reversed(newest_first)), key=lambda interval: interval[0] - interval[1])
+    return {"oldest_time": timestamp(newest_first[-1]), "long_intervals": tuple(intervals[:MAX_LONG_INTERVALS])}
 
 
 def fit_message(write: Callable[[int], bytes], listed: int) -> bytes | None:

@@ -9,7 +9,7 @@ from msgspec import Struct
 
 from common.control.key import Key
 from common.control.plan import SpecFinding
-from common.features.backups.api import Destination
+from common.features.backups.api import Destination, PassedDrill, ScheduleStatus
 from common.features.backups.formats.result import MAX_LISTED_SNAPSHOTS, BaseResult
 from common.features.backups.schedules.backup_volumes import ClaimState
 from common.features.backups.schedules.cron_times import CronTimes
@@ -61,6 +61,9 @@ class SnapshotOutcome[T: SnapshotEntry](Struct, frozen=True, kw_only=True):
     """Describes a lifecycle rule of the bucket that breaks the backups."""
     newest: tuple[T, ...] = ()
     """The schedule's complete snapshots, newest first, as many as fit in the message."""
+    oldest_time: str = ""
+    long_intervals: tuple[tuple[int, int], ...] = ()
+    """These two summarize the snapshots that did not fit."""
 
 
 class ObservedRun[T: SnapshotEntry](Struct, frozen=True, kw_only=True):
@@ -123,6 +126,7 @@ class ObservedSnapshots[T: SnapshotEntry](Struct, frozen=True, kw_only=True):
     schedules: tuple[ObservedCronJob, ...] = ()
     reported: tuple[T, ...] = ()
     """The snapshots in the previous status."""
+    reported_schedules: tuple[ScheduleStatus, ...] = ()
     reported_failures: frozenset[str] = frozenset()
     """The words of the previous condition message, which include the names of the failed Jobs already reported."""
     missing_secrets: tuple[str, ...] = ()
@@ -186,6 +190,8 @@ class ObservedDrill(Struct, frozen=True, kw_only=True):
     """A finished restore drill Job."""
 
     name: str
+    started: float = 0.0
+    """When the Job was created; 0 if that is unknown."""
     ended: float
     """Seconds since the epoch."""
     succeeded: bool = False
@@ -197,6 +203,17 @@ class ObservedDrill(Struct, frozen=True, kw_only=True):
     """What to report about a drill that succeeded."""
     unchecked: str = ""
     """The data that it could not compare, such as the indices that it skipped."""
+
+    @property
+    def status(self) -> JsonDict:
+        """Its form in a status."""
+        message = self.note if self.succeeded else f"{self.reason or 'Failed'}: {self.message}"
+        status = {"time": timestamp(self.ended), "key": self.key, "succeeded": self.succeeded, "message": message}
+        if self.succeeded and self.unchecked:
+            status["unchecked"] = self.unchecked
+        if self.succeeded and self.started:
+            status["durationSeconds"] = round(self.ended - self.started)
+        return status
 
 
 class ObservedDrills(Struct, frozen=True, kw_only=True):
@@ -210,15 +227,18 @@ class ObservedDrills(Struct, frozen=True, kw_only=True):
     @property
     def last(self) -> JsonDict:
         """The status of the last drill, which outlives its Job; empty if there was none."""
-        reported = self.reported or {}
-        if not self.ended:
-            return reported
-        last = max(self.ended, key=lambda drill: (drill.ended, drill.name))
-        if timestamp(last.ended) < str(reported.get("time", "")):
-            return reported
-        message = last.note if last.succeeded else f"{last.reason or 'Failed'}: {last.message}"
-        status = {"time": timestamp(last.ended), "key": last.key, "succeeded": last.succeeded, "message": message}
-        return status | {"unchecked": last.unchecked} if last.succeeded and last.unchecked else status
+        status = self.reported or {}
+        for drill in sorted(self.ended, key=lambda drill: (drill.ended, drill.name)):
+            if timestamp(drill.ended) >= str(status.get("time", "")):
+                passed = None if drill.succeeded else _last_success(status)
+                status = drill.status | {"lastSuccess": passed} if passed else drill.status
+        return status
+
+
+def _last_success(status: JsonDict) -> JsonDict | None:
+    if not status.get("succeeded"):
+        return status.get("lastSuccess")
+    return {name: status[name] for name in PassedDrill.__struct_encode_fields__ if name in status}
 
 
 class OnDemandObservation(Struct, frozen=True, kw_only=True):

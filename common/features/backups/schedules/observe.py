@@ -14,7 +14,7 @@ from common.control.key import Key
 from common.control.operator import World
 from common.control.spec import accepted_spec
 from common.control.stranded.pods import stranded_pod_problem
-from common.features.backups.api import StorageLocation
+from common.features.backups.api import SCHEDULES_FIELD, ScheduleStatus, StorageLocation
 from common.features.backups.formats.result import MAX_LISTED_SNAPSHOTS, BaseResult, BaseSnapshotResult, decode_result
 from common.features.backups.schedules.backup_volumes import ClaimState
 from common.features.backups.schedules.cron_times import cron_times
@@ -71,6 +71,8 @@ def snapshot_outcome[E, T: SnapshotEntry](
         warning=result.warning,
         expiry=result.expiry,
         newest=tuple(to_status(entry) for entry in result.newest),
+        oldest_time=result.oldest_time,
+        long_intervals=result.long_intervals,
     )
 
 
@@ -111,6 +113,7 @@ def observe_snapshot_jobs[T: SnapshotEntry](
         runs=runs,
         schedules=observe_cron_jobs(key, world, job_format.application),
         reported=reported,
+        reported_schedules=_reported_schedules(resource),
         reported_failures=_reported_failures(resource),
         missing_secrets=find_missing_secrets(key, world, secrets),
         image=job_image(),
@@ -259,6 +262,13 @@ def _reported_snapshots[T: SnapshotEntry](resource: CustomResource, job_format: 
         return tuple(msgspec.convert(s, job_format.taken) for s in resource.status.get("snapshots") or [])
     except msgspec.ValidationError:
         return ()  # not written by this operator
+
+
+def _reported_schedules(resource: CustomResource) -> tuple[ScheduleStatus, ...]:
+    try:
+        return msgspec.convert(resource.status.get(SCHEDULES_FIELD) or (), tuple[ScheduleStatus, ...])
+    except msgspec.ValidationError:
+        return ()
 
 
 def _reported_failures(resource: CustomResource) -> frozenset[str]:

@@ -21,6 +21,7 @@ STANDARD_IMMEDIATE_FIELDS = (
     "jobs",
     "maintenanceWindows",
     "paused",
+    "recoveryObjectives",
     "rehearsal",
     "restoreFrom",
     "service",

@@ -23,7 +23,7 @@ KIND = cluster_kind(
     ClusterStatus,
     Column("Primary", ".status.leader"),
     Column("Version", ".spec.version"),
-    revision=4,
+    revision=5,
     stalled=("PrimaryLost",),
 )
 

@@ -40,3 +40,20 @@
     triad_resource_condition{$etcd, type="DrillFailed", status="True", problem="true"}: 1x30
     triad_schedule_failing{$etcd, task="drill", schedule="hourly"}: 1x10 0x20
   firing: {4m: [], 5m: [RestoreDrillFailed], 30m: [RestoreDrillFailed]}
+
+- name: a missed recovery objective raises one alert, and none while the cluster starts
+  series:
+    triad_resource_condition{$etcd, type="ObjectivesMet", status="False", reason="DataLossTooHigh", problem="true"}: 1x25
+    triad_recovery_objectives_missed{$etcd}: 1x25
+    triad_recovery_objectives_missed{$es}: 1x25
+    triad_cluster_starting{$es}: 1x25
+    triad_recovery_objectives_missed{$postgres}: "0x25"
+  firing: {9m: [], 10m: [RecoveryObjectiveMissed], 25m: [RecoveryObjectiveMissed]}
+
+- name: an objective that cannot be confirmed, unless the first drill is due or the cluster is hibernated
+  series:
+    triad_resource_condition{$etcd, type="ObjectivesMet", status="Unknown", reason="NotVerified"}: 1x70
+    triad_resource_condition{$es, type="ObjectivesMet", status="Unknown", reason="NoneYet"}: 1x70
+    triad_resource_condition{$postgres, type="ObjectivesMet", status="Unknown", reason="NotVerified"}: 1x70
+    triad_resource_condition{$postgres, type="Hibernated", status="True"}: 1x70
+  firing: {59m: [], 60m: [RecoveryObjectiveUnconfirmed]}

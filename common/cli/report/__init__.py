@@ -1,0 +1,1 @@
+"""The recoverability report of `triad report`."""

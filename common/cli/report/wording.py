@@ -1,0 +1,100 @@
+"""The figures of the report as the table and the page word them. Pure."""
+
+from __future__ import annotations
+
+import math
+from collections import Counter
+from typing import NamedTuple
+
+from common.cli.features.values import seconds
+from common.cli.report.entries import RESULTS, Entry, Report
+from common.cli.units import format_duration, format_size
+from common.features.backups.api import TimeSpan
+
+RESULT_LABELS = {result: result for result in RESULTS} | {"NotApplicable": "n/a"}
+_UNITS = (("d", 86400), ("h", 3600), ("m", 60))
+
+
+class Figures(NamedTuple):
+    """The answers for one cluster, each in a few characters."""
+
+    loss: str
+    back_to: str
+    proven: str
+    restore_time: str
+    size: str
+    second_copy: str
+    encryption: str
+
+
+def figures(entry: Entry, now: float) -> Figures:
+    """Word the answers. A dash means that the question does not apply."""
+    if entry.result == "NotApplicable":
+        return Figures(*"-" * len(Figures._fields))
+    is_unknown = entry.protection == "Unknown"
+    absent = "unknown" if is_unknown else "-"
+    proof = entry.proof
+    copy = entry.second_copy
+    return Figures(
+        loss=_loss(entry),
+        back_to=ago(entry.oldest_time, now) if entry.oldest_time else absent,
+        proven=_proven(entry, now),
+        restore_time=absent if proof is None else _duration(proof.duration_seconds),
+        size=format_size(entry.size_bytes) if entry.size_bytes else absent,
+        second_copy=ago(copy.newest_time, now) if copy else absent if is_unknown or not entry.loss else "none",
+        encryption=entry.encryption.lower() if entry.encryption else "unknown" if entry.loss else absent,
+    )
+
+
+def _loss(entry: Entry) -> str:
+    if entry.loss is None:
+        return "unknown" if entry.protection == "Unknown" else "everything"
+    text = _duration(entry.loss.seconds)
+    if entry.loss.omitted:
+        return f"{text} + omitted"
+    return f"up to {text}" if entry.loss.source == "ContinuousBackup" or entry.loss.may_be_less else text
+
+
+def _proven(entry: Entry, now: float) -> str:
+    if entry.failed_drill:
+        return "failed"
+    if entry.proof is None:
+        return "unknown" if entry.protection == "Unknown" else "never"
+    return ago(entry.proof.time, now) + (", partly" if entry.proof.unchecked else "")
+
+
+def _duration(length: int | None) -> str:
+    """Round up, so that a figure which is over its limit does not look equal to it."""
+    if length is None:
+        return "unknown"
+    unit, size = next(((unit, size) for unit, size in _UNITS if length > 4 * size), ("s", 1))
+    return f"{math.ceil(length / size)}{unit}"
+
+
+def ago(time: str, now: float) -> str:
+    """Return the age of a timestamp, such as `3d ago`."""
+    return f"{format_duration(now - seconds(time))} ago"
+
+
+def gaps(entry: Entry) -> list[TimeSpan]:
+    """Return the gaps of all shards, oldest first."""
+    return sorted({gap for timeline in entry.timelines for gap in timeline.gaps})
+
+
+def findings(entry: Entry) -> list[str]:
+    """Return the objectives that are not met, and then the problems."""
+    unmet = [str(verdict) for verdict in entry.objectives if verdict.result != "Met"]
+    is_mentioned = any(entry.failed_drill in text for text in unmet)
+    return list(filter(None, (*unmet, "" if is_mentioned else entry.failed_drill, *entry.problems)))
+
+
+def totals(report: Report) -> dict[str, int]:
+    """Count the clusters of each result that occurs, worst first."""
+    counts = Counter(entry.result for entry in report.clusters)
+    return {result: counts[result] for result in RESULTS if counts[result]}
+
+
+def omissions(report: Report) -> list[str]:
+    """Return what the report could not read."""
+    unlisted = [f"The clusters of kind {kind} are missing: you may not list them" for kind in report.unlisted_kinds]
+    return [*unlisted, *(f"Not checked: {text}" for text in report.not_checked)]

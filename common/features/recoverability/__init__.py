@@ -1,0 +1,1 @@
+"""What the loss of a cluster would cost, and whether its recovery objectives are met."""

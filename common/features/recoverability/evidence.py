@@ -1,0 +1,207 @@
+"""Reads what the statuses of a cluster and of its snapshots and rehearsals prove about its backups. Pure.
+
+The operator and `triad report` both start here, so they cannot disagree about the same statuses.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Literal
+
+import msgspec
+from msgspec import Struct, field
+
+from common.features.backups.api import CopyStatus, DrillStatus, ScheduleStatus, TimeSpan
+from common.json_types import JsonMapping
+
+STREAM_CONDITION = "ContinuousBackupHealthy"
+
+
+class StoredCondition(Struct, rename="camel", frozen=True):
+    """A condition in a status."""
+
+    type: str = ""
+    status: str = ""
+    reason: str = ""
+    message: str = ""
+    last_transition_time: str = ""
+
+
+class Snapshot(Struct, rename="camel", frozen=True):
+    """An entry of `status.snapshots`."""
+
+    time: str
+    schedule: str = ""
+    shard: int = 0
+    size: int = 0
+    partial: bool = False
+    samples_from: str = ""
+    samples_until: str = ""
+
+
+class Stream(Struct, rename="camel", frozen=True):
+    """An entry of `status.continuousBackup`."""
+
+    schedule: str
+    first_time: str = ""
+    last_time: str = ""
+    lag_seconds: int | None = None
+    earlier_windows: tuple[TimeSpan, ...] = ()
+
+
+class Drill(DrillStatus, frozen=True, kw_only=True):
+    """The last drill of a cluster or of one shard."""
+
+    shard: int = 0
+
+
+class BackupStatus(Struct, rename="camel", frozen=True):
+    """The fields about backups in the status of a cluster, or of a snapshot resource that has schedules of its own."""
+
+    backup_schedules: tuple[ScheduleStatus, ...] | None = None
+    """None if no operator has reported them."""
+    snapshots: tuple[Snapshot, ...] = ()
+    continuous_backup: tuple[Stream, ...] = ()
+    copies: tuple[CopyStatus, ...] = ()
+    drill: Drill | None = None
+    shard_drills: tuple[Drill, ...] = ()
+    conditions: tuple[StoredCondition, ...] = ()
+
+
+class _Step(Struct, rename="camel", frozen=True):
+    name: str = ""
+    result: str = ""
+    completion_time: str = ""
+    duration_seconds: int | None = None
+
+
+class _RehearsalStatus(Struct, rename="camel", frozen=True):
+    cluster_uid: str = field(default="", name="clusterUID")
+    backup: str = ""
+    restored_all: bool = False
+    steps: tuple[_Step, ...] = ()
+
+
+class Proof(Struct, rename="camel", frozen=True, kw_only=True):
+    """A restore that has succeeded."""
+
+    method: Literal["Drill", "Rehearsal"]
+    time: str
+    backup: str
+    duration_seconds: int | None
+    unchecked: str
+    """What it did not restore or compare; empty if it was complete."""
+
+
+class Evidence(Struct, frozen=True, kw_only=True):
+    """What is known about the backups of one cluster."""
+
+    created: str = ""
+    is_copy: bool = False
+    shards: int = 1
+    conditions: tuple[StoredCondition, ...] = ()
+    """Those of the cluster, followed by those of its schedules."""
+    knows_schedules: bool = True
+    """False if there may be schedules that no status describes."""
+    schedules: tuple[ScheduleStatus, ...] = ()
+    snapshots: tuple[Snapshot, ...] = ()
+    on_demand: tuple[Snapshot, ...] = ()
+    """The subset of the snapshots that no schedule describes."""
+    streams: tuple[Stream, ...] = ()
+    copies: tuple[CopyStatus, ...] = ()
+    drills: tuple[Drill, ...] = ()
+    rehearsals: tuple[Proof, ...] = ()
+
+    def condition(self, type_: str) -> StoredCondition:
+        """Return the condition of this type, or an empty one."""
+        return next((found for found in self.conditions if found.type == type_), StoredCondition())
+
+
+class SnapshotResource(Struct, frozen=True):
+    """A resource that backs up a cluster whose own spec has no schedules."""
+
+    is_scheduled: bool
+    status: JsonMapping
+
+
+def read_evidence(
+    status: JsonMapping,
+    *,
+    uid: str,
+    created: str,
+    is_copy: bool,
+    snapshot_resources: Sequence[SnapshotResource] | None = None,
+    rehearsals: Iterable[JsonMapping] = (),
+) -> Evidence:
+    """Combine the statuses. `snapshot_resources` is None for a kind that reports its backups itself."""
+    own = _read(status, BackupStatus)
+    parts = [own]
+    shards = 1
+    knows_schedules = own.backup_schedules is not None
+    if snapshot_resources is not None:
+        parts = [_since(_read(resource.status, BackupStatus), created) for resource in snapshot_resources]
+        shards = max(1, count) if isinstance(count := status.get("shards"), int) else 1
+        scheduled = (part for part, resource in zip(parts, snapshot_resources, strict=True) if resource.is_scheduled)
+        knows_schedules = all(part.backup_schedules is not None for part in scheduled)
+    return Evidence(
+        created=created,
+        is_copy=is_copy,
+        shards=shards,
+        conditions=(*own.conditions, *(c for part in parts if part is not own for c in _of_schedule(part))),
+        knows_schedules=knows_schedules,
+        schedules=tuple(schedule for part in parts for schedule in part.backup_schedules or ()),
+        snapshots=tuple(taken for part in parts for taken in part.snapshots),
+        on_demand=tuple(taken for part in parts for taken in _unscheduled(part)),
+        streams=own.continuous_backup,
+        copies=tuple(copy for part in parts for copy in part.copies),
+        drills=tuple(drill for part in parts for drill in part.shard_drills or filter(None, [part.drill])),
+        rehearsals=tuple(filter(None, (_proof(_read(found, _RehearsalStatus), uid) for found in rehearsals))),
+    )
+
+
+def _read[T: Struct](status: Mapping[str, object], type_: type[T]) -> T:
+    """A status without a schema can hold anything. One that does not fit proves nothing."""
+    try:
+        return msgspec.convert(status, type_)
+    except msgspec.ValidationError:
+        return type_()
+
+
+def _since(status: BackupStatus, created: str) -> BackupStatus:
+    """Drop what a snapshot resource still lists of an earlier cluster with the same name."""
+
+    def current(schedule: ScheduleStatus) -> ScheduleStatus:
+        if schedule.newest_time >= created:
+            return schedule
+        return msgspec.structs.replace(schedule, oldest_time="", newest_time="", recovery_point="", size=0, gaps=())
+
+    return msgspec.structs.replace(
+        status,
+        backup_schedules=status.backup_schedules and tuple(map(current, status.backup_schedules)),
+        snapshots=tuple(taken for taken in status.snapshots if taken.time >= created),
+        drill=None,
+        shard_drills=tuple(drill for drill in status.shard_drills if drill.time >= created),
+    )
+
+
+def _of_schedule(status: BackupStatus) -> tuple[StoredCondition, ...]:
+    return () if status.backup_schedules is None else status.conditions
+
+
+def _unscheduled(status: BackupStatus) -> Iterable[Snapshot]:
+    """A snapshot of samples has no `schedule`, because its whole resource is one."""
+    names = {schedule.name for schedule in status.backup_schedules or ()}
+    return (taken for taken in status.snapshots if not (names if taken.samples_until else taken.schedule in names))
+
+
+def _proof(status: _RehearsalStatus, uid: str) -> Proof | None:
+    step = next((step for step in status.steps if (step.name, step.result) == ("Restore", "Succeeded")), None)
+    if step is None or status.cluster_uid != uid or not status.backup:
+        return None
+    return Proof(
+        method="Rehearsal",
+        time=step.completion_time,
+        backup=status.backup,
+        duration_seconds=step.duration_seconds,
+        unchecked="" if status.restored_all else "The copy lacked some data; see status.unchecked of the rehearsal",
+    )

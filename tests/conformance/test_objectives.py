@@ -1,0 +1,91 @@
+"""Every application reports its recovery objectives, and `triad report` agrees with it."""
+
+from dataclasses import replace
+
+import pytest
+
+from common.cli import clusters
+from common.cli.applications import applications
+from common.cli.doctor import survey
+from common.cli.registered.application import adapt
+from common.cli.report import collect
+from common.control.metrics import CLUSTER_METRICS
+from common.keys.user_keys import RECOVERY_OBJECTIVES
+from common.sdk import Rehearsals
+from common.testing.conformance.actions import SCHEDULE_SECONDS
+from tests.conformance.es.adapter import ElasticsearchAdapter
+from tests.conformance.etcd.adapter import Etcd
+from tests.conformance.prom.adapter import Prometheus
+from tests.conformance.replicated.adapter import Cache
+from tests.support.cli.fleet import StoredObjects
+
+LIMIT_SECONDS = 240
+
+
+class Live(StoredObjects):
+    def __init__(self, kubernetes):
+        super().__init__([], kubernetes.now)
+        self.api = kubernetes.api
+
+    def list_(self, resource, namespace, labels="", fields=""):
+        return [] if labels else self.api.all(resource, namespace)
+
+
+class Rehearsed(Cache):
+    app = replace(Cache.app, rehearsals=Rehearsals())
+
+
+@pytest.fixture(autouse=True)
+def with_the_replicated_application(monkeypatch):
+    known = (*applications(), adapt("cache", "cache", Cache.app))
+    for module in (clusters, survey):
+        monkeypatch.setattr(module, "applications", lambda: known)
+
+
+def state_objectives(scenario):
+    if isinstance(scenario.adapter, Prometheus):
+        scenario.user.annotate(RECOVERY_OBJECTIVES, f"maxDataLoss: {LIMIT_SECONDS}s")
+    else:
+        scenario.user.edit({"spec": {"recoveryObjectives": {"maxDataLoss": f"{LIMIT_SECONDS}s"}}})
+
+
+def condition(scenario):
+    found = (c for c in scenario.user.cluster["status"]["conditions"] if c["type"] == "ObjectivesMet")
+    return next(found, {"status": None})
+
+
+def reported(scenario):
+    (entry,) = collect.collect(survey.Survey(Live(scenario.kubernetes), None)).clusters
+    return entry
+
+
+def missed_metric(scenario):
+    families = (family for family in CLUSTER_METRICS.collect() if family.name == "triad_recovery_objectives_missed")
+    kind = scenario.user.resource.kind
+    return next((s.value for family in families for s in family.samples if s.labels["kind"].startswith(kind)), None)
+
+
+@pytest.mark.parametrize("adapter", [Etcd, ElasticsearchAdapter, Prometheus, Cache])
+def test_time_alone_makes_a_paused_cluster_miss_its_objective_with_one_status_write(scenario):
+    assert condition(scenario)["status"] is None
+    state_objectives(scenario)
+    assert scenario.wait(2 * SCHEDULE_SECONDS, lambda: condition(scenario)["status"] == "True"), condition(scenario)
+    assert (reported(scenario).result, missed_metric(scenario)) == ("Met", 0)
+
+    scenario.request("pause")
+    scenario.wait(40)
+    writes = set()
+    scenario.wait(LIMIT_SECONDS + 30, lambda: writes.add(scenario.user.cluster["metadata"]["resourceVersion"]))
+    entry = reported(scenario)
+    assert (condition(scenario)["reason"], entry.result, missed_metric(scenario)) == ("DataLossTooHigh", "Missed", 1)
+    assert condition(scenario)["message"] == str(entry.objectives[0])
+    assert len(writes) == 2
+
+
+@pytest.mark.parametrize("adapter", [Rehearsed])
+def test_a_rehearsal_proves_the_restore_of_an_application_without_drills(scenario):
+    scenario.user.edit({"spec": {"recoveryObjectives": {"maxProofAge": "1h", "maxRestoreTime": "10m"}}})
+    assert scenario.wait(2 * SCHEDULE_SECONDS, lambda: reported(scenario).loss)
+    assert condition(scenario)["reason"] == "NotVerified"
+    scenario.request("rehearse")
+    assert scenario.wait(SCHEDULE_SECONDS, lambda: condition(scenario)["status"] == "True"), condition(scenario)

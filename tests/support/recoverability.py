@@ -1,0 +1,63 @@
+"""Statuses of backed-up clusters, with times relative to NOW."""
+
+from common.features.recoverability.evidence import SnapshotResource, read_evidence
+from common.resources.fields import duration_seconds, go_duration
+from common.text import epoch, timestamp
+
+NOW = epoch("2026-03-31T12:00:00Z")
+UID = "uid-db"
+
+
+def ago(period, now=NOW):
+    return timestamp(now - duration_seconds(go_duration(period)))
+
+
+def span(start, end, now=NOW):
+    return {"start": ago(start, now), "end": ago(end, now)}
+
+
+def schedule(newest="20m", oldest="7d", now=NOW, **fields):
+    """An entry of `backupSchedules`. Without `newest`, it has not run yet."""
+    entry = {"name": "hourly", "destination": "s3://backups", **fields}
+    if newest is None:
+        return entry
+    times = {"oldestTime": ago(oldest, now), "newestTime": ago(newest, now), "recoveryPoint": ago(newest, now)}
+    return {**times, "size": 120 << 20, "intervalSeconds": 3600, **entry}
+
+
+def stream(last="3h", first="2d", now=NOW, **fields):
+    return {"schedule": "hourly", "firstTime": ago(first, now), "lastTime": ago(last, now), **fields}
+
+
+def drill(time="5h", now=NOW, **fields):
+    return {"time": ago(time, now), "key": "shop/db/1.db", "succeeded": True, "durationSeconds": 40, **fields}
+
+
+def condition(text, since="1h", now=NOW):
+    """A condition such as `Hibernated=True Reason message`."""
+    head, reason, message = [*text.split(" ", 2), "", ""][:3]
+    type_, status = head.split("=")
+    return {
+        "type": type_,
+        "status": status,
+        "reason": reason,
+        "message": message,
+        "lastTransitionTime": ago(since, now),
+    }
+
+
+def rehearsal(time="1h", **fields):
+    step = {"name": "Restore", "result": "Succeeded", "completionTime": ago(time), "durationSeconds": 90}
+    return {"clusterUID": UID, "backup": "shop/db/2.db", "restoredAll": True, "steps": [step], **fields}
+
+
+def evidence(*schedules, age="30d", is_copy=False, rehearsals=(), **status):
+    """A cluster that reports its backups itself."""
+    status = {"backupSchedules": list(schedules), **status}
+    return read_evidence(status, uid=UID, created=ago(age), is_copy=is_copy, rehearsals=rehearsals)
+
+
+def sharded(shards, *statuses, age="30d"):
+    """A Prometheus, with the statuses of its snapshot resources."""
+    resources = [SnapshotResource(status.get("phase") != "Succeeded", status) for status in statuses]
+    return read_evidence({"shards": shards}, uid=UID, created=ago(age), is_copy=False, snapshot_resources=resources)

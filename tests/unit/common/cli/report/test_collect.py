@@ -1,0 +1,99 @@
+"""The report of whole objects: their order, their objectives, and what cannot be read."""
+
+import base64
+import json
+import zlib
+
+import pytest
+
+from common.cli.report.entries import OPERATOR_DOWN
+from common.cli.report.text import report_lines
+from common.cli.terminal import plain
+from common.keys.user_keys import COPY_OF, RECOVERY_OBJECTIVES
+from common.resources.class_record import ClassRecord, encode_record
+from tests.support.cli.fleet import STREAMING, cluster, fleet, operator, report_of
+from tests.support.recoverability import schedule, stream
+
+TABLE = """\
+NAMESPACE    NAME              RESULT        BACKUP       LOSS         BACK TO   GAPS   PROVEN   RESTORE   SIZE    COPY      ENCRYPTION
+sandbox      etcd/flags        Unprotected   None         everything   -         -      never    -         -       -         -
+search       es/catalog        Missed        Scheduled    81h          13d ago   1      4d ago   9m        412Gi   none      server
+monitoring   prometheus/main   BackedUp      Scheduled    9h           15d ago   1      never    -         62Gi    none      unknown
+payments     etcd/ledger       Met           Continuous   up to 10s    7d ago    1      5h ago   40s       120Mi   80m ago   client
+"""  # noqa: E501
+
+
+def idle_etcd(*conditions, objectives=None, **status):
+    """Its stream has had nothing to store for three hours."""
+    backups = {"backupSchedules": [schedule()], "continuousBackup": [stream(lagSeconds=0)]}
+    stated = {"maxDataLoss": "1m"} if objectives is None else objectives
+    return cluster("etcd", "shop/db", STREAMING, *conditions, objectives=stated, **backups, **status)
+
+
+def limits(found):
+    (entry,) = report_of([found]).clusters
+    return {verdict.objective: verdict.limit for verdict in entry.objectives}
+
+
+def test_the_table_has_the_worst_cluster_first_and_then_the_findings():
+    report = report_of(fleet())
+    text = "\n".join(map(plain, report_lines(report)))
+    assert text.startswith(TABLE)
+    assert "es/catalog in namespace search\n  maxDataLoss of 25h is missed. No backup has the writes since" in text
+    assert not report.meets_objectives
+
+
+@pytest.mark.parametrize("down", [{"available": 0}, {"renewed": "1m"}, {"namespaces": "another"}])
+def test_nothing_is_met_while_the_operator_is_down(down):
+    found = idle_etcd(objectives={"maxDataLoss": "1d"})
+    assert report_of([found, *operator("etcd")]).meets_objectives
+    report = report_of([found, *operator("etcd", **down)])
+    (entry,) = report.clusters
+    assert (entry.result, entry.problems, report.meets_objectives) == ("Unknown", (OPERATOR_DOWN,), False)
+
+
+@pytest.mark.parametrize("hidden", ["deployments", "leases"])
+@pytest.mark.parametrize(("limit", "result"), [("1m", "Unknown"), ("1h", "Met")])
+def test_only_stored_times_count_if_the_operator_cannot_be_seen(hidden, limit, result):
+    report = report_of([idle_etcd(objectives={"maxDataLoss": limit}), *operator("etcd")], forbidden=[hidden])
+    assert (report.clusters[0].result, report.clusters[0].loss.seconds) == (result, 1200)
+    assert report.not_checked[0].startswith("Whether etcd-operator runs: ")
+
+
+def test_the_lag_in_the_status_of_an_earlier_generation_does_not_count():
+    found = idle_etcd()
+    assert report_of([found, *operator("etcd")]).clusters[0].result == "Met"
+    found["metadata"]["generation"] = 2
+    assert report_of([found, *operator("etcd")]).clusters[0].result == "Unknown"
+
+
+def test_what_may_not_be_listed_is_unknown_and_not_unprotected():
+    report = report_of(fleet(), forbidden=["prometheussnapshots", "elasticsearchclusters"])
+    assert {entry.name: entry.result for entry in report.clusters}["main"] == "Unknown"
+    assert "ElasticsearchCluster.data.triad.dev" in report.unlisted_kinds
+    assert "prometheussnapshots" in report.not_checked[0]
+
+
+def test_a_copy_comes_last_and_fails_no_objective():
+    copy = cluster("etcd", "a/copy", objectives={"maxDataLoss": "1m"}, backupSchedules=[])
+    copy["metadata"]["annotations"] = {COPY_OF: "db"}
+    report = report_of([copy, idle_etcd(), *operator("etcd")])
+    assert ([entry.result for entry in report.clusters], report.meets_objectives) == (["Met", "NotApplicable"], True)
+
+
+def test_the_objectives_of_a_class_apply_under_the_clusters_own():
+    defaults = {"recoveryObjectives": {"maxDataLoss": "1h", "maxProofAge": "8d"}}
+    record = ClassRecord(
+        name="gold", revision="1", defaults=defaults, annotations={RECOVERY_OBJECTIVES: "maxProofAge: 2w"}
+    )
+    recorded = {"class": {"name": "gold", "record": encode_record(record)}}
+    assert limits(idle_etcd(**recorded)) == {"maxDataLoss": "1m", "maxProofAge": "8d"}
+    server = cluster("prometheus", "shop/main", f"ClassRecorded=True Recorded {encode_record(record)}")
+    assert limits(server) == {"maxProofAge": "2w"}
+    server["metadata"]["annotations"] = {RECOVERY_OBJECTIVES: "{maxLoss: 1h}"}
+    assert limits(server) == {"recoveryObjectives": ""}
+
+
+def test_a_rejected_edit_does_not_loosen_an_objective():
+    accepted = base64.b64encode(zlib.compress(json.dumps({"recoveryObjectives": {"maxDataLoss": "1s"}}).encode()))
+    assert limits(idle_etcd("Accepted=False InvalidSpec", lastAcceptedSpec=accepted.decode())) == {"maxDataLoss": "1s"}

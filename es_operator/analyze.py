@@ -20,7 +20,12 @@ from es_operator.cluster.calls import SetSecretOwners
 from es_operator.cluster.observation import Observation
 from es_operator.companions.objects import companion_objects, delete_unused_objects, network_policies
 from es_operator.companions.rules import key_steps
-from es_operator.keystore.rules import keystore_step, legacy_s3_secret_step, sync_secure_settings
+from es_operator.keystore.rules import (
+    keystore_step,
+    legacy_s3_secret_step,
+    renew_credentials_while_halted,
+    sync_secure_settings,
+)
 from es_operator.membership import bootstrap, earlier_formats, remediation, scaling, voting
 from es_operator.membership.drain import drain
 from es_operator.node_shutdown.rules import delete_records_despite_invalid_spec, reconcile_shutdown_records
@@ -152,7 +157,9 @@ class Elasticsearch(Application):
         observed = self.observed
         protection = helm_rules.protect_from_release(observed)
         if state is State.PAUSED:
-            return combine(protection, Plan(requeue_after=status.HEALTH_POLL_SECONDS))
+            return combine(
+                protection, renew_credentials_while_halted(observed), Plan(requeue_after=status.HEALTH_POLL_SECONDS)
+            )
         if state is not State.REJECTED:
             return protection
         return combine(
@@ -161,6 +168,7 @@ class Elasticsearch(Application):
             enable_allocation_despite_invalid_spec(observed),
             delete_records_despite_invalid_spec(observed),
             tls_rules.renew_despite_invalid_spec(observed),
+            renew_credentials_while_halted(observed),
         )
 
     @override

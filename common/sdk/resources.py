@@ -1,5 +1,6 @@
 """Field types, decoding, and the keys of labels and annotations."""
 
+lazy from common.keys import class_keys as class_keys
 lazy from common.keys import core_keys as core_keys
 lazy from common.keys import es_keys as es_keys
 lazy from common.keys import etcd_keys as etcd_keys

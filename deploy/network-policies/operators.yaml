@@ -32,6 +32,10 @@ spec:
     - ports:
         - port: 443
         - port: 6443
+    # The S3 server and the token service of a class. Keep the port of your endpoint.
+    - ports:
+        - port: 443
+        - port: 9000 # MinIO
     # The applications, and the source of an etcd import
     - to:
         - namespaceSelector: {}

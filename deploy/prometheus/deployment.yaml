@@ -133,6 +133,10 @@ rules:
   - apiGroups: [data.triad.dev]
     resources: [prometheusrestores]
     verbs: [create]
+  # A Prometheus gets the schedules of its class.
+  - apiGroups: [data.triad.dev]
+    resources: [prometheussnapshots]
+    verbs: [create, delete]
   # Required to set owner references when the OwnerReferencesPermissionEnforcement admission plugin is enabled.
   - apiGroups: [monitoring.coreos.com]
     resources:

@@ -128,6 +128,8 @@ class SnapshotClient:
     def __init__(self, client: Client, version: Version) -> None:
         self.client = client
         self.version = version
+        self.uses_renewed_keys = False
+        """Whether a repository's credentials expire, so that the nodes must keep reloading them."""
 
     async def reload_secure_settings(self) -> None:
         """Reload the keystore on every node."""

@@ -396,6 +396,8 @@ class WriteKeystore(InertCall, frozen=True):
     """Return to earlier secure settings, because a node does not start with the current ones."""
     retry_settings: bool = False
     """Put the secure settings that were refused into effect again."""
+    keep_settings: bool = False
+    """Update only the credentials, and leave the secure settings as they are."""
 
     @property
     def removed_providers(self) -> tuple[str, ...]:

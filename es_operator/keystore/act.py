@@ -11,6 +11,7 @@ from msgspec.structs import replace
 from common.sdk import SECRET, Client, Conflict, CustomResource, JsonDict, Key, Secret, World
 from common.sdk.control import write_object
 from common.sdk.kube import annotate_pod, read_secret, write_secret
+from common.sdk.resources import class_keys
 from common.sdk.workload import encode_data, object_metadata, owner_reference, secret_object
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.enterprises_v1_types import ClusterSpec
@@ -27,7 +28,7 @@ from es_operator.keystore.objects import (
     keystore_file_name,
     secure_settings_entries,
 )
-from es_operator.repositories.observation import DEFAULT_CLIENT, parse_key_source
+from es_operator.repositories.observation import DEFAULT_CLIENT, RENEWED_CLIENT_SUFFIX, parse_key_source
 from es_operator.workload.names import OPERATOR, cluster_labels, layout_of
 
 ENTRIES_KEY = "entries.json"
@@ -53,11 +54,13 @@ async def write_keystore(call: WriteKeystore, key: Key, resource: CustomResource
         if source.provider not in call.removed_providers
     }
     origins, desired = _desired_entries(stored, known, sources)
-    given = [await _require_secret(client, key.namespace, name) for name in resource.hub.secure_settings]
-    own, settings = secure_settings_entries(given, stored[SEED_ENTRY])
-    refused = None if call.retry_settings else call.refused_settings or known.settings.refused
-    if refused is not None and settings.secrets == known.settings.secrets:
-        settings = replace(settings, digest=refused.earlier_digest, refused=refused)
+    own, settings = None, known.settings
+    if not call.keep_settings:
+        given = [await _require_secret(client, key.namespace, name) for name in resource.hub.secure_settings]
+        own, settings = secure_settings_entries(given, stored[SEED_ENTRY])
+        refused = None if call.retry_settings else call.refused_settings or known.settings.refused
+        if refused is not None and settings.secrets == known.settings.secrets:
+            settings = replace(settings, digest=refused.earlier_digest, refused=refused)
     if call.previous_settings is not None:
         known = replace(known, settings=replace(known.settings, previous=frozenset(call.previous_settings)))
     requested = replace(known.with_settings(settings), formats=known.formats | set(call.formats), origins=origins)
@@ -74,13 +77,14 @@ async def write_keystore(call: WriteKeystore, key: Key, resource: CustomResource
 def _keystore_files(
     before: Secret | None,
     requested: state.KeystoreState,
-    current_settings: Mapping[str, bytes],
+    current_settings: Mapping[str, bytes] | None,
     operator_entries: Mapping[str, str],
     program: str,
 ) -> dict[str, bytes]:
     """Return a file for each format and each revision of the secure settings. An unchanged file keeps its bytes.
 
-    Earlier settings exist only in their files, so the current ones take their place if those are lost.
+    Earlier settings exist only in their files, so the current ones take their place if those are lost. Without
+    `current_settings`, every file keeps the settings that it has.
     """
     existing = before.data if before is not None else {}
     stored = stored_entries(before)
@@ -89,8 +93,9 @@ def _keystore_files(
         names = {version: keystore_file_name(version, suffix) for version in requested.formats}
         decoded = {name: decode_keystore(existing.get(name, b"")) for name in names.values()}
         earlier = next(filter(None, decoded.values()), None)
-        settings = current_settings
-        if earlier is not None and (suffix in requested.settings.previous or requested.settings.refused):
+        settings = current_settings or {}
+        is_kept = current_settings is None or suffix in requested.settings.previous or requested.settings.refused
+        if earlier is not None and is_kept:
             settings = {name: value for name, value in earlier.items() if name not in stored}
         entries = {**settings, **{name: value.encode() for name, value in operator_entries.items()}}
         for version, name in names.items():
@@ -130,6 +135,8 @@ def _desired_entries(
             continue
         if not found:
             client = DEFAULT_CLIENT
+        elif secret is not None and class_keys.CREDENTIALS_EXPIRE in secret.metadata.annotations:
+            client = client_name(name, {}, secret.metadata.uid) + RENEWED_CLIENT_SUFFIX
         elif before is not None and client_credentials(before.client, stored, source.provider) == found:
             client = before.client
         else:

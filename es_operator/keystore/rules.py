@@ -17,7 +17,13 @@ from es_operator.cluster.state import KeystoreState
 from es_operator.keystore import refused_settings
 from es_operator.keystore.objects import keystore_format
 from es_operator.repositories.needs import has_keys
-from es_operator.repositories.observation import CLOUD_PLUGINS, S3_PLUGIN, key_source, parse_key_source
+from es_operator.repositories.observation import (
+    CLOUD_PLUGINS,
+    RENEWED_CLIENT_SUFFIX,
+    S3_PLUGIN,
+    key_source,
+    parse_key_source,
+)
 from es_operator.repositories.rules import PLUGIN_MISSING, PLUGIN_UNCONFIRMED, cloud_keys_blocker, plugin_advice
 
 IMMEDIATE_REQUEUE_SECONDS = 0.1  # the operator's own writes do not trigger a reconcile
@@ -81,6 +87,15 @@ def keystore_step(observed: Observation) -> Step | None:
             return None
     why = "Writing the snapshot credentials to the keystore" if call.secrets else "Writing the keystore"
     return Step(call, why, alone=True)
+
+
+def renew_credentials_while_halted(observed: Observation) -> Plan | None:
+    """Pass on the renewed credentials of a class during a pause or a rejected spec, or the snapshots would stop."""
+    origins = observed.keystore.origins if observed.keystore is not None else {}
+    renewed = (name for name, origin in origins.items() if origin.client.endswith(RENEWED_CLIENT_SUFFIX))
+    if not any(name in observed.s3_secrets and observed.s3_secrets[name] != origins[name].version for name in renewed):
+        return None
+    return Plan((Step(WriteKeystore((), (), keep_settings=True), "Writing the renewed credentials to the keystore"),))
 
 
 def _keystore_call(observed: Observation) -> WriteKeystore:

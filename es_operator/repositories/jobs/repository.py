@@ -30,6 +30,7 @@ from es_operator.client.snapshots import (
 )
 from es_operator.repositories.jobs.settings import ENCRYPTION, KMS_KEY, settings_for_nodes, with_fixed_paths
 from es_operator.repositories.jobs.storage_errors import SNAPSHOT_FAILED, with_remedy
+from es_operator.repositories.observation import RENEWED_CLIENT_SUFFIX
 
 log = logging.getLogger(__name__)
 KEY_PROPAGATION_SECONDS = 180.0
@@ -39,6 +40,8 @@ BUSY_TIMEOUT_SECONDS = 3600.0
 OUTAGE_TIMEOUT_SECONDS = 600.0
 """How long Elasticsearch may be unreachable during an operation, for example while its only master restarts."""
 RETRY_SECONDS = 3.0
+RELOAD_SECONDS = 300.0
+"""Credentials have at least ten minutes left when they are replaced."""
 VERIFICATION_SUFFIX = "-trial"
 _WRONG_REGION = re.compile(r"Status Code: 301|specified endpoint|region .* is wrong")
 SECRETS_DIRECTORY = Path(SECRETS)
@@ -61,6 +64,9 @@ async def ensure_repository(
     """
     if provider != "s3":
         return await _register(snapshots, name, settings, timeout, provider)
+    if settings.get("client", "").endswith(RENEWED_CLIENT_SUFFIX) and not snapshots.uses_renewed_keys:
+        await snapshots.reload_secure_settings()
+        snapshots.uses_renewed_keys = True
     adapted = await settings_for_nodes(snapshots, settings)
     try:
         await _register(snapshots, name, adapted, timeout, provider)
@@ -200,14 +206,29 @@ async def connect_when_ready(
             if time.monotonic() >= deadline:
                 raise Failure(UNREACHABLE, f"Cluster at {host} is not available: {why}")
             await asyncio.sleep(1)
+        snapshots = SnapshotClient(client, min(versions))
+        reloads = asyncio.create_task(reload_renewed_keys(snapshots))
         try:
-            yield SnapshotClient(client, min(versions)), uuid
+            yield snapshots, uuid
         except Failure as failed:
             raise with_remedy(failed) from None
         except Unreachable as error:
             raise Failure(UNREACHABLE, str(error)) from None
         except RequestFailed as error:
             raise Failure(REQUEST_REJECTED, str(error)) from None
+        finally:
+            reloads.cancel()
+
+
+async def reload_renewed_keys(snapshots: SnapshotClient, interval: float = RELOAD_SECONDS) -> None:
+    """Have the nodes load renewed credentials until cancelled. A snapshot or restore can outlast the earlier ones."""
+    while True:
+        await asyncio.sleep(interval)
+        if snapshots.uses_renewed_keys:
+            try:
+                await snapshots.reload_secure_settings()
+            except Failure as failed:
+                log.warning("Cannot reload the keystore", extra={"reason": failed.reason, "error": failed.message})
 
 
 async def await_snapshot(snapshots: SnapshotClient, repository: str, name: str) -> SnapshotInfo:

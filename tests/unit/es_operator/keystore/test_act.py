@@ -153,10 +153,10 @@ class Stage:
         self.world = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: 0.0)
         self.world.store(SECRET).decode = msgspec.json.Decoder(Object).decode
 
-    async def give(self, **keys: str) -> None:
+    async def give(self, annotations: dict[str, str] | None = None, **keys: str) -> None:
         data = {k.replace("_", "-"): base64.b64encode(v.encode()).decode() for k, v in keys.items()}
-        manifest = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "s3", "namespace": "ns"}, "data": data}
-        await self.api.put("secrets", manifest)
+        metadata = {"name": "s3", "namespace": "ns", "annotations": annotations or {}}
+        await self.api.put("secrets", {"apiVersion": "v1", "kind": "Secret", "metadata": metadata, "data": data})
 
     async def keep(self, *formats: int) -> tuple[dict[str, str], KeyOrigin | None]:
         """Write the keystore, and return its entries and the recorded state of the source Secret."""
@@ -262,3 +262,25 @@ def test_aws_key_names_are_read_even_if_an_earlier_release_rejected_the_secret()
     assert WriteKeystore(("s3",), (7,)) not in calls(analyzed(observed))
     snapshots = msgspec.structs.replace(observed.snapshots, secret_keys={"s3": frozenset(data)})
     assert WriteKeystore(("s3",), (7,)) in calls(analyzed(replaced(observed, snapshots=snapshots)))
+
+
+async def test_renewed_credentials_replace_those_of_a_running_snapshot_and_keep_the_secure_settings(monkeypatch):
+    expiring = {"triad.dev/credentials-expire": "2030-01-01T00:00:00Z"}
+    async with stage(monkeypatch) as env:
+        await env.give(expiring, access_key="a", secret_key="b", session_token="first")
+        env.resource = resource(spec_of(snapshots=[SCHEDULE], secureSettings=["s3"]))
+        before, origin = await env.keep()
+        await env.give(expiring, access_key="a", secret_key="b", session_token="second")
+        await write_keystore(WriteKeystore((), (), keep_settings=True), KEY, env.resource, env.world, env.client)
+        after = opened((await env.secret()).data[keystore_file_name(7)], 7)
+        assert after == before | {f"s3.client.{origin.client}.session_token": "second"}
+        assert after["session-token"] == "first"
+
+
+@pytest.mark.parametrize(("client", "writes"), [("s3-1-renewed", 1), ("s3-1", 0)])
+def test_a_paused_cluster_gets_only_renewed_credentials(client, writes):
+    held = KeystoreState(formats=frozenset({7}), origins={"s3": KeyOrigin(version="1", client=client)})
+    observed = running(spec_of(snapshots=[SCHEDULE], paused=True), keystore=held, s3_secrets={"s3": "1"})
+    assert calls(analyzed(observed)) == []
+    renewed = replaced(observed, s3_secrets={"s3": "2"})
+    assert calls(analyzed(renewed)) == [WriteKeystore((), (), keep_settings=True)] * writes

@@ -75,6 +75,9 @@ namespaced:
   - apiGroups: [data.triad.dev]
     resources: [prometheusrestores]
     verbs: [create]
+  - apiGroups: [data.triad.dev]
+    resources: [prometheussnapshots]
+    verbs: [create, delete]
   - apiGroups: [monitoring.coreos.com]
     resources:
       - prometheuses/finalizers

@@ -1,0 +1,15 @@
+"""The labels and annotations of the Secrets for a class's backups."""
+
+from common.keys.declaration import PREFIX, MetadataKey, ValueType, declare, record
+
+CLASS_SECRET = declare(
+    MetadataKey(
+        f"{PREFIX}class-secret",
+        ("encryption", "namespace", "sts"),
+        "Lets classes use a Secret in the operator's namespace for this purpose.",
+        on=("Secret",),
+        is_label=True,
+    )
+)
+ISSUED_FROM = record("issued-from", ["Secret"], ValueType.DIGEST, "What a class's credentials were obtained from.")
+CREDENTIALS_EXPIRE = record("credentials-expire", ["Secret"], ValueType.TIME, "When a class's credentials expire.")

@@ -145,6 +145,7 @@ nav:
           - Rebalance pods: rebalancing.md
           - Combine operations: operations.md
       - A fleet:
+          - Set defaults and limits in a class: classes.md
           - Install alerts and dashboards: monitoring.md
           - Give teams access: security.md
           - Allow network traffic: network-policies.md

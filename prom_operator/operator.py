@@ -28,7 +28,7 @@ from common.sdk import (
     watch_owned,
 )
 from common.sdk.backups import with_objectives
-from common.sdk.classes import class_reconciler
+from common.sdk.classes import class_reconciler, with_classes
 from common.sdk.kube import (
     CRON_JOB,
     DISRUPTION_BUDGET,
@@ -185,6 +185,7 @@ def operator(cache: ReferenceCache | None = None) -> Operator:
         background=maintain_kubelet_service,
         instrumentation=OPERATOR_METRICS,
     )
+    declared = with_classes(declared, snapshot.has_schedule)
     return with_upgrade_hold(with_objectives(declared), UPGRADE_POLICY)
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from typing import TYPE_CHECKING
@@ -90,9 +90,7 @@ def is_hibernated(cluster: Cluster) -> bool:
     """Whether the resource asks for hibernation."""
     if cluster.spec.get("hibernated") is True:
         return _operations(cluster) == "spec"
-    return (
-        _annotations(cluster).get(HIBERNATED_ANNOTATION, "false") != "false" and _operations(cluster) == "annotations"
-    )
+    return cluster.annotations.get(HIBERNATED_ANNOTATION, "false") != "false" and _operations(cluster) == "annotations"
 
 
 def hibernation_patch(cluster: Cluster, *, hibernated: bool) -> Object:
@@ -107,12 +105,8 @@ def hibernation_patch(cluster: Cluster, *, hibernated: bool) -> Object:
 def has_windows(cluster: Cluster) -> bool:
     """Whether the resource has maintenance windows."""
     if _operations(cluster) == "annotations":
-        return WINDOWS_ANNOTATION in _annotations(cluster)
+        return WINDOWS_ANNOTATION in cluster.annotations
     return _operations(cluster) is not None and bool(cluster.spec.get("maintenanceWindows"))
-
-
-def _annotations(cluster: Cluster) -> Mapping[str, str]:
-    return cluster.object["metadata"].get("annotations") or {}
 
 
 def require_active(cluster: Cluster, *, may_be_hibernated: bool = False) -> None:

@@ -7,6 +7,9 @@
     Stalled: Set to `True` when a resource cannot become `Ready` without manual action. Flux and Helm report it as failed.
     Accepted: Whether the spec is valid, and the API server admits its objects and pods. While the spec is invalid, an
       existing cluster is still reconciled with the last accepted spec, if there is one.
+    ClassApplied: Which revision of its [class](../classes.md) a cluster has been reconciled with. It is `False` while the
+      cluster cannot follow the class, and keeps what it has.
+    WithinClassLimits: Set to `False` when a running cluster breaks a limit of its class.
     ClassRecorded: On the `monitoring.coreos.com` kinds, holds what the resource has taken from its class.
     RolledOut: Whether the current revision of a class has passed all [waves](../class-rollouts.md). It is `Unknown`
       meanwhile, and `False` while a failed cluster halts the rollout.
@@ -148,6 +151,24 @@
     StepFailed: A step keeps failing, or its precondition stays unmet. | Check the pods and their logs.
     ResponseTooLarge: A pod sends more than the operator reads. | See [Response sizes](../limits.md#response-sizes).
     ReconcileError: Reconciliation keeps failing before or after its steps. | Read the operator's log.
+- title: Classes
+  text: A cluster that waits for its [class](../classes.md) has these reasons in `Accepted`, and one that runs has them in
+    `ClassApplied`.
+  entries:
+    AwaitingClass: The defaults of the class are not recorded yet. | Check that the operator runs, and that the CRD has a
+      status subresource.
+    ClassNotFound: The class does not exist. | Create it, or name another one.
+    ClassInvalid: The class is invalid. | Ask its owner to correct what the message names.
+    ClassUnreadable: The operator may not read classes, or the namespace whose labels a class selects. | Apply the CRDs
+      and the cluster-wide RBAC rules of this release.
+    NamespaceNotSelected: The `namespaceSelector` of the class does not select the cluster's namespace. | Name another
+      class, or ask its owner to select the namespace.
+    ClassLimitExceeded: The spec breaks a limit of its class. | Change the field that the message names.
+    RevisionCurrent: The cluster has the current revision of its class.
+    RevisionPending: The class has a revision that has not reached the cluster yet.
+    SpecNotAccepted: The spec with the recorded revision is rejected. | Correct what `Accepted` names, in the cluster or in
+      the class.
+    Recorded: The reason of `ClassRecorded`.
 - title: Routine operations
   entries:
     OperationWaits: An edit, a snapshot or a restore waits for the operation that the message names. | If it lasts, see

@@ -12,6 +12,7 @@ from common.control.key import Key, owner_key
 from common.control.metrics import Instrumentation
 from common.control.plan import Call, Plan, Step
 from common.control.spec import accepted_spec, legacy
+from common.control.spec.class_hook import ClassHook
 from common.control.spec.retained import Retained
 from common.control.spec.spec_hold import SpecHold
 from common.json_types import JsonDict
@@ -55,6 +56,8 @@ class World:
         """The keys of the Secrets in the files of an offline plan, by namespace and name."""
         self.file_config_map_keys: dict[tuple[str, str], frozenset[str]] = {}
         """The same for ConfigMaps."""
+        self.file_namespace_labels: dict[str, dict[str, str]] = {}
+        """The labels of the Namespaces in the files of an offline plan."""
         self.unknown_keys: frozenset[tuple[str, str, str]] = frozenset()
         """Under `plan`, the Secrets and ConfigMaps that a controller will write, and that may then have any key."""
         self.secrets: SecretCache | None = None
@@ -328,6 +331,8 @@ class Operator[SpecT = Any, ObservationT = Any, StatusT = Any]:
     """Returns what an operation waits for, from the caches alone. Required if a step has an `admission`."""
     hold: Callable[[World], SpecHold] | None = None
     """Creates `World.hold`."""
+    classes: ClassHook[World] = field(default_factory=ClassHook)
+    """Gives the clusters the defaults and limits of their classes."""
     check_edit: Callable[[ObservationT, Plan, World], Awaitable[None]] | None = None
     """Raises Refused for an edit of a cluster that only its plan and further reads show to be harmful."""
     review: Callable[[Key, Plan, World], Plan | None] | None = None

@@ -19,6 +19,8 @@ OPERATIONS_IN_PROGRESS = "OperationsInProgress"
 UPGRADE_REHEARSED = "UpgradeRehearsed"
 VOLUMES_REACHABLE = "VolumesReachable"
 REHEARSAL_CONFIGURED = "RehearsalConfigured"
+CLASS_APPLIED = "ClassApplied"
+WITHIN_CLASS_LIMITS = "WithinClassLimits"
 _STATE_TYPES = frozenset({
     "Accepted", "Available", "Degraded", "Progressing", "Reconciled", "Succeeded", "Ready", "Reconciling", "Stalled",
     STANDBY, OPERATIONS_IN_PROGRESS,

@@ -15,6 +15,7 @@ from common.features.backups.one_time.act import create_restored_cluster
 from common.features.backups.one_time.restore import CreateCluster
 from common.features.certificates.act import CertificateDriver, act_on_certificates, due_renewals
 from common.features.certificates.calls import PublishCaBundle, TlsCall
+from common.features.classes.hook import with_classes
 from common.features.recoverability.condition import with_objectives
 from common.features.rehearsal.upgrade.hold import with_upgrade_hold
 from common.features.rehearsal.upgrade.policy import UpgradePolicy
@@ -70,4 +71,4 @@ def with_shared_features(
     )
     renewals = partial(due_renewals, certificates)
     complete = dataclasses.replace(operator, watches=watches, act=act, check_edit=check_edit, renewals=renewals)
-    return with_upgrade_hold(with_objectives(with_budget_watch(complete)), upgrades)
+    return with_upgrade_hold(with_objectives(with_budget_watch(with_classes(complete))), upgrades)

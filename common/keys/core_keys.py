@@ -31,6 +31,12 @@ VOLUME_MOVES = record("volume-moves", [On.RESOURCES], ValueType.JSON, "The PVCs 
 SETTLED_RELEASE = record(
     "settled-release", [On.RESOURCES], ValueType.JSON, "The version and images to which a return needs no rehearsal."
 )
+CLASS_ORIGIN = record(
+    "class-origin",
+    [On.RESOURCES, "PVC"],
+    ValueType.JSON,
+    "The class and version, for a recreated or imported resource.",
+)
 SCHEMA_REVISION = record(
     "schema-revision", ["CRD"], ValueType.NUMBER, "Keeps an older operator from reverting the schema."
 )

@@ -2,6 +2,14 @@
 
 from common.keys.declaration import BOOLEAN, MetadataKey, On, ValueType, declare, setting
 
+CLASS = setting(
+    "class",
+    [On.SERVERS],
+    ValueType.TEXT,
+    "Names the [class](../classes.md) that supplies defaults and limits. An empty value means no class.",
+    fields=("className",),
+)
+
 # Routine operations
 MAINTENANCE_WINDOWS = setting(
     "maintenance-windows",

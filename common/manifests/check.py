@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import partial
 from itertools import chain, islice
 from typing import Any
@@ -10,9 +10,11 @@ from typing import Any
 from msgspec import Struct
 
 from common.kube.resource import Resource
-from common.manifests.document import Document, Finding, Position
+from common.manifests.document import Document, Finding, Position, value_at
 from common.manifests.near_miss import near_miss
 from common.manifests.predecessors import predecessor
+from common.resources.class_meta import named_class, recorded_origin
+from common.resources.class_record import stored_record
 from common.resources.fields import Embedded, EmbeddedList, Label, ObjectName
 from common.resources.kind import Kind
 from common.resources.spelling import nearest_field, normalize
@@ -50,19 +52,24 @@ class _Envelope(Struct, rename="camel", kw_only=True):
     status: Embedded | None = None
 
 
-def check_documents(documents: Iterable[Document], kinds: Iterable[Kind], *, complete: bool = True) -> list[Finding]:
+def check_documents(
+    documents: Sequence[Document], kinds: Iterable[Kind], *, complete: bool = True, live: bool = False
+) -> list[Finding]:
     """Check the documents of these kinds, and report those whose apiVersion or kind is a near miss of one.
 
     `complete` says that these are the kinds of all operators, so that no other kind of their groups is served.
+    `live` says that a cluster may have a class that the documents do not show.
     """
     served = {(kind.resource.api_version, kind.resource.kind): kind for kind in kinds}
     resources = [kind.resource for kind in served.values()]
     findings: list[Finding] = []
     defined: dict[tuple[str, str, str], Document] = {}
     foreign: list[Finding] = []
+    classes = (one for one in documents if (kind := served.get((one.api_version, one.kind))) and kind.is_class)
+    may_have_class = live or any(value_at(one.object, "spec", "default") is True for one in classes)
     for document in documents:
         if kind := served.get((document.api_version, document.kind)):
-            findings += check(document, kind)
+            findings += check(document, kind, may_have_class=may_have_class)
             identity = (kind.key, document.namespace, document.name)
             if document.name and (earlier := defined.get(identity)):
                 message = f"Replaces the {document.kind} of the same name at {earlier.file}:{earlier.line()}"
@@ -77,12 +84,12 @@ def check_documents(documents: Iterable[Document], kinds: Iterable[Kind], *, com
     return findings if defined else [*findings, *foreign]  # beside triad's own resources, they are no mistake
 
 
-def check(document: Document, kind: Kind) -> list[Finding]:
+def check(document: Document, kind: Kind, *, may_have_class: bool = False) -> list[Finding]:
     """Return everything that is wrong with the fields of a resource, in the order of the lines.
 
     In a kind that preserves unknown fields, what kubectl and the operator both accept is only a warning.
     """
-    found = chain(_envelope(document, kind), _spec(document, kind), _written(document, kind))
+    found = chain(_envelope(document, kind), _spec(document, kind, may_have_class), _written(document, kind))
     findings = sorted(islice(found, MAX_FINDINGS), key=lambda finding: finding.line)
     if (more := next(found, None)) is not None:
         message = f"Stopped checking this document after {MAX_FINDINGS} findings"
@@ -109,17 +116,33 @@ def _envelope(document: Document, kind: Kind) -> Iterator[Finding]:
             yield _finding(document, fault.path, fault.message, error=not (at_top and kind.legacy is not None))
 
 
-def _spec(document: Document, kind: Kind) -> Iterator[Finding]:
+def _spec(document: Document, kind: Kind, may_have_class: bool = False) -> Iterator[Finding]:
     spec = document.object.get("spec")
     if kind.legacy is not None:
         spec, ignored = normalize(spec, kind.spec, kind.legacy)
         for description in ignored:
             field, _, why = description.removesuffix(")").partition(" (")
             yield document.finding(field, field, f"Has no effect ({why or 'not listed'})", error=False)
+    is_partial = _is_partial(document, kind, may_have_class)
     for fault in find_faults({} if spec is None else spec, kind.spec, ("spec",)):
+        if is_partial and (fault.contradiction or (fault.missing and fault.path[:-1] == ("spec",))):
+            continue  # the operator judges the spec with its defaults
         is_accepted = fault.warning or (fault.unknown and kind.preserve_unknown)
         reason = "" if fault.warning or fault.unknown else "InvalidSpec"  # the operator cannot decode the spec
         yield document.finding(fault.path, fault.field, fault.message, error=not is_accepted, reason=reason)
+
+
+def _is_partial(document: Document, kind: Kind, may_have_class: bool) -> bool:
+    """Whether a class may complete the spec."""
+    if kind.classes is None:
+        return False
+    spec = document.object.get("spec")
+    annotations = document.texts("metadata", "annotations")
+    if (name := named_class(kind.operations == "annotations", annotations, spec)) is not None:
+        return name != ""
+    status = document.object.get("status")
+    had_class = recorded_origin(annotations) or (isinstance(status, dict) and stored_record(status))
+    return may_have_class or bool(had_class) or not spec
 
 
 def _written(document: Document, kind: Kind) -> Iterator[Finding]:

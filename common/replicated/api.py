@@ -7,7 +7,7 @@ from dataclasses import replace
 from functools import partial
 from typing import Annotated, ClassVar, Literal
 
-from msgspec import Meta, Struct, defstruct
+from msgspec import Meta, Struct, defstruct, field
 
 from common.control.admission import OperationStatuses
 from common.control.spec.accepted_spec import LastAcceptedSpec
@@ -33,8 +33,10 @@ from common.kube.resource import Resource
 from common.operations.api import Hibernated, MaintenanceWindows, MaxSize
 from common.replicated.copy_spec import isolate_copy
 from common.resources import fields
+from common.resources.class_record import ClassName, RecordedClass
+from common.resources.class_support import ClassSupport
 from common.resources.fields import Embedded, Image, Label, Quantity, Resources, Text, doc, keyed
-from common.resources.kind import AGE_COLUMN, Column, Kind, Readiness, Scale
+from common.resources.kind import AGE_COLUMN, SIZE_PATH, Column, Kind, Readiness, Scale
 from common.workload.client_service import ClientService
 from common.workload.common_metadata import CommonMetadata
 from common.workload.objectives import RecoveryObjectives
@@ -80,6 +82,7 @@ class RestoreSource(Struct, rename="camel", frozen=True, kw_only=True):
 class ClusterSpec(Struct, rename="camel", frozen=True, kw_only=True):
     """The fields that every replicated application has. Subclass it to add your own."""
 
+    class_name: ClassName = None
     size: Annotated[int, Meta(ge=1, le=MAX_SIZE), doc("Number of members.", defaulted=True)] = 1
     version: Annotated[str, fields.matching(r"\w[\w.-]{0,63}", "an image tag such as 1.2"), doc("Version to run.")]
     image: Annotated[Image | None, doc("Image without a tag. Defaults to the application's.")] = None
@@ -126,6 +129,7 @@ class ClusterStatus(Struct, rename="camel", frozen=True, kw_only=True):
     copies: snapshot.CopyStatuses = []
     certificates_expire: fields.CertificatesExpire = ""
     operations: OperationStatuses = []
+    class_: RecordedClass | None = field(default=None, name="class")
     last_accepted_spec: LastAcceptedSpec = ""
     conditions: fields.Conditions = []
     observed_generation: fields.ObservedGeneration = 0
@@ -187,7 +191,7 @@ def cluster_kind[SpecT: ClusterSpec](
         status,
         resource.kind.lower(),
         columns=(
-            Column("Size", ".spec.size", "integer"),
+            Column("Size", SIZE_PATH, "integer"),
             Column("Ready", ".status.readyMembers", "integer"),
             *columns,
             AGE_COLUMN,
@@ -202,6 +206,7 @@ def cluster_kind[SpecT: ClusterSpec](
         operations="spec",
         metadata_keys=tuple(metadata_keys),
         isolate_copy=partial(isolate_copy, spec, ClusterSpec),
+        classes=ClassSupport(unstored_defaults=("size", "storage.size")),
     )
 
 

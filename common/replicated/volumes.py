@@ -10,6 +10,7 @@ from common.replicated import origin
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import ClusterObservation
 from common.replicated.volume_record import member_group, storage_classes
+from common.resources.class_meta import max_volume_bytes
 
 NEARLY_FULL = 0.8
 
@@ -20,7 +21,10 @@ def volumes(app: ReplicatedApplication, observed: ClusterObservation) -> Volumes
     classes = storage_classes(observed)
     usage = _usage(app, observed)
     problem = move_problem(group, classes, needed=max((one.used or 0 for one in usage.values()), default=0))
-    return Volumes(groups=(group,), classes=classes, usage=usage, move_problems=[problem] if problem else [])
+    limit = max_volume_bytes(observed.resource.metadata)
+    return Volumes(
+        groups=(group,), classes=classes, usage=usage, size_limit=limit, move_problems=[problem] if problem else []
+    )
 
 
 def _usage(app: ReplicatedApplication, observed: ClusterObservation) -> dict[str, Usage]:

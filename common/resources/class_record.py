@@ -16,7 +16,7 @@ from msgspec import Meta, Struct
 
 from common.json_types import JsonDict, JsonMapping
 from common.limits.compression import decompress
-from common.resources.fields import Label, Quantity, doc, matching
+from common.resources.fields import Quantity, doc, matching
 
 FIELD = "class"
 CLASS_RECORDED = "ClassRecorded"
@@ -24,7 +24,8 @@ MAX_RECORD_BYTES = 1 << 20
 MAX_ENCODED_BYTES = 32000  # the message of a condition has at most 32768
 
 ClassName = Annotated[
-    Annotated[str, matching(r"([a-z0-9]([-a-z0-9]*[a-z0-9])?)?", "the name of a class"), Meta(max_length=63)] | None,
+    Annotated[str, matching(r"([a-z0-9]([-.a-z0-9]*[a-z0-9])?)?", "a name such as standard"), Meta(max_length=253)]
+    | None,
     doc(
         "Class that supplies defaults and limits. If unset, a new cluster gets the default class, and an existing one "
         "keeps its class. An empty string means no class."
@@ -63,7 +64,7 @@ class ClassRecord(Struct, rename="camel", frozen=True, kw_only=True, omit_defaul
     schedules: list[JsonDict] = []
     """The schedules of a kind that has them in resources of their own."""
     crd_defaults: JsonDict = {}
-    """By dotted path, the values that the installed CRD fills in where `defaults` has another."""
+    """By dotted path, the values that the installed CRD fills in."""
     sequence: int = 0
     """Counts the revisions that the cluster has taken, because they do not change its generation."""
 
@@ -71,7 +72,7 @@ class ClassRecord(Struct, rename="camel", frozen=True, kw_only=True, omit_defaul
 class RecordedClass(Struct, frozen=True, kw_only=True):
     """The class of the cluster. The conditions say whether this revision has been reconciled."""
 
-    name: Annotated[Label, doc("Name of the class.")]
+    name: Annotated[str, doc("Name of the class.")]
     revision: Annotated[str, doc("Revision of the class that the cluster has taken.")] = ""
     record: Annotated[str, doc("Its defaults and limits for this cluster, as zlib-compressed JSON in base64.")] = ""
 

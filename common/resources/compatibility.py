@@ -8,7 +8,8 @@ from collections.abc import Mapping
 from typing import Final
 
 from common.json_types import JsonMapping
-from common.resources.patterns import exactly_one_rule, with_pattern
+from common.resources.class_meta import CLASS_NAME
+from common.resources.patterns import RULES, exactly_one_rule, with_pattern
 
 Node = JsonMapping
 
@@ -44,7 +45,22 @@ def _version(old: Node, new: Node) -> list[str]:
     changes = [f"{name}: no longer served"] if old["served"] and not new["served"] else []
     changes += [f"{name}: subresource {sub} removed" for sub in _only_in(old, new, "subresources")]
     before, after = (version.get("schema", {}).get("openAPIV3Schema", {}) for version in (old, new))
-    return changes + _schema(before, after, name)
+    return changes + _schema(_before_classes(before, after), after, name)
+
+
+def _before_classes(old: Node, new: Node) -> Node:
+    """A kind that gains classes leaves defaults to the operator, and its rules restate what was required."""
+    old_spec, new_spec = (schema.get("properties", {}).get("spec", {}) for schema in (old, new))
+    if CLASS_NAME in old_spec.get("properties", {}) or CLASS_NAME not in new_spec.get("properties", {}):
+        return old
+    properties = {**old.get("properties", {}), "spec": _without_dropped_defaults(old_spec, new_spec)}
+    return {**old, "properties": properties, RULES: new.get(RULES, ())}
+
+
+def _without_dropped_defaults(old: Node, new: Node) -> Node:
+    fields = old.get("properties", {}).items()
+    inner = {name: _without_dropped_defaults(field, new.get("properties", {}).get(name, {})) for name, field in fields}
+    return {**{key: value for key, value in old.items() if key != "default" or key in new}, "properties": inner}
 
 
 def _schema(old: Node, new: Node, path: str) -> list[str]:

@@ -8,6 +8,7 @@ from collections.abc import Iterable, Sequence
 from common.json_types import JsonDict
 from common.keys import core_keys
 from common.kube.resource import CRD
+from common.resources.class_schema import with_class_fields
 from common.resources.kind import DEFAULT_STATUS, Column, Kind
 from common.resources.patterns import explain_patterns
 from common.resources.schema import ANYTHING, Schema, structural_schema
@@ -83,12 +84,16 @@ def object_schema(kind: Kind) -> Schema:
         spec = explain_patterns(spec)
     if kind.spec_rules:
         spec["x-kubernetes-validations"] = [{"rule": r.rule, "message": r.message} for r in kind.spec_rules]
+    rules: list[JsonDict] = []
+    if kind.classes is not None:
+        spec, rules = with_class_fields(kind.classes, spec)
     # A newer operator may have written the status, so its unknown fields are preserved.
     status = structural_schema(kind.status, preserve_unknown=True) if kind.status else {"type": "object", **ANYTHING}
     return {
         "description": kind.doc or spec.get("description", f"{kind.resource.kind} of {kind.resource.group}."),
         "type": "object",
         **({"required": ["spec"]} if "required" in spec else {}),
+        **({"x-kubernetes-validations": rules} if rules else {}),
         "properties": {
             "apiVersion": {"type": "string"},
             "kind": {"type": "string"},

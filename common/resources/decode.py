@@ -12,6 +12,19 @@ import msgspec
 from common.json_types import JsonDict, JsonMapping
 from common.keys.user_keys import COPY_OF
 from common.kube.objects import ObjectMeta, shared_json
+from common.resources.class_merge import effective_spec, filled_in
+from common.resources.class_meta import (
+    AWAITING_CLASS,
+    ClassedMeta,
+    awaited_class,
+    class_field,
+    edit_id,
+    named_class,
+    own_metadata,
+    with_record,
+    without_record,
+)
+from common.resources.class_record import ClassRecord, stored_record
 from common.resources.fields import PATTERN_DESCRIPTIONS, describe_pattern, in_plain_words
 from common.resources.kind import CustomResource, Kind, Problem
 from common.resources.spelling import normalize
@@ -55,18 +68,65 @@ def decode(kind: Kind, raw: bytes | msgspec.Raw | JsonMapping) -> CustomResource
         malformed = Malformed(str(invalid))
         malformed.field = invalid.field
         raise malformed from None
-    status = manifest.get("status")
-    spec, problem, ignored_keys = _decode_spec(kind, manifest.get("spec"))
+    status = manifest["status"] if isinstance(manifest.get("status"), dict) else {}
+    if kind.classes is not None and (record := stored_record(status)) is not None:
+        status = without_record(status)
+        metadata = with_record(metadata, record, _canonical(manifest.get("spec") or {}), filled_in(manifest, record))
+    return _resource(kind, metadata, manifest.get("spec"), shared_json(status))
+
+
+def with_class_record(
+    resource: CustomResource, record: ClassRecord | None, manifest: JsonMapping | None = None
+) -> CustomResource:
+    """Return a cluster as it is decoded once it has this record, or none.
+
+    For a cluster without a record, only its stored `manifest` tells which values the API server has filled in.
+    """
+    meta = resource.metadata
+    own = resource.own_fields
+    metadata = own_metadata(meta)
+    if record is not None:
+        known = meta.filled_in if isinstance(meta, ClassedMeta) else ()
+        metadata = with_record(metadata, record, _canonical(own), filled_in(manifest, record) if manifest else known)
+    is_edit = edit_id(metadata) != edit_id(meta)
+    return _resource(resource.kind, metadata, own, _before_edit(resource) if is_edit else resource.status)
+
+
+def _before_edit(resource: CustomResource) -> JsonDict:
+    """Return the status as one of the previous generation. Every reader then takes a new revision for an edit."""
+    previous = resource.metadata.generation - 1
+
+    def outdated(part: JsonDict) -> JsonDict:
+        return {**part, "observedGeneration": previous} if part.get("observedGeneration", 0) > previous else part
+
+    conditions = resource.status.get("conditions")
+    return outdated(
+        {**resource.status, "conditions": list(map(outdated, conditions))} if conditions else resource.status
+    )
+
+
+def _resource(kind: Kind, metadata: ObjectMeta, raw: object, status: JsonDict) -> CustomResource:
+    by_annotation = kind.operations == "annotations"
+    class_name = None if kind.classes is None else named_class(by_annotation, metadata.annotations, raw)
+    awaited = "" if kind.classes is None else awaited_class(metadata, class_name)
+    if kind.classes is not None and isinstance(metadata, ClassedMeta) and class_name != "" and not awaited:
+        raw = effective_spec(kind.classes, metadata, raw)
+    spec, problem, ignored_keys = _decode_spec(kind, raw)
+    if awaited:
+        field = class_field(by_annotation)
+        spec = None
+        problem = Problem(AWAITING_CLASS, _one_line(f"{field}: Waiting for the defaults of class {awaited}"), field)
     resource: CustomResource = CustomResource(
         kind=kind,
         metadata=metadata,
         spec=spec,
-        status=shared_json(status) if isinstance(status, dict) else {},
+        status=status,
         problem=problem,
-        spec_json=_canonical(manifest.get("spec") or {}) if kind.accepted_spec else b"",
+        spec_json=_canonical(raw or {}) if kind.accepted_spec else b"",
         ignored_keys=ignored_keys,
+        class_name=class_name,
     )
-    return with_isolation(resource, manifest.get("spec") or {})
+    return with_isolation(resource, raw if isinstance(raw, Mapping) else {})
 
 
 def with_isolation(resource: CustomResource, raw: JsonMapping) -> CustomResource:

@@ -12,6 +12,9 @@ from common.json_types import JsonDict, JsonMapping
 from common.keys.declaration import MetadataKey
 from common.kube.objects import Object, ObjectMeta
 from common.kube.resource import Resource
+from common.resources.class_meta import ClassedMeta
+from common.resources.class_record import ClassRecord
+from common.resources.class_support import ClassSupport
 
 MAX_LABEL_LENGTH = 63  # limit of both label values and DNS labels
 CLASS_FAMILY = "class"
@@ -31,6 +34,8 @@ class Column:
     format: str = ""
 
 
+SIZE_PATH = "..['spec','status'].size"
+"""The first match is shown: `spec.size`, unless a class sets the size. A union is valid only after two dots."""
 AGE_COLUMN = Column("Age", ".metadata.creationTimestamp", "date")
 """The API server omits its default Age column when a CRD declares printer columns."""
 
@@ -125,13 +130,15 @@ class CustomResource(Object, Generic[SpecT_co], kw_only=True):
     problem: Problem | None = None
     """Why `spec` is None."""
     spec_json: bytes = b""
-    """The spec as submitted, with sorted keys. Kept only for kinds that record their last accepted spec."""
+    """The submitted spec with its class's defaults, and sorted keys. Only for kinds that record an accepted spec."""
     submitted: CustomResource[SpecT_co] | None = None
     """Set if `spec` is the last accepted one: the resource with the rejected edit."""
     ignored_keys: tuple[str, ...] = ()
     """For legacy kinds: describes the keys of the spec that set no field."""
     corrections_deferred: bool = False
     """For legacy kinds: whether some fields take effect only with the next edit that restarts the pods."""
+    class_name: str | None = None
+    """The class that the user has named: "" for none, and None if nothing is said."""
 
     def __post_init__(self) -> None:
         if self.status == DEFAULT_STATUS:
@@ -141,6 +148,18 @@ class CustomResource(Object, Generic[SpecT_co], kw_only=True):
     def hub(self) -> Any:
         """The resource converted to the hub version."""
         return self.kind.to_hub(self)
+
+    @property
+    def class_record(self) -> ClassRecord | None:
+        """What the resource has taken from its class. `status` lacks it."""
+        return self.metadata.record if isinstance(self.metadata, ClassedMeta) else None
+
+    @property
+    def own_fields(self) -> JsonDict:
+        """The submitted spec without the defaults of a class."""
+        meta = self.metadata
+        fields = msgspec.json.decode((meta.own_spec_json if isinstance(meta, ClassedMeta) else self.spec_json) or b"{}")
+        return fields if isinstance(fields, dict) else {}
 
     def condition(self, type_: str) -> JsonDict:
         """Return the condition of this type from the status, or an empty dict."""
@@ -205,6 +224,8 @@ class Kind[SpecT = Any]:
     """For a kind that a restore can create: changes a valid spec, in place, into the one in effect for a copy."""
     recorded_fields: Callable[[ObjectMeta], JsonDict] | None = None
     """Returns the defaults that the operator has recorded on a resource, for top-level fields that its spec omits."""
+    classes: ClassSupport | None = None
+    """Set if a resource can have a class. It names that in `spec.className`, or where `operations` are annotations."""
 
     def __post_init__(self) -> None:
         if len(self.key) > MAX_LABEL_LENGTH:

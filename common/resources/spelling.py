@@ -84,9 +84,18 @@ def nearest_field(written: str, struct: types.Type, fits: Callable[[str], bool] 
     lower = written.lower()
     below = [f"{field.name}.{field.inner[lower].name}" for field in fields if field.inner and lower in field.inner]
     meant = nearest(written, (field.name for field in fields), fits)
-    if len(below) == 1 and (meant is None or below[0].startswith(f"{meant}.")) and fits(below[0]):
+    if (
+        len(below) == 1
+        and (meant is None or below[0].startswith(f"{meant}.") or _is_suffix(meant, lower))
+        and fits(below[0])
+    ):
         return below[0]
     return meant
+
+
+def _is_suffix(field: str, lower: str) -> bool:
+    """Such a field is the worse match: storageClassName is not className."""
+    return lower != field.lower() and lower.endswith(field.lower())
 
 
 def has_field(struct: object, path: str) -> bool:

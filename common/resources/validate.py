@@ -58,6 +58,8 @@ class Fault(NamedTuple):
     """Whether the value is valid, but unlikely to do what was meant."""
     missing: bool = False
     """Whether a required field is absent."""
+    contradiction: bool = False
+    """Whether the fields of a mapping do not go together."""
 
     @property
     def field(self) -> str:
@@ -192,7 +194,7 @@ def _contradiction(value: JsonDict, struct: type, path: FieldPath) -> Iterator[F
         msgspec.convert(value, struct)
     except msgspec.ValidationError as error:
         if isinstance(error.__cause__, ValueError):
-            yield Fault(path, str(error.__cause__))
+            yield Fault(path, str(error.__cause__), contradiction=True)
 
 
 def _repeated_items(items: Sequence[object], declared: types.Type, path: FieldPath) -> Iterator[Fault]:

@@ -239,6 +239,14 @@ lazy from common.workload.objectives import RecoveryObjectives as RecoveryObject
 lazy from common.workload.pvc import ObservedPVC as ObservedPVC
 
 # isort: split
+# Classes
+lazy from common.control.spec.class_hook import ClassHook as ClassHook
+lazy from common.resources.class_record import ClassRecord as ClassRecord
+lazy from common.resources.class_record import Limits as Limits
+lazy from common.resources.class_record import RecordedClass as RecordedClass
+lazy from common.resources.class_support import ClassSupport as ClassSupport
+
+# isort: split
 # Response limits
 lazy from common.limits.errors import ResponseTooLarge as ResponseTooLarge
 lazy from common.limits.relay import limited_connection as limited_connection

@@ -7,6 +7,7 @@ from typing import Annotated, Literal
 from msgspec import Meta, Struct, field
 
 from common.sdk import (
+    ClassSupport,
     Column,
     CommonMetadata,
     Conditions,
@@ -17,6 +18,7 @@ from common.sdk import (
     ObservedGeneration,
     OperationStatuses,
     Quantity,
+    RecordedClass,
     RecoveryObjectives,
     RehearsalSettings,
     Resource,
@@ -33,6 +35,7 @@ from common.sdk.backups import (
     LastSnapshotTime,
     ScheduleStatuses,
 )
+from common.sdk.classes import ClassName
 from common.sdk.control import LastAcceptedSpec
 from common.sdk.operations import Hibernated, MaintenanceWindows, Rebalancing
 from common.sdk.resources import AGE_COLUMN, CertificatesExpire, Image, ObjectName, Text, keyed
@@ -144,6 +147,7 @@ class NodeSet(Struct, rename="camel", kw_only=True):
 class ElasticsearchClusterSpec(Struct, rename="camel", kw_only=True):
     """Desired state of the Elasticsearch cluster."""
 
+    class_name: ClassName = None
     distribution: Annotated[DistributionName, doc("Defaults to elasticsearch. Immutable.")] = "elasticsearch"
     version: Annotated[str, doc("Version of the distribution, such as 8.19.0."), Meta(max_length=64)]
     image: Annotated[Image | None, doc("Container image. Defaults to the distribution's official image.")] = None
@@ -248,6 +252,7 @@ class ElasticsearchClusterStatus(Struct, rename="camel", kw_only=True):
     copies: CopyStatuses = []
     drill: DrillStatus | None = None
     pending_nodes: Annotated[list[PendingNode], doc("The next 50 nodes to be restarted or removed, in order.")] = []
+    class_: RecordedClass | None = field(default=None, name="class")
     last_accepted_spec: LastAcceptedSpec = ""
     conditions: Conditions = []
     newest_version: NewestVersion = ""
@@ -280,9 +285,16 @@ KIND = Kind(
     ),
     to_hub=hub_of,
     doc="An Elasticsearch cluster.",
-    revision=22,
+    revision=23,
     operations="spec",
     isolate_copy=isolate_copy,
+    classes=ClassSupport(
+        size=lambda spec: ("spec.nodeSets", sum(node_set.count for node_set in spec.node_sets)),
+        volumes=lambda spec: {f"spec.nodeSets[{one.name}].storage.size": one.storage.size for one in spec.node_sets},
+        merged_lists=("nodeSets",),
+        excluded_by={"image": ("version", "distribution"), "restoreFrom": ("takeover",)},
+        adoption_fields=("takeover",),
+    ),
     container_resources={
         "StatefulSet": "spec.nodeSets[].resources",
         "Deployment": "spec.kibana.resources or spec.exporter.resources",

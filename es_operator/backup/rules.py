@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from common.sdk.backups import PendingSnapshot, default_destination, job_name, require_snapshot
+from common.sdk.classes import edit_id
 from es_operator.api.versions import Version
 from es_operator.backup.objects import snapshot_job
 from es_operator.cluster.observation import Observation
@@ -13,7 +14,7 @@ def pre_upgrade_snapshot(observed: Observation, desired: Version) -> PendingSnap
     """Return the snapshot that an upgrade has to wait for; None if it was taken or there is no destination.
 
     A node that has started on a newer version cannot be downgraded. The Job is named after the version and
-    metadata.generation, so each upgrade request gets a new snapshot. The caller applies the result's `job`. Source:
+    the edit, so each upgrade request gets a new snapshot. The caller applies the result's `job`. Source:
     Elasticsearch, "Upgrade Elasticsearch".
     """
     if default_destination(observed.hub.snapshots) is None or is_closed(observed):
@@ -29,4 +30,4 @@ def pre_upgrade_snapshot(observed: Observation, desired: Version) -> PendingSnap
 def pre_upgrade_job_name(observed: Observation, desired: Version, attempt: int) -> str:
     """Return the name of the Job for an attempt, counted from 1."""
     before = f"{observed.key.name}-before-{desired.major}-{desired.minor}-{desired.patch}"
-    return job_name(before, f"{observed.meta.generation}-{attempt}")
+    return job_name(before, f"{edit_id(observed.meta)}-{attempt}")

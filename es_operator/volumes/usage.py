@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from common.sdk.classes import max_volume_bytes
 from common.sdk.engine import once_per_observation
 from common.sdk.volumes import Usage, Volumes
 from es_operator.cluster.elasticsearch import ClusterState
@@ -21,6 +22,7 @@ def volumes(observed: Observation) -> Volumes:
         groups=groups(observed),
         classes=observed.environment.volume_classes,
         usage=_usage(observed),
+        size_limit=max_volume_bytes(observed.meta),
         move_problems=list(move_problems(observed)),
     )
 

@@ -8,6 +8,7 @@ from typing import Annotated, Literal
 from msgspec import Meta, Struct, field
 
 from common.sdk import (
+    ClassSupport,
     ClientService,
     Column,
     CommonMetadata,
@@ -20,6 +21,7 @@ from common.sdk import (
     ObservedGeneration,
     OperationStatuses,
     Quantity,
+    RecordedClass,
     RecoveryObjectives,
     RehearsalSettings,
     Resource,
@@ -40,6 +42,7 @@ from common.sdk.backups import (
     SnapshotTime,
     reject_source_with_optional,
 )
+from common.sdk.classes import SIZE_PATH, ClassName, value_at_path
 from common.sdk.control import LastAcceptedSpec
 from common.sdk.operations import Hibernated, MaintenanceWindows, MaxSize, Rebalancing
 from common.sdk.resources import (
@@ -68,7 +71,7 @@ Version = Annotated[str, matching(VERSION_PATTERN, "a version such as 3.6.16"), 
 ClusterDomain = Annotated[str, Meta(pattern=SUBDOMAIN_PATTERN, max_length=120)]
 Size = Annotated[int, Meta(ge=1, le=7)]
 COLUMNS = (
-    Column("Size", ".spec.size", "integer", "Desired number of members."),
+    Column("Size", SIZE_PATH, "integer", "Desired number of members."),
     Column("Ready", ".status.readyMembers", "integer", "Number of responding members."),
     Column("Version", ".status.currentVersion", description="Lowest etcd version among the members."),
     Column("Phase", ".status.phase"),
@@ -109,6 +112,12 @@ def pvc_spec(storage: Storage) -> JsonDict:
     if storage.claim_spec is None:
         return new_pvc_spec(storage)
     return {"accessModes": ["ReadWriteOnce"], **storage.claim_spec}
+
+
+def _volumes(spec: EtcdClusterSpec) -> dict[str, str | int]:
+    storage = spec.storage
+    path = "spec.storage.size" if storage.claim_spec is None else "spec.storage.claimSpec.resources.requests.storage"
+    return {} if storage.ephemeral else {path: value_at_path(pvc_spec(storage), "resources.requests.storage") or 0}
 
 
 class EtcdOptions(Struct, rename="camel", frozen=True):
@@ -288,6 +297,7 @@ class InitialRestore(RestoreFrom, rename="camel", frozen=True, kw_only=True):
 class EtcdClusterSpec(Struct, rename="camel", frozen=True, kw_only=True):
     """Desired state of the etcd cluster."""
 
+    class_name: ClassName = None
     size: Annotated[Size, doc("Number of members. An odd number is recommended.", defaulted=True)] = 3
     version: Annotated[Version, doc("etcd version, such as 3.6.16. A leading v is optional.")]
     repository: Annotated[Image, doc("Image repository. The tag is v<version>.", defaulted=True)] = DEFAULT_REPOSITORY
@@ -356,6 +366,7 @@ class EtcdClusterStatus(Struct, rename="camel", frozen=True, kw_only=True):
     service_name: Annotated[str, doc("Name of the client Service.")] = ""
     client_port: Annotated[int, doc("Port of the client Service.")] = 0
     selector: Annotated[str, doc("Label selector of the member pods, for the scale subresource.")] = ""
+    class_: RecordedClass | None = field(default=None, name="class")
     last_accepted_spec: LastAcceptedSpec = ""
     conditions: Conditions = []
     observed_generation: ObservedGeneration = 0
@@ -377,11 +388,23 @@ KIND = Kind(
     columns=COLUMNS,
     scale=Scale(".spec.size", ".status.size", ".status.selector"),
     doc="An etcd cluster.",
-    revision=16,
+    revision=17,
     operations="spec",
     isolate_copy=isolate_copy,
     container_resources={"StatefulSet": "spec.resources", "Deployment": JOB_RESOURCES["Job"], **JOB_RESOURCES},
     accepted_spec="status",
     live_status=("phase", "size", "readyMembers", "members", "alarms", "operations"),
     readiness=CLUSTER_READINESS,
+    classes=ClassSupport(
+        volumes=_volumes,
+        unstored_defaults=("size", "repository", "storage.size", "storage.whenDeleted"),
+        excluded_by={
+            "image": ("version", "repository"),
+            "restoreFrom": ("importFrom", "standby"),
+            "storage.claimSpec": ("storage.size", "storage.storageClassName", "storage.ephemeral"),
+            "storage.maxSize": ("storage.ephemeral",),
+            "tls.issuerRef": ("tls", "clusterDomain"),  # the policy certificates guards the names along with it
+        },
+        adoption_fields=("importFrom",),
+    ),
 )

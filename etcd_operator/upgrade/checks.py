@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from common.sdk.backups import PendingSnapshot, default_destination, job_name, require_snapshot
+from common.sdk.classes import edit_id
 from common.sdk.control import join_names
 from etcd_operator.api.versions import (
     AUTH_LOG_CHANGED_IN,
@@ -116,7 +117,7 @@ def await_pre_upgrade_snapshot(observed: Observation, desired: Version) -> Pendi
     """Require a new snapshot before a minor version change. Return None once it exists, or without a destination.
 
     The older version may be unable to read what the newer one writes. The Job is named after the minor version and
-    metadata.generation, so that an earlier snapshot does not count.
+    the edit, so that an earlier snapshot does not count.
     """
     if default_destination(observed.spec.snapshots) is None:
         return None
@@ -136,7 +137,7 @@ def pre_upgrade_snapshot_failed(observed: Observation, desired: Version) -> bool
 
 def _snapshot_job_name(observed: Observation, desired: Version, attempt: int) -> str:
     before = f"{observed.key.name}-before-{desired.major}-{desired.minor}"
-    return job_name(before, f"{observed.meta.generation}-{attempt}")
+    return job_name(before, f"{edit_id(observed.meta)}-{attempt}")
 
 
 def no_snapshot_warning(observed: Observation) -> str:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.sdk import Plan, Reason
+from common.sdk.classes import max_volume_bytes
 from common.sdk.engine import once_per_observation
 from common.sdk.volumes import Usage, Volumes, each_volume, growing_now, unsupported_expansion
 from etcd_operator.cluster.observation import Observation
@@ -30,6 +31,7 @@ def volumes(observed: Observation) -> Volumes:
         groups=groups(observed),
         classes=observed.storage_classes,
         usage=_usage(observed),
+        size_limit=max_volume_bytes(observed.meta),
         move_problems=[problem] if problem else [],
     )
 

@@ -29,7 +29,7 @@ KIND = server_kind(
     PrometheusAgentSpec,
     PrometheusStatus,
     "promagent",
-    revision=5,
+    revision=6,
     family="agent",
     scale=SHARD_SCALE,
     replicas_column="Desired",

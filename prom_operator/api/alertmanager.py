@@ -231,7 +231,7 @@ KIND = server_kind(
     AlertmanagerSpec,
     AlertmanagerStatus,
     "am",
-    revision=3,
+    revision=4,
     volume_size="1Gi",
     family="alertmanager",
     scale=Scale(".spec.replicas", ".status.replicas", ".status.selector"),

@@ -9,6 +9,7 @@ from functools import partial
 from msgspec import Struct
 
 from common.sdk import Column, JsonDict, Kind, ObjectMeta, Resource, Scale
+from prom_operator.api.classes import CLASS_SUPPORT
 from prom_operator.api.descriptions import DESCRIPTIONS
 from prom_operator.api.safe_defaults import recorded_fields
 from prom_operator.api.shared import CONTAINER_RESOURCES
@@ -72,4 +73,5 @@ def server_kind[Spec](
         live_status=LIVE_STATUS,
         isolate_copy=isolate_copy,
         recorded_fields=partial(recorded_fields, volume_size),
+        classes=CLASS_SUPPORT,
     )

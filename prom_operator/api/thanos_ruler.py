@@ -85,7 +85,7 @@ KIND = server_kind(
     ThanosRulerSpec,
     AlertmanagerStatus,
     "ruler",
-    revision=3,
+    revision=4,
     family="ruler",
     container_resources="spec.resources, and in spec.containers for config-reloader",
 )

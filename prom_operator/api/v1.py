@@ -331,7 +331,7 @@ KIND = server_kind(
     PrometheusSpec,
     PrometheusStatus,
     "prom",
-    revision=6,
+    revision=7,
     scale=SHARD_SCALE,
     replicas_column="Desired",
     container_resources=f"{CONTAINER_RESOURCES}, and spec.thanos.resources for a sidecar",

@@ -30,6 +30,7 @@ from common.sdk.jobs import decode_result
 from common.sdk.operations import OPERATION_WAITS
 from common.sdk.recovery import decode_ancestry
 from common.sdk.workload import find_container
+from prom_operator.api import v1_snapshot
 from prom_operator.api.v1 import KIND as PROMETHEUS
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec, SnapshotInfo
@@ -152,3 +153,12 @@ def _parse_message(message: str, _: str) -> SnapshotOutcome[SnapshotInfo] | None
 
 
 RESULT_FORMAT = SnapshotJobFormat(SNAPSHOT_APPLICATION, SnapshotInfo, _parse_message)
+
+
+def has_schedule(server: CustomResource, world: World) -> bool:
+    """Whether a Prometheus has a schedule of snapshots, or its class gives it one."""
+    meta = server.metadata
+    snapshots = world.custom[v1_snapshot.KIND.key].of(meta.namespace)
+    schedules = (one.spec for one in snapshots if one.spec is not None and one.spec.schedule)
+    inherits = server.class_record is not None and bool(server.class_record.schedules)
+    return inherits or any(spec.prometheus_name == meta.name for spec in schedules)

@@ -7,8 +7,10 @@ from re import _parser
 
 import pytest
 
+from common.resources.class_merge import value_at_path
 from common.resources.compatibility import breaking_changes
 from common.resources.crd import build_crds
+from common.resources.schema import structural_schema
 from tests.upgrade.baseline import CRDS, load_operator, read_lines
 
 # The operator keeps a server at the version that it runs. A stored default would pin new servers to 3.5, and a newer
@@ -21,6 +23,16 @@ INTENDED = {
     }
     for plural, version in (("prometheuses", "v1"), ("prometheusagents", "v1alpha1"))
 }
+# A stored default would hide that of a class. The operator has the same one, and stored resources keep their value.
+for plural, version in (
+    ("prometheuses", "v1"),
+    ("prometheusagents", "v1alpha1"),
+    ("alertmanagers", "v1"),
+    ("thanosrulers", "v1"),
+):
+    INTENDED.setdefault(f"{plural}.monitoring.coreos.com", set()).add(
+        f"{version}.spec.replicas: default 1 became nothing"
+    )
 DAYS_AND_WEEKS = ("maxAge", "validity", "autoCompactionRetention")
 
 
@@ -50,3 +62,14 @@ def test_crds_have_no_breaking_changes(path):
         name = before["metadata"]["name"]
         assert name in today, f"CRD {name} was removed"
         assert set(breaking_changes(widened(before), today[name])) <= INTENDED.get(name, set())
+
+
+@pytest.mark.parametrize("path", sorted(CRDS.glob("e8eea342/*.jsonl")), ids=lambda path: path.stem)
+def test_a_default_that_is_not_stored_never_changes(path):
+    """A change would resize every cluster that leaves the field unset."""
+    released = {crd["metadata"]["name"]: crd["spec"]["versions"][0] for crd in read_lines(path)}
+    for kind in (kind for kind in load_operator(path.stem).kinds if kind.classes):
+        spec = released[kind.resource.qualified_name]["schema"]["openAPIV3Schema"]["properties"]["spec"]
+        for field in kind.classes.unstored_defaults:
+            default = f"properties.{field.replace('.', '.properties.')}.default"
+            assert value_at_path(structural_schema(kind.spec), default) == value_at_path(spec, default) is not None

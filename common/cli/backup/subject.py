@@ -8,6 +8,7 @@ from dataclasses import replace
 
 from common.cli.api import Api, Object
 from common.cli.applications import applications
+from common.cli.backup.class_defaults import with_class_defaults
 from common.cli.backup.places import snapshot_resources
 from common.cli.clusters import ClusterNotFound, find_cluster, list_clusters, parse_reference
 from common.cli.connection.resource import resource_in_effect
@@ -45,6 +46,7 @@ def find_subject(api: Api, namespace: str, reference: str, files: Sequence[str])
         documents = read_manifests(files)
     except InputError as error:
         raise CommandError(str(error)) from None
+    documents = [with_class_defaults(api, document, namespace) for document in documents]
     try:
         return replace(live_subject(api, namespace, reference), documents=documents)
     except ClusterNotFound as error:

@@ -14,6 +14,7 @@ from common.control.spec.accepted_spec import fields_in_effect
 from common.features.backups.one_time.on_demand import FINAL_PHASES
 from common.features.backups.one_time.restore import without_nulls
 from common.kube.resource import PVC
+from common.resources.class_meta import CLASS_NAME
 from common.resources.kind import CustomResource, InvalidResource
 from common.text import format_names
 from common.workload import names
@@ -55,6 +56,7 @@ def choose_target(subject: Subject, into: str | None) -> Target:
     origin = f"the manifest of {source.metadata.name}" if own or original else f"the spec of {subject}"
     if name == subject.name:
         return Target(name, spec, origin)
+    spec.pop(CLASS_NAME, None)  # the spec is whole, and a class could add what `detach` removes
     if own is None and (omitted := subject.feature.detach(spec)):
         origin += f", without {', '.join(omitted)}"
     return Target(name, spec, origin, subject.name)

@@ -3,13 +3,19 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from functools import cached_property
 from typing import TYPE_CHECKING, Any
+
+lazy import msgspec
 
 from common.cli.features.application import Application, ClusterKind
 from common.workload.names import INSTANCE_LABEL, KIND_LABEL
+lazy from common.resources.class_record import stored_record
+lazy from common.resources.decode import decode
 
 if TYPE_CHECKING:
     from common.cli.api import Object
+    from common.resources.kind import CustomResource
 
 
 @dataclass(frozen=True)
@@ -32,9 +38,24 @@ class Cluster:
 
     @property
     def spec(self) -> dict[str, Any]:
-        """The spec as submitted. A legacy kind has no schema, so its values can be of any type."""
-        spec = self.object.get("spec")
+        """The submitted spec with the defaults of its class. In a legacy kind, a value can be of any type."""
+        spec = self.object.get("spec") if self._classed is None else msgspec.json.decode(self._classed.spec_json)
         return spec if isinstance(spec, dict) else {}
+
+    @property
+    def annotations(self) -> dict[str, str]:
+        """The annotations, with those of its class."""
+        if self._classed is not None:
+            return self._classed.metadata.annotations
+        return self.object["metadata"].get("annotations") or {}
+
+    @cached_property
+    def _classed(self) -> CustomResource | None:
+        """The decoded resource if it has a class. Only then is the whole operator imported."""
+        if stored_record(self.status) is None:
+            return None
+        kind = next((kind for kind in self.application.operator().kinds if kind.key == self.kind.key), None)
+        return None if kind is None or kind.classes is None else decode(kind, self.object)
 
     @property
     def status(self) -> dict[str, Any]:

@@ -7,6 +7,7 @@ import dataclasses
 from collections.abc import Container, Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
+from itertools import product
 
 from msgspec.structs import replace
 
@@ -19,6 +20,7 @@ from common.cli.preview.annotations import annotation_findings
 from common.cli.preview.assumptions import Assumptions
 from common.cli.preview.coverage import Ledger
 from common.cli.preview.dry_run import Outcome, dry_run
+from common.cli.preview.effective_spec import effective_spec
 from common.cli.preview.effects import predict, prepared_operator, submitted
 from common.cli.preview.live import preview_outcomes
 from common.cli.preview.namesakes import with_namesakes
@@ -46,9 +48,9 @@ INPUTS = (SECRET, CONFIG_MAP, NAMESPACE, STORAGE_CLASS)
 _TOKEN_SECRET = "kubernetes.io/service-account-token"  # noqa: S105 - a type
 
 
-def check_files(documents: Sequence[Document], namespace: str | None) -> list[Finding]:
+def check_files(documents: Sequence[Document], namespace: str | None, *, live: bool = False) -> list[Finding]:
     """Return what is wrong with the documents. `namespace` is the value of -n, which kubectl enforces."""
-    findings = check_documents(documents, _kinds())
+    findings = check_documents(documents, _kinds(), live=live)
     for document, resource in relevant(documents):
         if namespace and resource.namespaced and document.namespace not in ("", namespace):
             message = f"{document.namespace} differs from --namespace {namespace}. Remove one of them"
@@ -152,7 +154,8 @@ def preview_offline(documents: Sequence[Document], namespace: str) -> list[Previ
 
 
 def _new(document: Document, namespace: str) -> Preview:
-    namespace = document.namespace or namespace
+    kind = kind_of(document)
+    namespace = "" if kind is not None and kind.is_class else document.namespace or namespace
     return Preview(document.api_version, document.kind, namespace, document.name, "create", document=document)
 
 
@@ -172,20 +175,22 @@ async def _offline(application: Application, documents: Sequence[Document], name
     after, sources = build_world(application.operator(), documents, namespace)
     if not sources:
         return []
+    before, _ = build_world(application.operator(), documents, namespace)
+    for key, world in product(sources, (before, after)):
+        await application.operator().classes.assume_record(key, world)
     operator = await prepared_operator(application, after, sources)
     previews = []
-    before, _ = build_world(operator, documents, namespace)
     before.namespaces = after.namespaces = frozenset(key.namespace for key in sources)
     new = {key for key in sources if not after.owned(key, STATEFUL_SET)}
     for key in new:
         before.custom[key.kind].discard(key.namespace, key.name)
     for key, document in sources.items():
-        preview = _new(document, namespace)
+        preview = replace(_new(document, namespace), effective_spec=effective_spec(submitted(after, key)))
         edit = Edit(operator, key, before, after)
         try:
             forecast = await predict(application, edit, None)
         except Refused as refused:
-            previews.append(preview.rejected(refused))
+            previews.append(preview.refused(refused, submitted(after, key), after))
             continue
         if key not in new:
             forecast = Forecast(

@@ -17,6 +17,7 @@ from common.cli.features.values import mappings
 from common.cli.preview.assumptions import Assumptions
 from common.cli.preview.diff import changes
 from common.cli.preview.dry_run import Outcome
+from common.cli.preview.effective_spec import EffectiveSpec, effective_spec
 from common.cli.preview.effects import all_findings, prepared_operator, submitted
 from common.cli.preview.merge import visible
 from common.cli.preview.result import Action, Preview, Rejection
@@ -35,6 +36,7 @@ from common.kube.errors import ApiError, Unauthorized
 from common.kube.lookup import LookupForbidden
 from common.kube.resource import CONFIG_MAP, POD, SECRET, Resource
 from common.limits.errors import ResponseTooLarge
+from common.resources.decode import decode
 
 
 def preview_edit(session: Session, resource: Resource, live: Object, edited: Object) -> Preview:
@@ -75,6 +77,8 @@ class _Planner:
         inputs = [key for key in changed if key not in edited]
         kinds = [kind for kind in application.operator().kinds if kind.is_cluster]
         clusters = set(resource_keys(worlds.before, kinds)) if inputs else set()
+        for key in edited:
+            await application.operator().classes.assume_record(key, worlds.after)
         operator = await prepared_operator(application, worlds.after, {*edited, *clusters})
         affected = clusters & {key for change in worlds.changes for key in operator.affected(*change, worlds.after)}
         partial = any(store.unknown for resource, store in worlds.before.stores.items() if resource.namespaced)
@@ -106,11 +110,13 @@ class _Planner:
         if any(resource.plural != SECRET.plural for resource in forbidden):
             self._add(key, Forecast(unknown=(f"{_may_not_list(forbidden, key)}, so the effects are not known.",)))
             return
+        resource = submitted(edit.after, key)
+        self._previews[key] = replace(self._previews[key], effective_spec=effective_spec(resource))
         self._tunnels.errors.clear()
         try:
             forecast = await self._assumed.predict(application, edit, client)
         except Refused as refused:
-            self._previews[key] = self._previews[key].rejected(refused)
+            self._previews[key] = self._previews[key].refused(refused, resource, edit.after)
             return
         except Unauthorized:
             raise
@@ -176,12 +182,18 @@ def _describe(outcome: Outcome) -> Preview:
     if after is None:
         return replace(preview, action="unknown", forecast=Forecast(unknown=(outcome.unknown,)))
     if not outcome.changed:
-        return replace(preview, forecast=_reported(after))
+        return replace(preview, forecast=_reported(after), effective_spec=_stored_spec(outcome.resource, after))
     preview = replace(preview, forecast=Forecast(messages=outcome.messages))
     if before is None:
         return replace(preview, action="create")
     hide = outcome.resource in (SECRET, CONFIG_MAP)
     return replace(preview, action="update", changes=tuple(changes(visible(before), visible(after), hide=hide)))
+
+
+def _stored_spec(resource: Resource, stored: Object) -> EffectiveSpec | None:
+    kinds = (kind for application in applications() for kind in application.operator().kinds)
+    kind = next((kind for kind in kinds if kind.resource == resource and kind.classes is not None), None)
+    return None if kind is None else effective_spec(decode(kind, stored))
 
 
 def _reported(stored: Object) -> Forecast:

@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator
 from itertools import groupby
 
 from common.cli.preview.diff import Change
+from common.cli.preview.effective_spec import EffectiveSpec
 from common.cli.preview.result import Preview, Report, gates_of, summary
 from common.cli.terminal import Line, Styled
 from common.engine.forecast.result import Forecast
@@ -88,10 +89,19 @@ def preview_lines(preview: Preview) -> Iterator[Line]:
     yield from map(_change, preview.changes[:MAX_CHANGES])
     if (more := len(preview.changes) - MAX_CHANGES) > 0:
         yield [f"  and {more} more fields; -o yaml lists them all"]
+    if preview.effective_spec is not None:
+        yield from _section("Class", "", _effective_values(preview.effective_spec))
     findings = (*([preview.rejection.finding] if preview.rejection else ()), *preview.findings)
     yield from _section("Error", "bold red", (str(finding) for finding in findings if finding.error))
     yield from forecast_lines(preview.forecast)
     yield from _section("Warning", "yellow", (str(finding) for finding in findings if not finding.error))
+
+
+def _effective_values(spec: EffectiveSpec) -> Iterator[str]:
+    yield f"{spec.class_name}, revision {spec.revision}" if spec.revision else spec.class_name
+    yield from (f"{one.field}: {_value(one.value)} (from the {one.source})" for one in spec.values[:MAX_CHANGES])
+    if (more := len(spec.values) - MAX_CHANGES) > 0:
+        yield f"and {more} more fields; -o yaml lists them all"
 
 
 def forecast_lines(forecast: Forecast) -> Iterator[Line]:

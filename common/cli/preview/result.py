@@ -12,11 +12,14 @@ from msgspec.structs import replace
 from common.cli import errors
 from common.cli.preview.coverage import Coverage, Unchecked
 from common.cli.preview.diff import Change
+from common.cli.preview.effective_spec import EffectiveSpec, unknown_class
+from common.control.operator import World
 from common.control.plan import Refused, SpecFinding
 from common.engine.forecast.result import Forecast
 from common.kube.errors import Invalid
 from common.kube.resource import PVC
 from common.manifests.document import Document, Finding
+from common.resources.kind import CustomResource
 
 Action = Literal["create", "update", "affected", "unchanged", "rejected", "unknown"]
 
@@ -70,6 +73,9 @@ class Preview(msgspec.Struct, frozen=True):
     findings: tuple[Finding, ...] = ()
     """What the operator reports about an object that it accepts."""
     document: Document | None = None
+    effective_spec: EffectiveSpec | None = None
+    unchecked: str = ""
+    """Why nothing is known about a cluster: its class could not be seen."""
 
     @property
     def subject(self) -> tuple[str, str, str]:
@@ -87,6 +93,11 @@ class Preview(msgspec.Struct, frozen=True):
         result_error = refused.error.message if isinstance(refused, ResultRejected) else ""
         rejection = Rejection("operator", _located(SpecFinding(code, message, field), self.document), result_error)
         return replace(self, action="rejected", rejection=rejection)
+
+    def refused(self, refused: Refused, resource: CustomResource, world: World) -> Preview:
+        """Like `rejected`, unless the rejection is due only to a class that the command cannot see."""
+        why = unknown_class(refused, resource, world)
+        return replace(self, unchecked=why) if why else self.rejected(refused)
 
     def __str__(self) -> str:
         return f"{self.kind} {self.namespace}/{self.name}" if self.namespace else f"{self.kind} {self.name}"
@@ -198,6 +209,7 @@ def _resource(preview: Preview) -> dict[str, object]:
         "action": preview.action,
         "changes": msgspec.to_builtins(preview.changes),
         **{name: value for name, value in forecast.items() if name not in ("selected", "unchecked")},
+        **({"effectiveSpec": msgspec.to_builtins(preview.effective_spec)} if preview.effective_spec else {}),
         "findings": msgspec.to_builtins(preview.findings),
         "rejection": rejection and {name: value for name, value in rejection.items() if name != "error"},
     }

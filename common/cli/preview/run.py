@@ -71,7 +71,7 @@ def _check(request: Request, documents: Sequence[Document], resolver: Resolver) 
     """Return the result, and the documents that it covers."""
     session = resolver.session
     ledger = resolver.ledger
-    findings = files.check_files(documents, session.flags.get("namespace"))
+    findings = files.check_files(documents, session.flags.get("namespace"), live=not request.offline)
     if any(finding.error for finding in findings):
         kinds = files.previewed_kinds()
         return Report(findings=findings), [d for d in documents if (d.api_version, d.kind) in kinds]
@@ -87,6 +87,9 @@ def _check(request: Request, documents: Sequence[Document], resolver: Resolver) 
         previews = ReferenceCheck(documents, resolver.namespace, session.api, ledger).run(previews)
     previews = with_ineffective(previews, documents, resolver.namespace, None if request.offline else session.api)
     previews = list(map(resolver.without_false_findings, previews))
+    for preview in previews:
+        if preview.unchecked and preview.document is not None:
+            ledger.name(preview.document, "absent" if request.offline else "unread", preview.unchecked, any_effect=True)
     checked += (preview.document for preview in previews if preview.document is not None)
     is_empty = request.gates_effects and not request.allow_empty and not files.has_resources(previews)
     return Report(previews, findings, request.gates, _NOTHING_TO_CHECK if is_empty else ""), checked

@@ -60,7 +60,7 @@ def _read(session: Session, request: Request) -> tuple[list[Outcome], Coverage]:
     ledger = Ledger()
     resolver = Resolver(session, ledger, offline=False, assume_unchanged=request.assume_unchanged)
     documents = list(resolver.resolve(read_input(request, ledger)))
-    for finding in files.check_files(documents, session.flags.get("namespace")):
+    for finding in files.check_files(documents, session.flags.get("namespace"), live=True):
         if finding.error:
             raise CommandError(str(finding))
         terminal.warn(str(finding))
@@ -111,7 +111,7 @@ def _choose(outcomes: Sequence[Outcome], reference: str | None) -> tuple[Cluster
 def _has_edit(cluster: Cluster, outcome: Outcome) -> bool:
     """An upgrade that waits for its rehearsal is in the spec already, but not in effect."""
     is_held = cluster.condition(UPGRADE_REHEARSED).get("status") in ("False", "Unknown")
-    return is_held or cluster.spec != (outcome.after or {}).get("spec")
+    return is_held or cluster.object.get("spec") != (outcome.after or {}).get("spec")
 
 
 def _other_input(outcomes: Sequence[Outcome], coverage: Coverage) -> Iterator[str]:

@@ -18,6 +18,7 @@ from common.cli.status.state import ReportedCondition, cluster_state, conditions
 from common.control.verdict import OPERATIONS_IN_PROGRESS
 from common.kube.errors import Forbidden
 from common.kube.resource import POD, STATEFUL_SET, Resource
+from common.resources.class_record import stored_record
 from common.workload.names import INSTANCE_LABEL
 
 if TYPE_CHECKING:
@@ -116,6 +117,7 @@ def summarize(
         "kind": cluster.kind.key,
         "reference": str(cluster),
         **copy_data(cluster),
+        **_class_data(cluster),
         "state": state.name,
         "settled": state.settled,
         "ready": summary.ready if workload is None else workload.ready,
@@ -128,6 +130,11 @@ def summarize(
         "blockers": [_finding_data(finding) for finding in state.blockers],
         "warnings": [_finding_data(f) | {"advisory": f.reason in module.ADVISORY_REASONS} for f in found],
     }
+
+
+def _class_data(cluster: Cluster) -> Data:
+    record = stored_record(cluster.status)
+    return {} if record is None else {"class": record.name, "classRevision": record.revision}
 
 
 def _operations(cluster: Cluster) -> list[Data]:

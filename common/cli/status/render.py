@@ -36,7 +36,9 @@ def overview_lines(items: Sequence[Data], now: float, *, namespaces: bool, width
     """Return a header and a row for each cluster. Messages are shortened to fit into `width`."""
     first_column = 0 if namespaces else 1
     drill_column = ("LAST DRILL",) if any("lastDrill" in item for item in items) else ()
-    header = ("NAMESPACE", "NAME", "STATE", "READY", "VERSION", "LAST BACKUP", *drill_column, "AGE")[first_column:]
+    class_column = ("CLASS",) if any("class" in item for item in items) else ()
+    columns = ("NAMESPACE", "NAME", "STATE", "READY", "VERSION", *class_column, "LAST BACKUP", *drill_column, "AGE")
+    header = columns[first_column:]
     rows = [
         (
             item["namespace"],
@@ -44,6 +46,7 @@ def overview_lines(items: Sequence[Data], now: float, *, namespaces: bool, width
             _state(item),
             f"{item['ready']}/{item['desired']}",
             item["version"] or "-",
+            *([item.get("class", "-")] if class_column else []),
             _last_backup(item, now),
             *([_last_drill(item, now)] if drill_column else []),
             format_duration(now - seconds(item["created"])),
@@ -51,7 +54,7 @@ def overview_lines(items: Sequence[Data], now: float, *, namespaces: bool, width
         for item in items
     ]
     messages = [". ".join(filter(None, (copy_note(item), _headline(item)))) for item in items]
-    optional = ("AGE", "VERSION", "READY")
+    optional = ("AGE", *class_column, "VERSION", "READY")
     if not any(messages):
         return table(header, rows, optional=optional, width=width)
     if width is not None:
@@ -195,6 +198,8 @@ def _drill_result(drill: Data) -> tuple[str, str]:
 def _summary_rows(data: Data, now: float) -> Iterator[tuple[str, Part]]:
     yield "Ready:", f"{data['ready']} of {data['desired']}"
     yield "Version:", " -> ".join(filter(None, (data["version"], data.get("targetVersion")))) or "unknown"
+    if "class" in data:
+        yield "Class:", ", revision ".join(filter(None, (data["class"], data["classRevision"])))
     yield "Created:", _when(data["created"], now)
     for key in ("leader", "master", "health"):
         if key in data:

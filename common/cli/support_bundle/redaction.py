@@ -18,6 +18,8 @@ from common.cli.preview.merge import LAST_APPLIED
 from common.cli.support_bundle import allowlists
 from common.control.spec import accepted_spec
 from common.json_types import JsonDict, JsonMapping
+from common.resources.class_meta import without_record
+from common.resources.class_record import stored_record
 from common.resources.schema import ANYTHING, Schema
 from common.workload.names import MANAGED_BY_LABEL
 from common.workload.scrubbing import CREDENTIAL, DISTINCTIVE_LENGTH, REDACTED, Scrubber, credentials_in
@@ -80,6 +82,9 @@ class Redactor:
         metadata = {name: value for name, value in found["metadata"].items() if name != "managedFields"}
         self._names.update((metadata["name"], metadata.get("namespace", "")))
         result = {"apiVersion": found["apiVersion"], "kind": found["kind"], "metadata": self._walk("", metadata)}
+        if (record := stored_record(found.get("status") or {})) is not None:
+            result["class"] = {"name": record.name, "defaults": self._walk("spec", record.defaults, schema)}
+            found = {"spec": {}, **found, "status": without_record(found["status"])}
         for name, value in found.items():
             if name in ("data", "binaryData"):
                 public = state_keys if found["kind"] == "ConfigMap" else ()

@@ -77,6 +77,8 @@ def build_world(
     owners = _owner_uids(documents, namespace)
     for document in documents:
         identity = (document.api_version, document.kind)
+        if identity == ("v1", "Namespace") and document.name:
+            world.file_namespace_labels[document.name] = _as_stored(document, owners, namespace)["metadata"]["labels"]
         if kind := own.get(identity):
             resource = _decode_own(document, _as_stored(document, owners, namespace, kind.resource.namespaced), kind)
             _replace(world.custom[kind.key], resource)

@@ -92,6 +92,7 @@ def write_output(output: dict[str, object], form: Literal["yaml", "json"]) -> No
 
 async def plan_for(operator: Operator, key: Key, world: World) -> Plan:
     """Return the plan for a resource that exists in the World."""
+    await operator.classes.assume_record(key, world)
     resource = world.custom[key.kind].get(key.namespace, key.name)
     assert resource is not None  # noqa: S101 - the key comes from this World
     if why := operator.why_unmanaged(resource, world):

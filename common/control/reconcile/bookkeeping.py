@@ -16,6 +16,7 @@ from common.control.objects.pvc_protection import missing_annotations
 from common.control.operator import Operator, World
 from common.control.plan import Apply, Delete, Plan, Reason, Step
 from common.control.reporting import one_shot
+from common.control.reporting.class_status import keeping_record
 from common.control.reporting.status import merge_patch
 from common.control.spec import accepted_spec
 from common.json_types import JsonDict, JsonMapping
@@ -25,6 +26,7 @@ from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict, Forbidden, Invalid, NameTaken, NotFound
 from common.kube.objects import Object, RawObject
 from common.kube.resource import CONFIG_MAP, PVC, SERVICE, STATEFUL_SET
+from common.resources.class_meta import edit_id
 from common.resources.decode import decode
 from common.resources.kind import CustomResource
 from common.text import epoch, timestamp
@@ -45,7 +47,7 @@ def same_input(one: CustomResource, other: CustomResource, written: Collection[s
     before = one.metadata
     after = other.metadata
     return (
-        before.generation == after.generation
+        edit_id(before) == edit_id(after)
         and before.labels == after.labels
         and _user_annotations(one, written) == _user_annotations(other, written)
         and before.deletion_timestamp == after.deletion_timestamp
@@ -241,7 +243,7 @@ class Bookkeeper:
             return resource
 
     async def _patch_status(self, resource: CustomResource, status: JsonDict) -> CustomResource:
-        patch = merge_patch(resource.status, status)
+        patch = keeping_record(resource, merge_patch(resource.status, status))
         return await self._patched(
             resource, self._client.patch_status(resource.kind.resource, resource.metadata, patch)
         )

@@ -42,6 +42,7 @@ from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict, Forbidden, Invalid, NameTaken
 from common.kube.resource import STATEFUL_SET
 from common.limits.memory import memory_account
+from common.resources.class_meta import edit_id
 from common.resources.decode import decode
 from common.resources.kind import CustomResource
 
@@ -77,6 +78,7 @@ class Controller:
         self._operator = operator
         self._world = world
         world.enqueue = self.queue.add
+        operator.classes.watch(world)
         self._client = client
         self._applier = applier
         self._recorder = recorder
@@ -196,6 +198,7 @@ class Controller:
         self._operator.instrumentation.planned(key, None)
 
     async def _plan_and_act(self, key: Key, resource: CustomResource, slot: AsyncExitStack) -> str:
+        resource = await self._operator.classes.record(key, resource, self._world, self._client)
         outdated_pods = await self._protector.protect(key, resource)
         if (due := await self._pod_creation.check(key, resource)) is not None:
             self.queue.add_after(key, due)
@@ -286,7 +289,7 @@ class Controller:
         live = decode(kind, raw)
         self._world.custom[kind.key].put(live)
         now = live.metadata
-        if (now.uid, now.generation, now.deletion_timestamp) != (meta.uid, meta.generation, meta.deletion_timestamp):
+        if (now.uid, edit_id(now), now.deletion_timestamp) != (meta.uid, edit_id(meta), meta.deletion_timestamp):
             raise Conflict(409, "Changed", f"{kind.resource.kind} {meta.name} has changed")
         if kind.operations == "annotations" and not same_input(resource, live):  # those can stop pods, too
             raise Conflict(409, "Changed", f"The metadata of {kind.resource.kind} {meta.name} has changed")

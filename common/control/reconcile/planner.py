@@ -70,6 +70,8 @@ async def compute_plan(
     plan = with_operation_status(world.hold.with_operations(key, plan), resource.kind)
     if resource.kind.is_cluster:
         plan = with_one_budget_per_pod(plan, key, world)
+        if plan.conditions:
+            plan = combine(plan, await operator.classes.report(key, resource, plan, world))
         if operator.review is not None and plan.conditions:
             plan = combine(plan, operator.review(key, plan, world))
     retained = observe_retained(operator, key, resource, world)
@@ -146,9 +148,10 @@ async def _observe_and_analyze(
     operator: Operator, key: Key, resource: CustomResource, world: World, acquire_slot: Callable[[], Awaitable[None]]
 ) -> Plan:
     resource = world.reading(key, resource)
-    if resource.problem is not None:
-        return refused_plan(Reason(resource.problem.code, resource.problem.message, resource.problem.field))
     try:
+        await operator.classes.check(key, resource, world)
+        if resource.problem is not None:
+            return refused_plan(Reason(resource.problem.code, resource.problem.message, resource.problem.field))
         implausible.refuse_new_mistakes(key, resource, world)
         refuse_missed_restore(key, resource, world)
         observed = await operator.observe(key, resource, world)

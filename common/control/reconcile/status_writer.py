@@ -10,6 +10,7 @@ from common.control.operator import Operator, World
 from common.control.plan import Plan
 from common.control.reconcile.bookkeeping import Bookkeeper, same_input
 from common.control.reporting import one_shot
+from common.control.reporting.class_status import keeping_record
 from common.control.reporting.events import EventRecorder, record_conditions
 from common.control.reporting.failure_log import RECONCILE, FailureLog
 from common.control.reporting.status import (
@@ -87,7 +88,9 @@ class StatusWriter:
         kind = resource.kind
         try:
             with self._operator.instrumentation.status_update(key):
-                written = await self._client.patch_status(kind.resource, resource.metadata, patch)
+                written = await self._client.patch_status(
+                    kind.resource, resource.metadata, keeping_record(resource, patch)
+                )
         except NotFound:
             await self._cache(resource, status)
             return

@@ -24,6 +24,7 @@ from common.kube.client import Client
 from common.kube.errors import MAX_MESSAGE_LENGTH, ApiError, Forbidden
 from common.kube.objects import CronJob, Deployment, Job, Object, Pod, StatefulSet
 from common.kube.resource import CRON_JOB, DEPLOYMENT, EVENT, JOB, POD, STATEFUL_SET, Resource
+from common.resources.class_meta import edit_id
 from common.resources.kind import CustomResource
 from common.text import epoch, timestamp
 from common.workload.shortage import (
@@ -54,7 +55,7 @@ class _Shortage:
     """A workload that lacks pods."""
 
     due: float
-    inputs: tuple[int, ...]
+    inputs: tuple[str, ...]
     """The generations of the resources that its pod template comes from."""
     checks: int = 0
 
@@ -107,12 +108,12 @@ class PodCreation:
                 if _lacks_pods(workload, pods, self._world.now) and is_managed(key, workload.metadata, self._world):
                     yield kind, workload
 
-    def _inputs(self, resource: CustomResource) -> tuple[int, ...]:
+    def _inputs(self, resource: CustomResource) -> tuple[str, ...]:
         """The Job of a snapshot or restore also depends on a cluster in its namespace."""
         meta = resource.metadata
         stores = self._world.custom.values()
         neighbors = (found for store in stores for found in store.of(meta.namespace)) if resource.kind.one_shot else ()
-        return (meta.generation, *(found.metadata.generation for found in neighbors if found.kind.accepted_spec))
+        return (edit_id(meta), *(edit_id(found.metadata) for found in neighbors if found.kind.accepted_spec))
 
     async def _investigate(
         self, key: Key, resource: CustomResource, kind: Resource, workload: Workload, shortage: _Shortage

@@ -77,12 +77,12 @@ def is_rejected(resource: CustomResource, rejection: Rejection | None) -> bool:
 
 
 def accepted_fallback(resource: CustomResource) -> CustomResource | None:
-    """Return the resource with its last accepted spec, or None if there is none or it equals the submitted spec.
+    """Return the resource with its last accepted spec, or None if there is none or the submitted one is no other.
 
     `paused` follows the submitted spec, so that a user can always stop the operator.
     """
     encoded = stored_spec(resource)
-    if not encoded or _decompressed(encoded) == resource.spec_json:
+    if not encoded or (_decompressed(encoded) == resource.spec_json and resource.problem is None):
         return None
     spec, raw = _spec(resource.kind, encoded, is_paused(resource))
     accepted = with_isolation(msgspec.structs.replace(resource, spec=spec, problem=None, submitted=resource), raw)

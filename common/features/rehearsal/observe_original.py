@@ -22,6 +22,7 @@ from common.kube.objects import RawObject
 from common.kube.ownership import may_delete
 from common.kube.resource import NETWORK_POLICY, POD, STATEFUL_SET
 from common.operations.gate import waiting_message
+from common.resources.class_meta import class_sequence
 from common.resources.kind import CustomResource
 from common.text import epoch
 from common.workload import assigned_uids
@@ -79,6 +80,7 @@ def with_original_state(
     key, cluster = found
     resources = (cluster, *_runs(app, key, world))
     is_edited = cluster.metadata.generation > observed.record.original_generation
+    is_edited |= class_sequence(cluster.metadata) > observed.record.original_class_sequence
     return replace(
         observed,
         original_changed=is_edited or cluster.metadata.uid != observed.status.cluster_uid,

@@ -35,6 +35,8 @@ class Record(Struct, rename="camel", frozen=True, kw_only=True, omit_defaults=Tr
     omitted_fields: tuple[str, ...] = ()
     """The edited fields that do not reach the copy."""
     original_generation: int = 0
+    original_class_sequence: int = 0
+    """With the generation, it identifies the original's spec."""
     copy_uid: str = ""
     claim_prefixes: frozenset[str] = frozenset()
     """The names of the copy's PVCs, without the ordinal."""

@@ -22,6 +22,7 @@ from common.features.rehearsal.record import Record
 from common.features.rehearsal.selectors import HARMFUL_KINDS, Selector, placement_selectors
 from common.json_types import JsonDict
 from common.kube.resource import NETWORK_POLICY
+from common.resources.class_meta import CLASS_NAME, class_sequence
 from common.resources.kind import MAX_LABEL_LENGTH
 from common.text import format_names
 from common.workload.manifests import object_metadata, owner_reference, to_unstructured
@@ -58,8 +59,8 @@ def pinned(app: RehearsalApplication, observed: RehearsalObservation, original: 
         message = f"metadata.name is a label of the check. Use a name of at most {MAX_LABEL_LENGTH} characters."
         raise Refused("NameTooLong", message, field="metadata.name")
     template = app.plain_spec(observed.resource.spec.template)
-    current = without_nulls(original.spec)
-    edited = without_nulls(template)
+    current = without_nulls({**original.spec, CLASS_NAME: None})
+    edited = without_nulls({**template, CLASS_NAME: None})
     before, after = _isolate(app, observed, original, current, edited)
     manifest = _manifest(app, observed, original, before.copy)
     edited_manifest = _manifest(app, observed, original, after.copy)
@@ -75,6 +76,7 @@ def pinned(app: RehearsalApplication, observed: RehearsalObservation, original: 
         policies=tuple(_with_common_metadata(policy, manifest) for policy in network.policies),
         omitted_fields=tuple(omitted),
         original_generation=original.resource.metadata.generation,
+        original_class_sequence=class_sequence(original.resource.metadata),
     )
     status = replace(
         observed.status,

@@ -14,6 +14,7 @@ from common.features.users.api import ROTATE_CREDENTIALS, UserSpec
 from common.features.users.policy import UserPolicy, cluster_of
 from common.kube.objects import Object
 from common.kube.resource import SECRET
+from common.resources.class_meta import edit_id
 from common.resources.kind import CustomResource
 
 _Policy = UserPolicy[Any, Any]
@@ -94,7 +95,7 @@ def _spec_version(resource: CustomResource | None) -> object:
         return None
     meta = resource.metadata
     credentials = (meta.annotations.get(ROTATE_CREDENTIALS), resource.status.get("identity"))
-    return meta.uid, meta.generation, meta.deletion_timestamp, credentials
+    return meta.uid, edit_id(meta), meta.deletion_timestamp, credentials
 
 
 def _statuses(resource: CustomResource | None) -> dict[str, str]:

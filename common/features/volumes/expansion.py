@@ -38,6 +38,8 @@ class Volume(Struct, frozen=True, kw_only=True):
     """The bytes that the spec asks for; 0 if a move replaces it. Expanding that would cost money and block a revert."""
     expandable: bool
     """False if its StorageClass is known not to allow expansion."""
+    max_size: int
+    """The bytes up to which it grows when it is nearly full: that of its group, within the limit of the class."""
 
     @property
     def is_undersized(self) -> bool:
@@ -55,7 +57,7 @@ class Volume(Struct, frozen=True, kw_only=True):
         size = self.usage.required
         if self.usage.nearly_full:
             size = int(max(self.pvc.capacity, self.usage.used or 0) * GROWTH_FACTOR)
-        size = min(size, self.group.max_size) // MEBIBYTE * MEBIBYTE
+        size = min(size, self.max_size) // MEBIBYTE * MEBIBYTE
         is_idle = not self.pvc.growing and not self.is_undersized
         return size if self.expandable and is_idle and size > self.pvc.capacity and self.pvc.may_grow(size) else 0
 
@@ -79,13 +81,14 @@ def each_volume(volumes: Volumes) -> list[Volume]:
         if group.volume is None:
             continue
         move = planned_move(group)
+        max_size = min(group.max_size, volumes.size_limit or group.max_size)
         for pvc in group.active_pvcs:
             usage = volumes.usage.get(pvc.name, Usage())
             expandable = pvc.storage_class not in volumes.classes.fixed
             # A move may wait for the member that a full volume keeps down.
             is_skipped = move is not None and move.replaces(pvc) and not (usage.full and expandable)
             size = 0 if is_skipped else group.volume.size
-            found.append(Volume(pvc=pvc, group=group, usage=usage, size=size, expandable=expandable))
+            found.append(Volume(pvc=pvc, group=group, usage=usage, size=size, expandable=expandable, max_size=max_size))
     return found
 
 

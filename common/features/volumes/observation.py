@@ -41,5 +41,7 @@ class Volumes(Struct, frozen=True, kw_only=True):
     classes: StorageClasses = StorageClasses()
     usage: Mapping[str, Usage] = {}
     """By PVC name."""
+    size_limit: int = 0
+    """The bytes beyond which the cluster's class lets no volume grow automatically; 0 if there is no such limit."""
     move_problems: Sequence[Reason] = ()
     """Why requested moves cannot go on: the result of `moves.move_problem`, or a reason of the application's own."""

@@ -44,6 +44,8 @@ def _lack_of_room(all_volumes: Sequence[Volume]) -> Condition | None:
     if not exhausted:
         return None
     remedy = f"Raise {exhausted[0].group.fields.max_size}"
+    if exhausted[0].max_size < exhausted[0].group.max_size:
+        remedy = "Ask the owner of the cluster's class to raise limits.maxVolumeSize"
     if fixed := next((volume.pvc for volume in exhausted if not volume.expandable), None):
         remedy = f"StorageClass {fixed.storage_class} does not allow expansion; move to another class"
     message = f"PVC {format_names([volume.pvc.name for volume in exhausted])} is nearly full and cannot grow. {remedy}"
@@ -76,7 +78,7 @@ def _low_max_size(volumes: Volumes) -> Condition | None:
 def _usage_metrics(all_volumes: Sequence[Volume]) -> dict[str, float]:
     """Return the usage of the fullest volume, as a share of the size that it can grow to."""
     ratios = [
-        volume.usage.used / max(volume.pvc.capacity, volume.group.max_size if volume.expandable else 0)
+        volume.usage.used / max(volume.pvc.capacity, volume.max_size if volume.expandable else 0)
         for volume in all_volumes
         if volume.usage.used is not None and volume.pvc.capacity
     ]

@@ -9,6 +9,7 @@ from typing import Any, NamedTuple
 from msgspec.structs import replace
 
 from common.sdk import Manifest, Plan, Refused, SpecFinding
+from common.sdk.classes import edit_id
 from prom_operator.alertmanager import files as alertmanager_files
 from prom_operator.alertmanager import pod as alertmanager
 from prom_operator.alertmanager.rules import apply as apply_alertmanager
@@ -100,7 +101,7 @@ def keeps_adopted_pods(name: str, before: Desired | None, after: Desired) -> boo
 
 def _adoption_digest(name: str, observed: Workload) -> str | None:
     """Return what the operator would record on adopting the StatefulSet for this spec; None if it cannot keep it."""
-    generation = str(observed.meta.generation)
+    generation = edit_id(observed.meta)
     shards = tuple(
         # No StatefulSet has -1 replicas, so there is always a step.
         replace(s, adoption=replace(s.adoption, valid_for=generation), desired=-1) if s.adoption else s

@@ -12,6 +12,7 @@ from collections.abc import Iterator
 
 from common.sdk import JOB, POD, Apply, BaseResult, Delete, ObservedJob, ObservedPVC, Plan, Step
 from common.sdk.backups import job_name
+from common.sdk.classes import max_volume_bytes
 from common.sdk.control import REQUEUE_WAIT_SECONDS
 from common.sdk.operations import PAUSE
 from common.sdk.storage import VOLUME_TOO_SMALL
@@ -123,7 +124,8 @@ def _may_grow(observed: Workload, pod: str) -> bool:
     if pvc is None or observed.key.kind not in BY_KIND or _is_exclusive(observed):
         return False
     expandable = pvc.storage_class not in observed.storage_classes.fixed
-    return expandable and pvc.may_grow(observed.operations.max_size) and not pvc.growing
+    max_size = observed.operations.max_size
+    return expandable and pvc.may_grow(min(max_size, max_volume_bytes(observed.meta) or max_size)) and not pvc.growing
 
 
 def _measurement(observed: Workload, pod: str) -> ObservedJob[BaseResult] | None:

@@ -8,6 +8,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from msgspec import Struct
 
 from common.sdk import Manifest, Plan, Reason, Refused, Step
+from common.sdk.classes import edit_id
 from common.sdk.workload import DIGEST_LENGTH, as_mapping, json_digest
 from prom_operator.server.calls import PatchAdoptedStatefulSet, RemoveFinalizer, RemoveForeignKeys
 from prom_operator.server.observation import Workload
@@ -41,7 +42,7 @@ def record_adoption(observed: Workload) -> Plan | None:
     new = [shard for shard in observed.shards if shard.adoption is not None and not shard.adoption.valid_for]
     if not new:
         return None
-    valid_for = str(observed.meta.generation) if observed.carried_out else OUTDATED
+    valid_for = edit_id(observed.meta) if observed.carried_out else OUTDATED
     why = "Recording whether prometheus-operator had applied the current spec"
     steps = (
         Step(
@@ -97,7 +98,7 @@ def plan_adoption(
         spec = {**manifest["spec"], "replicas": None}
         digest = json_digest({"spec": _without(spec, overflow), "beside": extra})
         of_0_1_0 = json_digest({"spec": spec, "beside": extra}) if overflow else digest
-        unchanged = adopted.valid_for in (digest, of_0_1_0, str(observed.meta.generation))
+        unchanged = adopted.valid_for in (digest, of_0_1_0, edit_id(observed.meta))
         if (unchanged or _kept_by_0_1_0(observed, adopted)) and written <= adopted.mounts and not observed.hibernates:
             kept.append(shard.name)
             steps += _keep_pods(shard, adopted, digest if complete else adopted.valid_for, manifest["spec"]["replicas"])

@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterable, Sequence
 from msgspec.structs import replace
 
 from common.sdk import Condition, Manifest
+from common.sdk.classes import edit_id
 from common.sdk.workload import find_container
 from prom_operator.api.thanos_ruler import ThanosRulerSpec
 from prom_operator.server.names import CORRECTED_ANNOTATION
@@ -71,7 +72,7 @@ def plan_adoption_across_upgrade(
     if not adoption.replaced or not unedited:
         return adoption
     kept = plan_adoption(observed, uncorrected(), files, extra).kept
-    generation = str(observed.meta.generation)
+    generation = edit_id(observed.meta)
     shards = (
         replace(s, adoption=replace(s.adoption, valid_for=generation)) if s.adoption and s.name in kept else s
         for s in observed.shards

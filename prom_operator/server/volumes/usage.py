@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from common.sdk import Condition, format_names
+from common.sdk.classes import max_volume_bytes
 from common.sdk.engine import once_per_observation
 from common.sdk.operations import MAX_SIZE_ANNOTATION
 from common.sdk.volumes import VOLUMES_HAVE_ROOM, Usage, Volumes, move_problem
@@ -23,7 +24,13 @@ def volumes(observed: Workload) -> Volumes:
     """Return the volumes of the replicas. Only a Job can tell whether the data fits a new one."""
     shards = groups(observed)
     problems = [problem for group in shards if (problem := move_problem(group, observed.storage_classes))]
-    return Volumes(groups=shards, classes=observed.storage_classes, usage=_usage(observed), move_problems=problems)
+    return Volumes(
+        groups=shards,
+        classes=observed.storage_classes,
+        usage=_usage(observed),
+        size_limit=max_volume_bytes(observed.meta),
+        move_problems=problems,
+    )
 
 
 def unknown_usage_conditions(observed: Workload) -> Iterator[Condition]:

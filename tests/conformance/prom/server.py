@@ -117,7 +117,8 @@ class Server(ConformanceAdapter):
         conditions = [condition_of(cluster, type_) for type_ in ("Available", "Reconciled")]
         current = all(found.get("observedGeneration") == cluster["metadata"]["generation"] for found in conditions)
         true = all(found.get("status") == "True" or found.get("reason") == "MaintenancePending" for found in conditions)
-        desired = cluster["spec"]["replicas"] * cluster["spec"].get("shards", 1)
+        spec = self.user.manifest["spec"] | cluster.get("spec", {})  # a class may supply the manifest's values
+        desired = spec["replicas"] * spec.get("shards", 1)
         if condition_of(cluster, "FieldsNotActedOn"):
             return False
         return current and true and cluster["status"]["replicas"] == cluster["status"]["updatedReplicas"] == desired

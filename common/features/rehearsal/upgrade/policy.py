@@ -16,6 +16,7 @@ Release = dict[str, str]
 """The version without a leading v, and the images that a spec sets, by the path of their field."""
 VERSION = "spec.version"
 STANDARD_IMMEDIATE_FIELDS = (
+    "className",
     "commonMetadata",
     "hibernated",
     "jobs",

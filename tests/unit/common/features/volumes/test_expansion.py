@@ -1,6 +1,7 @@
 """Which PVCs are expanded, in which order and to which size."""
 
 import pytest
+from msgspec.structs import replace
 
 from common.features.volumes.expansion import expand, expansion_operation
 from common.features.volumes.observation import Usage, Volumes
@@ -64,6 +65,11 @@ def test_class_without_expansion_is_reported_and_not_tried():
 @pytest.mark.parametrize(("max_size", "used", "size"), [(100, 7, "12Gi"), (10, 7, "10Gi"), (100, 20, "30Gi")])
 def test_nearly_full_volume_grows_by_half_up_to_the_limit(max_size, used, size):
     assert expansions(nearly_full(group(8, 8, max_size=max_size), used)) == {"db-0": size}
+
+
+@pytest.mark.parametrize(("limit", "expected"), [(9, {"db-0": "9Gi"}), (4, {}), (200, {"db-0": "12Gi"})])
+def test_growth_stops_at_the_limit_of_the_class(limit, expected):
+    assert expansions(replace(nearly_full(group(8, 8, max_size=100), 7), size_limit=limit * GI)) == expected
 
 
 def all_nearly_full(one, used=6):

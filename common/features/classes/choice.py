@@ -1,0 +1,157 @@
+"""Decides which class a cluster has, and which record it should keep. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from common.control.plan import Reason, Refused
+from common.control.spec import accepted_spec
+from common.features.classes.admission import admits
+from common.features.classes.api import ClassSpec, class_revision
+from common.features.classes.resolve import resolve
+from common.kube.resource import NAMESPACE_NAME_LABEL
+from common.resources.class_meta import Origin
+from common.resources.class_record import MAX_ENCODED_BYTES, ClassRecord, encode_record
+from common.resources.kind import CustomResource, Kind
+from common.workload.label_selector import selector_terms, selects
+from common.workload.manifests import to_unstructured
+
+CLASS_NOT_FOUND = "ClassNotFound"
+CLASS_UNREADABLE = "ClassUnreadable"
+
+
+class ClassObservation(Struct, frozen=True, kw_only=True):
+    """A cluster, and what decides its class."""
+
+    cluster: CustomResource
+    class_kind: Kind
+    classes: Mapping[str, CustomResource[ClassSpec]] | None
+    """By name; None if they may not be read."""
+    namespace_labels: Mapping[str, str] | None = None
+    """None if they may not be read, or if no class needs them."""
+    origin: Origin | None = None
+    """What an earlier resource has left, for a cluster without a record."""
+    has_data: bool = False
+    """Whether it runs or has run, perhaps as an earlier resource or under another operator."""
+
+
+class Choice(Struct, frozen=True, kw_only=True):
+    """The outcome for one cluster."""
+
+    name: str = ""
+    """The class that it has or waits for."""
+    record: ClassRecord | None = None
+    """What to store. If there is an obstacle, that is the present record."""
+    obstacle: Reason | None = None
+    pending_revision: str = ""
+    """The current revision of the class, if the cluster may not take it yet."""
+
+    @property
+    def is_waiting(self) -> bool:
+        """Whether the cluster has nothing of its class yet."""
+        return bool(self.name) and (self.record is None or self.record.name != self.name)
+
+
+def choose(observed: ClassObservation) -> Choice:
+    """Return the class of a cluster. One that names none keeps the class that it has."""
+    cluster = observed.cluster
+    record = cluster.class_record
+    if cluster.class_name == "":
+        has_left = cluster.problem is None and accepted_spec.accepted_json(cluster) == cluster.spec_json
+        return Choice(record=None if has_left else record)  # until then, a revert finds the same revision
+    earlier = record or observed.origin
+    name = cluster.class_name or (earlier.name if earlier else "")
+    try:
+        name = name or _default_class(observed)
+        return _follow(observed, _usable_class(observed, name)) if name else Choice()
+    except Refused as refused:
+        return Choice(name=name or "(default)", record=record, obstacle=refused.reason)
+
+
+def needs_labels(spec: ClassSpec) -> bool:
+    """Whether the name of a namespace is not enough to tell if a class selects it."""
+    terms = selector_terms(to_unstructured(spec.namespace_selector))
+    return any(term["key"] != NAMESPACE_NAME_LABEL for term in terms)
+
+
+def _default_class(observed: ClassObservation) -> str:
+    """As with StorageClasses, the newest of several wins. A valid resource that is older was not written for it."""
+    cluster = observed.cluster
+    if observed.has_data:
+        return ""
+    classes = sorted((observed.classes or {}).values(), key=lambda one: one.metadata.creation_timestamp, reverse=True)
+    for candidate in (one for one in classes if one.problem is None and one.spec.default):
+        is_older = cluster.metadata.creation_timestamp < candidate.metadata.creation_timestamp
+        if not (is_older and cluster.problem is None) and _selects_namespace(observed, candidate):
+            return candidate.metadata.name
+    return ""
+
+
+def _usable_class(observed: ClassObservation, name: str) -> CustomResource[ClassSpec]:
+    resource = observed.class_kind.resource
+    subject = f"{resource.kind} {name}"
+    if observed.classes is None:
+        remedy = f"Install the CRD and the cluster-wide RBAC rules for {resource.plural}"
+        raise Refused(CLASS_UNREADABLE, f"{subject} cannot be read. {remedy}")
+    if (found := observed.classes.get(name)) is None:
+        raise Refused(CLASS_NOT_FOUND, f"{subject} does not exist. Choose one from `kubectl get {resource.plural}`")
+    if found.problem is not None:
+        raise Refused("ClassInvalid", f"{subject} is invalid. Ask its owner to correct {found.problem.message}")
+    if not _selects_namespace(observed, found):
+        namespace = observed.cluster.metadata.namespace
+        remedy = "Choose another class, or ask its owner to change its namespaceSelector"
+        raise Refused("NamespaceNotSelected", f"{subject} does not select namespace {namespace}. {remedy}")
+    return found
+
+
+def _selects_namespace(observed: ClassObservation, cluster_class: CustomResource[ClassSpec]) -> bool:
+    namespace = observed.cluster.metadata.namespace
+    if observed.namespace_labels is None and needs_labels(cluster_class.spec):
+        subject = f"{cluster_class.kind.resource.kind} {cluster_class.metadata.name}"
+        problem = f"{subject} selects namespaces by label, and namespace {namespace} cannot be read"
+        raise Refused(CLASS_UNREADABLE, f"{problem}. Grant get on namespaces")
+    labels = {**(observed.namespace_labels or {}), NAMESPACE_NAME_LABEL: namespace}
+    return selects(to_unstructured(cluster_class.spec.namespace_selector), labels)
+
+
+def _follow(observed: ClassObservation, cluster_class: CustomResource[ClassSpec]) -> Choice:
+    cluster = observed.cluster
+    name = cluster_class.metadata.name
+    record = cluster.class_record
+    if record is None or record.name != name:
+        return Choice(name=name, record=_with_version_of_data(observed, _next_record(cluster_class, cluster)))
+    revision = class_revision(cluster_class.spec)
+    is_due = record.revision != revision and _can_change(cluster, record)
+    if is_due and (not observed.has_data or admits(cluster_class, cluster)):
+        return Choice(name=name, record=_next_record(cluster_class, cluster))
+    limited = replace(record, limits=cluster_class.spec.limits_for(cluster.kind))
+    return Choice(name=name, record=limited, pending_revision="" if record.revision == revision else revision)
+
+
+def _can_change(cluster: CustomResource, record: ClassRecord) -> bool:
+    """A recreated cluster first starts on the version of its data, so that the upgrade gets all its checks."""
+    has_started = cluster.condition("Available").get("status") == "True"
+    is_rejected = cluster.condition("Accepted").get("status") == "False" and accepted_spec.is_rejected(cluster, None)
+    return not accepted_spec.is_paused(cluster) and bool(record.revision or has_started or is_rejected)
+
+
+def _next_record(cluster_class: CustomResource[ClassSpec], cluster: CustomResource) -> ClassRecord:
+    previous = cluster.class_record
+    record = replace(resolve(cluster_class, cluster), sequence=1 if previous is None else previous.sequence + 1)
+    if len(encode_record(record)) > MAX_ENCODED_BYTES:
+        subject = f"{cluster_class.kind.resource.kind} {record.name}"
+        raise Refused("ClassInvalid", f"The defaults of {subject} are too large. Ask its owner to shorten them")
+    return record
+
+
+def _with_version_of_data(observed: ClassObservation, record: ClassRecord) -> ClassRecord:
+    """The class may have moved on by more than one upgrade, or to a version whose rollout has halted."""
+    origin = observed.origin
+    if origin is None or not origin.version or not observed.has_data:
+        return record
+    if record.defaults.get("version") in (None, origin.version):
+        return record
+    return replace(record, revision="", defaults={**record.defaults, "version": origin.version})

@@ -1,0 +1,188 @@
+"""Connects the clusters of an operator to their classes."""
+
+from __future__ import annotations
+
+import dataclasses
+import logging
+from collections.abc import Callable
+from functools import partial
+
+from msgspec.structs import replace
+
+from common.control import verdict
+from common.control.key import Key
+from common.control.objects.inventory import was_imported
+from common.control.operator import Operator, World
+from common.control.plan import Plan, Refused, SpecFinding
+from common.control.reconcile.bookkeeping import resource_key
+from common.control.reporting.class_status import record_patch
+from common.control.spec import accepted_spec
+from common.control.spec.class_hook import ClassHook
+from common.features.classes.choice import Choice, choose
+from common.features.classes.limits import violations
+from common.features.classes.observe import crd_defaults, has_objects, observe_class
+from common.features.classes.report import class_condition, origin_annotation
+from common.json_types import JsonDict
+from common.keys import core_keys
+from common.kube.client import Client
+from common.kube.errors import ApiError, NotFound
+from common.kube.resource import PVC
+from common.resources.class_meta import class_field
+from common.resources.class_record import ClassRecord
+from common.resources.decode import decode, with_class_record
+from common.resources.kind import CustomResource, Kind
+from common.workload.copies import is_copy
+from common.workload.pvc_annotations import annotate_pvc
+from common.workload.rehearsal_copy import is_rehearsal_copy
+
+log = logging.getLogger(__name__)
+
+RETRY_SECONDS = 30.0  # no watch reports the labels of a namespace, or a change of RBAC
+
+
+def _has_schedules(cluster: CustomResource, world: World) -> bool:
+    return bool(cluster.spec.snapshots)
+
+
+def with_classes(operator: Operator, has_backups: Callable[[CustomResource, World], bool] = _has_schedules) -> Operator:
+    """Return an operator whose clusters can use its class kind, if it has one."""
+    kind = next((kind for kind in operator.kinds if kind.is_class), None)
+    if kind is None:
+        return operator
+    return dataclasses.replace(operator, classes=Classes(kind, operator.shape_status, has_backups))
+
+
+class Classes(ClassHook[World]):
+    """The classes of one operator."""
+
+    def __init__(
+        self,
+        kind: Kind,
+        shape_status: Callable[[CustomResource, JsonDict], JsonDict],
+        has_backups: Callable[[CustomResource, World], bool],
+    ) -> None:
+        self._kind = kind
+        self._shape_status = shape_status
+        self._has_backups = has_backups
+
+    def watch(self, world: World) -> None:
+        """Requeue the clusters of a class when its spec changes."""
+        world.custom[self._kind.key].on_change.append(partial(self._requeue_clusters, world))
+
+    async def record(self, key: Key, resource: CustomResource, world: World, client: Client) -> CustomResource:
+        """Store the cluster's record, and its origin on the PVCs."""
+        if not _can_have_class(resource):
+            return resource
+        record = await self._next_record(key, resource, world)
+        if record != resource.class_record:
+            patch = record_patch(resource, record, self._shape_status)
+            try:
+                written = await client.patch_status(resource.kind.resource, resource.metadata, patch)
+            except NotFound:  # the status write handles that
+                return resource
+            resource = decode(resource.kind, written)
+            world.custom[key.kind].put(resource)
+            world.rejections.pop(key, None)
+        if accepted_spec.stored_spec(resource) and not accepted_spec.is_paused(resource):
+            await _mark_pvcs(key, origin_annotation(resource), world, client)
+        return resource
+
+    async def assume_record(self, key: Key, world: World) -> None:
+        """Cache the cluster with the record that it would get."""
+        store = world.custom[key.kind]
+        resource = store.get(key.namespace, key.name)
+        if resource is None or not _can_have_class(resource):
+            return
+        record = await self._next_record(key, resource, world)
+        if record == resource.class_record:
+            return
+        manifest = None
+        if record is not None and record.crd_defaults and world.lookup is not None:
+            manifest = await world.lookup.live(resource.kind.resource, key.namespace, key.name, JsonDict)
+        store.discard(key.namespace, key.name)
+        store.put(with_class_record(resource, record, manifest))
+
+    async def check(self, key: Key, resource: CustomResource, world: World) -> None:
+        """Raise Refused for a cluster that waits for its class, and for a violation that the last spec did not have."""
+        if not _can_have_class(resource) or resource.submitted is not None:
+            return
+        choice = await self.choice(key, resource, world)
+        if choice.is_waiting and choice.obstacle is not None:
+            field = class_field(resource.kind.operations == "annotations")
+            raise Refused.at(choice.obstacle.code, field, choice.obstacle.message, RETRY_SECONDS)
+        if not (found := self._violations(resource, world)):
+            return
+        if accepted_spec.stored_spec(resource):
+            known = self._violations(accepted_spec.accepted_fallback(resource) or resource, world)
+        else:
+            known = found if has_objects(key, world) or was_imported(resource) else []
+        for violation in (one for one in found if one not in known):
+            raise Refused(violation.reason, violation.message, RETRY_SECONDS, field=violation.field)
+
+    async def report(self, key: Key, resource: CustomResource, plan: Plan, world: World) -> Plan | None:
+        """Say which revision the plan follows, and which limits the running cluster breaks."""
+        submitted = resource.submitted or resource
+        if not _can_have_class(submitted):
+            return None
+        annotations = {core_keys.CLASS_ORIGIN: origin_annotation(submitted)}
+        if submitted.class_record is None:
+            has_left = submitted.class_name == "" and core_keys.CLASS_ORIGIN in submitted.metadata.annotations
+            return Plan(annotations=annotations) if has_left else None
+        choice = await self.choice(key, submitted, world)
+        conditions = [class_condition(choice, is_rejected=plan.rejects_spec)]
+        in_effect = accepted_spec.accepted_fallback(submitted) if plan.rejects_spec else submitted
+        if in_effect is not None and (found := self._violations(in_effect, world)):
+            conditions.append(verdict.failing_condition(verdict.WITHIN_CLASS_LIMITS, found))
+        return Plan(
+            conditions=tuple(filter(None, conditions)),
+            annotations=annotations,
+            requeue_after=RETRY_SECONDS if choice.obstacle is not None or not choice.name else None,
+        )
+
+    async def choice(self, key: Key, cluster: CustomResource, world: World) -> Choice:
+        """Return the class of a cluster, and what keeps the cluster from following it."""
+        return choose(await observe_class(self._kind, key, cluster, world))
+
+    async def _next_record(self, key: Key, cluster: CustomResource, world: World) -> ClassRecord | None:
+        record = (await self.choice(key, cluster, world)).record
+        previous = cluster.class_record
+        if record is None or (previous is not None and previous.sequence == record.sequence):
+            return record
+        return replace(record, crd_defaults=await crd_defaults(cluster.kind, world))
+
+    def _violations(self, cluster: CustomResource, world: World) -> list[SpecFinding]:
+        """A copy has no schedules of its own."""
+        record = cluster.class_record
+        if cluster.spec is None or record is None or cluster.kind.classes is None or cluster.class_name == "":
+            return []
+        needs_backups = record.limits.backups_required and not is_copy(cluster.metadata)
+        has_backups = not needs_backups or self._has_backups(cluster, world)
+        return violations(cluster.kind.classes, cluster, record, has_backups=has_backups)
+
+    def _requeue_clusters(self, world: World, old: CustomResource | None, new: CustomResource | None) -> None:
+        if old is not None and new is not None and (old.spec, old.problem) == (new.spec, new.problem):
+            return
+        names = {found.metadata.name for found in (old, new) if found is not None}
+        for kind in self._kind.spec.cluster_kinds:
+            for cluster in world.custom[kind.key]:
+                record = cluster.class_record
+                is_waiting = cluster.problem is not None or not accepted_spec.stored_spec(cluster)
+                if is_waiting or (record is not None and record.name in names):
+                    world.requeue(resource_key(cluster))
+
+
+def _can_have_class(resource: CustomResource) -> bool:
+    """The copy of a rehearsal has a whole spec, to which a class would add the schedules again."""
+    return resource.kind.classes is not None and not is_rehearsal_copy(resource.metadata)
+
+
+async def _mark_pvcs(key: Key, origin: str | None, world: World, client: Client) -> None:
+    """A failure blocks nothing."""
+    for meta in (pvc.metadata for pvc in world.owned(key, PVC)):
+        if meta.annotations.get(core_keys.CLASS_ORIGIN) == origin or meta.deletion_timestamp is not None:
+            continue
+        annotations = {core_keys.CLASS_ORIGIN: origin}
+        try:
+            await annotate_pvc(client, world.store(PVC), meta.namespace, meta.name, meta.uid, annotations)
+        except ApiError as error:
+            log.warning("Cannot record the class on a PVC", extra={"key": str(key), "error": str(error)})

@@ -1,0 +1,99 @@
+"""Reads what decides the class of a cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+
+from common.control.key import Key
+from common.control.objects import inventory
+from common.control.operator import World
+from common.control.spec import accepted_spec
+from common.features.classes.choice import ClassObservation, needs_labels
+from common.json_types import JsonDict, JsonMapping
+from common.keys import core_keys, user_keys
+from common.kube.errors import Forbidden
+from common.kube.lookup import LookupForbidden
+from common.kube.objects import Object
+from common.kube.resource import CRD, NAMESPACE, POD, PVC, STATEFUL_SET
+from common.resources.class_merge import value_at_path
+from common.resources.class_meta import recorded_origin
+from common.resources.crd import object_schema
+from common.resources.kind import CustomResource, Kind
+
+_OF_EARLIER_DATA = (inventory.INVENTORY_ANNOTATION, core_keys.RESTORE_UID, user_keys.COPY_OF)
+
+
+async def observe_class(class_kind: Kind, key: Key, cluster: CustomResource, world: World) -> ClassObservation:
+    """Return the observation. It sends no request unless a class that matters selects namespaces by label."""
+    store = world.custom[class_kind.key]
+    classes = None if store.forbids("") or store.unknown else {found.metadata.name: found for found in store}
+    earlier = cluster.class_record
+    origin = None
+    if earlier is None:
+        holders = (cluster,) if accepted_spec.stored_spec(cluster) else (*world.owned(key, PVC), cluster)
+        origin = next(filter(None, (recorded_origin(found.metadata.annotations) for found in holders)), None)
+    has_data = has_earlier_data(key, cluster, world)
+    name = cluster.class_name or next((one.name for one in (earlier, origin) if one is not None), None)
+    valid = (found for found in store if found.spec is not None)
+    relevant = [one for one in valid if (one.metadata.name == name if name else one.spec.default and not has_data)]
+    labels = await _namespace_labels(key.namespace, world) if any(needs_labels(one.spec) for one in relevant) else None
+    return ClassObservation(
+        cluster=cluster,
+        class_kind=class_kind,
+        classes=classes,
+        namespace_labels=labels,
+        origin=origin,
+        has_data=has_data,
+    )
+
+
+def has_earlier_data(key: Key, cluster: CustomResource, world: World) -> bool:
+    """Whether a cluster is anything but new: it has run, or is imported, restored, recreated or about to adopt one."""
+    adoption_fields = cluster.kind.classes.adoption_fields if cluster.kind.classes else ()
+    return (
+        bool(accepted_spec.stored_spec(cluster))
+        or has_objects(key, world)
+        or any(name in cluster.metadata.annotations for name in _OF_EARLIER_DATA)
+        or any(cluster.condition(type_).get("status") == "True" for type_ in ("Available", "Reconciled"))
+        or any(cluster.own_fields.get(name) is not None for name in adoption_fields)
+    )
+
+
+def has_objects(key: Key, world: World) -> bool:
+    """Whether a cluster has a workload or volumes."""
+    return any(world.owned(key, kind) for kind in (STATEFUL_SET, PVC, POD))
+
+
+async def _namespace_labels(name: str, world: World) -> dict[str, str] | None:
+    found: Object | None = None
+    if NAMESPACE in world.stores:
+        found = world.store(NAMESPACE).get("", name)
+    if found is None and world.lookup is not None:
+        with suppress(LookupForbidden):
+            found = await world.lookup.get(NAMESPACE, None, name, Object)
+    return world.file_namespace_labels.get(name) if found is None else found.metadata.labels
+
+
+async def crd_defaults(kind: Kind, world: World) -> JsonDict:
+    """Return the defaults that the API server puts into a spec, by dotted path. The CRD may be another project's."""
+    if (lookup := world.lookup) is None:
+        return {}
+    name = kind.resource.qualified_name
+
+    async def read() -> JsonDict:
+        try:
+            crd = await lookup.live(CRD, "", name, JsonDict)
+        except Forbidden:
+            return dict(_defaults(object_schema(kind)["properties"]["spec"], ""))
+        served = (one for one in value_at_path(crd, "spec.versions") or () if one["name"] == kind.resource.version)
+        return dict(_defaults(value_at_path(next(served, None), "schema.openAPIV3Schema.properties.spec") or {}, ""))
+
+    return await lookup.derived(CRD, "", f"defaults of {name}", read)
+
+
+def _defaults(schema: JsonMapping, prefix: str) -> Iterator[tuple[str, object]]:
+    for name, field in schema.get("properties", {}).items():
+        if field.get("default", {}) != {}:
+            yield f"{prefix}{name}", field["default"]
+        yield from _defaults(field, f"{prefix}{name}.")

@@ -1,0 +1,114 @@
+"""Merges the defaults of a class under a cluster's own spec. Pure.
+
+Mappings merge by key, and anything else in the cluster's spec replaces the default. As in Kubernetes, null means unset.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+import msgspec
+
+from common.json_types import JsonDict, JsonMapping
+from common.resources.class_meta import ClassedMeta
+from common.resources.class_record import ClassRecord
+from common.resources.class_support import ClassSupport
+
+_LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
+_ATOMIC_FIELDS = frozenset({"affinity", "check", "destination", "importFrom", "issuerRef", "restoreFrom", "standby"})
+"""Like selectors, these mean something only as a whole. A mix could send the class's credentials to another address."""
+
+
+def effective_spec(support: ClassSupport, meta: ClassedMeta, spec: object) -> object:
+    """Return the stored spec of a cluster with the defaults in its record."""
+    spec = {} if spec is None else spec
+    if not isinstance(spec, Mapping):
+        return spec
+    return merge_defaults(support, meta.record.defaults, written_fields(meta, spec))
+
+
+def written_fields(meta: ClassedMeta, spec: JsonMapping) -> JsonDict:
+    """Return a stored spec without the values that the API server has filled in where the class has a default."""
+    defaults = meta.record.defaults
+    return without_paths(spec, (path for path in meta.filled_in if value_at_path(defaults, path) is not None))
+
+
+def merge_defaults(support: ClassSupport, defaults: JsonMapping, own: JsonMapping) -> JsonDict:
+    """Return a spec with defaults. It shares its values with the arguments."""
+    excluded = (path for path, rivals in support.excluded_by.items() if any(_is_set(own, rival) for rival in rivals))
+    return _merged(support, without_paths(defaults, excluded), own, "")
+
+
+def _merged(support: ClassSupport, defaults: JsonMapping, own: JsonMapping, prefix: str) -> JsonDict:
+    result = dict(own)
+    for name, default in defaults.items():
+        value = own.get(name)
+        path = f"{prefix}{name}"
+        if value is None:
+            result[name] = default
+        elif isinstance(value, dict) and isinstance(default, dict) and not _is_atomic(name):
+            result[name] = _merged(support, default, value, f"{path}.")
+        elif path in support.merged_lists and isinstance(value, list) and isinstance(default, list):
+            result[name] = [_merged_item(support, default, item, f"{path}[].") for item in value]
+    return result
+
+
+def _merged_item(support: ClassSupport, defaults: list[Any], item: object, prefix: str) -> object:
+    if not isinstance(item, dict):
+        return item
+    namesakes = (one for one in defaults if isinstance(one, dict) and one.get("name") == item.get("name"))
+    return _merged(support, next(namesakes, {}), item, prefix)
+
+
+def _is_atomic(name: str) -> bool:
+    return name in _ATOMIC_FIELDS or name.endswith("Selector")
+
+
+def _is_set(spec: JsonMapping, path: str) -> bool:
+    value = value_at_path(spec, path)
+    return value is not None and value is not False
+
+
+def value_at_path(node: object, path: str) -> Any:
+    """Return the value at a dotted path, or None if there is none."""
+    for name in path.split("."):
+        node = node.get(name) if isinstance(node, Mapping) else None
+    return node
+
+
+def without_paths(spec: JsonMapping, paths: Iterable[str]) -> JsonDict:
+    """Return a copy of a spec without the values at these dotted paths."""
+    result = dict(spec)
+    for path in paths:
+        name, _, rest = path.partition(".")
+        if not rest:
+            result.pop(name, None)
+        elif isinstance(result.get(name), dict):
+            result[name] = without_paths(result[name], [rest])
+    return result
+
+
+def filled_in(manifest: JsonMapping, record: ClassRecord) -> tuple[str, ...]:
+    """Return the paths of a stored spec whose value comes from the defaults of its CRD, and not from the user."""
+    defaults = record.crd_defaults.items()
+    candidates = (path for path, default in defaults if value_at_path(manifest, f"spec.{path}") == default)
+    return tuple(path for path in candidates if not _is_written(manifest, path))
+
+
+def _is_written(manifest: JsonMapping, path: str) -> bool:
+    """The API server counts a default as written by whoever creates the spec without server-side apply.
+
+    So only the last applied manifest, or the fields of another request, show that a user has chosen the same value.
+    """
+    owned_path = ".".join(f"f:{name}" for name in path.split("."))
+    for entry in value_at_path(manifest, "metadata.managedFields") or ():
+        owned = value_at_path(entry, "fieldsV1.f:spec") or {}
+        if "." not in owned and value_at_path(owned, owned_path) is not None:
+            return True
+    annotations = value_at_path(manifest, "metadata.annotations") or {}
+    try:
+        applied = msgspec.json.decode(annotations.get(_LAST_APPLIED, "{}"))
+    except msgspec.DecodeError:
+        return False
+    return value_at_path(applied, f"spec.{path}") is not None

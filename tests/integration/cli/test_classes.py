@@ -1,0 +1,127 @@
+"""Classes on a real API server: what the CRDs default and require, who writes a record, and what the command shows."""
+
+import asyncio
+import subprocess
+
+import pytest
+import yaml
+
+from common.control.key import Key
+from common.control.process.source import ResourceSource, live_world
+from common.kube.client import Client
+from common.kube.config import load_client_config
+from deploy.local.tools import tool
+from etcd_operator.operator import OPERATOR as ETCD
+from prom_operator.operator import OPERATOR as PROMETHEUS
+from tests.support.cli.gitops import MONITORING, document
+
+OURS = "data.triad.dev/v1"
+
+
+@pytest.fixture
+def kubectl(triad, namespace):
+    """Runs as the namespace's admin."""
+
+    def run(*arguments, manifest=None, check=True):
+        command = [tool("kubectl"), f"--kubeconfig={triad.kubeconfig}", *arguments]
+        done = subprocess.run(command, input=yaml.safe_dump(manifest), capture_output=True, text=True)
+        assert (done.returncode == 0) == check, done.stderr
+        return done.stdout + done.stderr
+
+    return run
+
+
+@pytest.fixture
+def default_class(cluster, namespace):
+    """Creates a default class that has the namespace's name, and selects only that."""
+    created = []
+
+    def create(kind, defaults):
+        selector = {"matchLabels": {"kubernetes.io/metadata.name": namespace}}
+        spec = {"default": True, "namespaceSelector": selector, "defaults": defaults}
+        created.append(document(OURS, kind, namespace, spec=spec))
+        cluster.apply(created[-1])
+
+    yield create
+    for manifest in created:
+        cluster.delete_manifest(manifest)
+
+
+@pytest.fixture
+def record(kubeconfig, namespace):
+    """Stores the record of the resource db as its operator does, and returns the resource."""
+
+    async def store(operator, kind):
+        async with Client(load_client_config(kubeconfig)) as client:
+            world = live_world(operator, client)
+            await ResourceSource(world, operator.kinds, lambda key: None).resync(client, [namespace])
+            resource = world.custom[kind].get(namespace, "db")
+            return await operator.classes.record(Key(kind, namespace, "db"), resource, world, client)
+
+    return lambda operator, kind: asyncio.run(store(operator, kind))
+
+
+def etcd(**spec):
+    return document(OURS, "EtcdCluster", "db", **({"spec": spec} if spec else {}))
+
+
+def test_a_name_is_a_whole_manifest_and_only_the_operator_completes_it(
+    triad, kubectl, default_class, record, cluster, namespace
+):
+    default_class("EtcdClass", {"version": "3.6.16", "size": 5, "storage": {"size": "20Gi"}})
+    (planned,) = triad.json("plan", "-f", "-", stdin=yaml.safe_dump(etcd()))["resources"]
+    assert (len(planned["added"]), planned["effectiveSpec"]["className"]) == (5, namespace)
+
+    forged = {"status": {"class": {"name": "forged"}}}
+    kubectl("create", "-f", "-", manifest=etcd(storage={"whenDeleted": "Delete"}) | forged)
+    stored = cluster.get(OURS, "EtcdCluster", namespace, "db")
+    assert (stored["spec"], "class" in stored["status"]) == ({"storage": {"whenDeleted": "Delete"}}, False)
+    assert "Forbidden" in kubectl("patch", "etcd/db", "--subresource=status", "--type=merge", "-p={}", check=False)
+
+    spec = record(ETCD, "EtcdCluster.data.triad.dev").spec
+    assert (spec.size, spec.storage.size, spec.storage.when_deleted) == (5, "20Gi", "Delete")
+    shown = triad.json("status", "etcd/db", code=None)
+    assert (shown["class"], shown["desired"]) == (namespace, 5)
+
+    cluster.request(
+        "PATCH",
+        cluster.path(OURS, "EtcdCluster", namespace, "db") + "/status",
+        {"status": {"size": 5}},
+        content_type="application/merge-patch+json",
+    )
+    assert kubectl("get", "etcd/db", "--no-headers").split()[1] == "5"
+    kubectl("scale", "etcd/db", "--replicas=3")
+    assert record(ETCD, "EtcdCluster.data.triad.dev").spec.size == 3
+    assert kubectl("get", "etcd/db", "--no-headers").split()[1] == "3"
+
+
+def test_the_version_is_required_where_no_class_can_set_it(kubectl):
+    assert "spec.version: Required" in kubectl("apply", "-f", "-", manifest=etcd(className=""), check=False)
+    kubectl("apply", "-f", "-", manifest=etcd(version="3.6.16", size=3))
+    assert "spec.version: Required" in kubectl("apply", "-f", "-", manifest=etcd(size=3), check=False)
+    kubectl("apply", "-f", "-", manifest=etcd(className="standard"))
+
+
+@pytest.mark.parametrize(
+    ("command", "spec", "shards"),
+    [
+        ("create", {}, 2),
+        ("apply", {}, 2),
+        ("apply", {"shards": 1}, 1),
+        ("apply --server-side", {}, 2),
+        ("apply --server-side", {"shards": 1}, 1),
+    ],
+)
+def test_a_value_that_the_crd_fills_in_does_not_look_set(kubectl, default_class, record, command, spec, shards):
+    default_class("PrometheusClass", {"prometheus": {"shards": 2, "replicas": 3}})
+    kubectl(*command.split(), "-f", "-", manifest=document(MONITORING, "Prometheus", "db", spec=spec))
+    effective = record(PROMETHEUS, "Prometheus.monitoring.coreos.com").spec
+    assert (effective.shards, effective.replicas) == (shards, 3)
+
+
+def test_a_team_reads_classes_and_cannot_write_them(triad, kubectl, default_class, namespace):
+    default_class("EtcdClass", {})
+    assert namespace in kubectl("get", "etcdclasses")
+    assert triad.json("why", f"etcdclass/{namespace}", code=None)["name"] == namespace
+    assert "Forbidden" in kubectl("delete", "etcdclass", namespace, check=False)
+    assert "Forbidden" in kubectl("create", "-f", "-", manifest=document(OURS, "EtcdClass", "own"), check=False)

@@ -122,7 +122,7 @@ def _resource(kind: Kind, metadata: ObjectMeta, raw: object, status: JsonDict) -
         spec=spec,
         status=status,
         problem=problem,
-        spec_json=_canonical(raw or {}) if kind.accepted_spec else b"",
+        spec_json=_canonical(raw or {}) if kind.accepted_spec or (kind.is_class and problem) else b"",
         ignored_keys=ignored_keys,
         class_name=class_name,
     )

@@ -130,7 +130,8 @@ class CustomResource(Object, Generic[SpecT_co], kw_only=True):
     problem: Problem | None = None
     """Why `spec` is None."""
     spec_json: bytes = b""
-    """The submitted spec with its class's defaults, and sorted keys. Only for kinds that record an accepted spec."""
+    """The submitted spec with its class's defaults, and sorted keys. Only for kinds that record an accepted spec,
+    and for an invalid class."""
     submitted: CustomResource[SpecT_co] | None = None
     """Set if `spec` is the last accepted one: the resource with the rejected edit."""
     ignored_keys: tuple[str, ...] = ()

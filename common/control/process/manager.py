@@ -13,7 +13,6 @@ from collections.abc import Coroutine, Sequence
 from contextlib import AsyncExitStack, suppress
 from dataclasses import replace
 from functools import partial
-from itertools import product
 from signal import SIGINT, SIGTERM
 
 from common.control import metrics
@@ -248,9 +247,10 @@ class _Manager:
         """Poll optional kinds. This also serves them in the namespaces where they can be read."""
         while self._unreadable_kinds() == kinds:
             await asyncio.sleep(OPTIONAL_KIND_SECONDS)
-            for kind, namespace in product(kinds, self.watched.accessible):
-                with suppress(ApiError, OSError, TimeoutError):
-                    await self._source.resync_optional(self._client, kind, namespace)
+            for kind in kinds:
+                for namespace in self.watched.accessible if kind.resource.namespaced else [None]:
+                    with suppress(ApiError, OSError, TimeoutError):
+                        await self._source.resync_optional(self._client, kind, namespace)
 
     async def _until_crd_returns(self) -> None:
         while await self._without_crd(self._unserved) == self._unserved:  # noqa: ASYNC110 - no watch on CRDs

@@ -22,7 +22,9 @@ READY = "Ready"
 RECONCILING = "Reconciling"
 STALLED = "Stalled"
 DERIVED_CONDITIONS = frozenset({READY, RECONCILING, STALLED})
-_TRANSIENT_REJECTIONS = frozenset({"SecretMissing", "ConfigMapMissing", "CertManagerMissing", "ClassNotFound"})
+_TRANSIENT_REJECTIONS = frozenset(
+    {"SecretMissing", "ConfigMapMissing", "CertManagerMissing", "ClassNotFound", "AwaitingClass"}
+)
 """Another resource of the same release may be about to provide what is missing."""
 
 _Conditions = Mapping[str, Mapping[str, str]]

@@ -12,12 +12,14 @@ from common.control.spec import accepted_spec
 from common.features.classes.admission import admits
 from common.features.classes.api import ClassSpec, class_revision
 from common.features.classes.resolve import resolve
+from common.json_types import JsonMapping
 from common.kube.resource import NAMESPACE_NAME_LABEL
 from common.resources.class_meta import Origin
 from common.resources.class_record import MAX_ENCODED_BYTES, ClassRecord, encode_record
 from common.resources.kind import CustomResource, Kind
 from common.workload.label_selector import selector_terms, selects
 from common.workload.manifests import to_unstructured
+from common.workload.pod_template import as_mapping
 
 CLASS_NOT_FOUND = "ClassNotFound"
 CLASS_UNREADABLE = "ClassUnreadable"
@@ -71,10 +73,20 @@ def choose(observed: ClassObservation) -> Choice:
         return Choice(name=name or "(default)", record=record, obstacle=refused.reason)
 
 
-def needs_labels(spec: ClassSpec) -> bool:
+def is_default(cluster_class: CustomResource[ClassSpec]) -> bool:
+    """Whether a class is a default one. New clusters wait for an invalid one, which they could not get later."""
+    return cluster_class.own_fields.get("default") is True if cluster_class.problem else cluster_class.spec.default
+
+
+def needs_labels(cluster_class: CustomResource[ClassSpec]) -> bool:
     """Whether the name of a namespace is not enough to tell if a class selects it."""
-    terms = selector_terms(to_unstructured(spec.namespace_selector))
-    return any(term["key"] != NAMESPACE_NAME_LABEL for term in terms)
+    return any(term.get("key") != NAMESPACE_NAME_LABEL for term in selector_terms(_selector(cluster_class)))
+
+
+def _selector(cluster_class: CustomResource[ClassSpec]) -> JsonMapping:
+    if cluster_class.problem is not None:
+        return as_mapping(cluster_class.own_fields.get("namespaceSelector"))
+    return as_mapping(to_unstructured(cluster_class.spec.namespace_selector))
 
 
 def _default_class(observed: ClassObservation) -> str:
@@ -83,7 +95,7 @@ def _default_class(observed: ClassObservation) -> str:
     if observed.has_data:
         return ""
     classes = sorted((observed.classes or {}).values(), key=lambda one: one.metadata.creation_timestamp, reverse=True)
-    for candidate in (one for one in classes if one.problem is None and one.spec.default):
+    for candidate in filter(is_default, classes):
         is_older = cluster.metadata.creation_timestamp < candidate.metadata.creation_timestamp
         if not (is_older and cluster.problem is None) and _selects_namespace(observed, candidate):
             return candidate.metadata.name
@@ -109,12 +121,12 @@ def _usable_class(observed: ClassObservation, name: str) -> CustomResource[Class
 
 def _selects_namespace(observed: ClassObservation, cluster_class: CustomResource[ClassSpec]) -> bool:
     namespace = observed.cluster.metadata.namespace
-    if observed.namespace_labels is None and needs_labels(cluster_class.spec):
+    if observed.namespace_labels is None and needs_labels(cluster_class):
         subject = f"{cluster_class.kind.resource.kind} {cluster_class.metadata.name}"
         problem = f"{subject} selects namespaces by label, and namespace {namespace} cannot be read"
         raise Refused(CLASS_UNREADABLE, f"{problem}. Grant get on namespaces")
     labels = {**(observed.namespace_labels or {}), NAMESPACE_NAME_LABEL: namespace}
-    return selects(to_unstructured(cluster_class.spec.namespace_selector), labels)
+    return selects(_selector(cluster_class), labels)
 
 
 def _follow(observed: ClassObservation, cluster_class: CustomResource[ClassSpec]) -> Choice:

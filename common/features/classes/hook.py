@@ -13,7 +13,7 @@ from common.control import verdict
 from common.control.key import Key
 from common.control.objects.inventory import was_imported
 from common.control.operator import Operator, World
-from common.control.plan import Plan, Refused, SpecFinding
+from common.control.plan import Plan, Reason, Refused, SpecFinding
 from common.control.reconcile.bookkeeping import resource_key
 from common.control.reporting.class_status import record_patch
 from common.control.spec import accepted_spec
@@ -27,7 +27,7 @@ from common.keys import core_keys
 from common.kube.client import Client
 from common.kube.errors import ApiError, NotFound
 from common.kube.resource import PVC
-from common.resources.class_meta import class_field
+from common.resources.class_meta import AWAITING_CLASS, class_field
 from common.resources.class_record import ClassRecord
 from common.resources.decode import decode, with_class_record
 from common.resources.kind import CustomResource, Kind
@@ -107,9 +107,10 @@ class Classes(ClassHook[World]):
         if not _can_have_class(resource) or resource.submitted is not None:
             return
         choice = await self.choice(key, resource, world)
-        if choice.is_waiting and choice.obstacle is not None:
+        if choice.is_waiting:
+            cause = choice.obstacle or Reason(AWAITING_CLASS, f"Waiting for the defaults of class {choice.name}")
             field = class_field(resource.kind.operations == "annotations")
-            raise Refused.at(choice.obstacle.code, field, choice.obstacle.message, RETRY_SECONDS)
+            raise Refused.at(cause.code, field, cause.message, RETRY_SECONDS)
         if not (found := self._violations(resource, world)):
             return
         if accepted_spec.stored_spec(resource):

@@ -9,7 +9,7 @@ from common.control.key import Key
 from common.control.objects import inventory
 from common.control.operator import World
 from common.control.spec import accepted_spec
-from common.features.classes.choice import ClassObservation, needs_labels
+from common.features.classes.choice import ClassObservation, is_default, needs_labels
 from common.json_types import JsonDict, JsonMapping
 from common.keys import core_keys, user_keys
 from common.kube.errors import Forbidden
@@ -35,9 +35,8 @@ async def observe_class(class_kind: Kind, key: Key, cluster: CustomResource, wor
         origin = next(filter(None, (recorded_origin(found.metadata.annotations) for found in holders)), None)
     has_data = has_earlier_data(key, cluster, world)
     name = cluster.class_name or next((one.name for one in (earlier, origin) if one is not None), None)
-    valid = (found for found in store if found.spec is not None)
-    relevant = [one for one in valid if (one.metadata.name == name if name else one.spec.default and not has_data)]
-    labels = await _namespace_labels(key.namespace, world) if any(needs_labels(one.spec) for one in relevant) else None
+    relevant = (one for one in store if (one.metadata.name == name if name else is_default(one) and not has_data))
+    labels = await _namespace_labels(key.namespace, world) if any(map(needs_labels, relevant)) else None
     return ClassObservation(
         cluster=cluster,
         class_kind=class_kind,

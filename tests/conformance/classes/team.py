@@ -68,16 +68,16 @@ class Team:
         self.apply(class_name, **spec)
         self.scenario.settle()
 
-    @contextmanager
-    def changing(self, **spec):
-        """The block brings about this effective spec. Nothing more destructive than its forecast may happen."""
+    def forecast(self, **spec):
+        """Announce the next effective spec. Nothing more destructive than its forecast may happen."""
         before = self.user.cluster
         edit = {"spec": spec, "metadata": {"generation": before["metadata"]["generation"] + 1}}
         self.scenario.forecast(before, merged(before, edit))
-        sequence = self.record.sequence
-        yield
-        assert self.scenario.wait(3600, lambda: self.record.sequence > sequence)
-        self.user.manifest = merged(self.user.manifest, {"spec": spec})
+
+    def settle_at(self, version):
+        """Wait until the cluster has taken a version from its class, and runs it."""
+        assert self.scenario.wait(3600, lambda: self.resource.spec.version == version)
+        self.user.manifest = merged(self.user.manifest, {"spec": {"version": version}})
         self.scenario.settle()
 
     def sized(self, size):

@@ -1,7 +1,10 @@
 """A cluster takes its spec from a class, in the same way in every application."""
 
-from common.keys import core_keys
+import json
+
+from common.keys import core_keys, user_keys
 from common.kube.resource import NAMESPACE, PVC
+from common.resources.decode import decode
 from common.testing.kubernetes.documents import copied
 from tests.conformance.classes.team import CLASS
 
@@ -31,8 +34,9 @@ def test_a_new_revision_is_an_edit_of_a_manifest_that_is_only_a_name(team):
     team.apply_class(default=True)
     team.start(None)
     first = team.record.revision
-    with team.changing(version=team.versions[1]):
-        team.apply_class(defaults={"version": team.versions[1]}, default=True)
+    team.forecast(version=team.versions[1])
+    team.apply_class(defaults={"version": team.versions[1]}, default=True)
+    team.settle_at(version=team.versions[1])
 
     assert team.running_versions == {team.version(1)}
     assert first != team.record.revision
@@ -110,8 +114,8 @@ def test_a_recreated_cluster_finds_its_class_and_starts_on_the_version_of_its_da
     assert (team.record.name, team.record.revision) == (CLASS, "")
     assert team.running_versions == {team.version(0)}
 
-    with team.changing(version=team.versions[1]):
-        team.scenario.wait(2)
+    team.forecast(version=team.versions[1])
+    team.settle_at(version=team.versions[1])
     assert team.condition("ClassApplied") == "True RevisionCurrent"
 
 
@@ -131,3 +135,26 @@ def test_an_export_without_its_status_asks_for_the_class_that_it_had(team):
     team.apply_class()
     team.scenario.settle()
     assert (team.record.name, team.pod_uids) == (CLASS, pods)
+
+
+def test_a_version_of_the_class_waits_for_its_rehearsal_on_a_copy_without_a_class(team):
+    option = {"beforeUpgrade": True}
+    defaults = {"rehearsal": option}
+    if team.name == "prometheus":
+        defaults = {"metadata": {"annotations": {user_keys.REHEARSAL: json.dumps(option)}}}
+    team.apply_class(defaults=defaults, default=True)
+    team.start(**({"snapshots": team.schedules} if team.schedules else {}))
+    team.scenario.request("snapshot")
+    team.scenario.settle()
+    copies = []
+    team.api.listeners.append(lambda change: change.resource == team.kind.resource and copies.append(change.object))
+
+    team.forecast(version=team.versions[1])
+    team.apply_class(defaults=defaults | {"version": team.versions[1]}, default=True)
+    assert team.scenario.wait(600, lambda: team.condition("UpgradeRehearsed"))
+    assert team.running_versions == {team.version(0)}
+    team.settle_at(version=team.versions[1])
+
+    copies = [decode(team.kind, found) for found in copies if found["metadata"]["name"] != team.user.name]
+    assert copies
+    assert {(copy.class_name, copy.class_record) for copy in copies} == {(None, None)}

@@ -2,10 +2,14 @@
 
 import asyncio
 import subprocess
+from contextlib import closing
 
 import pytest
 import yaml
 
+from common.cli.api import Api
+from common.cli.backup.subject import find_subject
+from common.cli.backup.target import choose_target
 from common.control.key import Key
 from common.control.process.source import ResourceSource, live_world
 from common.kube.client import Client
@@ -93,6 +97,15 @@ def test_a_name_is_a_whole_manifest_and_only_the_operator_completes_it(
     kubectl("scale", "etcd/db", "--replicas=3")
     assert record(ETCD, "EtcdCluster.data.triad.dev").spec.size == 3
     assert kubectl("get", "etcd/db", "--no-headers").split()[1] == "3"
+
+
+def test_the_manifest_of_a_deleted_cluster_is_completed_from_its_class(triad, default_class, namespace, tmp_path):
+    default_class("EtcdClass", {"version": "3.6.16", "size": 5})
+    (tmp_path / "db.yaml").write_text(yaml.safe_dump(etcd(className=namespace)))
+    with closing(Api(load_client_config(triad.kubeconfig), None)) as api:
+        subject = find_subject(api, namespace, "etcd/db", [str(tmp_path / "db.yaml")])
+    assert choose_target(subject, None).template == {"className": namespace, "version": "3.6.16", "size": 5}
+    assert choose_target(subject, "copy").template == {"version": "3.6.16", "size": 5}
 
 
 def test_the_version_is_required_where_no_class_can_set_it(kubectl):

@@ -9,6 +9,10 @@ import pytest
 from common.cli.applications import applications
 from common.cli.doctor.survey import all_fields
 from common.cli.support_bundle.redaction import Redactor
+from common.control.operator import standard_status
+from common.control.reporting.class_status import record_patch
+from common.resources.class_record import ClassRecord, encode_record
+from common.resources.decode import decode
 from common.resources.schema import structural_schema
 
 KINDS = [kind for a in applications() for kind in (*a.operator().kinds, *a.operator().dependents)]
@@ -62,3 +66,13 @@ def test_names_and_generated_user_names_stay_readable():
     redacted({"serviceName": "search-es-http", "env": [{"name": "PEER", "value": "search-es-http"}]}, None, redactor)
     text = "docker.elastic.co search search-es-http"
     assert redactor.scrubber().text(f"{text} hunter2222") == f"{text} [redacted]"
+
+
+@pytest.mark.parametrize("kind", [kind for kind in KINDS if kind.classes], ids=lambda kind: kind.key)
+def test_the_record_of_a_class_is_redacted_like_a_spec(kind):
+    record = ClassRecord(name="standard", revision="a", defaults={"version": "3.6.16", "password": "hunter2"})
+    found = {"apiVersion": "v1", "kind": kind.resource.kind, "metadata": {"name": "db"}}
+    found["status"] = record_patch(decode(kind, found), record, standard_status)
+    result = Redactor().object(found, structural_schema(kind.spec))
+    assert result["class"] == {"name": "standard", "defaults": {"version": "3.6.16", "password": "[redacted]"}}
+    assert encode_record(record) not in json.dumps(result)

@@ -68,6 +68,13 @@ def test_a_later_default_class_reaches_only_a_resource_that_cannot_do_without_it
     assert choice(cluster(), etcd_class("standard", LATE)).record.name == "standard"
 
 
+def test_a_new_cluster_waits_for_an_invalid_default_class_of_its_namespace():
+    invalid = {"defaults": {"verison": "3.6.16"}}
+    elsewhere = {"matchLabels": {"kubernetes.io/metadata.name": "other"}}
+    assert choice(cluster(**VERSION), etcd_class("standard", **invalid)).obstacle.code == "ClassInvalid"
+    assert not choice(cluster(**VERSION), etcd_class("standard", **invalid, namespaceSelector=elsewhere)).is_waiting
+
+
 def test_unknown_namespace_labels_are_not_taken_for_none():
     without_label = {"matchExpressions": [{"key": "restricted", "operator": "DoesNotExist"}]}
     found = choice(cluster(**VERSION), etcd_class("standard", namespaceSelector=without_label))

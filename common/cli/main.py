@@ -25,7 +25,7 @@ COMMANDS = {
     "plan": ("plan", "Preview what applying manifests would change, restart and delete."),
     "rehearse": ("rehearse", "Try an edit on a disposable copy of a cluster and its data."),
     "backup": ("backups", "Take a snapshot and wait for it."),
-    "backups": ("backups", "List, verify, copy or download the backups of a cluster."),
+    "backups": ("backups", "List, verify, copy, download or prune backups."),
     "restore": ("backups", "Restore a snapshot, after showing what it replaces."),
     "delete-copy": ("copies", "Delete a restored copy with its volumes and Secrets."),
     "restart": ("edits", "Restart the pods of a cluster one at a time."),

@@ -316,6 +316,7 @@
     ChecksSkipped: A scheduled copy succeeded, but a backup is archived or partial. | The message names it.
     CopyDiffers: An object of a copy differs from its original. | Verify both, and delete the damaged one.
     DownloadInterrupted: The `triad` command did not receive the whole file. | Run it again.
+    BackupsChanged: The destination changed after `triad backups prune` had read it, so nothing was deleted. | Run it again.
     VirtualHostUnusable: "`pathStyle: false` is set with an IP address, or with HTTPS and dots in the bucket name. | Set
       `pathStyle: true`, or remove the field."
     EndpointUnreachable: The object store, STS or the Pod Identity agent does not respond. | Check the endpoint, DNS,

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 
 DEFAULT_TIMEOUT_SECONDS = 30.0
-_SECONDS = {"ms": 0.001, "s": 1, "m": 60, "h": 3600}
+_SECONDS = {"ms": 0.001, "s": 1, "m": 60, "h": 3600, "d": 86400}
 _NAMESPACE = re.compile(r"[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
 
 
@@ -63,14 +63,14 @@ class Session:
 
 
 class Duration(click.ParamType[float]):
-    """A duration in Go's syntax, converted to seconds."""
+    """A duration in Go's syntax, or in days, converted to seconds."""
 
     name = "duration"
 
     def convert(self, value: object, param: click.Parameter | None, ctx: click.Context | None) -> float:
         """Parse a value such as `90s` or `1h30m`. A bare number is seconds."""
         text = f"{value}s" if re.fullmatch(r"[0-9.]+", str(value)) else str(value)
-        parts = re.findall(r"([0-9]{1,9}(?:\.[0-9]+)?)(ms|s|m|h)", text)
+        parts = re.findall(r"([0-9]{1,9}(?:\.[0-9]+)?)(ms|s|m|h|d)", text)
         if not parts or "".join(map("".join, parts)) != text:
             self.fail(f"{value!r} is not a duration such as 30s, 5m or 1h30m", param, ctx)
         return sum(float(number) * _SECONDS[unit] for number, unit in parts)

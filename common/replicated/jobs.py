@@ -27,8 +27,9 @@ from common.features.backups.lineage.decision import decide_latest
 from common.features.backups.lineage.graph import Lineage
 from common.features.backups.lineage.model import encode_ancestry
 from common.features.backups.lineage.store import hand_over_prefix, read_inventory
-from common.features.backups.programs import backups_program, catalog, entrypoint, list_program, verification
+from common.features.backups.programs import backups_program, catalog, entrypoint, list_program, pruning, verification
 from common.features.backups.programs.backups_program import SNAPSHOT_MISSING
+from common.features.backups.programs.cleanup import snapshot_keys
 from common.features.backups.programs.lifecycle import harmful_expiry
 from common.features.backups.recovery.search import DISMISS_ANNOTATION
 from common.features.backups.workloads.jobs import SECRETS_DIRECTORY
@@ -60,8 +61,13 @@ def programs(app: ReplicatedApplication, backups: Backups) -> dict[str, Callable
         "snapshot": partial(_snapshot_program, app, backups),
         "restore": partial(_restore_program, app, backups),
         listing.PROGRAM: lambda argv: list_program.run_list_program(list_program.list_parser(name), argv, _list),
-        report.PROGRAM: partial(backups_program.run_backups_program, name, backups_program.BackupFormat(_list)),
+        report.PROGRAM: partial(backups_program.run_backups_program, name, backup_format(backups)),
     }
+
+
+def backup_format(backups: Backups) -> backups_program.BackupFormat:
+    """Return how the application's snapshots are listed, verified, copied and deleted."""
+    return backups_program.BackupFormat(_list, pruning=pruning.PruneFormat(partial(_removable, backups)))
 
 
 def _parser(app: ReplicatedApplication) -> argparse.ArgumentParser:
@@ -177,6 +183,11 @@ def _stored_snapshots(storage: Storage, folder: str) -> list[StoredSnapshot]:
     """Return the snapshots in one folder, newest first."""
     index = catalog.index_objects(list(storage.scan(f"{folder}/", recursive=False)))
     return listing.newest_first(list_program.described_snapshots(storage, index, folder))
+
+
+def _removable(backups: Backups, storage: Storage, prefix: str) -> Iterator[pruning.Removable]:
+    ours = snapshot_keys(prefix, rf"[^/]+\.{re.escape(backups.extension)}")
+    return pruning.removable_snapshots(storage, prefix, lambda manifest: ours(manifest.key) and not manifest.revision)
 
 
 def _restore(options: argparse.Namespace, owner: Owner, load: Load) -> JobResult:

@@ -79,4 +79,10 @@ lazy from common.features.backups.programs.copy_retention import CopyRetention a
 lazy from common.features.backups.programs.copy_writer import CopyWriter as CopyWriter
 lazy from common.features.backups.programs.copying import Expiry as Expiry
 lazy from common.features.backups.programs.copying import Transfer as Transfer
+lazy from common.features.backups.programs.pruning import PruneFormat as PruneFormat
+lazy from common.features.backups.programs.pruning import Removable as Removable
+lazy from common.features.backups.programs.pruning import removable_snapshots as removable_snapshots
 lazy from common.features.backups.programs.verification import Contents as Contents
+lazy from common.features.backups.pruning.survey import Item as Item
+lazy from common.features.backups.pruning.survey import ItemKind as ItemKind
+lazy from common.features.backups.pruning.survey import SharedFiles as SharedFiles

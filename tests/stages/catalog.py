@@ -61,7 +61,7 @@ COMPILED_APPLICATION_TESTS = (
     *_files("integration/snapshot", "mixed_versions object_lock odd_objects rclone replay_choose replay_file"),
     *_files("integration/snapshot", "replay_histories restore restore_shown search small_volume standby"),
     *_files("integration/snapshot", "standby_encrypted stream stream_backlog stream_timelines successor"),
-    *_files("integration/snapshot", "confinement drill most_recent"),
+    *_files("integration/snapshot", "confinement drill most_recent prune"),
 )
 COMPILED_CHART_TEST = "tests/integration/chart/test_kube_prometheus_stack.py"
 COMPILED_TESTS = (*COMPILED_APPLICATION_TESTS, COMPILED_CHART_TEST)
@@ -200,6 +200,7 @@ RELEASE = (
     _e2e("recreation", "recreation", "etcd elasticsearch prometheus"),
     _e2e("lost-namespace", "recreation", "lost_namespace"),
     _e2e("two-losses", "recreation", "two_losses"),
+    _e2e("prune", "recreation", "prune"),
     _e2e("destinations", "recreation", "destinations"),
     Stage("bad-links", ".venv/bin/python -m pytest -s tests/integration/bad_links", ("tests/integration/bad_links",)),
     _e2e("copies", "recreation", "copies"),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import secrets
+import threading
 import time
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, suppress
@@ -87,14 +88,15 @@ def bucket_job(
     image: str,
     timeout: float,
     target: Destination | None = None,
+    defaults: JobDefaults | None = None,
 ) -> Iterator[BucketJob]:
     """Create a Job with access to the place and to the `target` of a copy, and delete it afterwards."""
     require_references(api, subject.namespace, place.destination)
     if target is not None:
         require_references(api, subject.namespace, target, "--to-")
-    defaults = job_defaults(api, subject.application, subject.namespace)
+    defaults = defaults or job_defaults(api, subject.application, subject.namespace)
     meta = subject.resource.metadata if subject.resource else ObjectMeta(name=subject.name)
-    pods = [_typed(pod, Pod) for pod in member_pods(api, subject.live)] if subject.live else []
+    pods = [typed(pod, Pod) for pod in member_pods(api, subject.live)] if subject.live else []
     assigned = uses_assigned_uids(meta, pods=pods, platform=defaults.assigned_uids)
     defaults = msgspec.structs.replace(defaults, image=image or defaults.image, assigned_uids=assigned)
     name = job_name(subject.name, f"{query.get('action', 'list')}-{secrets.token_hex(3)}")
@@ -177,6 +179,8 @@ class BucketJob:
         self.namespace, self._name, self._uid = (str(job["metadata"][f]) for f in ("namespace", "name", "uid"))
         self._started = time.monotonic()
         self._limit = min(timeout, START_SECONDS)
+        self.stopped = threading.Event()
+        """Ends the wait of a thread that no signal reaches."""
 
     def read[T](self, request: Callable[[], T]) -> T:
         """Make a request that is repeated during an outage of the API server. Raises ApiError."""
@@ -190,7 +194,7 @@ class BucketJob:
     def result[S: msgspec.Struct](self, action: str, type_: type[S]) -> S:
         """Wait until the program has exited, and return what it wrote. An injected sidecar can outlive it."""
         pod = self._await(lambda state: "terminated" in state)
-        result = read_result([_typed(pod, Pod)], BaseResult)
+        result = read_result([typed(pod, Pod)], BaseResult)
         if result.reason:
             raise BucketError(f"Cannot {action}: {result.reason}: {result.message}", reason=result.reason)
         path = POD.path(self.namespace, pod["metadata"]["name"])
@@ -212,13 +216,15 @@ class BucketJob:
         problem = ""
         while time.monotonic() < self._started + self._limit:
             time.sleep(POLL_SECONDS if time.monotonic() < self._started + 60 else 6 * POLL_SECONDS)
+            if self.stopped.is_set():
+                raise BucketError("Interrupted")
             current = self.read(partial(api.get, JOB, namespace, name))  # first, so that the pods are not older
             pods = self.read(partial(api.list_, POD, namespace, f"{JOB_NAME}={name}"))
             for pod in pods:
                 self._limit = self._timeout if "running" in self._state(pod) else self._limit
                 if reached(self._state(pod)):
                     return pod
-            problem = next(filter(None, (start_error(_typed(pod, Pod)) for pod in pods)), problem)
+            problem = next(filter(None, (start_error(typed(pod, Pod)) for pod in pods)), problem)
             if pull_error := _pull_error(pods):
                 remedy = "Give the operator's image with --image, and check the namespace's pull secrets."
                 raise BucketError(
@@ -227,7 +233,7 @@ class BucketJob:
             fields = f"involvedObject.uid={self._uid},reason=FailedCreate"
             for event in () if pods else self.read(partial(api.list_, CORE_EVENT, namespace, fields=fields)):
                 raise BucketError(f"The pod that reads the bucket was rejected: {event.get('message', '')}")
-            end = None if current is None else _typed(current, Job).end
+            end = None if current is None else typed(current, Job).end
             if current is None or (end is not None and end.reason != "DeadlineExceeded"):
                 raise BucketError(
                     f"Job {name} was deleted, or its pod evicted, before it had read the bucket. Try again."
@@ -248,5 +254,6 @@ def _pull_error(pods: list[Object]) -> str:
     return ""
 
 
-def _typed[T](found: Object, type_: type[T]) -> T:
+def typed[T](found: Object, type_: type[T]) -> T:
+    """Decode an object as its operator does."""
     return msgspec.json.decode(msgspec.json.encode(found), type=type_)

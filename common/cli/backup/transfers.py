@@ -39,7 +39,7 @@ _STYLES = {"OK": "green", "Failed": "red", "Skipped": "yellow"}
 
 @dataclass(frozen=True)
 class Transfer:
-    """What the three commands share."""
+    """What the subcommands share."""
 
     api: Api
     subject: Subject

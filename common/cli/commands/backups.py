@@ -18,7 +18,8 @@ from common.cli.backup.flags import (
     run_flags,
     target_flags,
 )
-from common.cli.session import Duration, Session, output_flag, with_session
+from common.cli.errors import CommandError
+from common.cli.session import Duration, Session, all_namespaces_flag, output_flag, with_session
 from common.cli.suggestions import CLUSTER_NAME
 
 if TYPE_CHECKING:
@@ -90,10 +91,45 @@ def download(session: Session, file: Path, snapshot: str, **options: Any) -> int
     return download_backup(_transfer(session, **options), snapshot, file)
 
 
+@click.command()
+@click.argument("name", type=CLUSTER_NAME)
+@click.option("--delete", is_flag=True, help="Delete what the preview shows, after asking.")
+@click.option("-y", "--yes", is_flag=True, help="With --delete, do not ask for confirmation.")
+@click.option(
+    "--abandon",
+    multiple=True,
+    callback=comma_separated,
+    metavar="BRANCH,...",
+    help="State that this cluster of the preview runs nowhere, and that nobody will recover it.",
+)
+@click.option(
+    "--min-age",
+    type=Duration(),
+    default="7d",
+    help="Keep all backups of a cluster that has stored one within this time. Default: 7d.",
+)
+@_transfer_flags
+def prune(session: Session, **options: Any) -> int:
+    """Preview or delete the backups of a cluster's predecessors, or those of a deleted cluster.
+
+    It works on one destination, and keeps whatever an existing cluster, its recovery or a restore needs. To know that,
+    it must list the clusters, snapshots, restores, rehearsals and Jobs of all namespaces.
+
+    \b
+      triad backups prune db
+      triad backups prune db --delete
+      triad backups prune etcd/old --destination s3://backups --secret s3-keys --abandon BRANCH --delete
+    """
+    from common.cli.backup.prune import PruneOptions, prune_backups
+
+    own = PruneOptions(**{flag: options.pop(flag) for flag in ("delete", "yes", "abandon", "min_age")})
+    return prune_backups(_transfer(session, **options), own)
+
+
 class _ListOrSubcommand(click.Command):
     """Arguments that are valid for the listing select it, so a cluster may have the name of a subcommand."""
 
-    commands = {"verify": verify, "copy": copy, "download": download}  # noqa: RUF012
+    commands = {"verify": verify, "copy": copy, "download": download, "prune": prune}  # noqa: RUF012
 
     def make_context(
         self, info_name: str | None, args: list[str], parent: click.Context | None = None, **extra: Any
@@ -118,27 +154,45 @@ class _ListOrSubcommand(click.Command):
 
 
 @click.command(cls=_ListOrSubcommand)
-@click.argument("name", type=CLUSTER_NAME)
+@click.argument("name", type=CLUSTER_NAME, required=False)
+@all_namespaces_flag
 @destination_flags()
 @bucket_flags
 @click.option("--timeout", type=Duration(), default=0, help="Time limit for reading the bucket. Default: 5m.")
 @output_flag
 @with_session
-def backups(session: Session, name: str, destination: DestinationFlags, files: tuple[str, ...], **options: Any) -> None:
-    """List the snapshots of a cluster, and the windows of its continuous backup.
+def backups(
+    session: Session, name: str | None, destination: DestinationFlags, files: tuple[str, ...], **options: Any
+) -> int:
+    """List the snapshots of a cluster and the windows of its continuous backup, or with -A those of all clusters.
 
     A short-lived Job in the namespace reads the bucket, so you need no access to it. The cluster need not exist. The
-    subcommands verify, copy and download have their own help.
+    subcommands verify, copy, download and prune have their own help.
 
     \b
       triad backups db
+      triad backups -A
       triad backups etcd/db --destination s3://backups --secret s3-keys
       triad backups verify db
     """
     from common.cli.backup.catalog import list_snapshots
+    from common.cli.backup.overview import list_all_backups
     from common.cli.backup.subject import find_subject
 
-    list_snapshots(session.api, find_subject(session.api, session.namespace, name, files), destination, **options)
+    if session.flags.get("all_namespaces"):
+        if name or files or destination != DestinationFlags():
+            raise click.UsageError("-A only lists all clusters, so it takes no name, subcommand, destination or -f.")
+        return list_all_backups(session.api, **options)
+    if name is None:
+        raise click.UsageError("Give the name of a cluster, or -A for all.")
+    try:
+        subject = find_subject(session.api, session.namespace, name, files)
+    except CommandError as error:
+        if name not in _ListOrSubcommand.commands:
+            raise
+        raise CommandError(f"{error} For the subcommand, name a cluster: triad backups {name} NAME") from None
+    list_snapshots(session.api, subject, destination, **options)
+    return 0
 
 
 @click.command()

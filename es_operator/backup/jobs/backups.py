@@ -1,4 +1,4 @@
-"""`python -m es_operator backups`: verifies, copies and downloads whole repositories, without a cluster.
+"""`python -m es_operator backups`: verifies, copies, downloads and prunes whole repositories, without a cluster.
 
 A repository changes by writing a new `index-N` before it deletes any file. So the files that were read while N stayed
 the same include all that this generation refers to. Source: Elasticsearch, repositories/blobstore/package-info.java.
@@ -13,6 +13,7 @@ from common.sdk import Failure
 from common.sdk.jobs import COMPLETE, BackupFormat, Check, Copier, ListRequest, StoredSnapshot, run_backups_program
 from common.sdk.storage import CHECKSUM_MISMATCH, Ignoring, Storage, TarEntry, tar_stream
 from es_operator.backup.jobs.listing import read_snapshots
+from es_operator.backup.jobs.pruning import PRUNING
 from es_operator.repositories.jobs.blobs import part_name
 from es_operator.repositories.jobs.copying import RepositoryCopy
 from es_operator.repositories.jobs.files import REPOSITORY_CHANGED, RepositoryFiles, index_folder
@@ -70,6 +71,5 @@ def _entries(files: RepositoryFiles) -> Iterator[TarEntry]:
     files.require_unchanged()
 
 
-main = partial(
-    run_backups_program, "es-operator", BackupFormat(read_snapshots, verify, _copy_until_unchanged, contents)
-)
+FORMAT = BackupFormat(read_snapshots, verify, _copy_until_unchanged, contents, pruning=PRUNING)
+main = partial(run_backups_program, "es-operator", FORMAT)

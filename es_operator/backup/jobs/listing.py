@@ -93,9 +93,14 @@ def read_snapshots(bucket: Storage, request: ListRequest) -> list[StoredSnapshot
 
 def stored_snapshots(bucket: Storage, prefix: str) -> list[StoredSnapshot]:
     """Return the snapshots at a prefix and in the folders of single clusters below it, newest first."""
-    folders = (folder.removesuffix("/") for folder in bucket.folders(_below(prefix)))
-    paths = [prefix, *filter(is_own_folder, folders)]
+    paths = repository_paths(bucket, prefix)
     return newest_first(snapshot for path in paths for snapshot in _snapshots_at(bucket, path))
+
+
+def repository_paths(bucket: Storage, prefix: str) -> list[str]:
+    """Return the paths at which the clusters of a prefix can have a repository."""
+    folders = (folder.removesuffix("/") for folder in bucket.folders(_below(prefix)))
+    return [prefix, *filter(is_own_folder, folders)]
 
 
 def _snapshots_at(bucket: Storage, path: str) -> Iterator[StoredSnapshot]:
@@ -106,7 +111,7 @@ def _snapshots_at(bucket: Storage, path: str) -> Iterator[StoredSnapshot]:
     with_data = {uuid for name, uuids in data.contents() if is_user_index(name) for uuid in uuids}
     blob = _below(path) + SNAPSHOT_BLOB_PREFIX
     written = {o.key: o.modified for o in bucket.list_(blob)}  # old versions record no time in index-N
-    owner = _owner(bucket, path)
+    owner = repository_owner(bucket, path)
     records = read_records(bucket, path)
     complete = {record.snapshot for record in records if record.complete}
     data.snapshots = [replace(one, state=_SUCCESS) if one.name in complete else one for one in data.snapshots]
@@ -211,8 +216,8 @@ def _repository_data(bucket: Storage, path: str) -> _RepositoryData:
     return retry_failures(read, REPLACED_SECONDS, {OBJECT_MISSING})
 
 
-def _owner(bucket: Storage, path: str) -> Owner:
-    """There is no marker if only the nodes can write to the bucket."""
+def repository_owner(bucket: Storage, path: str) -> Owner:
+    """Return the cluster that writes to a path. There is no marker if only the nodes can write to the bucket."""
     key = _below(path) + OWNER_MARKER
     if bucket.size(key):
         return recorded_owner(bucket, key)

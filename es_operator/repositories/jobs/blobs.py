@@ -41,6 +41,11 @@ def group_parts(named: Iterable[tuple[str, StoredObject]]) -> Files:
     return files
 
 
+def is_blob(name: str) -> bool:
+    """Whether a name in the root, or in the folder of an index, is that of a repository's file."""
+    return _BLOB.fullmatch(name) is not None
+
+
 def part_name(name: str, part: StoredObject) -> str:
     """Return the relative name of one part of a file."""
     return shard_of(name) + _base(part.key)

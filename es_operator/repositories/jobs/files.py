@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from itertools import chain, groupby
 from typing import NamedTuple
 
@@ -23,7 +23,7 @@ READ_ONLY_MARKER = ".read-only"
 MAX_REPORTED_FILES = 100
 MAX_INDICES = 8
 """How many are read at once."""
-_SHARD_PATHS = "snapshot_shard_paths/"
+SHARD_PATHS = "snapshot_shard_paths/"
 """OpenSearch lists the hashed paths of each index in a file of this folder. Source: SnapshotShardPaths."""
 
 
@@ -55,6 +55,12 @@ def generations(storage: Storage, path: str) -> dict[int, StoredObject]:
     start = f"{path}/index-".lstrip("/")
     numbered = ((stored.key.removeprefix(start), stored) for stored in storage.scan(start, recursive=False))
     return {int(number): stored for number, stored in numbered if number.isdecimal()}
+
+
+def listed_shard_paths(storage: Storage, keys: Iterable[str]) -> set[tuple[str, str]]:
+    """Return each path in OpenSearch's lists of hashed paths, with the number of its shard."""
+    text = "".join(storage.read(key).decode(errors="replace") for key in keys)
+    return set(re.findall(r'"([^"]*/indices/[^"/]+/(\d+)/)"', text))
 
 
 class RepositoryFiles:
@@ -165,7 +171,7 @@ class RepositoryFiles:
 
     def _find_path_lists(self) -> dict[str, list[str]]:
         lists: dict[str, list[str]] = {entry.id: [] for entry in self.index.by_id.values() if entry.shard_path_type}
-        for stored in self.storage.scan(self.root + _SHARD_PATHS) if lists else ():
+        for stored in self.storage.scan(self.root + SHARD_PATHS) if lists else ():
             index = stored.key.rpartition("/")[2].removeprefix("snapshot_path_").partition(".")[0]
             if index in lists:
                 lists[index].append(stored.key)
@@ -177,7 +183,6 @@ class RepositoryFiles:
 
     def _hashed(self, index: str) -> Iterator[tuple[str, StoredObject]]:
         """A path starts at the root of a bucket, but at the repository on a file system."""
-        text = "".join(self.storage.read(key).decode(errors="replace") for key in self._path_lists.get(index, ()))
-        for path, shard in set(re.findall(r'"([^"]*/indices/[^"/]+/(\d+)/)"', text)):
+        for path, shard in listed_shard_paths(self.storage, self._path_lists.get(index, ())):
             start = path if f"/{self.root}" in f"/{path.rpartition('/indices/')[0]}/" else self.root + path
             yield from ((f"{shard}/{one.key.removeprefix(start)}", one) for one in self.storage.scan(start))

@@ -1,4 +1,4 @@
-"""`python -m etcd_operator backups`: verifies, copies and downloads snapshots and continuous backups."""
+"""`python -m etcd_operator backups`: verifies, copies, downloads and prunes snapshots and continuous backups."""
 
 from __future__ import annotations
 
@@ -25,6 +25,7 @@ from common.sdk.jobs import (
 )
 from common.sdk.storage import Storage, translate_volume_errors
 from etcd_operator.backup.jobs.listing import read_snapshots
+from etcd_operator.backup.jobs.pruning import PRUNING
 from etcd_operator.backup.jobs.snapshot_file import VerifiedStream
 from etcd_operator.restore.jobs.replay.choose import ContinuousBackup
 from etcd_operator.restore.jobs.replay.database import replay_stream
@@ -123,4 +124,5 @@ def _chunks(file: BinaryIO) -> Iterator[bytes]:
         yield from iter(partial(file.read, _CHUNK_BYTES), b"")
 
 
-main = partial(run_backups_program, "etcd-operator", BackupFormat(read_snapshots, verify, copy, contents, collect))
+FORMAT = BackupFormat(read_snapshots, verify, copy, contents, collect, PRUNING)
+main = partial(run_backups_program, "etcd-operator", FORMAT)

@@ -1,4 +1,4 @@
-"""`python -m prom_operator backups`: verifies, copies and downloads snapshots of both formats."""
+"""`python -m prom_operator backups`: verifies, copies, downloads and prunes snapshots of both formats."""
 
 from __future__ import annotations
 
@@ -27,6 +27,7 @@ from prom_operator.backup.jobs.blocks.copy import BlockCopy
 from prom_operator.backup.jobs.blocks.index import is_incremental
 from prom_operator.backup.jobs.blocks.verify import as_archive, check_incremental
 from prom_operator.backup.jobs.listing import all_snapshots, read_snapshots
+from prom_operator.backup.jobs.pruning import PRUNING
 
 
 def verify(storage: Storage, request: ListRequest, snapshots: Sequence[StoredSnapshot], whole: bool) -> Iterator[Check]:
@@ -69,5 +70,5 @@ def collect(storage: Storage, prefix: str) -> str:
     return next(filter(None, warnings), "")
 
 
-FORMAT = BackupFormat(read_snapshots, verify, copy, contents, collect=collect)
+FORMAT = BackupFormat(read_snapshots, verify, copy, contents, collect, PRUNING)
 main = partial(run_backups_program, "prom-operator", FORMAT)

@@ -13,6 +13,7 @@ from common.resources.crd import build_crds
 from common.resources.register import register
 from common.workload.job_defaults import publish
 from deploy.install.waiting import State, eventually
+from tests.support.cli import Triad
 
 V1 = "data.triad.dev/v1"
 HOURLY = {"name": "hourly", "schedule": "@hourly", "destination": {"bucket": "hot"}}
@@ -65,6 +66,24 @@ def test_the_job_in_an_empty_namespace_has_the_settings_of_the_operator(
     assert job["metadata"]["labels"] == {"app.kubernetes.io/managed-by": "triad-cli"}
     assert (process.returncode, cluster.list_("batch/v1", "Job", namespace)) == (130, [])
     assert "needs a Job in namespace" in triad_as("view")(*arguments, code=1).stderr
+
+
+def test_a_namespace_admin_cannot_prune_or_list_all_namespaces(cluster, namespace, triad, etcd):
+    etcd(snapshots=[HOURLY])
+    assert "Nothing can be pruned" in triad("backups", "prune", "db", "--delete", "--yes", code=1).stderr
+    assert "at the cluster scope" in triad("backups", "-A", code=1).stderr
+    assert "triad backups prune NAME" in triad("backups", "prune", code=1).stderr
+    assert cluster.list_("batch/v1", "Job", namespace) == []
+
+
+def test_an_administrator_gets_as_far_as_the_survey(cluster, kubeconfig, namespace, etcd):
+    etcd(snapshots=[HOURLY])
+    with Triad(kubeconfig).start("-n", namespace, "backups", "prune", "db") as process:
+        job = first(cluster, namespace, "batch/v1", "Job")
+        first(cluster, namespace, "v1", "Pod")
+        process.send_signal(signal.SIGINT)
+    assert "--action=survey" in job["spec"]["template"]["spec"]["containers"][0]["args"]
+    assert (process.returncode, cluster.list_("batch/v1", "Job", namespace)) == (130, [])
 
 
 def test_a_dry_run_prints_the_resource_for_the_chosen_schedule(cluster, namespace, triad, etcd):

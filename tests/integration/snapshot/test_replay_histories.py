@@ -21,10 +21,12 @@ from typing import Any
 import pytest
 
 from common.features.backups.workloads.arguments import format_args
+from common.storage.transfer.storage import BucketConfig
 from tests.integration.snapshot.conftest import ROOT
 from tests.support.etcd.history import Client, Key, RandomHistory, restore_snapshot, running
 from tests.support.s3_fixtures import Store
 from tests.support.servers import Etcd
+from tests.support.storages import job_options, s3_destination
 from tests.support.streamer import PREFIX, QUICK, Streamer
 from tests.support.versions import etcd_release
 
@@ -111,10 +113,10 @@ class Scenario:
 class Restores:
     """Runs what the selection Job and a member's init containers run."""
 
-    def __init__(self, folder: Path, s3: Store, keys: Path | None = None) -> None:
+    def __init__(self, folder: Path, s3: Store | BucketConfig, keys: Path | None = None) -> None:
         self.volume = folder / "volume"
         self._message = folder / "message"
-        self.place = {"bucket": s3.bucket, "s3-endpoint": s3.url, "credentials": s3.keys, "path-style": True}
+        self.place = job_options(s3 if isinstance(s3, BucketConfig) else s3_destination(s3))
         self.place["encryption-keys"] = keys
 
     def run(self, step: str, options: dict[str, Any], *, bucket: bool = True) -> dict[str, Any]:

@@ -123,3 +123,101 @@
     before: 'if not current:'
     after: 'if False:'
   caught_by: tests/unit/common/storage/streams/test_encryption.py::test_a_secret_without_the_current_key_does_not_turn_encryption_off
+
+- name: Pruning deletes the backups of a cluster that exists
+  edits:
+  - file: common/features/backups/pruning/rules.py
+    before: for uid in sorted(cluster) if uid in usage.living)
+    after: for uid in ())
+  caught_by: tests/unit/common/features/backups/pruning/test_rules.py::test_a_cluster_of_any_namespace_and_application_keeps_its_backups
+
+- name: Pruning does not wait for the living cluster's first backup
+  edits:
+  - file: common/features/backups/pruning/rules.py
+    before: ' or _unprotected(history, usage, request)'
+    after: ''
+  caught_by: tests/unit/common/features/backups/pruning/test_rules.py::test_nothing_is_deleted_until_the_living_cluster_has_a_backup_here
+
+- name: Pruning deletes the backups of a cluster that has just written
+  edits:
+  - file: common/features/backups/pruning/rules.py
+    before: '> request.quiet_since:'
+    after: '< 0:'
+  caught_by: tests/unit/common/features/backups/pruning/test_rules.py::test_a_recent_write_keeps_all_backups_even_of_an_abandoned_cluster
+
+- name: Pruning deletes the backups of a cluster in another Kubernetes cluster
+  edits:
+  - file: common/features/backups/pruning/rules.py
+    before: 'if not history.ran_only_here(cluster):'
+    after: 'if False:'
+  caught_by: tests/unit/common/features/backups/pruning/test_rules.py::test_a_cluster_that_may_run_elsewhere_stays_until_it_is_abandoned
+
+- name: Pruning deletes the history of a cluster that is about to be recovered
+  edits:
+  - file: common/features/backups/pruning/rules.py
+    before: 'if cluster in history.tips or not forks:'
+    after: 'if False:'
+  caught_by: tests/unit/common/features/backups/pruning/test_rules.py::test_a_deleted_cluster_can_be_recovered_until_it_is_abandoned
+
+- name: Pruning deletes data that the successor never got
+  edits:
+  - file: common/features/backups/pruning/rules.py
+    before: not any(_includes(fork, latest) for fork in forks)
+    after: 'False'
+  caught_by: tests/unit/common/features/backups/pruning/test_rules.py::test_data_that_the_successor_did_not_get_stays
+
+- name: Pruning deletes a partial snapshot with the last copy of an index
+  edits:
+  - file: common/features/backups/pruning/recoveries.py
+    before: and _may_be_last_copy(backup, complete)
+    after: and False
+  caught_by: tests/unit/common/features/backups/pruning/test_rules.py::test_a_partial_snapshot_stays_while_it_may_have_the_last_copy_of_an_index
+
+- name: Pruning changes which branch a recovery takes
+  edits:
+  - file: common/features/backups/pruning/rules.py
+    before: if all(recovery.survives(
+    after: if True or all(recovery.survives(
+  caught_by: tests/unit/common/features/backups/pruning/test_rules.py::test_a_backup_stays_if_the_choice_of_a_branch_leads_through_it
+
+- name: Pruning deletes the snapshots of a timeline that stays
+  edits:
+  - file: common/features/backups/pruning/rules.py
+    before: reasons = _with_whole_timelines(reasons)
+    after: pass
+  caught_by: tests/unit/common/features/backups/pruning/test_rules.py::test_a_timeline_and_its_snapshots_stay_or_go_together
+
+- name: Pruning deletes although the destination has changed since the preview
+  edits:
+  - file: common/features/backups/programs/pruning.py
+    before: 'owners_digest(self._items, items) != expected or '
+    after: ''
+  caught_by: tests/unit/common/features/backups/programs/test_pruning.py::test_nothing_is_deleted_after_a_change_since_the_survey
+
+- name: Pruning deletes although the successor's backup is gone
+  edits:
+  - file: common/features/backups/programs/pruning.py
+    before: ' or not complete.issuperset(needed)'
+    after: ''
+  caught_by: tests/unit/common/features/backups/programs/test_pruning.py::test_nothing_is_deleted_after_a_change_since_the_survey
+
+- name: Pruning hides the lineage records of an emptied folder
+  edits:
+  - file: common/features/backups/programs/pruning.py
+    before: self._preserve_lineage(items)
+    after: pass
+  caught_by: tests/unit/es_operator/backup/jobs/test_pruning.py::test_the_records_of_a_deleted_repository_still_link_its_ancestors
+
+- name: Pruning goes on although a kind could not be listed
+  edits:
+  - file: common/cli/backup/usage.py
+    before: 'if cached.forbidden:'
+    after: 'if False:'
+  caught_by: tests/unit/common/cli/backup/test_usage.py::test_a_kind_that_may_not_be_listed_stops_everything
+
+- name: Pruning deletes a repository with snapshots that triad did not take
+  edits:
+  - file: es_operator/backup/jobs/pruning.py
+    before: if foreign else ""
+    after: if False else ""
+  caught_by: tests/unit/es_operator/backup/jobs/test_pruning.py::test_the_records_of_a_deleted_repository_still_link_its_ancestors

@@ -148,6 +148,13 @@ class Listing(Struct, frozen=True, rename="camel", kw_only=True):
     """The data in the destination that a recovery, or the latest snapshot if that was selected, does not have."""
 
 
+class Listings(Struct, frozen=True, kw_only=True):
+    """The result of a Job that lists several prefixes. Each is in one of the two mappings."""
+
+    listings: dict[str, Listing] = {}
+    errors: dict[str, str] = {}
+
+
 def newest_first(snapshots: Iterable[StoredSnapshot]) -> list[StoredSnapshot]:
     """Sort snapshots by the time when they were taken."""
     return sorted(snapshots, key=lambda s: (s.taken, s.revision or 0, bool(s.timeline), s.name), reverse=True)

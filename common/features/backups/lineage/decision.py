@@ -100,7 +100,7 @@ def decide(intent: Intent, destinations: Mapping[str, Inventory | None], now: st
         return Decision(action=Action.WAIT, unreadable=unreadable)
     read = {name: inventory for name, inventory in destinations.items() if inventory is not None}
     lineage = Lineage(*read.values())
-    tips = _tips(lineage, lineage.backups)
+    tips = branch_tips(lineage)
     intent = _with_plain_choice(lineage, intent, tips)
     selected = _select(lineage, intent, tips, read)
     if selected is None:
@@ -185,6 +185,11 @@ def _without_backups(lineage: Lineage, intent: Intent) -> Decision:
     if promotion is None or promotion.ancestry.time in ignored:
         return Decision(action=Action.START_EMPTY)
     return Decision(action=Action.WAIT, promotion=promotion)
+
+
+def branch_tips(lineage: Lineage) -> list[Cluster]:
+    """Return the clusters whose backups no descendant has replaced."""
+    return _tips(lineage, lineage.backups)
 
 
 def _tips(lineage: Lineage, backups: Sequence[StoredSnapshot]) -> list[Cluster]:

@@ -1,4 +1,4 @@
-"""The `backups` command, which scheduled copies and `triad backups verify`, `copy` and `download` run in a Job."""
+"""The `backups` command, which scheduled copies and the subcommands of `triad backups` run in a Job."""
 
 from __future__ import annotations
 
@@ -37,6 +37,7 @@ from common.features.backups.programs.entrypoint import (
     run_restore_job,
 )
 from common.features.backups.programs.list_program import ListRequest
+from common.features.backups.programs.pruning import PRUNE_ACTIONS, PruneFormat, add_prune_options, prune_action
 from common.features.backups.programs.verification import check_manifests, check_snapshots, checked_contents
 from common.storage.backends import open_storage
 from common.storage.failure import PERMANENT_REASONS, STORAGE_FULL, Failure
@@ -75,13 +76,15 @@ class BackupFormat(NamedTuple):
     """
     collect: Callable[[Storage, str], str] = lambda storage, prefix: ""
     """Deletes the shared objects that no snapshot of a copy needs after its retention, and returns a warning."""
+    pruning: PruneFormat = PruneFormat()
 
 
 def _parser(operator: str) -> argparse.ArgumentParser:
-    """Return the parser for the options that common/cli/backup/transfers.py and copies/objects.py pass."""
-    command = argparse.ArgumentParser(prog=f"{operator} {PROGRAM}", description="Verify, copy or download backups.")
+    """Return the parser for the options that common/cli/backup and copies/objects.py pass."""
+    description = "Verify, copy, download or prune backups."
+    command = argparse.ArgumentParser(prog=f"{operator} {PROGRAM}", description=description)
     add = command.add_argument
-    add("--action", required=True, choices=("verify", "copy", "download"), help="what to do")
+    add("--action", required=True, choices=("verify", "copy", "download", *PRUNE_ACTIONS), help="what to do")
     add_bucket_options(command)
     add("--prefix", default="", help="key prefix of the cluster")
     add("--select", default="", metavar="SNAPSHOT", help="verify or download only this snapshot, or the latest")
@@ -102,6 +105,7 @@ def _parser(operator: str) -> argparse.ArgumentParser:
     )
     add("--token-sha256", default="", metavar="DIGEST", help="digest of the token that a download's client must send")
     add("--port", type=int, default=DOWNLOAD_PORT, help="loopback port of a download (default: %(default)s)")
+    add_prune_options(command)
     add_termination_log_option(command)
     return command
 
@@ -114,6 +118,8 @@ def run_backups_program(operator: str, backups: BackupFormat, arguments: Sequenc
         request = request_from(ListRequest, options)
         storage = open_apart(request.place)
         snapshots = backups.list_(storage, request)
+        if options.action in PRUNE_ACTIONS:
+            return _write_log(prune_action(backups.pruning, storage, snapshots, options))
         if options.action == "copy" and options.scheduled:
             return _scheduled_copy(backups, _copier(storage, request, options), snapshots, options)
         if options.action == "verify":
@@ -127,11 +133,15 @@ def run_backups_program(operator: str, backups: BackupFormat, arguments: Sequenc
         if not report.checks:
             requested = f"snapshot {request.select}" if request.select not in ("", LATEST) else "snapshots"
             raise Failure(SNAPSHOT_MISSING, f"Found no {requested} in {storage.name}/{request.prefix}")
-        sys.stdout.buffer.write(to_log(report))
-        sys.stdout.flush()
-        return BaseResult()
+        return _write_log(report)
 
     return run_restore_job(work, PERMANENT_REASONS, options.termination_log)
+
+
+def _write_log(report: msgspec.Struct) -> BaseResult:
+    sys.stdout.buffer.write(to_log(report))
+    sys.stdout.flush()
+    return BaseResult()
 
 
 def open_apart(config: BucketConfig) -> Storage:

@@ -175,7 +175,7 @@ class Catalog:
 
     def _delete(self, key: str, now: float) -> None:
         held_since = hold_time(self._bucket, key)
-        if _is_held(held_since, now):
+        if is_held(held_since, now):
             return
         if (lock := self._bucket.delete_unless_locked(key, now)) is not None:
             self.locked[key] = lock
@@ -237,7 +237,7 @@ def expire_incomplete(
         if not ours(key) or key + MANIFEST_SUFFIX in objects or stored.modified >= now - longest:
             continue
         with best_effort(key):
-            is_needed = bucket.size(key + MANIFEST_SUFFIX) is not None or _is_held(hold_time(bucket, key), now)
+            is_needed = bucket.size(key + MANIFEST_SUFFIX) is not None or is_held(hold_time(bucket, key), now)
             if not is_needed and bucket.delete_unless_locked(key, now) is None:
                 log.info("Deleted a snapshot without a manifest", extra={"key": key})
                 deleted += 1
@@ -389,15 +389,15 @@ def hold_snapshot(bucket: Storage, key: str, body: bytes = b"{}") -> bool:
     All members are stopped by the time they download it, so losing it then would be unrecoverable. The restore still
     proceeds if the bucket is read-only or full.
     """
-    is_held = True
+    is_stored = True
     try:
         bucket.write(key + HOLD_SUFFIX, body)
     except Failure as refused:
-        is_held = False
+        is_stored = False
         log.warning("Cannot protect the snapshot from retention", extra={"key": key, "error": refused.message})
     if bucket.size(key) is None:
         raise Failure(OBJECT_MISSING, f"{bucket.name}/{key} was deleted while it was being selected")
-    return is_held
+    return is_stored
 
 
 def hold_time(bucket: Storage, key: str) -> float | None:
@@ -406,5 +406,6 @@ def hold_time(bucket: Storage, key: str) -> float | None:
     return next((stored.modified for stored in bucket.list_(hold_key) if stored.key == hold_key), None)
 
 
-def _is_held(since: float | None, now: float) -> bool:
+def is_held(since: float | None, now: float) -> bool:
+    """Whether a hold of this time is still in force."""
     return since is not None and now - since < HOLD_SECONDS

@@ -8,6 +8,7 @@ from __future__ import annotations
 import argparse
 import sys
 from collections.abc import Callable, Iterator, Sequence
+from functools import partial
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -19,6 +20,7 @@ from common.features.backups.formats.listing import (
     LATEST,
     PROGRAM,
     Listing,
+    Listings,
     StoredSnapshot,
     describe_manifest,
     to_log,
@@ -28,7 +30,7 @@ from common.features.backups.formats.result import BaseResult
 from common.features.backups.lineage.decision import decide_latest
 from common.features.backups.lineage.model import Inventory
 from common.features.backups.lineage.preview import with_left_out, with_recovery, without_part_names
-from common.features.backups.lineage.store import OWNER_MARKER, backup_folders, hand_over_prefix, read_inventory
+from common.features.backups.lineage.store import OWNER_MARKER, hand_over_prefix, read_inventory
 from common.features.backups.lineage.summary import pack
 from common.features.backups.programs.catalog import BucketIndex
 from common.features.backups.programs.entrypoint import (
@@ -40,7 +42,7 @@ from common.features.backups.programs.entrypoint import (
 )
 from common.features.backups.recovery.search import NewestBackup
 from common.storage.backends import open_storage
-from common.storage.failure import OBJECT_ARCHIVED, PERMANENT_REASONS, Failure
+from common.storage.failure import OBJECT_ARCHIVED, PERMANENT_REASONS, Failure, Unavailable
 from common.storage.transfer.retry import INTERACTIVE_SECONDS
 from common.storage.transfer.storage import BucketConfig, Storage
 from common.text import epoch, timestamp
@@ -71,8 +73,8 @@ def run_list_program(
     """
     options = parser.parse_args(arguments)
 
-    def list_(bucket: Storage, selected: str) -> Listing:
-        query = argparse.Namespace(**vars(options) | {"select": selected})
+    def list_(bucket: Storage, selected: str, prefix: str = options.prefix) -> Listing:
+        query = argparse.Namespace(**vars(options) | {"select": selected, "prefix": prefix})
         listing = Listing(snapshots=tuple(read(bucket, request_from(ListRequest, query))))
         return listing if extend is None else extend(bucket, query, listing)
 
@@ -94,11 +96,28 @@ def run_list_program(
         bucket = open_storage(bucket_config_from(options), INTERACTIVE_SECONDS)
         if options.newest:
             return _report_newest(bucket, options, inventory(bucket, list_(bucket, options.select)))
-        sys.stdout.buffer.write(to_log(without_part_names(report(bucket))))
+        if options.each_prefix:
+            sys.stdout.buffer.write(to_log(_list_each(options.each_prefix, partial(list_, bucket, ""))))
+        else:
+            sys.stdout.buffer.write(to_log(without_part_names(report(bucket))))
         sys.stdout.flush()
         return BaseResult()
 
     return run_restore_job(work, PERMANENT_REASONS | {NO_COMPLETE_SNAPSHOT}, options.termination_log)
+
+
+def _list_each(prefixes: Sequence[str], list_: Callable[[str], Listing]) -> Listings:
+    """A policy may deny one prefix and allow the next. A server that does not answer fails all of them."""
+    listings = {}
+    errors = {}
+    for prefix in prefixes:
+        try:
+            listings[prefix] = without_part_names(list_(prefix))
+        except Unavailable:
+            raise
+        except Failure as failed:
+            errors[prefix] = f"{failed.reason}: {failed.message}"
+    return Listings(listings=listings, errors=errors)
 
 
 def _inventory(bucket: Storage, prefix: str, listing: Listing) -> Inventory:
@@ -109,7 +128,8 @@ def _report_newest(bucket: Storage, options: argparse.Namespace, inventory: Inve
     newest = search_result(inventory, options.prefix, options.owner_uid, options.running_since)
     if options.take_over:
         namespace, _, name = options.take_over.partition("/")
-        for folder in backup_folders(options.prefix, inventory.backups):
+        below = (folder.removesuffix("/") for folder in bucket.folders(f"{options.prefix}/"))
+        for folder in (options.prefix, *below):  # a shard's folder keeps its owner after its last backup is deleted
             if bucket.size(f"{folder}/{OWNER_MARKER}") is not None:
                 hand_over_prefix(bucket, folder, Owner(uid=options.owner_uid, namespace=namespace, name=name))
     return newest
@@ -152,6 +172,7 @@ def list_parser(operator: str) -> argparse.ArgumentParser:
     command = argparse.ArgumentParser(prog=f"{operator} {PROGRAM}", description="List the stored snapshots.")
     add_bucket_options(command)
     command.add_argument("--prefix", default="", help="key prefix of the cluster")
+    command.add_argument("--each-prefix", action="append", metavar="PREFIX", help="list several clusters instead")
     command.add_argument("--select", default="", metavar="SNAPSHOT", help="report only this snapshot, or the latest")
     command.add_argument("--owner-uid", default="", help="UID of the cluster, if it exists")
     command.add_argument("--probe", action="store_true", help="only check that the prefix can be listed")

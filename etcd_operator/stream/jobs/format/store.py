@@ -176,6 +176,15 @@ class StreamStore:
         names = ((o.key, _BASE_NAME.fullmatch(_name(o.key))) for o in self.bucket.scan(self._folder(timeline, "bases")))
         return [BaseRecord(key, int(name[1]), f"{self.prefix}/{name[2]}") for key, name in names if name]
 
+    def base_objects(self, timeline: str) -> Iterator[StoredObject]:
+        """Lazily list the records of a timeline's bases."""
+        return (o for o in self.bucket.scan(self._folder(timeline, "bases")) if _BASE_NAME.fullmatch(_name(o.key)))
+
+    def segment_objects(self, timeline: str) -> Iterator[StoredObject]:
+        """Lazily list all of a timeline's segments, including those that a merged one has replaced."""
+        for merged in (True, False):
+            yield from filter(_parse_segment, self.bucket.scan(self._segment_folder(timeline, merged)))
+
     def bases(self, timeline: str) -> list[Base]:
         """Return the existing snapshots from which a timeline can be replayed, by revision. No other may be used."""
         keys = [record.key for record in self.base_records(timeline)]

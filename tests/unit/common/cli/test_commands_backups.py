@@ -20,11 +20,21 @@ from common.cli.errors import CommandError
         ("-n verify verify verify", "verify", "verify"),
         ("copy --to s3://other db", "copy", "db"),
         ("download db file --from latest", "download", "db"),
+        ("prune", "backups", "prune"),
+        ("prune -n team --schedule daily -o json", "backups", "prune"),
+        ("prune prune", "prune", "prune"),
+        ("prune db --delete --min-age 30d", "prune", "db"),
     ],
 )
 def test_a_cluster_may_have_the_name_of_a_subcommand(arguments, command, name):
     context = backups.make_context("backups", arguments.split())
     assert (context.command.name, context.params["name"]) == (command, name)
+
+
+@pytest.mark.parametrize("arguments", ["", "-A db", "prune -A", "prune db -A", "-A --schedule daily", "prune --delete"])
+def test_either_one_cluster_or_the_listing_of_all_is_required(arguments):
+    with pytest.raises(click.UsageError), backups.make_context("backups", arguments.split()) as context:
+        context.command.invoke(context)
 
 
 def test_a_subcommand_has_its_own_help(capsys):

@@ -26,6 +26,7 @@ from tests.bench import (
     continuous,
     copies,
     plan,
+    report,
     resize,
     snapshots,
     standby,
@@ -77,7 +78,7 @@ def main() -> int:
         help=("number of etcd clusters to create at once; Elasticsearch gets half as many"),
     )
     parser.add_argument(
-        "--listed", type=int, default=1000, help="number of clusters that `triad status` lists and `triad plan` reads"
+        "--listed", type=int, default=1000, help="number of clusters for `triad status`, `report` and `plan`"
     )
     parser.add_argument("--prometheuses", type=int, default=100)
     parser.add_argument("--monitors", type=int, default=500)
@@ -138,6 +139,7 @@ async def _measure_all(options: argparse.Namespace) -> dict[str, Any]:
     runs = {name: partial(_measure, name, *run) for name, run in _runs(options).items()}
     runs["status"] = partial(command.measure, options.listed)
     runs["plan"] = partial(asyncio.to_thread, plan.measure, options.listed)
+    runs["report"] = partial(report.measure, options.listed)
     runs["why"] = why.measure
     runs["unrelated"] = partial(unrelated.measure, options.unrelated, LOGS)
     runs["etcd-continuous"] = partial(asyncio.to_thread, continuous.measure)

@@ -75,16 +75,17 @@ async def _populate(client: Client, namespace: str, clusters: int) -> None:
         await client.apply(stateful_set, "bench")
         return int(stateful_set["spec"]["replicas"])
 
-    expected = sum(await _limited(map(create, range(clusters))))
+    expected = sum(await limited(map(create, range(clusters))))
     deadline = time.monotonic() + PODS_TIMEOUT_SECONDS
     while len(pods := (await client.list_(POD, namespace, Object))[0]) < expected:
         if time.monotonic() > deadline:
             raise RuntimeError(f"only {len(pods)} of {expected} pods exist after {PODS_TIMEOUT_SECONDS} s")
         await asyncio.sleep(5)
-    await _limited(client.merge_patch(POD, namespace, pod.metadata.name, READY_POD, "status") for pod in pods)
+    await limited(client.merge_patch(POD, namespace, pod.metadata.name, READY_POD, "status") for pod in pods)
 
 
-async def _limited(calls: Iterable[Awaitable[Any]]) -> list[Any]:
+async def limited(calls: Iterable[Awaitable[Any]]) -> list[Any]:
+    """Await the calls, a few at a time."""
     slots = asyncio.Semaphore(CONCURRENT_WRITES)
 
     async def run(call: Awaitable[Any]) -> Any:

@@ -58,6 +58,7 @@ def command_permissions(applications: Sequence[Application]) -> dict[str, list[P
     return {
         "status": inspect,
         "why": inspect,
+        "report": read,
         "plan": [*edit, *connect, *permissions("create", *clusters)],
         "rehearse": [*read, *permissions("create", *clusters), *permissions("create get", *rehearsals)],
         "backup": [*read, *permissions("create get", *(a.snapshot for a in applications if a.has_backups))],

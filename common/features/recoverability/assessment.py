@@ -100,7 +100,7 @@ def _newest_size(sources: Sources) -> int:
 
 def _second_copy(evidence: Evidence, shards: Sequence[Sources]) -> SecondCopy | None:
     """A schedule with another destination is as good as a scheduled copy. Another prefix of one bucket is not."""
-    schedules = sorted(shards[0].schedules, key=lambda schedule: schedule.newest_time)
+    schedules = sorted(shards[0].stores, key=lambda schedule: schedule.newest_time)
     if not schedules:
         return None
     first = f"{schedules[-1].destination}/"
@@ -111,7 +111,7 @@ def _second_copy(evidence: Evidence, shards: Sequence[Sources]) -> SecondCopy | 
 
 
 def _encryption(shards: Sequence[Sources]) -> str | None:
-    used = {schedule.encryption for sources in shards for schedule in sources.schedules}
+    used = {schedule.encryption for sources in shards for schedule in sources.stores}
     return next((kind for kind in _ENCRYPTION_WEAKEST_FIRST if kind in used), "") or None
 
 

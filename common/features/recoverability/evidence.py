@@ -140,7 +140,7 @@ def read_evidence(
     knows_schedules = own.backup_schedules is not None
     if snapshot_resources is not None:
         parts = [_since(_read(resource.status, BackupStatus), created) for resource in snapshot_resources]
-        shards = max(1, count) if isinstance(count := status.get("shards"), int) else 1
+        shards = _shard_count(status, parts)
         scheduled = (part for part, resource in zip(parts, snapshot_resources, strict=True) if resource.is_scheduled)
         knows_schedules = all(part.backup_schedules is not None for part in scheduled)
     return Evidence(
@@ -165,6 +165,12 @@ def _read[T: Struct](status: Mapping[str, object], type_: type[T]) -> T:
         return msgspec.convert(status, type_)
     except msgspec.ValidationError:
         return type_()
+
+
+def _shard_count(status: JsonMapping, parts: Iterable[BackupStatus]) -> int:
+    reported = status.get("shards")
+    scheduled = (schedule.shard + 1 for part in parts for schedule in part.backup_schedules or ())
+    return max(1, reported if isinstance(reported, int) else 1, *scheduled)
 
 
 def _since(status: BackupStatus, created: str) -> BackupStatus:

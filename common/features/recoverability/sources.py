@@ -15,6 +15,8 @@ class Sources(Struct, frozen=True, kw_only=True):
     schedules: tuple[ScheduleStatus, ...]
     on_demand: tuple[Snapshot, ...]
     streams: tuple[Stream, ...]
+    stores: tuple[ScheduleStatus, ...]
+    """The schedules, and those that have only streamed so far."""
     listed: tuple[Snapshot, ...]
     """The on-demand snapshots, and the newest ones of the schedules."""
     omitted: str
@@ -41,6 +43,7 @@ def usable_sources(evidence: Evidence, shard: int) -> Sources:
         schedules, whole = stored, on_demand
         omitted = _omitted(stored) if stored or on_demand else ""
     names = {schedule.name for schedule in schedules}
+    streaming = {stream.schedule for stream in streams}
     scheduled = (
         taken
         for taken in evidence.snapshots
@@ -51,6 +54,7 @@ def usable_sources(evidence: Evidence, shard: int) -> Sources:
         schedules=tuple(schedules),
         on_demand=tuple(whole),
         streams=streams,
+        stores=tuple(schedule for schedule in own if schedule in schedules or schedule.name in streaming),
         listed=tuple(dict.fromkeys((*whole, *scheduled))),
         omitted=omitted,
     )

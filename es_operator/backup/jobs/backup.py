@@ -301,7 +301,8 @@ def _failure_of(done: SnapshotInfo) -> Failure | None:
 
 def snapshot_entry(one: SnapshotInfo) -> SnapshotEntry:
     """Summarize a snapshot for the termination message."""
-    partial = (one.metadata or {}).get("indices", "*") != "*"
+    metadata = one.metadata or {}
+    partial = "unsaved" in metadata and metadata.get("indices") != "*"  # long patterns are not recorded
     return SnapshotEntry(one.snapshot, timestamp(one.taken), len(one.indices), one.size, one.version, partial)
 
 

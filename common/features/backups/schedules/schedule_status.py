@@ -42,9 +42,8 @@ def schedule_status[T: SnapshotEntry](
     elif previous is not None and previous.newest_time:
         # An edit changes nothing that is stored, so the entry follows it only with the next snapshot.
         status = replace(previous, suspended=schedule.suspend)
-    if status.destination != schedule.destination.url():
-        return status
-    return replace(status, risk=_risk(snapshots, schedule))
+    earlier_risk = status.risk if status.destination != schedule.destination.url() else ""
+    return replace(status, risk=earlier_risk or _risk(snapshots, schedule))
 
 
 def _encryption(destination: Destination) -> str:

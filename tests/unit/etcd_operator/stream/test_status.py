@@ -14,6 +14,7 @@ from etcd_operator.analyze import analyze
 from etcd_operator.api.v1_stream import ContinuousBackupStatus
 from etcd_operator.stream.observation import STREAM_CONDITION, ObservedStreams
 from etcd_operator.stream.report import StreamGap, StreamReport
+from etcd_operator.stream.status import report_streams
 from tests.support.etcd.imports import importing
 from tests.support.etcd.observations import cluster
 from tests.support.etcd.streams import START, report, schedule, streamer, streaming
@@ -85,6 +86,21 @@ def test_a_busy_or_stalled_stream_changes_the_status_a_few_times_a_minute(report
         writes += (result.status, result.conditions) != (last.status, last.conditions)
         last = result
     assert 4 <= writes <= most
+
+
+def test_an_idle_window_is_brought_up_to_date_when_the_stream_falls_behind_or_stops():
+    first = plan(report())
+    behind = plan(report(at=START + 900, lag_seconds=12.0), first, START + 912)
+    previous = msgspec.convert(first.status["continuousBackup"], tuple[ContinuousBackupStatus, ...])
+    streams = ObservedStreams(streamers=(streamer(report=report(at=START + 900)),), previous=previous)
+    stopping = report_streams(replace(streaming(), streams=streams, now=START + 901), idle=True)
+    assert entry(behind)["lastTime"] == entry(stopping)["lastTime"] == timestamp(START + 900)
+
+
+def test_the_windows_before_a_gap_are_listed():
+    (ended,) = report(at=START - 1800).windows
+    shown = entry(plan(report(windows=(ended, *report(timeline="t2").windows))))
+    assert shown["earlierWindows"] == [{"start": ended.first_time, "end": ended.last_time}]
 
 
 def test_the_last_write_before_a_pause_reaches_the_status():

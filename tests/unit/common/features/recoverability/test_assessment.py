@@ -47,6 +47,11 @@ def test_an_idle_stream_counts_only_while_an_operator_confirms_its_lag():
     assert (stale.seconds, stale.may_be_less) == (3 * 3600, True)
 
 
+def test_a_stream_protects_before_the_first_run_of_its_schedule():
+    found = assessed(evidence(schedule(None, encryption="Client"), continuousBackup=[stream()]))
+    assert (found.protection, found.oldest_time, found.encryption) == ("Continuous", ago("2d"), "Client")
+
+
 def test_a_failing_stream_counts_up_to_its_last_revision():
     failing = condition("ContinuousBackupHealthy=False AccessDenied The bucket refuses the key")
     found = assessed(evidence(schedule("9h"), continuousBackup=[stream("3h", lagSeconds=0)], conditions=[failing]))
@@ -109,7 +114,7 @@ def test_protection(found, protection):
 def test_the_worst_shard_counts():
     schedules = [schedule("1h", "9d", name="shard-0"), schedule("7h", "4d", name="shard-1", shard=1)]
     drills = [drill("1h", durationSeconds=70), drill("3d", shard=1)]
-    found = assessed(sharded(2, {"backupSchedules": schedules, "shardDrills": drills}))
+    found = assessed(sharded(None, {"backupSchedules": schedules, "shardDrills": drills}))
     assert (found.loss.seconds, found.oldest_time, found.size_bytes) == (7 * 3600, ago("4d"), 240 << 20)
     assert (found.proof.time, found.proof.duration_seconds) == (ago("3d"), 70)
 

@@ -21,6 +21,7 @@ from es_operator.backup.jobs.backup import (
     SnapshotRequest,
     parser,
     request_from_options,
+    snapshot_entry,
     snapshots_to_delete,
     take_snapshot,
 )
@@ -277,3 +278,16 @@ def test_parser_accepts_the_job_arguments() -> None:
     assert (found.indices, found.count, found.label) == (("logs-*", "-logs-old"), 3, "hourly")
     settings = repository_settings(found.place, found.base_path, found.client)
     assert settings == {"bucket": "b", "path_style_access": "true"}
+
+
+@pytest.mark.parametrize(
+    ("metadata", "partial"),
+    [
+        (None, False),
+        ({"indices": "*", "unsaved": ""}, False),
+        ({"indices": "*,-logs-*", "unsaved": ""}, True),
+        ({"unsaved": ""}, True),
+    ],
+)
+def test_a_snapshot_is_listed_as_partial_if_it_was_limited_to_some_indices(metadata, partial):
+    assert snapshot_entry(SnapshotInfo(snapshot="one", metadata=metadata)).partial is partial

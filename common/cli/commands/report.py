@@ -21,7 +21,7 @@ def report(session: Session, name: str, output: str | None) -> int:
     """Show for each cluster what a loss would cost, how far back it can be restored, and when that was last proven.
 
     The worst cluster comes first. The report reads only statuses, and creates nothing. The exit code is 3 if a recovery
-    objective is missed or cannot be confirmed, and 1 if you may not list a kind of cluster.
+    objective is missed or cannot be confirmed, and 1 if you may not list the clusters of an application.
 
     \b
       triad report -A
@@ -34,7 +34,8 @@ def report(session: Session, name: str, output: str | None) -> int:
     from common.cli.report.text import report_lines
     from common.cli.report.wording import omissions
 
-    found = collect(Survey(session.api, session.scope, name))
+    survey = Survey(session.api, session.scope, name)
+    found = collect(survey)
     if output == "html":
         from common.cli.report.page import render_page
 
@@ -49,4 +50,6 @@ def report(session: Session, name: str, output: str | None) -> int:
         terminal.warn(text)
     if not found.meets_objectives:
         return GATE_MATCHED
-    return FAILED if found.unlisted_kinds else 0
+    # Only an application's first kind has objectives. The view role does not include all of the others.
+    hides_objectives = any(application.clusters[0].key in survey.unlisted for application in survey.applications)
+    return FAILED if hides_objectives else 0

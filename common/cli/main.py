@@ -22,6 +22,7 @@ from common.version import VERSION
 COMMANDS = {
     "status": ("status", "Show all clusters, or one in detail."),
     "why": ("status", "Explain what blocks a cluster, and what to do."),
+    "report": ("report", "Show what a loss would cost, and whether restores are proven."),
     "plan": ("plan", "Preview what applying manifests would change, restart and delete."),
     "rehearse": ("rehearse", "Try an edit on a disposable copy of a cluster and its data."),
     "backup": ("backups", "Take a snapshot and wait for it."),

@@ -194,6 +194,8 @@ RELEASE = (
     _e2e("alerts", "alerts", "delivery"),
     _e2e("sdk-example", "examples", "postgres postgres_recovery"),
     _e2e("sdk-installed", "examples", "installed postgres_rehearsal"),
+    _e2e("cli-report", "cli", "report"),
+    Stage("report-page", ".venv/bin/python -m pytest tests/browser", ("tests/browser",)),
     _e2e("cli-installed", "cli", "installed"),
     _e2e("cli-plan", "cli", "plan_etcd plan_elasticsearch plan_prometheus plan_secrets"),
     _e2e("cli-commands", "cli", "backups connect copies doctor etcd_defaults ready status"),

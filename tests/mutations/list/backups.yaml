@@ -221,3 +221,52 @@
     before: if foreign else ""
     after: if False else ""
   caught_by: tests/unit/es_operator/backup/jobs/test_pruning.py::test_the_records_of_a_deleted_repository_still_link_its_ancestors
+
+- name: Backups that would be lost with the cluster limit its reported loss
+  edits:
+  - file: common/features/recoverability/sources.py
+    before: 'if schedule.newest_time and not schedule.risk]'
+    after: 'if schedule.newest_time]'
+  caught_by: tests/unit/common/features/recoverability/test_assessment.py::test_backups_that_would_be_lost_with_the_cluster_do_not_count
+
+- name: A snapshot of some indices counts as one of all
+  edits:
+  - file: common/features/recoverability/sources.py
+    before: 'if not (schedule.omits or schedule.lacks)]'
+    after: 'if True]'
+  caught_by: tests/unit/common/features/recoverability/test_assessment.py::test_a_newer_snapshot_of_a_part_does_not_replace_a_whole_one
+
+- name: The lag in an outdated status confirms a recovery objective
+  edits:
+  - file: common/features/recoverability/loss.py
+    before: 'keeps_up = is_current and health'
+    after: 'keeps_up = health'
+  caught_by: tests/unit/common/features/recoverability/test_objectives.py::test_a_lag_that_nobody_keeps_up_to_date_is_neither_met_nor_missed
+
+- name: The best shard decides the reported loss
+  edits:
+  - file: common/features/recoverability/loss.py
+    before: 'worst = min(losses'
+    after: 'worst = max(losses'
+  caught_by: tests/unit/common/features/recoverability/test_assessment.py::test_the_worst_shard_counts
+
+- name: An incomplete drill meets a recovery objective
+  edits:
+  - file: common/features/recoverability/objectives.py
+    before: 'unchecked or loss.omitted:'
+    after: 'loss.omitted:'
+  caught_by: tests/unit/common/features/recoverability/test_objectives.py::test_loss_restore_time_and_proof_age
+
+- name: An objective is met while the operator is down
+  edits:
+  - file: common/cli/report/entries.py
+    before: '[_unconfirmed(verdict) for'
+    after: '[verdict for'
+  caught_by: tests/unit/common/cli/report/test_collect.py::test_nothing_is_met_while_the_operator_is_down
+
+- name: The report's page takes a message for markup
+  edits:
+  - file: common/cli/report/page.py
+    before: 'autoescape=True'
+    after: 'autoescape=False'
+  caught_by: tests/unit/common/cli/report/test_page.py::test_messages_are_text

@@ -107,7 +107,7 @@ class Catalog:
             if manifest.key in self._index.objects and not self._index.is_complete(manifest, key):
                 yield manifest
 
-    def newest(self, owner: Owner, schedule: str, limit: int) -> list[Manifest]:
+    def newest(self, owner: Owner, schedule: str, limit: int | None) -> list[Manifest]:
         """Return the newest complete snapshots of one schedule."""
         return list(islice(filter(self.taken_by(owner, schedule), self.readable()), limit))
 
@@ -217,8 +217,10 @@ def prune_and_list(
     if before is not None:
         deleted = before.deleted
         warning = before.shrinkage or warning or before.describe_kept()
+    # Without retention, the number of manifests to read would grow forever.
+    limit = MAX_LISTED_SNAPSHOTS if count is None and max_age is None else None
     try:
-        return deleted, catalog().newest(owner, schedule, MAX_LISTED_SNAPSHOTS), warning
+        return deleted, catalog().newest(owner, schedule, limit), warning
     except Exception as error:
         return deleted, [], warning or as_warning(error)
 

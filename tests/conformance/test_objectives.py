@@ -13,6 +13,7 @@ from common.control.metrics import CLUSTER_METRICS
 from common.keys.user_keys import RECOVERY_OBJECTIVES
 from common.sdk import Rehearsals
 from common.testing.conformance.actions import SCHEDULE_SECONDS
+from tests.conformance.classes.team import open_team
 from tests.conformance.es.adapter import ElasticsearchAdapter
 from tests.conformance.etcd.adapter import Etcd
 from tests.conformance.prom.adapter import Prometheus
@@ -89,3 +90,15 @@ def test_a_rehearsal_proves_the_restore_of_an_application_without_drills(scenari
     assert condition(scenario)["reason"] == "NotVerified"
     scenario.request("rehearse")
     assert scenario.wait(SCHEDULE_SECONDS, lambda: condition(scenario)["status"] == "True"), condition(scenario)
+
+
+@pytest.mark.parametrize("application", ["etcd", "prometheus"])
+def test_a_class_states_objectives_through_its_defaults(application):
+    defaults = {"recoveryObjectives": {"maxProofAge": "1s"}}
+    if application == "prometheus":
+        defaults = {"metadata": {"annotations": {RECOVERY_OBJECTIVES: "maxProofAge: 1s"}}}
+    with open_team(application) as team:
+        team.apply_class(defaults=defaults)
+        team.start()
+        (verdict,) = reported(team.scenario).objectives
+        assert (verdict.result, condition(team.scenario)["message"]) == ("Missed", str(verdict))

@@ -5,9 +5,10 @@ from uuid import UUID
 import msgspec
 from msgspec.structs import replace
 
+from common.control.key import Key
 from common.features.classes.rollout import Rollout, RolloutStatus
 from common.features.classes.waves.census import Census
-from common.features.classes.waves.decision import decide, is_admitted
+from common.features.classes.waves.decision import admitted_uids, decide
 from common.features.classes.waves.report import rolled_out
 from common.features.classes.waves.summary import ClusterSummary, Health
 
@@ -45,7 +46,7 @@ class Fleet:
         uid = str(UUID(int=len(self._names)))
         self._names[uid] = name
         self.clusters[name] = ClusterSummary(
-            name=name,
+            key=Key("EtcdCluster", *name.split("/")),
             uid=uid,
             created=self.now,
             labels={"stage": name.partition("/")[0]},
@@ -58,7 +59,7 @@ class Fleet:
 
     def summaries(self):
         for cluster in self.clusters.values():
-            before, after = ({**REVISIONS[one], **cluster.own_spec} for one in (cluster.revision, self.revision))
+            before, after = ({**REVISIONS[one], **cluster.own_values} for one in (cluster.revision, self.revision))
             yield replace(cluster, changes=frozenset(f for f in {*before, *after} if before.get(f) != after.get(f)))
 
     def decide(self):
@@ -71,7 +72,7 @@ class Fleet:
 
     def admitted(self):
         behind = (one for one in self.clusters.values() if one.revision != self.revision)
-        return [one.name for one in behind if is_admitted(self.status, self.revision, one.uid)]
+        return [one.name for one in behind if one.uid in admitted_uids(self.status)]
 
     def reconcile(self, seconds=0):
         """Return the clusters that take the revision."""

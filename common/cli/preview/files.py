@@ -18,6 +18,7 @@ from common.cli.features.forecast import Edit
 from common.cli.features.values import value
 from common.cli.preview.annotations import annotation_findings
 from common.cli.preview.assumptions import Assumptions
+from common.cli.preview.class_edits import assume_rollouts
 from common.cli.preview.coverage import Ledger
 from common.cli.preview.dry_run import Outcome, dry_run
 from common.cli.preview.effective_spec import effective_spec
@@ -178,14 +179,15 @@ async def _offline(application: Application, documents: Sequence[Document], name
     before, _ = build_world(application.operator(), documents, namespace)
     for key, world in product(sources, (before, after)):
         await application.operator().classes.assume_record(key, world)
+    rollouts = await assume_rollouts(application.operator(), sources, after, from_files=True)
     operator = await prepared_operator(application, after, sources)
     previews = []
     before.namespaces = after.namespaces = frozenset(key.namespace for key in sources)
     new = {key for key in sources if not after.owned(key, STATEFUL_SET)}
     for key in new:
         before.custom[key.kind].discard(key.namespace, key.name)
-    for key, document in sources.items():
-        preview = replace(_new(document, namespace), effective_spec=effective_spec(submitted(after, key)))
+    for key in (*(key for key in sources if key not in rollouts), *rollouts):
+        preview = replace(_new(sources[key], namespace), effective_spec=effective_spec(submitted(after, key)))
         edit = Edit(operator, key, before, after)
         try:
             forecast = await predict(application, edit, None)
@@ -200,7 +202,7 @@ async def _offline(application: Application, documents: Sequence[Document], name
                 unchecked=forecast.unchecked,
             )
             preview = replace(preview, action="update" if forecast.messages else "unchanged")
-        previews.append(replace(preview, forecast=forecast))
+        previews.append(replace(preview, forecast=forecast.with_notes_of(rollouts.get(key, Forecast()))))
     return previews
 
 

@@ -15,6 +15,7 @@ from common.cli.features.application import Application
 from common.cli.features.forecast import Edit
 from common.cli.features.values import mappings
 from common.cli.preview.assumptions import Assumptions
+from common.cli.preview.class_edits import assume_rollouts, namespaces_of_clusters
 from common.cli.preview.diff import changes
 from common.cli.preview.dry_run import Outcome
 from common.cli.preview.effective_spec import EffectiveSpec, effective_spec
@@ -27,12 +28,12 @@ from common.cli.session import Session
 from common.cli.tunnel import Tunnels
 from common.control import verdict
 from common.control.key import Key
-from common.control.operator import World, resource_keys
+from common.control.operator import Operator, World, resource_keys
 from common.control.plan import Condition, Refused, SpecFinding
 from common.control.reconcile.planner import compute_plan
 from common.engine.forecast.result import Forecast
 from common.kube.client import Client
-from common.kube.errors import ApiError, Unauthorized
+from common.kube.errors import ApiError, Forbidden, Unauthorized
 from common.kube.lookup import LookupForbidden
 from common.kube.resource import CONFIG_MAP, POD, SECRET, Resource
 from common.limits.errors import ResponseTooLarge
@@ -64,8 +65,20 @@ class _Planner:
             for application in applications():
                 if changed := [_key(o) for o in outcomes if o.changed and is_watched(application.operator(), o)]:
                     namespaces = {key.namespace or session.namespace for key in changed}
+                    namespaces |= await self._namespaces_of_classes(application.operator(), changed, client)
                     await self._plan_application(application, client, overlay, changed, namespaces)
         return list(self._previews.values())
+
+    async def _namespaces_of_classes(self, operator: Operator, changed: Sequence[Key], client: Client) -> set[str]:
+        namespaces = set()
+        kinds = {kind.key: kind for kind in operator.kinds if kind.is_class}
+        for key in (key for key in changed if key.kind in kinds):
+            try:
+                namespaces |= await namespaces_of_clusters(kinds[key.kind], key.name, client)
+            except Forbidden:
+                problem = "You may not list its clusters in all namespaces, so the effects on them are not known."
+                self._add(key, Forecast(unknown=(problem,)))
+        return namespaces
 
     async def _plan_application(
         self, application: Application, client: Client, overlay: Overlay, changed: Sequence[Key], namespaces: set[str]
@@ -79,17 +92,21 @@ class _Planner:
         clusters = set(resource_keys(worlds.before, kinds)) if inputs else set()
         for key in edited:
             await application.operator().classes.assume_record(key, worlds.after)
-        operator = await prepared_operator(application, worlds.after, {*edited, *clusters})
+        rollouts = await assume_rollouts(application.operator(), edited, worlds.after)
+        operator = await prepared_operator(application, worlds.after, {*edited, *clusters, *rollouts})
         affected = clusters & {key for change in worlds.changes for key in operator.affected(*change, worlds.after)}
         partial = any(store.unknown for resource, store in worlds.before.stores.items() if resource.namespaced)
         if partial and (others := {key.namespace for key in affected} - namespaces):
             await self._plan_application(application, client, overlay, changed, namespaces | others)
             return
-        for key in sorted(affected.difference(edited)):
+        for key in sorted(affected.union(rollouts).difference(edited)):
             if key not in self._previews or self._previews[key].action == "unchanged":
                 preview = _preview(submitted(worlds.after, key).kind.resource, key, "affected")
                 self._previews[key] = replace(preview, document=self._previews.get(key, preview).document)
                 edited.append(key)
+        for key, notes in rollouts.items():
+            self._previews[key] = self._previews.pop(key)  # in the order of the waves
+            self._add(key, notes)
         await load_related(application, worlds, edited, client)
         for key in edited:
             await self._plan(application, Edit(operator, key, worlds.before, worlds.after), worlds, client)
@@ -134,11 +151,7 @@ class _Planner:
     def _add(self, key: Key, more: Forecast) -> None:
         """Add messages and unknown effects to the forecast of an object."""
         preview = self._previews[key]
-        forecast = preview.forecast
-        messages = (*forecast.messages, *more.messages)
-        unknown = (*forecast.unknown, *more.unknown)
-        forecast = replace(forecast, messages=tuple(dict.fromkeys(messages)), unknown=tuple(dict.fromkeys(unknown)))
-        self._previews[key] = replace(preview, forecast=forecast)
+        self._previews[key] = replace(preview, forecast=preview.forecast.with_notes_of(more))
 
 
 async def _current_findings(application: Application, key: Key, world: World) -> list[SpecFinding]:

@@ -20,6 +20,7 @@ from common.cli.status.causes import Cause, Events, event_time, is_member
 from common.cli.status.crashes import find_crashes
 from common.cli.status.overview import Data, Reader
 from common.cli.status.rehearsals import copy_data
+from common.cli.status.rollouts import explain_rollout
 from common.cli.status.state import (
     BROKEN_STATES,
     EDIT_PENDING,
@@ -81,7 +82,11 @@ def _require_cluster_kind(prefix: str) -> None:
 
 def explain(api: Api, resource: Cluster) -> Data:
     """Return what `triad why` shows, as plain data."""
-    if resource.kind in (*resource.application.auxiliary, resource.application.cluster_class):
+    if resource.kind == resource.application.cluster_class:
+        rollout = explain_rollout(api, resource)
+        verdict = _verdict(resource, rollout.state, Events(()))
+        return verdict | {"causes": _grouped(rollout.causes), "forbidden": rollout.forbidden}
+    if resource.kind in resource.application.auxiliary:
         return _verdict(resource, auxiliary_state(resource), Events(()))
     reader = Reader(api, resource.namespace)
     is_run = _is_run(resource)

@@ -132,7 +132,8 @@ def _state(data: Data) -> Styled:
 
 
 def _title(data: Data) -> Line:
-    return [Styled(data["reference"], "bold"), f" in namespace {data['namespace']}: ", _state(data)]
+    place = f" in namespace {data['namespace']}" if data["namespace"] else ""
+    return [Styled(data["reference"], "bold"), f"{place}: ", _state(data)]
 
 
 def _rehearsal_lines(data: Data) -> Iterator[Line]:

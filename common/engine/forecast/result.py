@@ -70,3 +70,9 @@ class Forecast(msgspec.Struct, frozen=True, rename="camel"):
     """The operations that would have to wait for another one."""
     resizes: tuple[Resize, ...] = ()
     unchecked: tuple[UncheckedSelection, ...] = ()
+
+    def with_notes_of(self, other: Forecast) -> Forecast:
+        """Add the messages and the unknown effects of another forecast."""
+        messages = tuple(dict.fromkeys((*self.messages, *other.messages)))
+        unknown = tuple(dict.fromkeys((*self.unknown, *other.unknown)))
+        return msgspec.structs.replace(self, messages=messages, unknown=unknown)

@@ -9,15 +9,16 @@ from msgspec.structs import replace
 
 from common.control.plan import Reason, Refused
 from common.control.spec import accepted_spec
-from common.features.classes.admission import admits
+from common.features.classes.admission import admits, for_new_clusters
 from common.features.classes.api import ClassSpec, class_revision
 from common.features.classes.resolve import resolve
+from common.features.classes.selector import selects_by_label
 from common.json_types import JsonMapping
 from common.kube.resource import NAMESPACE_NAME_LABEL
 from common.resources.class_meta import Origin
 from common.resources.class_record import MAX_ENCODED_BYTES, ClassRecord, encode_record
 from common.resources.kind import CustomResource, Kind
-from common.workload.label_selector import selector_terms, selects
+from common.workload.label_selector import selects
 from common.workload.manifests import to_unstructured
 from common.workload.pod_template import as_mapping
 
@@ -80,7 +81,7 @@ def is_default(cluster_class: CustomResource[ClassSpec]) -> bool:
 
 def needs_labels(cluster_class: CustomResource[ClassSpec]) -> bool:
     """Whether the name of a namespace is not enough to tell if a class selects it."""
-    return any(term.get("key") != NAMESPACE_NAME_LABEL for term in selector_terms(_selector(cluster_class)))
+    return selects_by_label(_selector(cluster_class))
 
 
 def _selector(cluster_class: CustomResource[ClassSpec]) -> JsonMapping:
@@ -134,13 +135,19 @@ def _follow(observed: ClassObservation, cluster_class: CustomResource[ClassSpec]
     name = cluster_class.metadata.name
     record = cluster.class_record
     if record is None or record.name != name:
-        return Choice(name=name, record=_with_version_of_data(observed, _next_record(cluster_class, cluster)))
+        first = _next_record(for_new_clusters(cluster_class), cluster)
+        return Choice(name=name, record=_with_version_of_data(observed, first))
     revision = class_revision(cluster_class.spec)
     is_due = record.revision != revision and _can_change(cluster, record)
-    if is_due and (not observed.has_data or admits(cluster_class, cluster)):
+    if is_due and (admits(cluster_class, cluster) or _can_start_with(observed, cluster_class)):
         return Choice(name=name, record=_next_record(cluster_class, cluster))
     limited = replace(record, limits=cluster_class.spec.limits_for(cluster.kind))
     return Choice(name=name, record=limited, pending_revision="" if record.revision == revision else revision)
+
+
+def _can_start_with(observed: ClassObservation, cluster_class: CustomResource[ClassSpec]) -> bool:
+    """A cluster that has never run needs no turn for a revision that new clusters get."""
+    return not observed.has_data and for_new_clusters(cluster_class) is cluster_class
 
 
 def _can_change(cluster: CustomResource, record: ClassRecord) -> bool:

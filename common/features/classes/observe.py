@@ -3,19 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from contextlib import suppress
 
 from common.control.key import Key
 from common.control.objects import inventory
 from common.control.operator import World
 from common.control.spec import accepted_spec
 from common.features.classes.choice import ClassObservation, is_default, needs_labels
+from common.features.classes.namespaces import namespace_labels
 from common.json_types import JsonDict, JsonMapping
 from common.keys import core_keys, user_keys
 from common.kube.errors import Forbidden
-from common.kube.lookup import LookupForbidden
-from common.kube.objects import Object
-from common.kube.resource import CRD, NAMESPACE, POD, PVC, STATEFUL_SET
+from common.kube.resource import CRD, POD, PVC, STATEFUL_SET
 from common.resources.class_merge import value_at_path
 from common.resources.class_meta import recorded_origin
 from common.resources.crd import object_schema
@@ -36,7 +34,7 @@ async def observe_class(class_kind: Kind, key: Key, cluster: CustomResource, wor
     has_data = has_earlier_data(key, cluster, world)
     name = cluster.class_name or next((one.name for one in (earlier, origin) if one is not None), None)
     relevant = (one for one in store if (one.metadata.name == name if name else is_default(one) and not has_data))
-    labels = await _namespace_labels(key.namespace, world) if any(map(needs_labels, relevant)) else None
+    labels = await namespace_labels(key.namespace, world) if any(map(needs_labels, relevant)) else None
     return ClassObservation(
         cluster=cluster,
         class_kind=class_kind,
@@ -62,16 +60,6 @@ def has_earlier_data(key: Key, cluster: CustomResource, world: World) -> bool:
 def has_objects(key: Key, world: World) -> bool:
     """Whether a cluster has a workload or volumes."""
     return any(world.owned(key, kind) for kind in (STATEFUL_SET, PVC, POD))
-
-
-async def _namespace_labels(name: str, world: World) -> dict[str, str] | None:
-    found: Object | None = None
-    if NAMESPACE in world.stores:
-        found = world.store(NAMESPACE).get("", name)
-    if found is None and world.lookup is not None:
-        with suppress(LookupForbidden):
-            found = await world.lookup.get(NAMESPACE, None, name, Object)
-    return world.file_namespace_labels.get(name) if found is None else found.metadata.labels
 
 
 async def crd_defaults(kind: Kind, world: World) -> JsonDict:

@@ -4,18 +4,17 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-import msgspec
-
 from common.control.key import Key
 from common.control.metrics import CLUSTER_METRICS
 from common.control.operator import Reconciler, World
 from common.control.plan import Plan
+from common.features.classes.admission import stable_spec
 from common.features.classes.api import ClassSpec
-from common.features.classes.rollout import ClassStatus
+from common.features.classes.rollout import ClassStatus, stored_rollout
 from common.features.classes.waves import report
 from common.features.classes.waves.census import Census
 from common.features.classes.waves.decision import decide, is_halted
-from common.features.classes.waves.observe import observe_census, stored_rollout
+from common.features.classes.waves.observe import observe_census
 from common.resources.kind import CustomResource, Kind
 
 CLUSTER_METRICS.add_gauges(
@@ -49,12 +48,10 @@ def _analyze(observed: Observation) -> Plan[ClassStatus]:
     before = stored_rollout(observed.resource)
     decision = decide(observed.census, before, observed.now)
     rollout = decision.status
-    stable_spec = observed.resource.status.get("stableSpec", "")
-    if rollout.stable_revision == rollout.revision:
-        spec = observed.resource.spec
-        stable_spec = msgspec.json.encode({"defaults": spec.defaults, "backups": spec.backups}, order="sorted").decode()
     return Plan(
-        status=ClassStatus(revision=rollout.revision, rollout=rollout, stable_spec=stable_spec),
+        status=ClassStatus(
+            revision=rollout.revision, rollout=rollout, stable_spec=stable_spec(observed.resource, rollout)
+        ),
         conditions=(report.rolled_out(observed.census, rollout),),
         events=tuple(report.events(before, rollout)),
         metrics={

@@ -5,7 +5,7 @@ from __future__ import annotations
 from enum import StrEnum
 from typing import Annotated
 
-from msgspec import Meta, Struct
+from msgspec import Meta, Struct, convert
 
 from common.features.classes.selector import LabelSelector
 from common.resources.fields import (
@@ -19,9 +19,11 @@ from common.resources.fields import (
     keyed,
     matching,
 )
+from common.resources.kind import CustomResource
 
 ROLLED_OUT = "RolledOut"
 HALTED = "RolloutHalted"
+SOME_BEHIND = "SomeClustersBehind"
 LAST_WAVE = "remaining"
 """The wave of the clusters that no other one selects."""
 MAX_WAVES = 16
@@ -161,3 +163,8 @@ class ClassStatus(Struct, rename="camel", frozen=True, kw_only=True):
     stable_spec: Annotated[str, doc("The defaults and backups of rollout.stableRevision, as JSON.")] = ""
     conditions: Conditions = []
     observed_generation: ObservedGeneration = 0
+
+
+def stored_rollout(cluster_class: CustomResource) -> RolloutStatus:
+    """Return the progress in the status of a class."""
+    return convert(cluster_class.status.get("rollout", {}), RolloutStatus)

@@ -91,7 +91,7 @@ class Census:
     def is_skipped(self, uid: str) -> bool:
         """Whether the class exempts a cluster. One that is gone can only be named by its UID."""
         cluster = self._clusters.get(uid)
-        names = () if cluster is None else (cluster.name, cluster.name.partition("/")[0])
+        names = () if cluster is None else (cluster.name, cluster.key.namespace)
         return not self._skipped.isdisjoint((uid, *names))
 
     def count(self, wave: str, *groups: Group) -> int:
@@ -107,7 +107,7 @@ class Census:
     def wave_of(self, cluster: ClusterSummary) -> str:
         """Return the first wave that selects a cluster."""
         for name, selector, namespace_selector in self._selectors:
-            if selects(selector, cluster.labels) and selects(namespace_selector, cluster.namespace_labels):
+            if selects(selector, cluster.labels) and selects(namespace_selector, cluster.namespace_labels or {}):
                 return name
         return LAST_WAVE
 

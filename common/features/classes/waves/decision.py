@@ -68,12 +68,11 @@ def is_halted(tracked: Iterable[Tracked]) -> bool:
     return any(entry.state in HALTING_STATES for entry in tracked)
 
 
-def is_admitted(status: RolloutStatus, revision: str, uid: str) -> bool:
-    """Whether a cluster may take a revision that changes its spec."""
-    entry = next((one for one in status.clusters if one.uid == uid and one.revision == revision), None)
-    if entry is None or status.revision != revision:
-        return False
-    return entry.state in HALTING_STATES or not is_halted(status.clusters)
+def admitted_uids(status: RolloutStatus) -> set[str]:
+    """Return the clusters that may take the revision of a rollout. A halt withdraws what has not been used."""
+    has_halted = is_halted(status.clusters)
+    current = (entry for entry in status.clusters if entry.revision == status.revision)
+    return {entry.uid for entry in current if entry.state in HALTING_STATES or not has_halted}
 
 
 def _follow(census: Census, entries: Iterable[Tracked], context: Context) -> tuple[list[Tracked], tuple[str, ...]]:

@@ -7,11 +7,12 @@ from collections.abc import Sequence
 from common.control.errors.failures import RECONCILE_FAILED
 from common.control.reporting.readiness import READY, STALLED
 from common.control.spec.accepted_spec import is_paused
-from common.control.verdict import HIBERNATED, MAINTENANCE_PENDING, STANDBY, UPGRADE_REHEARSED
+from common.control.verdict import CLASS_APPLIED, HIBERNATED, MAINTENANCE_PENDING, STANDBY, UPGRADE_REHEARSED
 from common.features.backups.schedules.observation import SNAPSHOTS_CONDITION
 from common.features.classes.waves.summary import Health
 from common.json_types import JsonDict
 from common.kube.objects import StatefulSet
+from common.resources.class_record import ClassRecord
 from common.resources.kind import CustomResource, Readiness
 from common.text import epoch
 
@@ -44,6 +45,14 @@ def read_health(cluster: CustomResource, stateful_sets: Sequence[StatefulSet]) -
     if found := _find(cluster, MAINTENANCE_PENDING, "True"):
         return Health.AWAITS_WINDOW, found["reason"]
     return (Health.SETTLED, "") if _matches_spec(cluster, stateful_sets) else (Health.BUSY, "UpdatingPods")
+
+
+def read_obstacle(cluster: CustomResource, record: ClassRecord) -> str:
+    """Return why a running cluster would not take another revision now, or an empty string."""
+    if found := _find(cluster, CLASS_APPLIED, "False"):
+        return str(found["reason"])
+    is_starting = not (record.revision or _find(cluster, "Available", "True") or _find(cluster, "Accepted", "False"))
+    return "Starting" if is_starting else ""
 
 
 def read_warnings(cluster: CustomResource) -> dict[str, float]:

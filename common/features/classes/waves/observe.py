@@ -8,28 +8,27 @@ from dataclasses import dataclass, field
 from functools import partial
 from weakref import WeakKeyDictionary
 
-import msgspec
-
 from common.control.key import Key, owner_key
 from common.control.operator import World
 from common.control.plan import Refused
 from common.control.reconcile.bookkeeping import resource_key
 from common.features.classes.api import ClassSpec, class_revision
-from common.features.classes.rollout import Rollout, RolloutStatus
-from common.features.classes.selector import LabelSelector
+from common.features.classes.namespaces import namespace_labels
+from common.features.classes.rollout import Rollout, stored_rollout
+from common.features.classes.selector import selects_by_label
 from common.features.classes.waves.census import Census
-from common.features.classes.waves.changes import changed_fields, own_fields
-from common.features.classes.waves.health import read_health, read_warnings
-from common.features.classes.waves.summary import ClusterSummary
-from common.kube.lookup import LookupForbidden
+from common.features.classes.waves.changes import changed_fields, own_values
+from common.features.classes.waves.decision import admitted_uids
+from common.features.classes.waves.health import read_health, read_obstacle, read_warnings
+from common.features.classes.waves.summary import ClusterSummary, Health
 from common.kube.objects import Object, StatefulSet
-from common.kube.resource import NAMESPACE, STATEFUL_SET
+from common.kube.resource import NAMESPACE_NAME_LABEL, STATEFUL_SET
 from common.operations.settings import read_operations
 from common.operations.window import Window
-from common.resources.class_record import ClassRecord, stored_record
+from common.resources.class_record import ClassRecord
 from common.resources.kind import CustomResource, Kind
 from common.text import epoch
-from common.workload.rehearsal_copy import is_rehearsal_copy
+from common.workload.manifests import to_unstructured
 
 RETRY_SECONDS = 60.0  # no watch reports a change of RBAC
 
@@ -50,11 +49,6 @@ _Rosters = defaultdict[str, _Roster]
 _ROSTERS: WeakKeyDictionary[World, _Rosters] = WeakKeyDictionary()
 
 
-def stored_rollout(cluster_class: CustomResource) -> RolloutStatus:
-    """Return the progress in the status of a class."""
-    return msgspec.convert(cluster_class.status.get("rollout", {}), RolloutStatus)
-
-
 async def observe_census(cluster_class: CustomResource[ClassSpec], world: World) -> Census:
     """Return the census of a valid class. The first call subscribes to the caches. Raises Refused."""
     spec = cluster_class.spec
@@ -65,12 +59,12 @@ async def observe_census(cluster_class: CustomResource[ClassSpec], world: World)
         roster.changed = set(roster.members)
         roster.uids.clear()
     for key in list(roster.changed):
-        namespace_labels = await _namespace_labels(spec.rollout, key.namespace, world)
+        labels = await _labels_for_waves(spec.rollout, key.namespace, world)
         roster.changed.discard(key)
         roster.census.discard(roster.uids.pop(key, ""))
         cluster = world.custom[key.kind].get(key.namespace, key.name)
         if cluster is not None and key in roster.members and (record := _record(cluster)) is not None:
-            roster.census.put(_summarize(cluster_class, cluster, record, namespace_labels, world))
+            roster.census.put(_summarize(cluster_class, cluster, record, labels, world))
             roster.uids[key] = cluster.metadata.uid
     return roster.census
 
@@ -79,23 +73,25 @@ def _summarize(
     cluster_class: CustomResource[ClassSpec],
     cluster: CustomResource,
     record: ClassRecord,
-    namespace_labels: Mapping[str, str],
+    labels_of_namespace: Mapping[str, str] | None,
     world: World,
 ) -> ClusterSummary:
     meta = cluster.metadata
     key = resource_key(cluster)
     stateful_sets: list[StatefulSet] = world.owned(key, STATEFUL_SET)
-    health, reason = read_health(cluster, stateful_sets)
+    is_current = record.revision == class_revision(cluster_class.spec)
+    obstacle = "" if is_current else read_obstacle(cluster, record)
+    health, reason = (Health.STOPPED, obstacle) if obstacle else read_health(cluster, stateful_sets)
     in_effect = world.resource(key) or cluster
     return ClusterSummary(
-        name=f"{meta.namespace}/{meta.name}",
+        key=key,
         uid=meta.uid,
         created=epoch(meta.creation_timestamp),
         labels=meta.labels,
-        namespace_labels=namespace_labels,
+        namespace_labels=labels_of_namespace,
         revision=record.revision,
-        changes=changed_fields(cluster_class, cluster, record),
-        own_spec=own_fields(cluster),
+        changes=frozenset() if is_current else changed_fields(cluster_class, cluster),
+        own_values=own_values(cluster),
         health=health,
         reason=reason,
         warnings=read_warnings(cluster),
@@ -104,22 +100,24 @@ def _summarize(
     )
 
 
-async def _namespace_labels(rollout: Rollout, name: str, world: World) -> Mapping[str, str]:
-    if all(wave.namespace_selector == LabelSelector() for wave in rollout.waves):
-        return {}
-    try:
-        found = None if world.lookup is None else await world.lookup.get(NAMESPACE, None, name, Object)
-    except LookupForbidden:
-        problem = "The order is not known, because namespaces cannot be read. Apply the RBAC rules of this release."
-        raise Refused.at("NamespacesUnreadable", "spec.rollout.waves", problem, RETRY_SECONDS) from None
-    return {} if found is None else found.metadata.labels
+async def _labels_for_waves(rollout: Rollout, namespace: str, world: World) -> Mapping[str, str] | None:
+    """A preview reads with the user's rights, so it cannot tell whether the operator may."""
+    by_name = {NAMESPACE_NAME_LABEL: namespace}
+    if not any(selects_by_label(to_unstructured(wave.namespace_selector)) for wave in rollout.waves):
+        return by_name
+    labels = await namespace_labels(namespace, world)
+    if labels is None and world.enqueue is not None:
+        problem = "The order is not known, because a namespace cannot be read. Apply the RBAC rules of this release."
+        raise Refused.at("NamespacesUnreadable", "spec.rollout.waves", problem, RETRY_SECONDS)
+    return labels
 
 
 def _record(cluster: CustomResource | None) -> ClassRecord | None:
-    """The copy of a rehearsal has the spec that it is meant to try, and takes no revision."""
-    if cluster is None or cluster.metadata.deletion_timestamp or is_rehearsal_copy(cluster.metadata):
+    """Return the record of a cluster that follows its class."""
+    if cluster is None or cluster.metadata.deletion_timestamp is not None:
         return None
-    return stored_record(cluster.status)
+    record = cluster.class_record
+    return record if record is not None and cluster.class_name in (None, record.name) else None
 
 
 def _roster(cluster_class: CustomResource[ClassSpec], world: World) -> _Roster:
@@ -136,6 +134,7 @@ def _subscribe(class_kind: Kind, world: World) -> _Rosters:
                 rosters[record.name].members.add(resource_key(cluster))
         world.custom[kind.key].on_change.append(partial(_on_cluster, class_kind, rosters, world))
     world.store(STATEFUL_SET).on_change.append(partial(_on_stateful_set, class_kind, rosters, world))
+    world.custom[class_kind.key].on_change.append(partial(_on_class, rosters, world))
     return rosters
 
 
@@ -155,3 +154,19 @@ def _on_stateful_set(class_kind: Kind, rosters: _Rosters, world: World, old: Obj
     if owner is not None and owner.kind in world.custom:
         cluster = world.custom[owner.kind].get(owner.namespace, owner.name)
         _on_cluster(class_kind, rosters, world, cluster, cluster)
+
+
+def _on_class(rosters: _Rosters, world: World, old: CustomResource | None, new: CustomResource | None) -> None:
+    """Requeue the clusters whose turn has come, and all of them once the revision is stable."""
+    if old is None or new is None:
+        return
+    roster = rosters[new.metadata.name]
+    before = stored_rollout(old)
+    after = stored_rollout(new)
+    if before.stable_revision != after.stable_revision:
+        for key in roster.members:
+            world.requeue(key)
+    elif roster.census is not None:
+        known = admitted_uids(before) if before.revision == after.revision else set()
+        for cluster in filter(None, map(roster.census.get, admitted_uids(after) - known)):
+            world.requeue(cluster.key)

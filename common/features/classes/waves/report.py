@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from itertools import islice
 
 from common.control.plan import Condition, Event
-from common.features.classes.rollout import HALTED, ROLLED_OUT, RolloutStatus, State, Tracked
+from common.features.classes.rollout import HALTED, ROLLED_OUT, SOME_BEHIND, RolloutStatus, State, Tracked
 from common.features.classes.waves import tracking
 from common.features.classes.waves.census import Census, Group
 from common.features.classes.waves.summary import ClusterSummary
@@ -21,7 +21,7 @@ _SKIP = "To go on without a cluster, add it to spec.rollout.skip."
 _EXCEPTIONS = {
     Group.REFUSING: "Rejecting it and still on their last accepted spec",
     Group.UNSETTLED: "Not healthy or not finished with it",
-    Group.STOPPED: "Paused or hibernated, and updated when they run again",
+    Group.STOPPED: "Stopped, and updated when they run again",
     Group.LATE: "Created during the rollout, and updated next",
     Group.SKIPPED: "Listed in spec.rollout.skip",
 }
@@ -36,7 +36,7 @@ def rolled_out(census: Census, status: RolloutStatus) -> Condition:
         return Condition(ROLLED_OUT, "Unknown", reason, f"Revision {status.revision} is in wave {status.wave}. {text}")
     exceptions = list(_exceptions(census))
     message = " ".join((f"Revision {status.revision} has passed all waves.", *exceptions))
-    return Condition(ROLLED_OUT, "True", "SomeClustersBehind" if exceptions else "RolloutComplete", message)
+    return Condition(ROLLED_OUT, "True", SOME_BEHIND if exceptions else "RolloutComplete", message)
 
 
 def events(before: RolloutStatus, after: RolloutStatus) -> Iterator[Event]:

@@ -7,12 +7,27 @@ from enum import Enum, auto
 
 from msgspec import Struct
 
+from common.control.key import Key
 from common.json_types import JsonMapping
+from common.keys import user_keys
 from common.operations.window import Window
 from common.workload.manifests import json_digest
 
-_WITHOUT_RESTART = frozenset({"jobs", "maintenanceWindows", "objectives", "rehearsal", "service", "snapshots"})
-"""A change of these fields of a spec needs no maintenance window."""
+_WITHOUT_RESTART = frozenset(
+    {
+        "jobs",
+        "maintenanceWindows",
+        "recoveryObjectives",
+        "rehearsal",
+        "service",
+        "snapshots",
+        user_keys.MAINTENANCE_WINDOWS,
+        user_keys.RECOVERY_OBJECTIVES,
+        user_keys.REHEARSAL,
+        user_keys.REHEARSAL_CHECK,
+    }
+)
+"""A change of these fields and annotations needs no maintenance window."""
 
 
 class Health(Enum):
@@ -25,7 +40,7 @@ class Health(Enum):
     AWAITS_WINDOW = auto()
     REHEARSING = auto()
     STOPPED = auto()
-    """It is paused or hibernated."""
+    """It is paused or hibernated, or cannot take a revision for another reason."""
     UNHEALTHY = auto()
     """Members are down, as they also are during a restart."""
     STALLED = auto()
@@ -37,17 +52,18 @@ class Health(Enum):
 class ClusterSummary(Struct, frozen=True, kw_only=True):
     """A cluster that has a record of the class."""
 
-    name: str
-    """As namespace/name."""
+    key: Key
     uid: str
     created: float = 0.0
     labels: Mapping[str, str] = {}
-    namespace_labels: Mapping[str, str] = {}
+    namespace_labels: Mapping[str, str] | None = {}
+    """None in a preview that cannot see the namespace."""
     revision: str
     """The one in its record."""
     changes: frozenset[str] = frozenset()
     """The top-level fields of its effective spec that the current revision of the class would change."""
-    own_spec: JsonMapping = {}
+    own_values: JsonMapping = {}
+    """The fields and annotations that it sets itself."""
     health: Health = Health.SETTLED
     reason: str = ""
     """Why it is not settled. Its messages stay out of the class's status, which every team can read."""
@@ -56,9 +72,14 @@ class ClusterSummary(Struct, frozen=True, kw_only=True):
     window: Window = Window()
     updated_pods: int = 0
 
+    @property
+    def name(self) -> str:
+        """The cluster as namespace/name."""
+        return f"{self.key.namespace}/{self.key.name}"
+
     def overrides(self, fields: Iterable[str]) -> str:
-        """Return a digest of what its own spec sets in these fields."""
-        return json_digest({field: self.own_spec.get(field) for field in sorted(fields)})[:10]
+        """Return a digest of what it sets itself in these fields."""
+        return json_digest({field: self.own_values.get(field) for field in sorted(fields)})[:10]
 
 
 def needs_window(fields: Iterable[str]) -> bool:

@@ -143,6 +143,8 @@ def _supersede(entry: Tracked, cluster: ClusterSummary | None, context: Context)
 
 
 def _fail(entry: Tracked, cluster: ClusterSummary, context: Context, reason: str) -> Tracked | Exit:
+    if cluster.revision != entry.revision:
+        return _enter(entry, State.FAILED, context, reason)  # it would only be admitted again
     if context.is_stable and cluster.health is Health.REJECTED:
         return Exit.RELEASED  # such as a downgrade, which must not keep the revert from the other clusters
     if entry.was_unhealthy and not is_trial(entry.fields, context):

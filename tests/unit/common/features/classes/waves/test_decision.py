@@ -176,14 +176,14 @@ def test_an_edit_reaches_clusters_that_only_it_can_repair():
 
 def test_a_cluster_that_pins_the_changed_field_is_not_admitted_and_verifies_nothing():
     fleet = Fleet("dev/a dev/b dev/c", maxConcurrent=5)
-    fleet.set("dev/a", own_spec={"version": 1})
+    fleet.set("dev/a", own_values={"version": 1})
     assert fleet.edit("new") == ["dev/b"]
     assert fleet.status.progress == "1/3"
 
 
 def test_each_changed_field_is_first_tried_on_one_cluster():
     fleet = Fleet("dev/a dev/b dev/c dev/d", maxConcurrent=5)
-    fleet.set("dev/a", own_spec={"version": 1})
+    fleet.set("dev/a", own_values={"version": 1})
     assert fleet.edit("both") == ["dev/a"]
     assert fleet.finish_and_soak("dev/a") == ["dev/b"]
     assert fleet.finish_and_soak("dev/b") == ["dev/c", "dev/d"]
@@ -192,7 +192,7 @@ def test_each_changed_field_is_first_tried_on_one_cluster():
 ESCAPES = {
     "deleted": lambda fleet: fleet.clusters.pop("dev/a"),
     "recreated": lambda fleet: fleet.create("dev/a"),
-    "pinned": lambda fleet: fleet.set("dev/a", own_spec={"version": 1}, health=Health.SETTLED),
+    "pinned": lambda fleet: fleet.set("dev/a", own_values={"version": 1}, health=Health.SETTLED),
     "hibernated": lambda fleet: fleet.set("dev/a", health=Health.STOPPED),
 }
 
@@ -218,7 +218,7 @@ def test_a_failed_cluster_that_leaves_does_not_resume_the_rollout(escape):
 
 def test_a_repaired_cluster_resumes_the_rollout_after_an_unbroken_soak():
     fleet = halted_at_first()
-    fleet.set("dev/a", own_spec={"resources": 2})
+    fleet.set("dev/a", own_values={"resources": 2})
     assert fleet.finish("dev/a") + fleet.reconcile(SOAK - 2) == []
     fleet.report("dev/a", Health.UNHEALTHY, "MembersDown")
     assert fleet.finish("dev/a") + fleet.reconcile(SOAK - 1) == []

@@ -28,7 +28,7 @@ def disturb(fleet, random, names):
         case 1:
             del fleet.clusters[name]
         case 2:
-            fleet.set(name, own_spec=random.choice([{}, {"version": 1}, {"snapshots": 7}]))
+            fleet.set(name, own_values=random.choice([{}, {"version": 1}, {"snapshots": 7}]))
         case 3:
             fleet.set(name, window=Window(is_closed=random.random() < 0.5, changes_at=fleet.now + 86400))
         case _:
@@ -94,7 +94,7 @@ def test_a_bad_version_reaches_one_cluster_whatever_happens_to_the_others(seed):
             disturb(fleet, random, [name for name in fleet.clusters if name not in victims])
         fleet.reconcile(random.choice([1, 60, SOAK, DEADLINE]))
         updated = (one for one in fleet.clusters.values() if one.revision != "old")
-        victims |= {one.name for one in updated if "version" not in one.own_spec}
+        victims |= {one.name for one in updated if "version" not in one.own_values}
     assert len(victims) == 1
     assert (fleet.condition.reason, fleet.status.stable_revision) == ("RolloutHalted", "old")
 

@@ -18,6 +18,7 @@ from tests.support.waiting import eventually
 
 HOSTILE = Path(__file__).parents[2] / "golden" / "etcd" / "hostile"
 REFUSED_BY_US = {
+    "version-missing": "InvalidSpec",  # the API server cannot know whether a default class sets it
     "claim-not-a-mapping": "InvalidSpec",
     "name-long": "NameTooLong",
     "name-dots": "NameNotUsable",
@@ -50,9 +51,10 @@ def test_a_resource_of_each_version_becomes_a_cluster(etcds: Etcds, api_version:
     assert "finalizers" not in etcds.read(name, api_version)["metadata"]
 
 
-def test_the_api_server_fills_in_v1s_defaults(etcds: Etcds) -> None:
-    spec = etcds.create("defaults", version="3.6.16")["spec"]
-    assert (spec["size"], spec["repository"]) == (3, "quay.io/coreos/etcd")
+def test_v1s_defaults_apply_without_being_stored(etcds: Etcds) -> None:
+    assert etcds.create("defaults", version="3.6.16")["spec"].keys() == {"version", "tls"}
+    spec = etcds.complete("defaults")["StatefulSet/defaults"]["spec"]
+    assert (spec["replicas"], spec["template"]["spec"]["containers"][0]["image"]) == (3, "quay.io/coreos/etcd:v3.6.16")
 
 
 def test_an_edit_reaches_the_stateful_set(etcds: Etcds) -> None:

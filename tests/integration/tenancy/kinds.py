@@ -22,7 +22,7 @@ SOURCE = {"snapshotName": "nightly"}
 SEARCH = {"version": "8.19.0", "nodeSets": [{"name": "all", "count": 1}]}
 SERVER = {"serviceAccountName": "prometheus", "serviceMonitorSelector": {}}
 SPECS = {
-    "EtcdCluster": {"version": "3.6.16"},
+    "EtcdCluster": {"version": "3.6.16", "size": 3},
     "EtcdUser": {"clusterName": "db", "permissions": [{"key": "/app"}]},
     "EtcdSnapshot": {"clusterName": "db", "destination": S3},
     "EtcdRestore": {"clusterName": "db", "source": SOURCE},

@@ -48,13 +48,14 @@ async def _populate(client: Client, namespace: str, clusters: int) -> None:
     for operator in (application.operator() for application in applications()):
         await register(client, build_crds((*operator.kinds, *operator.dependents)), operator.name)
 
-    async def create(manifest: Manifest) -> None:
-        name = manifest["metadata"]["name"]
-        resource = resource_of(manifest)
-        await client.create({**manifest, "metadata": {"name": name, "namespace": namespace}}, resource)
-        await client.merge_patch(resource, namespace, name, {"status": manifest["status"]}, "status")
+    async def create(number: int) -> None:
+        for manifest in _resources(number):
+            name = manifest["metadata"]["name"]
+            resource = resource_of(manifest)
+            await client.create({**manifest, "metadata": {"name": name, "namespace": namespace}}, resource)
+            await client.merge_patch(resource, namespace, name, {"status": manifest["status"]}, "status")
 
-    await limited(create(manifest) for number in range(clusters) for manifest in _resources(number))
+    await limited(map(create, range(clusters)))
 
 
 def _resources(number: int) -> Iterator[Manifest]:

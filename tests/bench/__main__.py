@@ -22,6 +22,7 @@ from tests.bench import (
     applications,
     blocks,
     catch_up,
+    class_edit,
     command,
     continuous,
     copies,
@@ -75,7 +76,7 @@ def main() -> int:
         "--many",
         type=int,
         default=1000,
-        help=("number of etcd clusters to create at once; Elasticsearch gets half as many"),
+        help=("number of clusters for etcd-many and class-edit; Elasticsearch gets half as many"),
     )
     parser.add_argument(
         "--listed", type=int, default=1000, help="number of clusters for `triad status`, `report` and `plan`"
@@ -140,6 +141,7 @@ async def _measure_all(options: argparse.Namespace) -> dict[str, Any]:
     runs["status"] = partial(command.measure, options.listed)
     runs["plan"] = partial(asyncio.to_thread, plan.measure, options.listed)
     runs["report"] = partial(report.measure, options.listed)
+    runs["class-edit"] = partial(class_edit.measure, options.many, LOGS)
     runs["why"] = why.measure
     runs["unrelated"] = partial(unrelated.measure, options.unrelated, LOGS)
     runs["etcd-continuous"] = partial(asyncio.to_thread, continuous.measure)

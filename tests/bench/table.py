@@ -61,6 +61,7 @@ RESIZE = ("resize_s", "restart_s", "ratio", "restarts", "failed_requests")
 SHRINK = (*READY, "gone_s")
 STATUS = ("kubectl_s", "piped_s", "piped_ratio", "terminal_s", "terminal_ratio", "help_s", "help_operator_modules")
 REPORT = ("kubectl_s", *(f"{form}_{figure}" for form in ("table", "json", "html") for figure in ("s", "ratio")), "jobs")
+CLASS_EDIT = ("few_s", "many_s", "ratio", "few_cpu_s", "many_cpu_s", "cpu_ratio")
 WHY = tuple(f"{case}_{figure}" for case in ("healthy", "broken") for figure in ("fetch_s", "s", "ratio"))
 CONTINUOUS = (
     "lost_p50_s", "lost_max_s", "alone_writes_per_s", "streamed_writes_per_s", "cost_percent", "memory_mb",
@@ -100,6 +101,7 @@ ROWS = {
     "unrelated": Row("## Unrelated objects", "**triad: 10,000 objects**", UNRELATED),
     "status": Row("## The status command", "**triad: 1,000 clusters**", STATUS),
     "report": Row("## The report command", "**triad: 1,000 clusters**", REPORT),
+    "class-edit": Row("## An edit of a class", "**triad: 100 and 1,000 clusters**", CLASS_EDIT),
     "why": Row("## The why command", "**triad: 500 monitors**", WHY),
     "plan": Row("## The plan command", "**triad: 1,000 resources**", PLAN),
     "prometheus": Row("## Prometheus", "**triad: Prometheus**", MONITORS),

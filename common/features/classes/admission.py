@@ -41,7 +41,8 @@ def for_new_clusters(cluster_class: CustomResource[ClassSpec]) -> CustomResource
     if not rollout.stable_revision and is_halted(rollout.clusters):
         subject = f"{cluster_class.kind.resource.kind} {cluster_class.metadata.name}"
         raise Refused(HALTED, f"{subject} has no revision that is known to work. Ask its owner to resume its rollout")
-    if not rollout.waves or rollout.stable_revision in ("", class_revision(spec)):
+    is_unused = not (rollout.waves or rollout.clusters)  # any edit is then stable as soon as it is reconciled
+    if is_unused or rollout.stable_revision in ("", class_revision(spec)):
         return cluster_class
     stable = msgspec.json.decode(cluster_class.status["stableSpec"], type=type(spec))
     return replace(cluster_class, spec=replace(spec, defaults=stable.defaults, backups=stable.backups))

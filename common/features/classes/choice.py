@@ -12,7 +12,7 @@ from common.control.spec import accepted_spec
 from common.features.classes.admission import admits, for_new_clusters
 from common.features.classes.api import ClassSpec, class_revision
 from common.features.classes.resolve import resolve
-from common.features.classes.selector import selects_by_label
+from common.features.classes.selector import NAMESPACE_NOT_SELECTED, selects_by_label
 from common.json_types import JsonMapping
 from common.kube.resource import NAMESPACE_NAME_LABEL
 from common.resources.class_meta import Origin
@@ -116,7 +116,7 @@ def _usable_class(observed: ClassObservation, name: str) -> CustomResource[Class
     if not _selects_namespace(observed, found):
         namespace = observed.cluster.metadata.namespace
         remedy = "Choose another class, or ask its owner to change its namespaceSelector"
-        raise Refused("NamespaceNotSelected", f"{subject} does not select namespace {namespace}. {remedy}")
+        raise Refused(NAMESPACE_NOT_SELECTED, f"{subject} does not select namespace {namespace}. {remedy}")
     return found
 
 

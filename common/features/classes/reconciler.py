@@ -20,7 +20,7 @@ from common.resources.kind import CustomResource, Kind
 CLUSTER_METRICS.add_gauges(
     {
         "class_clusters": "Number of clusters that use a class.",
-        "class_clusters_updated": "How many clusters of a class run its revision and are healthy, or need no change.",
+        "class_clusters_updated": "How many clusters of a class have settled on its revision, or need no change.",
         "class_rollout_halted": "1 while a failed cluster halts the rollout of a class, and otherwise 0.",
     }
 )

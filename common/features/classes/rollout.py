@@ -137,7 +137,7 @@ class WaveStatus(Struct, rename="camel", frozen=True, kw_only=True):
 
     name: Annotated[str, doc("Name of the wave.")]
     clusters: Annotated[int, doc("Number of its clusters.")] = 0
-    updated: Annotated[int, doc("How many of them run the revision and are healthy, or need no change.")] = 0
+    updated: Annotated[int, doc("How many of them have settled on the revision, or need no change.")] = 0
 
 
 class RolloutStatus(Struct, rename="camel", frozen=True, kw_only=True, omit_defaults=True):

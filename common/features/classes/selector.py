@@ -11,6 +11,8 @@ from common.kube.resource import NAMESPACE_NAME_LABEL
 from common.resources.fields import doc
 from common.workload.label_selector import selector_terms
 
+NAMESPACE_NOT_SELECTED = "NamespaceNotSelected"
+
 
 class SelectorRequirement(Struct, frozen=True, omit_defaults=True):
     """One expression of a label selector."""

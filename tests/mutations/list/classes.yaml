@@ -53,3 +53,52 @@
     before: min(size, self.max_size)
     after: min(size, self.group.max_size)
   caught_by: tests/unit/common/features/volumes/test_expansion.py::test_growth_stops_at_the_limit_of_the_class
+
+- name: A rollout goes on after a failure
+  edits:
+  - file: common/features/classes/waves/decision.py
+    before: 'if wave and not context.is_halted:'
+    after: 'if wave:'
+  caught_by: tests/unit/common/features/classes/waves/test_decision.py::test_a_halt_admits_nobody_else_even_with_free_slots
+
+- name: An untried change reaches several clusters at once
+  edits:
+  - file: common/features/classes/waves/decision.py
+    before: return is_running and tracking.is_trial(cluster.changes, context)
+    after: return False
+  caught_by: tests/unit/common/features/classes/waves/test_decision.py::test_each_changed_field_is_first_tried_on_one_cluster
+
+- name: A rollout ignores maxConcurrent
+  edits:
+  - file: common/features/classes/waves/decision.py
+    before: if is_full or len(result)
+    after: if len(result)
+  caught_by: tests/unit/common/features/classes/waves/test_decision.py::test_waves_run_in_order_with_a_lone_first_cluster_and_a_soak_between_them
+
+- name: Pinning the failed cluster resumes a bad rollout
+  edits:
+  - file: common/features/classes/waves/tracking.py
+    before: or _is_overridden(entry, cluster) or not _has_succeeded
+    after: or not _has_succeeded
+  caught_by: tests/unit/common/features/classes/waves/test_decision.py::test_a_failed_cluster_that_leaves_does_not_resume_the_rollout
+
+- name: A Ready from before the revision counts as done
+  edits:
+  - file: common/features/classes/waves/health.py
+    before: return Health.BUSY, "EditNotReconciled"
+    after: pass
+  caught_by: tests/unit/common/features/classes/waves/test_health.py::test_a_status_from_before_the_revision_is_not_settled
+
+- name: A new cluster gets the revision of a halted rollout
+  edits:
+  - file: common/features/classes/choice.py
+    before: _next_record(for_new_clusters(cluster_class), cluster)
+    after: _next_record(cluster_class, cluster)
+  caught_by: tests/unit/common/features/classes/test_admission.py::test_a_new_cluster_gets_the_stable_revision_during_a_halt
+
+- name: A cluster with an override records a halted revision
+  edits:
+  - file: common/features/classes/admission.py
+    before: return rollout.stable_revision == revision and not
+    after: return not
+  caught_by: tests/unit/common/features/classes/test_admission.py::test_a_cluster_that_is_not_changed_takes_only_a_stable_revision

@@ -117,7 +117,7 @@ class Census:
         if cluster.revision == self.revision:
             if cluster.health is Health.REJECTED:
                 return Group.REFUSING
-            return Group.UPDATED if cluster.health is Health.SETTLED else Group.UNSETTLED
+            return Group.UPDATED if cluster.health in (Health.SETTLED, Health.STOPPED) else Group.UNSETTLED
         if not cluster.changes:
             return Group.UNAFFECTED
         if cluster.created > self._late_after:

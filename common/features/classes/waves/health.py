@@ -9,6 +9,7 @@ from common.control.reporting.readiness import READY, STALLED
 from common.control.spec.accepted_spec import is_paused
 from common.control.verdict import CLASS_APPLIED, HIBERNATED, MAINTENANCE_PENDING, STANDBY, UPGRADE_REHEARSED
 from common.features.backups.schedules.observation import SNAPSHOTS_CONDITION
+from common.features.classes.selector import NAMESPACE_NOT_SELECTED
 from common.features.classes.waves.summary import Health
 from common.json_types import JsonDict
 from common.kube.objects import StatefulSet
@@ -48,9 +49,12 @@ def read_health(cluster: CustomResource, stateful_sets: Sequence[StatefulSet]) -
 
 
 def read_obstacle(cluster: CustomResource, record: ClassRecord) -> str:
-    """Return why a running cluster would not take another revision now, or an empty string."""
-    if found := _find(cluster, CLASS_APPLIED, "False"):
-        return str(found["reason"])
+    """Return why a running cluster would not take another revision now, or an empty string.
+
+    What it says about the class itself is out of date, because only a valid class is rolled out.
+    """
+    if cluster.condition(CLASS_APPLIED).get("reason") == NAMESPACE_NOT_SELECTED:
+        return NAMESPACE_NOT_SELECTED
     is_starting = not (record.revision or _find(cluster, "Available", "True") or _find(cluster, "Accepted", "False"))
     return "Starting" if is_starting else ""
 

@@ -226,6 +226,14 @@ def test_a_repaired_cluster_resumes_the_rollout_after_an_unbroken_soak():
     assert fleet.reconcile(1) == ["dev/b"]
 
 
+def test_a_halt_admits_nobody_else_even_with_free_slots():
+    fleet = Fleet("dev/a dev/b dev/c")
+    fleet.edit("new")
+    fleet.finish_and_soak("dev/a")
+    fleet.report("dev/b", Health.STALLED, "UpgradeStalled")
+    assert fleet.states == {"dev/b": "Failed"}
+
+
 def test_a_halt_withdraws_an_admission_that_was_not_used():
     fleet = Fleet("dev/a dev/b dev/c")
     fleet.edit("new")

@@ -123,6 +123,7 @@ nav:
           - Google Cloud: google-cloud.md
           - Volumes: backup-volumes.md
       - Encrypt backups: encryption.md
+      - Back up many teams: class-backups.md
       - Back up and restore: cli/backups.md
       - Verify, copy and download: cli/verify-copy-download.md
       - Work with a copy: copies.md

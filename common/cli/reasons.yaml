@@ -10,6 +10,8 @@
     ClassApplied: Which revision of its [class](../classes.md) a cluster has been reconciled with. It is `False` while the
       cluster cannot follow the class, and keeps what it has.
     WithinClassLimits: Set to `False` when a running cluster breaks a limit of its class.
+    BackupAccessGranted: Whether the cluster has current [credentials and keys](../class-backups.md) for the destination of
+      its class. While it is `False`, the message says how long backups still work.
     ClassRecorded: On the `monitoring.coreos.com` kinds, holds what the resource has taken from its class.
     RolledOut: Whether the current revision of a class has passed all [waves](../class-rollouts.md). It is `Unknown`
       meanwhile, and `False` while a failed cluster halts the rollout.
@@ -415,6 +417,19 @@
     UsersUnreadable: The operator cannot read the user resources of an allowed namespace, so their accounts stay as they
       are. | Let it watch that namespace, or remove the namespace from `spec.auth.allowedNamespaces`.
     WriteBinding: The step that writes a user's Secret.
+- title: Access to the destination of a class
+  text: These reasons appear on `BackupAccessGranted`, along with those of the storage. Only the owner of the
+    [class](../class-backups.md) can fix them.
+  entries:
+    RequestingCredentials: The operator is requesting the first credentials.
+    CredentialsIssued: The Secrets that the class grants are up to date.
+    ClassSecretMissing: The operator's namespace lacks a Secret that the class names, or the Secret lacks its label. | Ask
+      the owner of the class to create or label it.
+    ClassSecretUnusable: A Secret that the class names has the wrong entries. | Ask the owner of the class to correct it.
+    CredentialsNotConfined: The credentials would reach the backups of other namespaces, so they are withheld. | Ask the
+      owner of the class to check the bucket policy, and that the server enforces the policy of the credentials.
+    RootKeyRemoved: A key of this namespace could not be derived again if the namespace were lost. | Ask the owner of the
+      class to [add the earlier root key](../class-backups.md#rotate-the-root-key) again.
 - title: Class rollouts
   entries:
     UpdatingClusters: Some clusters are carrying out the current revision.

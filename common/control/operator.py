@@ -15,6 +15,7 @@ from common.control.spec import accepted_spec, legacy
 from common.control.spec.class_hook import ClassHook
 from common.control.spec.retained import Retained
 from common.control.spec.spec_hold import SpecHold
+from common.control.upkeep import Upkeep
 from common.json_types import JsonDict
 from common.kube.client import Client
 from common.kube.errors import Conflict
@@ -333,6 +334,8 @@ class Operator[SpecT = Any, ObservationT = Any, StatusT = Any]:
     """Creates `World.hold`."""
     classes: ClassHook[World] = field(default_factory=ClassHook)
     """Gives the clusters the defaults and limits of their classes."""
+    upkeep: Callable[[World, Client], Upkeep] = lambda world, client: Upkeep()
+    """Creates the work that the controller does for each resource, whatever its plan is."""
     check_edit: Callable[[ObservationT, Plan, World], Awaitable[None]] | None = None
     """Raises Refused for an edit of a cluster that only its plan and further reads show to be harmful."""
     review: Callable[[Key, Plan, World], Plan | None] | None = None

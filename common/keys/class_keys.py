@@ -13,3 +13,4 @@ CLASS_SECRET = declare(
 )
 ISSUED_FROM = record("issued-from", ["Secret"], ValueType.DIGEST, "What a class's credentials were obtained from.")
 CREDENTIALS_EXPIRE = record("credentials-expire", ["Secret"], ValueType.TIME, "When a class's credentials expire.")
+RENEW_AT = record("renew-at", ["Secret"], ValueType.TIME, "When a class's credentials are replaced.")

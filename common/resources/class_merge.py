@@ -37,7 +37,10 @@ def written_fields(meta: ClassedMeta, spec: JsonMapping) -> JsonDict:
 def merge_defaults(support: ClassSupport, defaults: JsonMapping, own: JsonMapping) -> JsonDict:
     """Return a spec with defaults. It shares its values with the arguments."""
     excluded = (path for path, rivals in support.excluded_by.items() if any(_is_set(own, rival) for rival in rivals))
-    return _merged(support, without_paths(defaults, excluded), own, "")
+    inherited = without_paths(defaults, excluded)
+    if own.get("snapshots") == []:
+        inherited.pop("restoreFrom", None)  # an optional restore would wait for a schedule forever
+    return _merged(support, inherited, own, "")
 
 
 def _merged(support: ClassSupport, defaults: JsonMapping, own: JsonMapping, prefix: str) -> JsonDict:

@@ -241,6 +241,7 @@ lazy from common.workload.pvc import ObservedPVC as ObservedPVC
 # isort: split
 # Classes
 lazy from common.control.spec.class_hook import ClassHook as ClassHook
+lazy from common.control.upkeep import Upkeep as Upkeep
 lazy from common.resources.class_record import ClassRecord as ClassRecord
 lazy from common.resources.class_record import Limits as Limits
 lazy from common.resources.class_record import RecordedClass as RecordedClass

@@ -304,6 +304,7 @@ KIND = Kind(
     live_status=("phase", "health", "nodes", "ready", "nodeSets", "pendingNodes", "kibana", "operations"),
     spec_rules=(
         ValidationRule(
+            "!has(self.nodeSets) || "
             "self.nodeSets.exists(s, (!has(s.roles) || 'master' in s.roles) && (!has(s.count) || s.count > 0))",
             "at least one node must have the master role",
         ),

@@ -5,6 +5,7 @@ from __future__ import annotations
 from common.sdk import Plan
 from common.sdk.engine import Outcome, combine
 from common.sdk.recovery import report_search
+from prom_operator.backup.class_schedules import class_schedule_steps
 from prom_operator.prometheus.observation import Observation
 from prom_operator.prometheus.rules import apply, prometheus_status, refuse_invalid
 from prom_operator.prometheus.sidecar_secrets import first_secrets_annotation
@@ -29,6 +30,7 @@ def _findings(observed: Observation, outcome: Outcome) -> Plan:
     search = report_search(reported_search(observed), PROMETHEUS, data_origin(observed))
     return combine(
         search,
+        Plan(tuple(class_schedule_steps(observed.class_schedules))),
         Plan(annotations=first_secrets_annotation(observed)),
         None if outcome.is_halted else record_v2_defaults(observed),
     )

@@ -11,6 +11,7 @@ from common.sdk import JobSettings, JsonDict, ObjectMeta, Version
 from common.sdk.recovery import BackupSearch
 from common.sdk.resources import user_keys
 from prom_operator.api.v1 import DEFAULT_VERSION, PrometheusSpec
+from prom_operator.backup.class_schedules import ClassSchedules
 from prom_operator.config.errors import ResourceRef, Selected
 from prom_operator.config.prometheus.context import ZONE_VARIABLES, PrometheusContext
 from prom_operator.config.prometheus.fragment import Monitor
@@ -88,6 +89,7 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
     """Kubernetes labels pods with their zone. Observed only if targets are sharded by zone."""
     misplaced_pvcs: Mapping[str, str] = {}
     """The PVCs that no node in the zone of their shard can mount, with that zone. Observed only if the zones change."""
+    class_schedules: ClassSchedules = ClassSchedules()
     backup_search: BackupSearch = BackupSearch()
     tool_managed: bool = False
     """Helm, or a GitOps or backup tool, has created the resource."""

@@ -17,6 +17,7 @@ from common.sdk.workload import standard_labels
 from prom_operator.api import v1, v1_restore, v1_snapshot
 from prom_operator.api.agent import PrometheusAgentSpec, as_server
 from prom_operator.api.v1 import CommonSpec, PrometheusSpec
+from prom_operator.backup.class_schedules import ClassSchedules, class_schedules
 from prom_operator.config.prometheus.fragment import Monitor
 from prom_operator.config.prometheus.unsupported import unsupported_fields
 from prom_operator.config.references import Reference, references_in
@@ -46,6 +47,7 @@ async def observe(key: Key, resource: CustomResource, world: World, cache: Refer
     monitors = selection.decoded(selection.matching(*MONITOR_VIEWS))
     rule_sets = selection.decoded(selection.matching(PrometheusRuleView))
     before = spec_before_edit(resource)
+    scheduled = _observe_class_schedules(key, resource, world)
     observed = Observation(
         key=key,
         meta=resource.metadata,
@@ -60,7 +62,8 @@ async def observe(key: Key, resource: CustomResource, world: World, cache: Refer
         generated=secret_data(key.namespace, names.config_secret(key.name), world),
         sidecars=_namespace_has_sidecar(key, world),
         pods_have_zones=await pods_have_zones(spec, world),
-        backup_search=_observe_backup_search(key, resource, world),
+        class_schedules=scheduled,
+        backup_search=_observe_backup_search(key, resource, scheduled, world),
         tool_managed=is_tool_managed(resource),
         initial_restore=_observe_initial_restore(key, resource.metadata, world),
         copy_source=_observe_copy_source(key, resource.metadata, world) if names is COPY else None,
@@ -133,18 +136,23 @@ def stateful_objects(key: Key, world: World) -> Iterator[tuple[Resource, Object]
             yield SECRET, secret
 
 
-def _observe_backup_search(key: Key, resource: CustomResource, world: World) -> BackupSearch:
+def _observe_class_schedules(key: Key, resource: CustomResource, world: World) -> ClassSchedules:
+    if key.kind != v1.KIND.key:
+        return ClassSchedules()
+    return class_schedules(resource, world.custom[v1_snapshot.KIND.key].of(key.namespace))
+
+
+def _observe_backup_search(key: Key, resource: CustomResource, scheduled: ClassSchedules, world: World) -> BackupSearch:
     """The schedules of a Prometheus are the PrometheusSnapshots that name it."""
     if key.kind != v1.KIND.key:
         return BackupSearch()
-    return observe_search(key, resource, world, _locations(key, resource.spec, world))
+    return observe_search(key, resource, world, _locations(key, resource.spec, scheduled, world))
 
 
-def _locations(key: Key, spec: v1.PrometheusSpec, world: World) -> Iterator[Location]:
+def _locations(key: Key, spec: v1.PrometheusSpec, scheduled: ClassSchedules, world: World) -> Iterator[Location]:
     copies = []
-    for snapshot in world.custom[v1_snapshot.KIND.key].of(key.namespace):
-        name = snapshot.metadata.name
-        schedule = snapshot.spec
+    existing = {one.metadata.name: one.spec for one in world.custom[v1_snapshot.KIND.key].of(key.namespace)}
+    for name, schedule in sorted((existing | dict(scheduled.pending())).items()):
         if schedule is None or schedule.schedule is None or schedule.prometheus_name != key.name:
             continue
         if volume_blocker(key.name, spec) is None:

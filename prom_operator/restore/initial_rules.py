@@ -63,9 +63,13 @@ def data_origin(observed: Observation) -> Origin:
         return "data"
     if skips_initial_restore(observed.meta) or not _is_new(observed):
         return "empty"
-    if ANNOTATION in observed.meta.annotations:
+    if ANNOTATION in observed.meta.annotations or _has_class_backups(observed):
         return "optional"
     return "unspecified" if _has_no_restore(observed) and not observed.backup_search.allows_empty_start else "empty"
+
+
+def _has_class_backups(observed: Observation) -> bool:
+    return observed.class_schedules.is_scheduled and bool(observed.backup_search.locations)
 
 
 def _has_no_restore(observed: Observation) -> bool:
@@ -154,7 +158,7 @@ def _await_schedules(observed: Observation) -> Plan | None:
 
 def _refuse_invalid(observed: Observation) -> None:
     field = f"metadata.annotations[{ANNOTATION}]"
-    if observed.meta.annotations[ANNOTATION] != OPTIONAL:
+    if observed.meta.annotations.get(ANNOTATION, OPTIONAL) != OPTIONAL:
         raise Refused.at(
             "InvalidSpec", field, f"The only value is {OPTIONAL}. For other sources, use a PrometheusRestore."
         )

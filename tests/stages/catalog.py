@@ -203,6 +203,7 @@ RELEASE = (
     _e2e("lost-namespace", "recreation", "lost_namespace"),
     _e2e("two-losses", "recreation", "two_losses"),
     _e2e("prune", "recreation", "prune"),
+    _e2e("two-teams", "recreation", "two_teams"),
     _e2e("destinations", "recreation", "destinations"),
     Stage("bad-links", ".venv/bin/python -m pytest -s tests/integration/bad_links", ("tests/integration/bad_links",)),
     _e2e("copies", "recreation", "copies"),

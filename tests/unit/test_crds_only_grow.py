@@ -39,6 +39,8 @@ def widened(node, name=""):
     """Add to a released schema the units d and w, IPv6 in URLs, and the maximum lengths that its patterns imply."""
     if isinstance(node, list):
         return [widened(item) for item in node]
+    if name == "rule" and str(node).startswith("self.nodeSets."):  # the field was required
+        return f"!has(self.nodeSets) || {node}"
     if isinstance(node, str):
         return node.replace("%+=?&~]", r"%+=?&~\[\]]")
     if not isinstance(node, dict):

@@ -37,6 +37,7 @@ from common.control.reporting.pod_creation import PodCreation
 from common.control.reporting.resource_metrics import RESOURCE_METRICS
 from common.control.retention.act import Protector, report_outdated_pods
 from common.control.spec.accepted_spec import is_paused
+from common.control.upkeep import with_upkeep
 from common.kube.apply import Applier
 from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict, Forbidden, Invalid, NameTaken
@@ -84,6 +85,7 @@ class Controller:
         self._recorder = recorder
         self._failures = failures or FailureLog(world, recorder)
         self._protector = Protector(operator, world, client, recorder, self._failures)
+        self._upkeep = operator.upkeep(world, client)
         self._executor = Executor(
             operator, world, client, applier, on_result=self._on_result, before_delete=self._protector.before_delete
         )
@@ -193,17 +195,20 @@ class Controller:
         self._releaser.forget(key)
         self._protector.forget(key)
         self._relabeler.forget(key)
+        self._upkeep.forget(key)
         self._set_blocked(key, Plan())
         metrics.CLUSTER_METRICS.update(key, {})
         self._operator.instrumentation.planned(key, None)
 
     async def _plan_and_act(self, key: Key, resource: CustomResource, slot: AsyncExitStack) -> str:
         resource = await self._operator.classes.record(key, resource, self._world, self._client)
+        upkeep = await self._upkeep.maintain(key, resource)
         outdated_pods = await self._protector.protect(key, resource)
         if (due := await self._pod_creation.check(key, resource)) is not None:
             self.queue.add_after(key, due)
         with memory_account(key.namespace):
             plan = combine(await self._compute_plan(key, resource, slot), report_outdated_pods(outdated_pods))
+        plan = with_upkeep(plan, upkeep)
         await self._releaser.release(key, resource, plan.steps)
         steps = needed_steps(plan.steps, self._applier)
         if await self._bookkeeper.rejects(key, resource, plan, steps):

@@ -18,6 +18,8 @@ from common.control.reconcile.bookkeeping import resource_key
 from common.control.reporting.class_status import record_patch
 from common.control.spec import accepted_spec
 from common.control.spec.class_hook import ClassHook
+from common.features.classes.backups.grant import recorded_grant
+from common.features.classes.backups.keeper import BackupAccessKeeper
 from common.features.classes.choice import Choice, choose
 from common.features.classes.limits import violations
 from common.features.classes.observe import crd_defaults, has_objects, observe_class
@@ -26,7 +28,7 @@ from common.json_types import JsonDict
 from common.keys import core_keys
 from common.kube.client import Client
 from common.kube.errors import ApiError, NotFound
-from common.kube.resource import PVC
+from common.kube.resource import PVC, SECRET
 from common.resources.class_meta import AWAITING_CLASS, class_field
 from common.resources.class_record import ClassRecord
 from common.resources.decode import decode, with_class_record
@@ -49,7 +51,8 @@ def with_classes(operator: Operator, has_backups: Callable[[CustomResource, Worl
     kind = next((kind for kind in operator.kinds if kind.is_class), None)
     if kind is None:
         return operator
-    return dataclasses.replace(operator, classes=Classes(kind, operator.shape_status, has_backups))
+    classes = Classes(kind, operator.shape_status, has_backups)
+    return dataclasses.replace(operator, classes=classes, upkeep=partial(BackupAccessKeeper, operator.name))
 
 
 class Classes(ClassHook[World]):
@@ -88,7 +91,7 @@ class Classes(ClassHook[World]):
         return resource
 
     async def assume_record(self, key: Key, world: World) -> None:
-        """Cache the cluster with the record that it would get."""
+        """Cache the cluster with the record that it would get, and expect the Secrets that come with it."""
         store = world.custom[key.kind]
         resource = store.get(key.namespace, key.name)
         if resource is None or not _can_have_class(resource):
@@ -100,7 +103,10 @@ class Classes(ClassHook[World]):
         if record is not None and record.crd_defaults and world.lookup is not None:
             manifest = await world.lookup.live(resource.kind.resource, key.namespace, key.name, JsonDict)
         store.discard(key.namespace, key.name)
-        store.put(with_class_record(resource, record, manifest))
+        assumed = with_class_record(resource, record, manifest)
+        store.put(assumed)
+        if (grant := recorded_grant(assumed)) is not None:
+            world.unknown_keys |= {(SECRET.kind, key.namespace, name) for name in grant.secret_names}
 
     async def check(self, key: Key, resource: CustomResource, world: World) -> None:
         """Raise Refused for a cluster that waits for its class, and for a violation that the last spec did not have."""

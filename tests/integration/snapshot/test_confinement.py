@@ -1,6 +1,7 @@
 """Temporary credentials for one folder, on a MinIO that enforces their policy behind a private CA."""
 
 import asyncio
+import os
 import shutil
 import time
 from copy import copy
@@ -17,12 +18,16 @@ from common.storage.failure import Failure
 from common.storage.secret_keys import OWN_NAMES
 from common.storage.transfer.multipart import upload
 from common.storage.transfer.storage import BucketConfig
+from deploy.install.waiting import State, eventually
+from tests.integration.prom.loopback import Prometheus
+from tests.integration.prom.test_snapshot_program import Programs
 from tests.integration.snapshot.conftest import Snapshots
 from tests.integration.snapshot.test_restore import Volume, choose
 from tests.support.minio import REGION, MinIO
 from tests.support.ports import free_port
 from tests.support.s3_fixtures import MinIOBucket
 from tests.support.servers import ACCESS, SECRET
+from tests.support.streamer import QUICK, Streamer
 
 PLATFORM = AccessKeys(ACCESS, SECRET)
 ROLE = Role(session_name="test", seconds=43200)
@@ -37,7 +42,9 @@ def server(tmp_path_factory):
 
 
 @pytest.fixture
-def bucket(server):
+def bucket(server, monkeypatch):
+    for variable in ("AWS_SHARED_CREDENTIALS_FILE", "AWS_CONFIG_FILE"):
+        monkeypatch.setenv(variable, os.devnull)  # Bucket sets them, and they must not outlast the test
     created = MinIOBucket(server, lock="ENABLED")
     created.write(THEIRS, b"data")
     return created
@@ -120,10 +127,39 @@ def test_etcd_is_backed_up_pruned_and_restored_by_its_team_alone(bucket, etcd, t
     assert other.take(prefix=prefix)["reason"] == "AccessDenied"
 
 
-def test_a_running_job_takes_the_new_contents_of_its_secret(bucket, tmp_path, monkeypatch):
+def test_the_streamer_stores_a_continuous_backup(bucket, etcd, tmp_path):
+    etcd.fill(5)
+    streamer = Streamer(
+        tmp_path, etcd.url, mounted(bucket, "team-a", tmp_path / "own"), prefix="teams/team-a/db", **QUICK
+    )
+    streamer.start()
+    try:
+        streamer.wait_until_recoverable(6)
+        etcd.fill(5)
+        streamer.wait_until_recoverable(11)
+    finally:
+        streamer.stop()
+    assert "AccessDenied" not in streamer.log.read_text()
+
+
+def test_prometheus_is_backed_up_and_restored_by_its_team_alone(bucket, tmp_path):
+    server = Prometheus(tmp_path / "server")
+    own = Programs(tmp_path, server, mounted(bucket, "team-a", tmp_path / "own"))
+    server.start()
+    try:
+        eventually(lambda: State(bool(server.samples(time.time(), "up")), "no samples yet"), 30)
+        result = own.snapshot(prefix="teams/team-a/p/shard-0", owner_uid="u", format="Incremental", keep=1)
+    finally:
+        server.stop()
+    assert (result["exit"], result.get("warning", "")) == (0, "")
+    data = Prometheus(tmp_path / "again", scrapes=False).data
+    other = Programs(tmp_path, server, mounted(bucket, "team", tmp_path / "other"))
+    assert other.restore(data, prefix="teams/team-a/p")["reason"] == "AccessDenied"
+    assert own.restore(data, prefix="teams/team-a/p")["key"] == result["taken"][0]
+
+
+def test_a_running_job_takes_the_new_contents_of_its_secret(bucket, tmp_path):
     """The first credentials are for another folder, so only the replaced ones can succeed."""
-    for variable in ("AWS_SHARED_CREDENTIALS_FILE", "AWS_CONFIG_FILE"):
-        monkeypatch.setenv(variable, "")  # Bucket sets them
     secret = mounted(bucket, "earlier", tmp_path / "secret").keys
     storage = Bucket(BucketConfig(bucket=bucket.bucket, endpoint=bucket.url, credentials=str(secret)))
     with pytest.raises(Failure, match="AccessDenied"):

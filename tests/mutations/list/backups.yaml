@@ -270,3 +270,38 @@
     before: 'autoescape=True'
     after: 'autoescape=False'
   caught_by: tests/unit/common/cli/report/test_page.py::test_messages_are_text
+
+- name: A class gives all namespaces one destination
+  edits:
+  - file: common/features/classes/backups/defaults.py
+    before: 'if destination and not destination.get("volume"):'
+    after: 'if False:'
+  caught_by: tests/unit/common/features/classes/backups/test_defaults.py::test_an_invalid_class
+
+- name: Two namespaces get the same encryption key
+  edits:
+  - file: common/features/classes/backups/keys.py
+    before: _PURPOSE.format(namespace)
+    after: _PURPOSE
+  caught_by: tests/unit/common/features/classes/backups/test_keys.py::test_only_its_namespace_and_the_root_key_decrypt_a_backup
+
+- name: A key is dropped when its root key is replaced
+  edits:
+  - file: common/features/classes/backups/keys.py
+    before: kept = _identities(existing.values()) | derivable
+    after: kept = derivable
+  caught_by: tests/unit/common/features/classes/backups/test_keys.py::test_a_key_whose_root_was_replaced_is_kept_and_reported
+
+- name: The credentials for team-a reach team-ab
+  edits:
+  - file: common/storage/backends/s3_policy.py
+    before: f"{arn}/{folder}/*"
+    after: f"{arn}/{folder}*"
+  caught_by: tests/unit/common/storage/backends/test_s3_policy.py::test_the_resources_are_in_the_partition_of_the_role
+
+- name: A new Prometheus starts before the schedules of its class are searched
+  edits:
+  - file: prom_operator/prometheus/observe.py
+    before: existing | dict(scheduled.pending())
+    after: existing
+  caught_by: tests/unit/prom_operator/backup/test_class_schedules.py::test_a_new_server_searches_the_destination_before_its_schedule_exists

@@ -22,6 +22,7 @@ answers of the lineage: [StartEmpty, Restore, Follow, Wait, Owner, Recreated, Re
 states of a restored Prometheus PVC: [Abandoned, Unfinished]
 phases of the comparison of Prometheus replicas: [Comparing, Stopped, Finished]
 fields of storage responses: [ETag, EnumerationResults, ListBucketResult, Name, NextMarker, Parts, UploadId, Uploads]
+fields of STS responses: [AccessKeyId, Arn, Expiration, SecretAccessKey, SessionToken]
 internal marks of a plan: [Deferred, Call]
 changes of etcd's users and roles: [Allow, Enable, Forbid, GiveRole, TakeRole]
 results of a verification: [Skipped]

@@ -9,7 +9,7 @@ from contextlib import contextmanager
 
 from common.features.backups.formats.manifest import Manifest
 from common.features.backups.retention import after_retention
-from common.storage.failure import STORAGE_FULL, Failure
+from common.storage.failure import ACCESS_DENIED, STORAGE_FULL, Failure, Ignoring
 from common.storage.transfer.storage import Storage
 
 log = logging.getLogger(__name__)
@@ -46,10 +46,18 @@ def as_warning(error: Exception) -> str:
 def abort_uploads(bucket: Storage, prefix: str, before: float, ours: Callable[[str], bool] = lambda _: True) -> None:
     """Abort the multipart uploads of killed Jobs, which are invisible but billed. Not every server lists them."""
     with best_effort(prefix):
-        for key, upload in bucket.unfinished(prefix, before):
+        for key, upload in _unfinished_uploads(bucket, prefix, before):
             if ours(key):
                 with best_effort(key):
                     bucket.abort(key, upload)
+
+
+def _unfinished_uploads(bucket: Storage, prefix: str, before: float) -> list[tuple[str, str]]:
+    """Credentials for one folder never have this permission, which covers the whole bucket."""
+    with Ignoring(ACCESS_DENIED):
+        return bucket.unfinished(prefix, before)
+    log.info("Skipping incomplete uploads, which the credentials may not list", extra={"prefix": prefix})
+    return []
 
 
 @contextmanager

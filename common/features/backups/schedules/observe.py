@@ -35,7 +35,7 @@ from common.features.backups.workloads.jobs import on_demand_job_name
 from common.json_types import JsonDict
 from common.kube.lookup import Lookup
 from common.kube.objects import CronJob, Job, Pod
-from common.kube.resource import CRON_JOB, JOB, POD, PVC
+from common.kube.resource import CRON_JOB, JOB, POD, PVC, SECRET
 from common.operations.gate import Gate
 from common.resources.kind import CustomResource, Kind
 from common.text import epoch
@@ -187,10 +187,11 @@ def observe_cron_jobs(key: Key, world: World, application: str) -> tuple[Observe
 
 
 def find_missing_secrets(key: Key, world: World, secrets: Iterable[str]) -> tuple[str, ...]:
-    """Return the names of the given Secrets that do not exist."""
+    """Return the names of the given Secrets that do not exist, and that a preview does not expect."""
     if world.offline:
         return ()
-    return tuple(s for s in dict.fromkeys(secrets) if world.find_secret(key.namespace, s) is None)
+    absent = (name for name in dict.fromkeys(secrets) if world.find_secret(key.namespace, name) is None)
+    return tuple(name for name in absent if (SECRET.kind, key.namespace, name) not in world.unknown_keys)
 
 
 def pending_resource_keys(world: World, kinds: Iterable[Kind], namespace: str) -> list[Key]:

@@ -7,8 +7,9 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from common.features.backups.one_time.restore import without_nulls
 from common.features.classes.backups.api import ClassBackups, ClassDestination
-from common.features.classes.backups.grant import Grant
+from common.features.classes.backups.grant import Grant, backups_to_record
 from common.json_types import JsonDict, JsonMapping
 from common.resources.class_record import ClassRecord
 from common.resources.kind import CustomResource, Kind
@@ -38,7 +39,7 @@ def with_backups(
     if backups is not None and (is_separate or SCHEDULES in cluster.kind.spec.__struct_fields__):
         grant = Grant.of(backups, cluster)
         schedules = [_with_destinations(schedule, grant) for schedule in schedules]
-        record = replace(record, backups=to_unstructured(backups))
+        record = replace(record, backups=to_unstructured(backups_to_record(grant, cluster)))
     if is_separate:
         defaults.pop(SCHEDULES, None)
         return replace(record, defaults=defaults, schedules=schedules)
@@ -50,7 +51,8 @@ def with_backups(
 
 def _with_destinations(schedule: JsonDict, grant: Grant) -> JsonDict:
     def completed(fields: JsonMapping, place: ClassDestination) -> JsonDict:
-        return {**fields, "destination": fields.get("destination") or to_unstructured(grant.destination(place))}
+        destination = fields.get("destination") or without_nulls(to_unstructured(grant.destination(place)))
+        return {**fields, "destination": destination}
 
     schedule = completed(schedule, grant.backups.destination)
     if schedule.get("copy") is not None and grant.backups.copy_destination is not None:

@@ -2,15 +2,25 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 import msgspec
 from msgspec import Struct
+from msgspec.structs import asdict, replace
 
+from common.control.spec.accepted_spec import accepted_json
 from common.features.backups.api import AzureBlob, ClientEncryption, Destination, GoogleStorage
 from common.features.classes.backups.api import ClassBackups, ClassDestination, location_of
-from common.resources.class_record import stored_record
 from common.resources.kind import CustomResource
 from common.workload.manifests import json_digest
 from common.workload.rehearsal_copy import is_rehearsal_copy
+
+
+class RecordedBackups(ClassBackups, rename="camel", frozen=True, kw_only=True, omit_defaults=True):
+    """The value of `ClassRecord.backups`."""
+
+    earlier_destinations: tuple[ClassDestination, ...] = ()
+    """Those of earlier revisions. The last accepted spec uses them while this revision is rejected or held."""
 
 
 class Grant(Struct, frozen=True, kw_only=True):
@@ -20,6 +30,7 @@ class Grant(Struct, frozen=True, kw_only=True):
     namespace: str
     application: str
     name: str
+    earlier: tuple[ClassDestination, ...] = ()
 
     @classmethod
     def of(cls, backups: ClassBackups, cluster: CustomResource) -> Grant:
@@ -30,8 +41,8 @@ class Grant(Struct, frozen=True, kw_only=True):
 
     @property
     def places(self) -> tuple[ClassDestination, ...]:
-        """The class's destination, and that of the copies if it has one."""
-        return tuple(filter(None, (self.backups.destination, self.backups.copy_destination)))
+        """The destinations for which the cluster needs credentials."""
+        return tuple(filter(None, (self.backups.destination, self.backups.copy_destination, *self.earlier)))
 
     @property
     def keys_secret(self) -> str:
@@ -73,7 +84,24 @@ class Grant(Struct, frozen=True, kw_only=True):
 
 def recorded_grant(cluster: CustomResource) -> Grant | None:
     """Return the access that a cluster has taken from its class. A rehearsal's copy uses that of its original."""
-    record = stored_record(cluster.status)
+    record = cluster.class_record
     if record is None or not record.backups or is_rehearsal_copy(cluster.metadata):
         return None
-    return Grant.of(msgspec.convert(record.backups, ClassBackups), cluster)
+    backups = msgspec.convert(record.backups, RecordedBackups)
+    grant = Grant.of(backups, cluster)
+    return replace(grant, earlier=_still_in_use(backups.earlier_destinations, grant, cluster))
+
+
+def backups_to_record(grant: Grant, cluster: CustomResource) -> RecordedBackups:
+    """Return what a cluster records when it takes a revision with this access."""
+    previous = recorded_grant(cluster)
+    earlier = () if previous is None else _still_in_use(previous.places, grant, cluster)
+    return RecordedBackups(**asdict(grant.backups), earlier_destinations=earlier)
+
+
+def _still_in_use(
+    places: Sequence[ClassDestination], grant: Grant, cluster: CustomResource
+) -> tuple[ClassDestination, ...]:
+    others = {grant.credentials_secret(place): place for place in places}
+    in_use = (name for name in others if name not in grant.secret_names and name.encode() in accepted_json(cluster))
+    return tuple(others[name] for name in in_use)

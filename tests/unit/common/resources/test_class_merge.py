@@ -22,6 +22,12 @@ NODES = [{"name": "hot", "count": 3, "heap": "2g"}, {"name": "cold", "count": 1}
 EVERYWHERE = {"serviceMonitorNamespaceSelector": {}}
 NARROW = {"serviceMonitorSelector": {"matchLabels": {"tier": "platform"}}}
 MERGES = {
+    "a cluster without schedules does not wait for a restore": (
+        etcd,
+        {"snapshots": [{"name": "hourly"}], "restoreFrom": {"optional": True}},
+        {"snapshots": []},
+        {"snapshots": []},
+    ),
     "mappings merge by key": (
         etcd,
         {"storage": {"size": "9Gi", "maxSize": "20Gi"}},

@@ -1,0 +1,147 @@
+"""Writes the credentials and keys of a cluster to Secrets in its namespace. Each write is safe to repeat."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from common.control.errors.failures import failure_of
+from common.control.operator import World
+from common.control.plan import SpecFinding
+from common.features.classes.backups.api import ClassDestination, RootKey
+from common.features.classes.backups.credentials import obtain, read_source
+from common.features.classes.backups.grant import Grant
+from common.features.classes.backups.keys import namespace_keys
+from common.features.classes.backups.platform_secrets import PlatformSecrets, Purpose
+from common.json_types import JsonDict
+from common.keys import class_keys
+from common.kube.client import Client
+from common.kube.errors import ApiError, Conflict
+from common.kube.lookup import LookupForbidden
+from common.kube.objects import Secret
+from common.kube.ownership import create_only, write_secret
+from common.kube.resource import SECRET
+from common.kube.secrets import read_secret, secret_version
+from common.resources.kind import CustomResource
+from common.storage.failure import Failure
+from common.storage.secret_keys import OWN_NAMES
+from common.text import epoch, format_names, timestamp
+from common.workload.manifests import encode_data, json_digest, owned_object
+
+ROOT_KEY_REMOVED = "RootKeyRemoved"
+RENEWAL_SHARE = 1 / 3
+"""The part of their lifetime after which credentials are renewed. The rest has to cover an outage."""
+MIN_RENEWAL_SECONDS = 60.0
+"""A server may grant less than was requested, or have another time."""
+_FAILURES = (Failure, ApiError, LookupForbidden)
+
+
+class Delivery:
+    """One pass over the Secrets of a cluster."""
+
+    def __init__(self, operator: str, cluster: CustomResource, grant: Grant, world: World, client: Client) -> None:
+        self._operator = operator
+        self._cluster = cluster
+        self._grant = grant
+        self._world = world
+        self._client = client
+        self._platform = PlatformSecrets(world, client)
+
+    async def run(self) -> list[SpecFinding]:
+        """Bring the Secrets up to date, and return what is wrong. Raises Conflict if one has changed meanwhile."""
+        root = self._grant.backups.client_encryption
+        findings = [await self._deliver_keys(root)] if root is not None else []
+        findings += [await self._deliver_credentials(place) for place in self._grant.places]
+        return list(filter(None, findings))
+
+    async def _deliver_credentials(self, place: ClassDestination) -> SpecFinding | None:
+        name = self._grant.credentials_secret(place)
+        existing = await self._read(name)
+        try:
+            source = await read_source(place, self._grant.namespace, self._platform)
+            if existing is not None and self._is_current(existing, place, source):
+                return None
+            credentials = await obtain(place, self._grant.namespace, source, self._platform)
+            annotations = {class_keys.ISSUED_FROM: self._origin(place, source, credentials.data)}
+            if credentials.expires is not None:
+                annotations[class_keys.CREDENTIALS_EXPIRE] = timestamp(credentials.expires)
+                delay = max((credentials.expires - self._world.now) * RENEWAL_SHARE, MIN_RENEWAL_SECONDS)
+                annotations[class_keys.RENEW_AT] = timestamp(self._world.now + delay)
+            manifest = self._manifest(name, credentials.data)
+            manifest["metadata"]["annotations"] = annotations
+            await self._write(manifest, existing)
+        except Conflict:
+            raise
+        except _FAILURES as error:
+            return _finding(error, f"Cannot get the credentials for Secret {name}", self._remaining_access(existing))
+        return None
+
+    def _is_current(self, existing: Secret, place: ClassDestination, source: Secret) -> bool:
+        if existing.metadata.annotations.get(class_keys.ISSUED_FROM) != self._origin(place, source, existing.data):
+            return False
+        return place.sts is None or self._world.now < _time(existing, class_keys.RENEW_AT)
+
+    def _origin(self, place: ClassDestination, source: Secret, data: Mapping[str, bytes]) -> str:
+        credentials = {name: value for name, value in data.items() if name in source.data or name in OWN_NAMES}
+        return json_digest([self._cluster.metadata.uid, place, secret_version(source.metadata), credentials])
+
+    def _remaining_access(self, existing: Secret | None) -> str:
+        if existing is None:
+            return "Backups and restores cannot run"
+        if not (expires := _time(existing, class_keys.CREDENTIALS_EXPIRE)):
+            return "The earlier credentials stay in use"
+        if expires > self._world.now:
+            return f"Backups and restores work until {timestamp(expires)}"
+        return f"Backups and restores cannot run since {timestamp(expires)}"
+
+    async def _deliver_keys(self, root: RootKey) -> SpecFinding | None:
+        name = self._grant.keys_secret
+        existing = await self._read(name)
+        present = {} if existing is None else existing.data
+        try:
+            source = await self._platform.read(root.secret_name, Purpose.ENCRYPTION)
+            keys = namespace_keys(source, self._grant.namespace, present)
+            if not keys.data.items() <= present.items():
+                manifest = self._manifest(name, keys.data)
+                del manifest["metadata"]["ownerReferences"]  # it may have the last copy of a key
+                await self._write(manifest, existing)
+        except Conflict:
+            raise
+        except _FAILURES as error:
+            effect = "The keys would be lost with this namespace" if present else "Backups and restores cannot run"
+            return _finding(error, f"Cannot derive the keys for Secret {name}", effect)
+        if not keys.underivable:
+            return None
+        message = (
+            f"Secret {self._platform.namespace}/{root.secret_name} lacks the root key of "
+            f"{format_names(keys.underivable)} in Secret {name}, so the backups that need it would be lost with this "
+            "namespace. Add that root key under any name, or remove the entry once those backups have expired"
+        )
+        return SpecFinding(ROOT_KEY_REMOVED, message, error=False)
+
+    async def _read(self, name: str) -> Secret | None:
+        """A Secret that has lost its labels is not in every operator's cache."""
+        namespace = self._grant.namespace
+        return await self._world.secret(namespace, name) or await read_secret(self._client, namespace, name)
+
+    def _manifest(self, name: str, data: Mapping[str, bytes]) -> JsonDict:
+        return owned_object(self._operator, self._cluster, SECRET, name, {"data": encode_data(data)})
+
+    async def _write(self, manifest: JsonDict, existing: Secret | None) -> None:
+        """Even the first write is an apply, so that a later one can remove an entry such as the session token."""
+        if existing is None:
+            response = await create_only(self._client, manifest, self._operator)
+        else:
+            response = await write_secret(self._client, manifest, self._operator, existing)
+        self._world.remember(SECRET, response)
+
+
+def _time(secret: Secret, annotation: str) -> float:
+    try:
+        return epoch(secret.metadata.annotations.get(annotation))
+    except ValueError:
+        return 0.0
+
+
+def _finding(error: Exception, action: str, effect: str) -> SpecFinding:
+    cause = error if isinstance(error, Failure) else failure_of(error)
+    return SpecFinding(cause.reason, f"{action}: {cause.message.rstrip('.')}. {effect}", error=False)

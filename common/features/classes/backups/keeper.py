@@ -1,0 +1,116 @@
+"""Keeps the Secrets that a class grants up to date, in every state of their cluster.
+
+The requests run beside the reconciles, so that a token service that does not answer delays no repair.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from dataclasses import dataclass
+from typing import override
+
+from common.control.errors.failures import failure_of
+from common.control.key import Key
+from common.control.operator import World
+from common.control.plan import Condition, Plan
+from common.control.upkeep import Upkeep
+from common.control.verdict import failing_condition
+from common.features.classes.backups.grant import Grant, recorded_grant
+from common.kube.client import Client
+from common.kube.errors import Conflict
+from common.kube.secrets import secret_version
+from common.resources.kind import CustomResource
+lazy from common.features.classes.backups.delivery import Delivery
+
+log = logging.getLogger(__name__)
+
+BACKUP_ACCESS = "BackupAccessGranted"
+CHECK_SECONDS = 120.0
+"""No watch reports that the platform has changed a Secret, or that a renewal is due."""
+RETRY_SECONDS = 30.0
+CONFLICT_RETRY_SECONDS = 1.0
+FIRST_DELIVERY_SECONDS = 5.0
+"""How long a new cluster waits for its Secrets, without which its first Job would not start."""
+MAX_CONCURRENT_DELIVERIES = 16
+
+
+@dataclass
+class _Access:
+    """What is known about one cluster."""
+
+    inputs: object = None
+    """The grant and the Secrets at the start of the last delivery. A change starts the next one early."""
+    due: float = 0.0
+    task: asyncio.Task[None] | None = None
+    condition: Condition | None = None
+
+
+class BackupAccessKeeper(Upkeep):
+    """Starts the deliveries of one operator, and reports their results."""
+
+    def __init__(self, operator: str, world: World, client: Client) -> None:
+        self._operator = operator
+        self._world = world
+        self._client = client
+        self._known: dict[Key, _Access] = {}
+        self._slots = asyncio.Semaphore(MAX_CONCURRENT_DELIVERIES)
+
+    @override
+    async def maintain(self, key: Key, resource: CustomResource) -> Plan | None:
+        grant = recorded_grant(resource)
+        if grant is None:
+            self.forget(key)
+            return None
+        access = self._known.setdefault(key, _Access())
+        inputs = self._inputs(resource, grant)
+        if access.task is None and (self._world.now >= access.due or inputs != access.inputs):
+            access.inputs = inputs
+            access.task = asyncio.create_task(self._deliver(key, resource, grant, access))
+            if access.condition is None and not resource.condition(BACKUP_ACCESS):
+                await asyncio.wait([access.task], timeout=FIRST_DELIVERY_SECONDS)
+        delay = None if access.task is not None else max(access.due - self._world.now, 0)
+        return Plan(conditions=(access.condition or _reported(resource),), requeue_after=delay)
+
+    @override
+    def forget(self, key: Key) -> None:
+        if (access := self._known.pop(key, None)) is not None and access.task is not None:
+            access.task.cancel()
+
+    def _inputs(self, resource: CustomResource, grant: Grant) -> object:
+        secrets = filter(None, (self._world.find_secret(grant.namespace, name) for name in grant.secret_names))
+        return resource.metadata.uid, grant, [secret_version(secret.metadata) for secret in secrets]
+
+    async def _deliver(self, key: Key, resource: CustomResource, grant: Grant, access: _Access) -> None:
+        delay = RETRY_SECONDS
+        try:
+            async with self._slots:
+                findings = await Delivery(self._operator, resource, grant, self._world, self._client).run()
+        except Conflict:
+            delay = CONFLICT_RETRY_SECONDS
+        except Exception as error:
+            log.warning("Cannot write the Secrets for backups", extra={"key": str(key)}, exc_info=error)
+            failure = failure_of(error)
+            access.condition = Condition(BACKUP_ACCESS, "False", failure.reason, failure.message)
+        else:
+            access.condition = failing_condition(BACKUP_ACCESS, findings) if findings else _granted(grant)
+            delay = RETRY_SECONDS if findings else CHECK_SECONDS
+        access.due = self._world.now + delay
+        access.task = None
+        self._world.requeue(key)
+
+
+def _granted(grant: Grant) -> Condition:
+    place = grant.backups.destination
+    url = grant.destination(place).url(place.folder(grant.namespace))
+    message = f"Secret {grant.credentials_secret(place)} has the credentials of this namespace for {url}"
+    if any(one.gcs is not None for one in grant.places):
+        message += ". The permissions of the Google service account were not checked"
+    return Condition(BACKUP_ACCESS, "True", "CredentialsIssued", message)
+
+
+def _reported(resource: CustomResource) -> Condition:
+    """Return the stored condition, which stands until the first delivery of this process has ended."""
+    if stored := resource.condition(BACKUP_ACCESS):
+        return Condition(BACKUP_ACCESS, stored["status"], stored.get("reason", ""), stored.get("message", ""))
+    return Condition(BACKUP_ACCESS, "Unknown", "RequestingCredentials", "Requesting the credentials for backups")

@@ -1,0 +1,71 @@
+"""Gives a Prometheus a PrometheusSnapshot for each schedule of its class. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+import msgspec
+from msgspec import Struct
+
+from common.sdk import Apply, CustomResource, Delete, JsonDict, ObjectMeta, Step, owned_object
+from common.sdk.rehearsal import is_copy
+from common.sdk.resources import core_keys
+from common.sdk.workload import standard_labels
+from prom_operator.api import v1_snapshot
+from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec
+from prom_operator.server.names import OPERATOR
+
+
+class ClassSchedules(Struct, frozen=True):
+    """The PrometheusSnapshots that a server gets from its class."""
+
+    desired: tuple[JsonDict, ...] = ()
+    """Their manifests. A user's own resource of the same name takes the place of one."""
+    missing: frozenset[str] = frozenset()
+    obsolete: tuple[ObjectMeta, ...] = ()
+    is_scheduled: bool = False
+    """Whether the class has any schedule."""
+
+    def pending(self) -> Iterator[tuple[str, PrometheusSnapshotSpec]]:
+        """Yield those that do not exist yet. The search for earlier backups must not decide without them."""
+        for manifest in self.desired:
+            if (name := manifest["metadata"]["name"]) in self.missing:
+                yield name, msgspec.convert(manifest["spec"], PrometheusSnapshotSpec)
+
+
+def class_schedules(server: CustomResource, snapshots: Sequence[CustomResource]) -> ClassSchedules:
+    """Compare the schedules that a Prometheus has recorded with the PrometheusSnapshots of its namespace."""
+    record = server.class_record
+    schedules = () if record is None or is_copy(server.metadata) else record.schedules
+    manifests = {one["metadata"]["name"]: one for one in (_manifest(server, schedule) for schedule in schedules)}
+    own = {one.metadata.name: one.metadata for one in snapshots if _is_of_server(one.metadata, server)}
+    foreign = {one.metadata.name for one in snapshots} - own.keys()
+    return ClassSchedules(
+        desired=tuple(manifest for name, manifest in manifests.items() if name not in foreign),
+        missing=frozenset(manifests.keys() - own.keys() - foreign),
+        obsolete=tuple(meta for name, meta in own.items() if name not in manifests),
+        is_scheduled=bool(schedules),
+    )
+
+
+def class_schedule_steps(schedules: ClassSchedules) -> Iterator[Step]:
+    """Yield the steps that create, update and delete the resources. Deleting one deletes no backup."""
+    for manifest in schedules.desired:
+        name = manifest["metadata"]["name"]
+        yield Step(Apply(manifest, recheck=name in schedules.missing), f"Applying schedule {name} of the class")
+    resource = v1_snapshot.KIND.resource
+    for meta in schedules.obsolete:
+        delete = Delete(resource.api_version, resource.kind, meta.namespace, meta.name, meta.uid)
+        yield Step(delete, f"The class no longer has schedule {meta.name}")
+
+
+def _manifest(server: CustomResource, schedule: JsonDict) -> JsonDict:
+    spec = {**schedule, "prometheusName": server.metadata.name}
+    name = f"{server.metadata.name}-{spec.pop('name')}"
+    return owned_object(OPERATOR, server, v1_snapshot.KIND.resource, name, {"spec": spec})
+
+
+def _is_of_server(snapshot: ObjectMeta, server: CustomResource) -> bool:
+    """Labels decide, as for other generated objects, because an import or an orphaning deletion removes the owner."""
+    generated = standard_labels(OPERATOR, server.kind.singular, server.kind.key, server.metadata.name)
+    return core_keys.APPLIED_HASH in snapshot.annotations and generated.items() <= snapshot.labels.items()

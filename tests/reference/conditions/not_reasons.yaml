@@ -26,6 +26,7 @@ fields of STS responses: [AccessKeyId, Arn, Expiration, SecretAccessKey, Session
 internal marks of a plan: [Deferred, Call]
 changes of etcd's users and roles: [Allow, Enable, Forbid, GiveRole, TakeRole]
 results of a verification: [Skipped]
+figures of the recoverability report: [Client, Server, Continuous, Unscheduled, ContinuousBackup, Snapshot, Drill, Rehearsal, Missed]
 Azure: [KeyVault]
 stages of an etcd import and TLS switch: [
   Aborted, Aborting, Checking, Completed, Promoting, Removing, Advertising, Issuing, Preparing,

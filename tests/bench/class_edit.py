@@ -24,7 +24,7 @@ async def measure(clusters, logs):
     """Edit the class with a tenth of the clusters, add the others, and edit it again."""
     async with (
         environment("class-edit") as place,
-        OperatorProcess("prom_operator", place.kubeconfig, logs / "class-edit.log") as operator,
+        _SoleOperator("prom_operator", place.kubeconfig, logs / "class-edit.log") as operator,
     ):
         fleet = _Fleet(place.client, place.namespace, operator)
         await fleet.apply_class("1h")
@@ -38,6 +38,13 @@ async def measure(clusters, logs):
         "ratio": round(many["s"] / few["s"], 1),
         "cpu_ratio": round(many["cpu_s"] / few["cpu_s"], 1),
     }
+
+
+class _SoleOperator(OperatorProcess):
+    """On a busy machine, a leader can lose its Lease while the clusters are created, and would then exit."""
+
+    def command(self, address):
+        return [word for word in super().command(address) if word != "--leader-elect"]
 
 
 class _Fleet:

@@ -49,10 +49,23 @@ def rehearse(scenario):
 
 
 def test_every_field_of_the_core_is_classified():
-    kept = {"version", "image", "storage", "resources"}
+    kept = {"version", "image", "storage", "resources", "recoveryObjectives"}
     isolated = {"size", "podTemplate", "jobs", "service", "commonMetadata", "restoreFrom"}
-    dropped = {"snapshots", "maintenanceWindows", "hibernated", "paused", "rehearsal"}
+    dropped = {"snapshots", "maintenanceWindows", "hibernated", "paused", "rehearsal", "className"}
     assert {field.encode_name for field in fields(sdk.ClusterSpec)} == kept | isolated | dropped
+
+
+def test_the_copy_is_not_held_to_the_recovery_objectives():
+    with backed_up({"recoveryObjectives": {"maxDataLoss": "1h"}}) as scenario:
+        changes = []
+        scenario.kubernetes.api.listeners.append(changes.append)
+        reason, _, _ = rehearse(scenario)
+    judged = {
+        change.object["metadata"]["name"]
+        for change in changes
+        if any(one["type"] == "ObjectivesMet" for one in change.object.get("status", {}).get("conditions", ()))
+    }
+    assert (reason, judged) == ("Rehearsed", {scenario.user.name})
 
 
 def test_an_application_has_no_rehearsals_unless_it_asks():

@@ -18,11 +18,11 @@ from tests.support.es.rehearsal import COPY, copy_of
 FIELDS = {
     v1.ElasticsearchClusterSpec: {
         "kept": "distribution version image imagePullPolicy imagePullSecrets secureSettings plugins maxUnavailable "
-        "allowMmap restartedAt failureDetection",
+        "allowMmap restartedAt failureDetection recoveryObjectives",
         "isolated": "nodeSets config service commonMetadata tls auth serviceAccountName restoreFrom jobs "
         "podDisruptionBudget",
         "dropped": "snapshots paused kibana exporter clusterName extraServices takeover maintenanceWindows hibernated "
-        "rebalancing rehearsal networkPolicy",
+        "rebalancing rehearsal networkPolicy className",
     },
     v1.NodeSet: {
         "kept": "zonePlacement nodeAttributes heap javaOptions resources",

@@ -18,7 +18,7 @@ from etcd_operator.workload.flags import etcd_env
 RESTORE = v1.InitialRestore(destination=Destination(bucket="backups", prefix="default/db"))
 PASSWORD = {"rootPasswordSecret": {"name": "original", "key": "password"}}
 KEPT = {
-    v1.EtcdClusterSpec: "version repository image resources clusterDomain",
+    v1.EtcdClusterSpec: "version repository image resources clusterDomain recoveryObjectives",
     v1.Storage: "size storageClassName volumeAttributesClassName ephemeral maxSize",
     TLS: "validity names",
     Auth: "enabled users roles",
@@ -26,7 +26,7 @@ KEPT = {
 ISOLATED = {
     v1.EtcdClusterSpec: (
         "size paused storage etcd podTemplate tls auth snapshots restoreFrom recovery maintenance jobs service "
-        "importFrom maintenanceWindows hibernated rebalancing standby commonMetadata rehearsal"
+        "importFrom maintenanceWindows hibernated rebalancing standby commonMetadata rehearsal className"
     ),
     v1.Storage: "claimSpec whenDeleted",
     TLS: "mode clientAuthentication peerSecret serverSecret clientSecret issuerRef issuerSecret plaintextClients",

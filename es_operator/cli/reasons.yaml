@@ -103,7 +103,7 @@
     NoMaster: No master is elected. | Bring a majority of the master-eligible nodes back.
     NoMasterElected: A majority of the master-eligible nodes has been running for a while without electing a master. |
       If their volumes were lost, bring them back or restore a snapshot into a new cluster.
-      If a node set lost the master role meanwhile, revert its roles and delete its pods.
+      If a node set lost the master role meanwhile, revert its roles and keep its PVCs.
     NothingToFormFrom: The nodes hold no cluster state, although this is not the first start. | If the PVCs hold nothing
       that you need, delete the cluster and its PVCs and create it again.
     NodesDown: A node has left the cluster. | If it lasts, check its pod.

@@ -1,6 +1,6 @@
 """The labels and annotations of the Secrets for a class's backups."""
 
-from common.keys.declaration import PREFIX, MetadataKey, ValueType, declare, record
+from common.keys.declaration import PREFIX, MetadataKey, ValueType, declare, label, record
 
 CLASS_SECRET = declare(
     MetadataKey(
@@ -10,6 +10,9 @@ CLASS_SECRET = declare(
         on=("Secret",),
         is_label=True,
     )
+)
+CLASS_GRANT = label(
+    "class-grant", ["Secret"], ("true",), "Marks the credentials and keys that a class gives a cluster."
 )
 ISSUED_FROM = record("issued-from", ["Secret"], ValueType.DIGEST, "What a class's credentials were obtained from.")
 CREDENTIALS_EXPIRE = record("credentials-expire", ["Secret"], ValueType.TIME, "When a class's credentials expire.")

@@ -19,6 +19,7 @@ from common.sdk import (
     Key,
     World,
 )
+from common.sdk.classes import CLASS_GRANT
 from common.sdk.control import REHEARSAL_CONFIGURED, SPEC_RECORDED, UPGRADE_REHEARSED, accepted_fallback
 from common.sdk.kube import NAMESPACE
 from common.sdk.rehearsal import is_copy
@@ -165,7 +166,7 @@ def _with_pvcs[Observed: Workload](observed: Observed, world: World) -> Observed
 
 
 def observe_files(key: Key, world: World, mounted: Collection[tuple[str, str]] = ()) -> Iterator[OwnedFile]:
-    """Yield the ConfigMaps and Secrets that a resource owns.
+    """Yield the ConfigMaps and Secrets that a resource owns, except those that the core keeps for its class.
 
     Those that only prometheus-operator has written lack our labels. Its rule and TLS files are found among the kinds
     and names that its pods have `mounted`.
@@ -175,7 +176,8 @@ def observe_files(key: Key, world: World, mounted: Collection[tuple[str, str]] =
         files = sorted(n for kind, n in mounted if kind == resource.kind and n.rpartition("-")[0].endswith(numbered))
         found = (world.store(resource).get(key.namespace, name) for name in files)
         unlabeled = (item for item in found if item is not None and KIND_LABEL not in item.metadata.labels)
-        for item in (*world.owned(key, resource), *unlabeled):
+        owned = (item for item in world.owned(key, resource) if CLASS_GRANT not in item.metadata.labels)
+        for item in (*owned, *unlabeled):
             meta = item.metadata
             keys = frozenset(stored_data(item) if names.MANAGED_BY_LABEL in meta.labels or meta.name in files else ())
             yield OwnedFile(resource.api_version, resource.kind, meta.name, meta.uid, keys)

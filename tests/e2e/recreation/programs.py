@@ -29,8 +29,9 @@ WRITES_PER_ROLLOVER = 15
 
 
 class Program(ABC):
-    def __init__(self, cluster, namespace, folder):
+    def __init__(self, cluster, namespace, folder, name=NAME):
         self.cluster = cluster
+        self.name = name
         self.namespace = namespace
         self.folder = folder
 
@@ -85,10 +86,12 @@ class EtcdProgram(Program):
 
     @contextmanager
     def _connected(self):
-        tls = self.secret(f"{NAME}-client-tls")
+        tls = self.secret(f"{self.name}-client-tls")
         credentials = grpc.ssl_channel_credentials(tls["ca.crt"], tls["tls.key"], tls["tls.crt"])
-        options = (*OPTIONS, ("grpc.ssl_target_name_override", f"{NAME}-client.{self.namespace}.svc"))
-        with grpc.secure_channel(f"{self.address(f'{NAME}-client')}:2379", credentials, options=options) as channel:
+        options = (*OPTIONS, ("grpc.ssl_target_name_override", f"{self.name}-client.{self.namespace}.svc"))
+        with grpc.secure_channel(
+            f"{self.address(f'{self.name}-client')}:2379", credentials, options=options
+        ) as channel:
             try:
                 yield rpc.KVStub(channel)
             except grpc.RpcError as error:
@@ -126,9 +129,11 @@ class SearchProgram(Program):
         return {hit["_source"]["number"] for hit in found["hits"]["hits"]}
 
     def _ask(self, method, path, body=None):
-        user = login(self.cluster, V1, self.namespace, NAME)  # None without TLS
+        user = login(self.cluster, V1, self.namespace, self.name)  # None without TLS
         try:
-            return RestClient(self.address(f"{NAME}-es"), user).ask(method, path, body, timeout=3 * REQUEST_SECONDS)
+            return RestClient(self.address(f"{self.name}-es"), user).ask(
+                method, path, body, timeout=3 * REQUEST_SECONDS
+            )
         except HTTPException as error:
             raise ConnectionError(repr(error)) from error
         except RequestError as error:
@@ -188,8 +193,12 @@ class PostgresProgram(Program):
 
     @contextmanager
     def _connected(self):
-        options = {"host": f"{NAME}.{self.namespace}.svc", "hostaddr": self.address(NAME), "sslmode": "verify-full"}
-        tls = self.secret(f"{NAME}-admin-tls")
+        options = {
+            "host": f"{self.name}.{self.namespace}.svc",
+            "hostaddr": self.address(self.name),
+            "sslmode": "verify-full",
+        }
+        tls = self.secret(f"{self.name}-admin-tls")
         for option, key in (("sslrootcert", "ca.crt"), ("sslcert", "tls.crt"), ("sslkey", "tls.key")):
             path = self.folder / key
             path.touch(0o600)

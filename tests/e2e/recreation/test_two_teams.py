@@ -42,18 +42,20 @@ TIMEOUT_SECONDS = 600
 BUCKET = "platform"
 CLASS = "two-teams"
 SCHEDULE = {"name": "often", "schedule": "@every 1m"}
-PROGRAMS = (programs.EtcdProgram, programs.SearchProgram, programs.PrometheusProgram, programs.PostgresProgram)
+PROGRAMS = (programs.EtcdProgram, programs.SearchProgram, programs.PrometheusProgram)
+DATABASE = "orders"
+"""The PostgresCluster cannot share a name with the EtcdCluster, because their objects would."""
 ANNOTATIONS = {"triad.dev/class": CLASS}
 MANIFESTS = (
     f"apiVersion: {V1}\nkind: EtcdCluster\nmetadata:\n  name: {NAME}\nspec:\n  className: {CLASS}",
     f"apiVersion: {V1}\nkind: ElasticsearchCluster\nmetadata:\n  name: {NAME}\nspec:\n  className: {CLASS}",
-    f"apiVersion: {API_VERSION}\nkind: PostgresCluster\nmetadata:\n  name: {NAME}\nspec:\n  className: {CLASS}",
+    f"apiVersion: {API_VERSION}\nkind: PostgresCluster\nmetadata:\n  name: {DATABASE}\nspec:\n  className: {CLASS}",
     f"apiVersion: {GROUP}\nkind: Prometheus\nmetadata:\n  name: {NAME}\n  annotations: {ANNOTATIONS}\nspec: {{}}",
 )
 WITH_SNAPSHOTS = (
     (V1, "EtcdCluster", NAME),
     (V1, "ElasticsearchCluster", NAME),
-    (API_VERSION, "PostgresCluster", NAME),
+    (API_VERSION, "PostgresCluster", DATABASE),
     (V1, "PrometheusSnapshot", f"{NAME}-{SCHEDULE['name']}"),
 )
 
@@ -121,6 +123,7 @@ class Team:
         self.cluster = cluster
         self.namespace = namespace
         self.programs = [program(cluster, namespace, folder) for program in PROGRAMS]
+        self.programs.append(programs.PostgresProgram(cluster, namespace, folder, DATABASE))
 
     def deploy(self):
         self.cluster.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": self.namespace}})
@@ -217,6 +220,6 @@ def test_a_team_recovers_from_its_manifests_and_cannot_reach_the_other(cluster, 
 
     backup.delete_namespace(cluster, first.namespace)
     first.deploy()
-    assert first.orders() == [{1}] * len(PROGRAMS)
-    assert second.orders() == [{2}] * len(PROGRAMS)
+    assert first.orders() == [{1}] * len(MANIFESTS)
+    assert second.orders() == [{2}] * len(MANIFESTS)
     first.await_backups()

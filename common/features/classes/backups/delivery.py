@@ -124,7 +124,9 @@ class Delivery:
         return await self._world.secret(namespace, name) or await read_secret(self._client, namespace, name)
 
     def _manifest(self, name: str, data: Mapping[str, bytes]) -> JsonDict:
-        return owned_object(self._operator, self._cluster, SECRET, name, {"data": encode_data(data)})
+        manifest = owned_object(self._operator, self._cluster, SECRET, name, {"data": encode_data(data)})
+        manifest["metadata"]["labels"][class_keys.CLASS_GRANT] = "true"
+        return manifest
 
     async def _write(self, manifest: JsonDict, existing: Secret | None) -> None:
         """Even the first write is an apply, so that a later one can remove an entry such as the session token."""

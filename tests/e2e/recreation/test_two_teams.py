@@ -105,7 +105,7 @@ def minio(cluster, postgres_operator, kubeconfig, tmp_path):
     assert instance is not None, "pods reach this machine only in the local cluster"
     for application in ("etcd", "elasticsearch", "prometheus"):
         await_crd(cluster, f"{application}classes.data.triad.dev")
-    with MinIO(tmp_path, address=str(instance.host_address), tls=True) as server:
+    with MinIO(tmp_path / "server", address=str(instance.host_address), tls=True) as server:
         server.create_bucket(BUCKET)
         manifests = platform_manifests(server)
         for manifest in manifests:

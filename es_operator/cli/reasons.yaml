@@ -98,7 +98,7 @@
       Service's name to the certificate.
     Yellow: Some replica shards are not allocated. | If it lasts, check `_cluster/allocation/explain`.
     Red: Some shards have no started copy, so restarts and node removals are blocked. | Bring the missing nodes back, or
-      restore the affected indices.
+      [restore the affected indices](../emergencies/elasticsearch-red.md).
     NotAnswering: No node or no elected master responds. | Check the pods and network policies.
     NoMaster: No master is elected. | Bring a majority of the master-eligible nodes back.
     NoMasterElected: A majority of the master-eligible nodes has been running for a while without electing a master. |

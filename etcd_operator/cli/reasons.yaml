@@ -4,7 +4,7 @@
   entries:
     QuorumLost: So many members have lost their data that the rest cannot form a quorum. | Restore a snapshot, or allow
       a rebuild from a survivor. See [etcd has lost its quorum](../emergencies/etcd-quorum.md).
-    DataLost: The data of all members is gone. | [Restore a snapshot](../etcd/restore.md).
+    DataLost: The data of all members is gone. | [Restore a backup](../emergencies/etcd-quorum.md#restore-a-backup).
     SourceMatched: Set to `False` while the new members of a live import are not known to have all the source's settings.
     Superseded: Set to `True` when a [standby](../etcd/standby.md) of the cluster was promoted.
     PrimaryNotified: Set to `False` until a promoted standby has recorded the promotion in its former primary's backup.
@@ -66,7 +66,7 @@
     MembersDown: Some members do not respond or do not reach the leader, or the cluster has fewer voters than desired. |
       If it lasts, check the pods, their nodes and the network between them.
     WaitingForMembers: No quorum responds, but the volumes may still hold the data, so the operator waits. | Fix what
-      keeps the pods from starting.
+      [keeps the pods from starting](../emergencies/etcd-quorum.md#bring-the-members-back).
     QuorumAtRisk: A member is not removed because that would endanger the quorum. | Bring the other members back.
     RestartWouldLoseData: A pod is not restarted because data that the cluster needs would be lost with it. | Add
       members if storage is ephemeral. For a PVC that is being deleted, see `PVCTerminating`.

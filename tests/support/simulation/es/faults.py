@@ -260,7 +260,7 @@ def change_version(world: EsWorld) -> None:
 
 
 def delete_managed_object(world: EsWorld) -> None:
-    """Delete an object that the operator manages, unless a node set is being removed (docs/roadmap.md)."""
+    """Delete an object that the operator manages, unless a node set is being removed."""
     resource = world.rng.choice((CONFIG_MAP, SERVICE, DISRUPTION_BUDGET))
     names = sorted(world.api.of(resource))
     desired = {f"{NAME}-es-{s['name']}" for s in world.spec["nodeSets"]}
@@ -287,8 +287,7 @@ def stateful_set_missing(world: EsWorld) -> bool:
 def recreation_pending(world: EsWorld) -> bool:
     """Whether the operator has yet to recreate a StatefulSet or the ConfigMap, or to expand volumes.
 
-    Removing a node set at that moment would leave its pods without the objects that they need to restart
-    (docs/roadmap.md).
+    Removing a node set at that moment would leave its pods without the objects that they need to restart.
     """
     desired = {f"{NAME}-es-{s['name']}": s for s in world.spec["nodeSets"]}
     sets = world.api.of(STATEFUL_SET)

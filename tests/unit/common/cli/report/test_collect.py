@@ -38,7 +38,7 @@ def limits(found):
 def test_the_table_has_the_worst_cluster_first_and_then_the_findings():
     report = report_of(fleet())
     text = "\n".join(map(plain, report_lines(report)))
-    assert text.startswith(TABLE)
+    assert text.startswith(f"{TABLE}\nA drill restores one temporary member.")
     assert "es/catalog in namespace search\n  maxDataLoss of 25h is missed. No backup has the writes since" in text
     assert not report.meets_objectives
 

@@ -10,7 +10,8 @@ def test_a_name_with_several_entries_gets_the_one_for_its_resource():
 
 
 def test_links_become_paths():
-    assert explain("etcd_operator", "DataLost").remedy == "Restore a snapshot (docs/etcd/restore.md)."
+    remedy = explain("etcd_operator", "DataLost").remedy
+    assert remedy == "Restore a backup (docs/emergencies/etcd-quorum.md#restore-a-backup)."
 
 
 def test_a_section_can_have_one_remedy_for_all_entries():

@@ -8,7 +8,7 @@ from common.kube.resource import SECRET
 from common.workload.manifests import encode_data
 from tests.conformance.verdicts.clusters import REACTION_SECONDS
 
-# The only kind of destination whose credentials are checked without a request.
+# Unlike S3 keys, a token for an Azure container is checked without a request.
 AZURE = {"azure": {"account": "platform", "containerPrefix": "backups-"}, "namespaceSecrets": {"name": "tokens"}}
 
 

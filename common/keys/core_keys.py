@@ -11,6 +11,9 @@ INSTALLATION_PROBE = record(
     "installation-probe", [On.RESOURCES], ValueType.TEXT, "Another installation's check that the first one still runs."
 )
 INVENTORY = record("inventory", [On.RESOURCES], ValueType.JSON, "The objects that an imported resource waits for.")
+START_SECONDS = record(
+    "start-seconds", [On.RESOURCES], ValueType.NUMBER, "How long a new cluster took to become available."
+)
 RUN_RECORD = record(
     "run-record", [On.SNAPSHOTS, On.RESTORES], ValueType.JSON, "The result, which keeps a copy from running again."
 )

@@ -18,7 +18,7 @@ class RecoveryObjectives(Struct, rename="camel", frozen=True, kw_only=True):
         Period | None, doc("Longest period of writes that a loss of the cluster may cost (RPO), such as 5m or 25h.")
     ] = None
     max_restore_time: Annotated[
-        Period | None, doc("Longest time that the last drill or rehearsal may have taken to restore the data (RTO).")
+        Period | None, doc("Longest time that a recovery may take (RTO), going by the last drill or rehearsal.")
     ] = None
     max_proof_age: Annotated[
         Period | None, doc("Longest time since a drill or a rehearsal has restored a backup, such as 8d.")

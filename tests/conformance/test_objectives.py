@@ -10,9 +10,11 @@ from common.cli.doctor import survey
 from common.cli.registered.application import adapt
 from common.cli.report import collect
 from common.control.metrics import CLUSTER_METRICS
+from common.keys.core_keys import START_SECONDS
 from common.keys.user_keys import RECOVERY_OBJECTIVES
 from common.sdk import Rehearsals
 from common.testing.conformance.actions import SCHEDULE_SECONDS
+from common.text import epoch
 from tests.conformance.classes.team import open_team
 from tests.conformance.es.adapter import ElasticsearchAdapter
 from tests.conformance.etcd.adapter import Etcd
@@ -81,6 +83,21 @@ def test_time_alone_makes_a_paused_cluster_miss_its_objective_with_one_status_wr
     assert (condition(scenario)["reason"], entry.result, missed_metric(scenario)) == ("DataLossTooHigh", "Missed", 1)
     assert condition(scenario)["message"] == str(entry.objectives[0])
     assert len(writes) == 2
+
+
+@pytest.mark.parametrize("adapter", [Etcd, ElasticsearchAdapter, Prometheus, Cache])
+def test_only_the_first_start_is_timed(scenario):
+    created = scenario.user.cluster
+    available = next(one for one in created["status"]["conditions"] if one["type"] == "Available")
+    seconds = epoch(available["lastTransitionTime"]) - epoch(created["metadata"]["creationTimestamp"])
+    timed = created["metadata"]["annotations"][START_SECONDS]
+    assert 0 < seconds <= int(timed) <= seconds + 1
+
+    scenario.request("hibernate")
+    scenario.hold()
+    scenario.lift("hibernate")
+    scenario.settle()
+    assert scenario.user.cluster["metadata"]["annotations"][START_SECONDS] == timed
 
 
 @pytest.mark.parametrize("adapter", [Rehearsed])

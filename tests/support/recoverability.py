@@ -1,6 +1,7 @@
 """Statuses of backed-up clusters, with times relative to NOW."""
 
 from common.features.recoverability.evidence import SnapshotResource, read_evidence
+from common.keys.core_keys import START_SECONDS
 from common.resources.fields import duration_seconds, go_duration
 from common.text import epoch, timestamp
 
@@ -51,13 +52,15 @@ def rehearsal(time="1h", **fields):
     return {"clusterUID": UID, "backup": "shop/db/2.db", "restoredAll": True, "steps": [step], **fields}
 
 
-def evidence(*schedules, age="30d", is_copy=False, rehearsals=(), **status):
+def evidence(*schedules, age="30d", is_copy=False, rehearsals=(), start="0", **status):
     """A cluster that reports its backups itself."""
     status = {"backupSchedules": list(schedules), **status}
-    return read_evidence(status, uid=UID, created=ago(age), is_copy=is_copy, rehearsals=rehearsals)
+    metadata = {"uid": UID, "created": ago(age), "annotations": {} if start is None else {START_SECONDS: start}}
+    return read_evidence(status, **metadata, is_copy=is_copy, rehearsals=rehearsals)
 
 
 def sharded(shards, *statuses, age="30d"):
     """A Prometheus, with the statuses of its snapshot resources."""
     resources = [SnapshotResource(status.get("phase") != "Succeeded", status) for status in statuses]
-    return read_evidence({"shards": shards}, uid=UID, created=ago(age), is_copy=False, snapshot_resources=resources)
+    metadata = {"uid": UID, "created": ago(age), "annotations": {START_SECONDS: "0"}}
+    return read_evidence({"shards": shards}, **metadata, is_copy=False, snapshot_resources=resources)

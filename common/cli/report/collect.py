@@ -84,6 +84,7 @@ class _Runs:
             cluster.status,
             uid=metadata["uid"],
             created=metadata["creationTimestamp"],
+            annotations=value(metadata, dict, "annotations"),
             is_copy=bool(copy_data(cluster)),
             snapshot_resources=snapshots if self._application.snapshots_have_schedules else None,
             rehearsals=[value(run, dict, "status") for run in (self._rehearsals or {}).get(key, ())],

@@ -11,7 +11,6 @@ from common.cli.terminal import Line, Part, Styled, table
 
 _HEADER = ("NAME", "RESULT", "BACKUP", "LOSS", "BACK TO", "GAPS", "PROVEN", "RESTORE", "SIZE", "COPY", "ENCRYPTION")
 _FIRST_TO_DROP = ("BACKUP", "SIZE", "ENCRYPTION", "COPY", "GAPS")
-_DRILL_CAVEAT = "A drill restores one temporary member. A recovery also has to start the cluster, and takes longer."
 _STYLES = {"Unprotected": "bold red", "Missed": "bold red", "Unknown": "yellow", "Warning": "yellow", "Met": "green"}
 
 
@@ -21,9 +20,6 @@ def report_lines(report: Report) -> Iterator[Line]:
     first = 0 if report.namespace is None else 1
     rows = ((entry.namespace, *_row(entry, now))[first:] for entry in report.clusters)
     yield from table(("NAMESPACE", *_HEADER)[first:], rows, optional=_FIRST_TO_DROP)
-    if any(entry.proof is not None and entry.proof.method == "Drill" for entry in report.clusters):
-        yield ()
-        yield (_DRILL_CAVEAT,)
     for entry in report.clusters:
         if found := wording.findings(entry):
             yield ()

@@ -10,6 +10,7 @@ from common.cli.features.values import seconds
 from common.cli.report.entries import RESULTS, Entry, Report
 from common.cli.units import format_duration, format_size
 from common.features.backups.api import TimeSpan
+from common.features.recoverability.evidence import Proof
 
 RESULT_LABELS = {result: result for result in RESULTS} | {"NotApplicable": "n/a"}
 _UNITS = (("d", 86400), ("h", 3600), ("m", 60))
@@ -39,7 +40,7 @@ def figures(entry: Entry, now: float) -> Figures:
         loss=_loss(entry),
         back_to=ago(entry.oldest_time, now) if entry.oldest_time else absent,
         proven=_proven(entry, now),
-        restore_time=absent if proof is None else _duration(proof.duration_seconds),
+        restore_time=absent if proof is None else _restore_time(proof),
         size=format_size(entry.size_bytes) if entry.size_bytes else absent,
         second_copy=ago(copy.newest_time, now) if copy else absent if is_unknown or not entry.loss else "none",
         encryption=entry.encryption.lower() if entry.encryption else "unknown" if entry.loss else absent,
@@ -61,6 +62,14 @@ def _proven(entry: Entry, now: float) -> str:
     if entry.proof is None:
         return "unknown" if entry.protection == "Unknown" else "never"
     return ago(entry.proof.time, now) + (", partly" if entry.proof.unchecked else "")
+
+
+def _restore_time(proof: Proof) -> str:
+    if proof.method == "Rehearsal" or proof.duration_seconds is None:
+        return _duration(proof.duration_seconds)
+    if proof.recovery_seconds is None:
+        return f"over {_duration(proof.duration_seconds)}"
+    return f"up to {_duration(proof.recovery_seconds)}"
 
 
 def _duration(length: int | None) -> str:

@@ -15,6 +15,7 @@ from common.control.objects import inventory
 from common.control.objects.pvc_protection import missing_annotations
 from common.control.operator import Operator, World
 from common.control.plan import Apply, Delete, Plan, Reason, Step
+from common.control.reconcile.start_time import start_annotation
 from common.control.reporting import one_shot
 from common.control.reporting.class_status import keeping_record
 from common.control.reporting.status import merge_patch
@@ -25,7 +26,7 @@ from common.kube.apply import dry_run_create
 from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict, Forbidden, Invalid, NameTaken, NotFound
 from common.kube.objects import Object, RawObject
-from common.kube.resource import CONFIG_MAP, PVC, SERVICE, STATEFUL_SET
+from common.kube.resource import CONFIG_MAP, POD, PVC, SERVICE, STATEFUL_SET
 from common.resources.class_meta import edit_id
 from common.resources.decode import decode
 from common.resources.kind import CustomResource
@@ -37,7 +38,14 @@ from common.workload.pvc_annotations import annotate_pvc
 
 log = logging.getLogger(__name__)
 
-ANNOTATIONS = frozenset({accepted_spec.ACCEPTED_SPEC_ANNOTATION, inventory.INVENTORY_ANNOTATION, one_shot.ANNOTATION})
+ANNOTATIONS = frozenset(
+    {
+        accepted_spec.ACCEPTED_SPEC_ANNOTATION,
+        inventory.INVENTORY_ANNOTATION,
+        core_keys.START_SECONDS,
+        one_shot.ANNOTATION,
+    }
+)
 """The annotations that the core writes on custom resources. They must not propagate to owned objects."""
 REJECTION_TTL_SECONDS = 30.0  # an admission policy may change
 
@@ -127,9 +135,16 @@ class Bookkeeper:
         if resource.spec is not None and one_shot.is_final(resource.kind, status):
             resource = await self._record_result(resource, status)
         if any((c.type, c.status) == ("Available", "True") for c in plan.conditions):
-            listed = inventory.encode(resource, self._operator.state(resource_key(resource), self._world))
-            resource = await self._annotate(resource, inventory.INVENTORY_ANNOTATION, listed or None)
+            resource = await self._record_availability(resource)
         return resource, status
+
+    async def _record_availability(self, resource: CustomResource) -> CustomResource:
+        key = resource_key(resource)
+        listed = inventory.encode(resource, self._operator.state(key, self._world))
+        if not listed:
+            return resource
+        start = start_annotation(resource, self._world.owned(key, POD), self._world.now)
+        return await self._annotate_all(resource, {inventory.INVENTORY_ANNOTATION: listed, **start})
 
     async def protect(self, key: Key) -> None:
         """Annotate PVCs, and other state without an owner, against pruning. A failure blocks nothing."""

@@ -136,7 +136,7 @@ class Classes(ClassHook[World]):
             has_left = submitted.class_name == "" and core_keys.CLASS_ORIGIN in submitted.metadata.annotations
             return Plan(annotations=annotations) if has_left else None
         choice = await self.choice(key, submitted, world)
-        conditions = [class_condition(choice, submitted, is_rejected=plan.rejects_spec)]
+        conditions = [class_condition(choice, is_rejected=plan.rejects_spec)]
         in_effect = accepted_spec.accepted_fallback(submitted) if plan.rejects_spec else submitted
         if in_effect is not None and (found := self._violations(in_effect, world)):
             conditions.append(verdict.failing_condition(verdict.WITHIN_CLASS_LIMITS, found))

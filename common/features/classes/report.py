@@ -2,9 +2,6 @@
 
 from __future__ import annotations
 
-import json
-from collections.abc import Iterator
-
 import msgspec
 
 from common.control.plan import Condition
@@ -12,11 +9,11 @@ from common.control.spec import accepted_spec
 from common.control.verdict import CLASS_APPLIED
 from common.features.classes.choice import Choice
 from common.resources.class_merge import value_at_path
-from common.resources.class_meta import ClassedMeta, Origin
+from common.resources.class_meta import Origin
 from common.resources.kind import CustomResource
 
 
-def class_condition(choice: Choice, cluster: CustomResource, *, is_rejected: bool) -> Condition | None:
+def class_condition(choice: Choice, *, is_rejected: bool) -> Condition | None:
     """Return the condition of a cluster that has a record of its class. A wait for one is a rejection."""
     record = choice.record
     if record is None or not choice.name or choice.is_waiting:
@@ -30,25 +27,10 @@ def class_condition(choice: Choice, cluster: CustomResource, *, is_rejected: boo
     if is_rejected:
         message = f"The spec with {taken} is not accepted; see the Accepted condition."
         return Condition(CLASS_APPLIED, "Unknown", "SpecNotAccepted", message)
-    message = " ".join([f"Reconciled with {taken}.", *_replaced_values(cluster)])
     if choice.pending_revision:
-        message += f" Revision {choice.pending_revision} has not reached this cluster yet."
+        message = f"Reconciled with {taken}. Revision {choice.pending_revision} has not reached this cluster yet."
         return Condition(CLASS_APPLIED, "True", "RevisionPending", message)
-    return Condition(CLASS_APPLIED, "True", "RevisionCurrent", message)
-
-
-def _replaced_values(cluster: CustomResource) -> Iterator[str]:
-    """Without an apply, a value that a user has written looks like the equal default of the CRD."""
-    meta = cluster.metadata
-    if not isinstance(meta, ClassedMeta):
-        return
-    for path in meta.filled_in:
-        stored = meta.record.crd_defaults[path]
-        if (default := value_at_path(meta.record.defaults, path)) not in (None, stored):
-            yield (
-                f"spec.{path} is the class's {json.dumps(default)}, because {json.dumps(stored)} is the default of "
-                "the CRD. To keep that value, set it with `kubectl apply`."
-            )
+    return Condition(CLASS_APPLIED, "True", "RevisionCurrent", f"Reconciled with {taken}.")
 
 
 def origin_annotation(cluster: CustomResource) -> str | None:

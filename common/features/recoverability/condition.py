@@ -78,6 +78,7 @@ def _evidence(kinds: Sequence[Kind], resource: CustomResource, plan: Plan, world
         status,
         uid=meta.uid,
         created=meta.creation_timestamp,
+        annotations=meta.annotations,
         is_copy=is_copy(meta),
         snapshot_resources=snapshots if schedule_kinds else None,
         rehearsals=[run.status for run in runs([kind for kind in kinds if kind.family == "rehearsal"])],

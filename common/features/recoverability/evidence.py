@@ -6,15 +6,18 @@ The operator and `triad report` both start here, so they cannot disagree about t
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Literal
+from typing import Annotated, Literal
 
 import msgspec
-from msgspec import Struct, field
+from msgspec import Meta, Struct, field
 
 from common.features.backups.api import CopyStatus, DrillStatus, ScheduleStatus, TimeSpan
 from common.json_types import JsonMapping
+from common.keys import core_keys
+from common.workload.manifests import decode_or_none
 
 STREAM_CONDITION = "ContinuousBackupHealthy"
+_Seconds = Annotated[int, Meta(ge=0, lt=2**31)]
 
 
 class StoredCondition(Struct, rename="camel", frozen=True):
@@ -89,6 +92,8 @@ class Proof(Struct, rename="camel", frozen=True, kw_only=True):
     time: str
     backup: str
     duration_seconds: int | None
+    recovery_seconds: int | None
+    """How long a recovery takes at that speed. Unlike a drill, it also has to start the cluster."""
     unchecked: str
     """What it did not restore or compare; empty if it was complete."""
 
@@ -97,6 +102,8 @@ class Evidence(Struct, frozen=True, kw_only=True):
     """What is known about the backups of one cluster."""
 
     created: str = ""
+    start_seconds: int | None = None
+    """How long it took to become available after its creation."""
     is_copy: bool = False
     shards: int = 1
     conditions: tuple[StoredCondition, ...] = ()
@@ -129,6 +136,7 @@ def read_evidence(
     *,
     uid: str,
     created: str,
+    annotations: Mapping[str, str],
     is_copy: bool,
     snapshot_resources: Sequence[SnapshotResource] | None = None,
     rehearsals: Iterable[JsonMapping] = (),
@@ -145,6 +153,7 @@ def read_evidence(
         knows_schedules = all(part.backup_schedules is not None for part in scheduled)
     return Evidence(
         created=created,
+        start_seconds=decode_or_none(annotations.get(core_keys.START_SECONDS, ""), _Seconds),
         is_copy=is_copy,
         shards=shards,
         conditions=(*own.conditions, *(c for part in parts if part is not own for c in _of_schedule(part))),
@@ -209,5 +218,6 @@ def _proof(status: _RehearsalStatus, uid: str) -> Proof | None:
         time=step.completion_time,
         backup=status.backup,
         duration_seconds=step.duration_seconds,
+        recovery_seconds=step.duration_seconds,
         unchecked="" if status.restored_all else "The copy lacked some data; see status.unchecked of the rehearsal",
     )

@@ -109,6 +109,12 @@ def _restore_time(facts: _Facts, limit: float) -> _Outcome:
     if proof.duration_seconds > limit:
         message = f"The {proof.method.lower()} of {proof.time} took {proof.duration_seconds} seconds"
         return _Outcome("Missed", RESTORE_TOO_SLOW, message)
+    if proof.recovery_seconds is None:
+        message = "A drill does not start the cluster, and no start was timed. Run `triad rehearse` to time one"
+        return _Outcome("Unknown", NOT_VERIFIED, message)
+    if proof.recovery_seconds > limit:
+        message = f"With the start of the cluster, a recovery may take up to {proof.recovery_seconds} seconds"
+        return _Outcome("Unknown", NOT_VERIFIED, f"{message}. If the start was delayed, run `triad rehearse`")
     return _unless_incomplete(facts, proof.unchecked)
 
 

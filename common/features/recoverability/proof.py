@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
@@ -14,12 +14,16 @@ def last_proof(evidence: Evidence) -> Proof | None:
     proofs = [proof for shard in range(evidence.shards) if (proof := _of_shard(evidence, shard))]
     if len(proofs) < evidence.shards:
         return None
-    durations = [proof.duration_seconds for proof in proofs if proof.duration_seconds is not None]
     return replace(
         min(proofs, key=lambda proof: proof.time),
-        duration_seconds=max(durations) if len(durations) == len(proofs) else None,
+        duration_seconds=_longest([proof.duration_seconds for proof in proofs]),
+        recovery_seconds=_longest([proof.recovery_seconds for proof in proofs]),
         unchecked="; ".join(dict.fromkeys(proof.unchecked for proof in proofs if proof.unchecked)),
     )
+
+
+def _longest(durations: Sequence[int | None]) -> int | None:
+    return None if None in durations else max(filter(None, durations), default=0)
 
 
 def failed_drill(evidence: Evidence) -> str:
@@ -48,5 +52,13 @@ def _drills(evidence: Evidence, shard: int) -> Iterator[Proof]:
                 time=passed.time,
                 backup=passed.key,
                 duration_seconds=passed.duration_seconds,
+                recovery_seconds=_with_start(evidence, passed.duration_seconds),
                 unchecked=passed.unchecked,
             )
+
+
+def _with_start(evidence: Evidence, drill_seconds: int | None) -> int | None:
+    """Each timed start may include a wait or a restore, so the shortest is the best one, and still errs upward."""
+    timed = (evidence.start_seconds, *(rehearsal.duration_seconds for rehearsal in evidence.rehearsals))
+    starts = [seconds for seconds in timed if seconds is not None]
+    return drill_seconds + min(starts) if starts and drill_seconds is not None else None

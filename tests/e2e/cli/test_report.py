@@ -79,5 +79,7 @@ def test_a_loss_costs_what_was_reported(cluster, namespace, kubeconfig, bucket, 
     lost = acknowledged.keys() - etcd.keys("late/")
     at_risk = {key for key, moment in acknowledged.items() if moment > epoch(before["loss"]["recoveryPoint"])}
     assert lost <= at_risk if continuous else lost == at_risk == acknowledged.keys()
-    print(f"Reported: a loss of {before['loss']['seconds']} s, a restore in {before['proof']['durationSeconds']} s.")
+    proof = before["proof"]
+    assert proof["recoverySeconds"] > proof["durationSeconds"]
+    print(f"Reported: a loss of {before['loss']['seconds']} s, a recovery in up to {proof['recoverySeconds']} s.")
     print(f"Measured: {len(lost)} writes lost, at one a second, and a recovery in {recovery_seconds:.0f} s.")

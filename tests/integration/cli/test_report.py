@@ -16,7 +16,8 @@ def test_a_viewer_gets_each_format_and_the_exit_code_follows_the_objectives(clus
 
     def store(limit):
         spec = found["spec"] | {"recoveryObjectives": {"maxDataLoss": limit, "maxRestoreTime": "1m"}}
-        manifest = {"apiVersion": found["apiVersion"], "kind": found["kind"], "metadata": {"name": "db"}, "spec": spec}
+        metadata = {"name": "db", "annotations": found["metadata"]["annotations"]}
+        manifest = {"apiVersion": found["apiVersion"], "kind": found["kind"], "metadata": metadata, "spec": spec}
         status = found["status"] | {"observedGeneration": cluster.apply(manifest, namespace)["metadata"]["generation"]}
         path = ETCD.path(namespace, "db", "status")
         cluster.request("PATCH", path, {"status": status}, content_type="application/merge-patch+json")

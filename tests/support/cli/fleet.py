@@ -3,6 +3,7 @@
 from common.cli.clusters import parse_reference
 from common.cli.doctor.survey import Survey
 from common.cli.report.collect import collect
+from common.keys.core_keys import START_SECONDS
 from common.kube.errors import Forbidden
 from common.kube.resource import NAMESPACE
 from tests.support.cli import samples
@@ -48,6 +49,7 @@ def _metadata(reference):
 
 def cluster(kind, reference, *conditions, objectives=None, **status):
     found = samples.manifest(kind, *conditions, **{"snapshots": [], **status}) | {"metadata": _metadata(reference)}
+    found["metadata"]["annotations"] = {START_SECONDS: "15"}
     if objectives is not None:
         found["spec"]["recoveryObjectives"] = objectives
     return found

@@ -7,8 +7,6 @@ import pytest
 from common.control.operator import standard_status
 from common.control.reporting.class_status import record_patch
 from common.control.spec import accepted_spec
-from common.features.classes.choice import Choice
-from common.features.classes.report import class_condition
 from common.keys import user_keys
 from common.resources.class_merge import merge_defaults
 from common.resources.class_meta import edit_id
@@ -143,7 +141,6 @@ def test_a_default_of_the_installed_crd_does_not_hide_that_of_the_class(value, m
     record = ClassRecord(
         name="a", revision="a", defaults={"scrapeInterval": "1m"}, crd_defaults={"scrapeInterval": "30s"}
     )
-    server = decode(prom.KIND, stored(prom, record, {"scrapeInterval": value}, **metadata))
-    assert server.spec.scrape_interval == effective
-    message = class_condition(Choice(name="a", record=record), server, is_rejected=False).message
-    assert ("""spec.scrapeInterval is the class's "1m", because "30s" is""" in message) == (effective != value)
+    assert (
+        decode(prom.KIND, stored(prom, record, {"scrapeInterval": value}, **metadata)).spec.scrape_interval == effective
+    )

@@ -15,11 +15,11 @@ from tests.support.cli.fleet import STREAMING, cluster, fleet, operator, report_
 from tests.support.recoverability import schedule, stream
 
 TABLE = """\
-NAMESPACE    NAME              RESULT        BACKUP       LOSS         BACK TO   GAPS   PROVEN   RESTORE   SIZE    COPY      ENCRYPTION
-sandbox      etcd/flags        Unprotected   None         everything   -         -      never    -         -       -         -
-search       es/catalog        Missed        Scheduled    81h          13d ago   1      4d ago   9m        412Gi   none      server
-monitoring   prometheus/main   BackedUp      Scheduled    9h           15d ago   1      never    -         62Gi    none      unknown
-payments     etcd/ledger       Met           Continuous   up to 10s    7d ago    1      5h ago   40s       120Mi   80m ago   client
+NAMESPACE    NAME              RESULT        BACKUP       LOSS         BACK TO   GAPS   PROVEN   RESTORE     SIZE    COPY      ENCRYPTION
+sandbox      etcd/flags        Unprotected   None         everything   -         -      never    -           -       -         -
+search       es/catalog        Missed        Scheduled    81h          13d ago   1      4d ago   up to 9m    412Gi   none      server
+monitoring   prometheus/main   BackedUp      Scheduled    9h           15d ago   1      never    -           62Gi    none      unknown
+payments     etcd/ledger       Met           Continuous   up to 10s    7d ago    1      5h ago   up to 55s   120Mi   80m ago   client
 """  # noqa: E501
 
 
@@ -38,7 +38,7 @@ def limits(found):
 def test_the_table_has_the_worst_cluster_first_and_then_the_findings():
     report = report_of(fleet())
     text = "\n".join(map(plain, report_lines(report)))
-    assert text.startswith(f"{TABLE}\nA drill restores one temporary member.")
+    assert text.startswith(TABLE)
     assert "es/catalog in namespace search\n  maxDataLoss of 25h is missed. No backup has the writes since" in text
     assert not report.meets_objectives
 

@@ -5,7 +5,7 @@ import pytest
 from common.features.recoverability.assessment import assess
 from common.features.recoverability.objectives import judge
 from common.workload.objectives import RecoveryObjectives
-from tests.support.recoverability import NOW, condition, drill, evidence, schedule, stream
+from tests.support.recoverability import NOW, condition, drill, evidence, rehearsal, schedule, stream
 
 ALL = RecoveryObjectives(max_data_loss="1h", max_restore_time="1m", max_proof_age="1d")
 STREAMING = {
@@ -46,6 +46,24 @@ def results(found, **options):
 )
 def test_loss_restore_time_and_proof_age(found, expected):
     assert results(found) == expected
+
+
+@pytest.mark.parametrize(
+    ("start", "rehearsals", "recovery_seconds", "result"),
+    [
+        pytest.param("20", [], 120, "Met", id="at the limit"),
+        pytest.param("21", [], 121, "Unknown", id="only the drill is within the limit"),
+        pytest.param(None, [], None, "Unknown", id="never timed"),
+        pytest.param("-90", [], None, "Unknown", id="edited"),
+        pytest.param(None, [rehearsal("9h")], 190, "Unknown", id="timed by an earlier rehearsal"),
+        pytest.param("86400", [rehearsal("9h")], 190, "Unknown", id="delayed, and timed again"),
+        pytest.param("86400", [rehearsal("1h")], 90, "Met", id="the last proof is a whole recovery"),
+    ],
+)
+def test_a_recovery_takes_a_drill_and_the_start_of_the_cluster(start, rehearsals, recovery_seconds, result):
+    found = evidence(schedule(), drill=drill(durationSeconds=100), start=start, rehearsals=rehearsals)
+    (verdict,) = verdicts(found, RecoveryObjectives(max_restore_time="2m"))
+    assert (assess(found, NOW, is_current=True).proof.recovery_seconds, verdict.result) == (recovery_seconds, result)
 
 
 def test_a_lag_that_nobody_keeps_up_to_date_is_neither_met_nor_missed():

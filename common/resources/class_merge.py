@@ -93,25 +93,25 @@ def without_paths(spec: JsonMapping, paths: Iterable[str]) -> JsonDict:
 
 
 def filled_in(manifest: JsonMapping, record: ClassRecord) -> tuple[str, ...]:
-    """Return the paths of a stored spec whose value comes from the defaults of its CRD, and not from the user."""
+    """Return the paths of a stored spec whose value is known to come from the defaults of its CRD."""
     defaults = record.crd_defaults.items()
     candidates = (path for path, default in defaults if value_at_path(manifest, f"spec.{path}") == default)
-    return tuple(path for path in candidates if not _is_written(manifest, path))
+    return tuple(path for path in candidates if not _may_be_written(manifest, path))
 
 
-def _is_written(manifest: JsonMapping, path: str) -> bool:
-    """The API server counts a default as written by whoever creates the spec without server-side apply.
+def _may_be_written(manifest: JsonMapping, path: str) -> bool:
+    """A request that is not an apply owns the defaults in its object too, so whatever it owns counts as the user's.
 
-    So only the last applied manifest, or the fields of another request, show that a user has chosen the same value.
+    A client-side apply is such a request, but its annotation shows what it has sent.
     """
-    owned_path = ".".join(f"f:{name}" for name in path.split("."))
-    for entry in value_at_path(manifest, "metadata.managedFields") or ():
-        owned = value_at_path(entry, "fieldsV1.f:spec") or {}
-        if "." not in owned and value_at_path(owned, owned_path) is not None:
-            return True
+    entries = [entry.get("fieldsV1") or {} for entry in value_at_path(manifest, "metadata.managedFields") or ()]
     annotations = value_at_path(manifest, "metadata.annotations") or {}
     try:
         applied = msgspec.json.decode(annotations.get(_LAST_APPLIED, "{}"))
     except msgspec.DecodeError:
-        return False
-    return value_at_path(applied, f"spec.{path}") is not None
+        return True
+    if not entries or value_at_path(applied, f"spec.{path}") is not None:
+        return True
+    owned_path = ".".join(f"f:{name}" for name in ("spec", *path.split(".")))
+    owners = (fields for fields in entries if value_at_path(fields, owned_path) is not None)
+    return any(f"f:{_LAST_APPLIED}" not in (value_at_path(one, "f:metadata.f:annotations") or {}) for one in owners)

@@ -25,6 +25,8 @@ class ClassSupport:
     """Returns the size of each member's volume in a spec, by the field that sets it."""
     unstored_defaults: tuple[str, ...] = ()
     """The `defaulted` paths whose default the CRD omits, because a stored one would hide the class's."""
+    own_fields: tuple[str, ...] = ()
+    """The fields that a class cannot set, because the CRD has to store their default."""
     merged_lists: tuple[str, ...] = ()
     """The paths of lists whose items inherit from the class's item of the same name."""
     excluded_by: Mapping[str, tuple[str, ...]] = field(default_factory=dict)

@@ -29,6 +29,8 @@ def _volumes(spec: Any) -> Mapping[str, str | int]:
 CLASS_SUPPORT = ClassSupport(
     size=lambda spec: ("spec.replicas", spec.replicas),
     volumes=_volumes,
+    unstored_defaults=("replicas",),
+    own_fields=("shards",),  # an autoscaler cannot read the scale without a stored value
     excluded_by={
         # The policy select-namespaces lets anyone set one selector of a pair, which alone selects nothing elsewhere.
         **{f"{kind}Selector": (f"{kind}NamespaceSelector",) for kind in _SELECTED},

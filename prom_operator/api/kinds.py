@@ -60,7 +60,6 @@ def server_kind[Spec](
 ) -> Kind[Spec]:
     """Declare a kind of prometheus-operator that runs pods."""
     columns = Column("Version", ".spec.version", "string"), Column(replicas_column, ".spec.replicas", "integer")
-    is_scaled = scale is not None and scale.spec_path == ".spec.replicas"  # an autoscaler needs the stored default
     return replace(
         prometheus_operator_kind(resource, spec, short_name, revision=revision),
         status=status,
@@ -74,5 +73,5 @@ def server_kind[Spec](
         live_status=LIVE_STATUS,
         isolate_copy=isolate_copy,
         recorded_fields=partial(recorded_fields, volume_size),
-        classes=replace(CLASS_SUPPORT, unstored_defaults=() if is_scaled else ("replicas",)),
+        classes=CLASS_SUPPORT,
     )

@@ -27,6 +27,7 @@ INTENDED = {
 for plural, version in (
     ("prometheuses", "v1"),
     ("prometheusagents", "v1alpha1"),
+    ("alertmanagers", "v1"),
     ("thanosrulers", "v1"),
 ):
     INTENDED.setdefault(f"{plural}.monitoring.coreos.com", set()).add(

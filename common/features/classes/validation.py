@@ -41,7 +41,8 @@ def check_class(kind: Kind, defaults: JsonMapping, limits: Limits, section: Fiel
 
 
 def _spec_faults(kind: Kind, defaults: JsonMapping, path: FieldPath) -> Iterator[Fault]:
-    yield from (Fault((*path, name), _OWN_SETTING) for name in _OWN_FIELDS if name in defaults)
+    own_fields = (*_OWN_FIELDS, *(kind.classes.own_fields if kind.classes else ()))
+    yield from (Fault((*path, name), _OWN_SETTING) for name in own_fields if name in defaults)
     fields = {name: value for name, value in defaults.items() if name != METADATA}
     yield from (fault for fault in find_faults(fields, kind.spec, path) if not (fault.missing or fault.warning))
 

@@ -4,6 +4,7 @@ from contextlib import contextmanager
 
 from common.keys import user_keys
 from common.kube.resource import PVC, SERVICE, STATEFUL_SET
+from common.resources.class_merge import without_paths
 from common.resources.decode import decode
 from common.testing.conformance.scenario import open_scenario
 from common.testing.kubernetes.documents import copied, merged
@@ -25,7 +26,7 @@ class Team:
         self.kind = next(kind for kind in kinds if kind.resource == self.user.resource)
         self.class_kind = next(kind for kind in kinds if kind.is_class)
         self.schedules = self.user.manifest["spec"].pop("snapshots", None)  # a class may not share their destination
-        self.whole_spec = copied(self.user.manifest["spec"])
+        self.whole_spec = without_paths(copied(self.user.manifest["spec"]), self.kind.classes.own_fields)
 
     def class_manifest(self, name=CLASS, defaults=None, limits=None, **fields):
         """The defaults are the whole spec, with these changes."""

@@ -3,6 +3,7 @@
 import asyncio
 import subprocess
 from contextlib import closing
+from functools import partial
 
 import pytest
 import yaml
@@ -14,12 +15,15 @@ from common.control.key import Key
 from common.control.process.source import ResourceSource, live_world
 from common.kube.client import Client
 from common.kube.config import load_client_config
+from common.kube.resource import CRD
 from deploy.local.tools import tool
 from etcd_operator.operator import OPERATOR as ETCD
 from prom_operator.operator import OPERATOR as PROMETHEUS
 from tests.support.cli.gitops import MONITORING, document
+from tests.support.waiting import eventually
 
 OURS = "data.triad.dev/v1"
+RULER = {"queryEndpoints": ["query:9090"]}
 
 
 @pytest.fixture
@@ -115,21 +119,42 @@ def test_the_version_is_required_where_no_class_can_set_it(kubectl):
     kubectl("apply", "-f", "-", manifest=etcd(className="standard"))
 
 
-@pytest.mark.parametrize(
-    ("command", "spec", "shards"),
-    [
-        ("create", {}, 2),
-        ("apply", {}, 2),
-        ("apply", {"shards": 1}, 1),
-        ("apply --server-side", {}, 2),
-        ("apply --server-side", {"shards": 1}, 1),
-    ],
-)
-def test_a_value_that_the_crd_fills_in_does_not_look_set(kubectl, default_class, record, command, spec, shards):
-    default_class("PrometheusClass", {"prometheus": {"shards": 2, "replicas": 3}})
-    kubectl(*command.split(), "-f", "-", manifest=document(MONITORING, "Prometheus", "db", spec=spec))
-    effective = record(PROMETHEUS, "Prometheus.monitoring.coreos.com").spec
-    assert (effective.shards, effective.replicas) == (shards, 3)
+@pytest.mark.parametrize("command", ["create", "apply", "apply --server-side"])
+@pytest.mark.parametrize(("spec", "replicas"), [({}, 3), ({"replicas": 1}, 1)])
+def test_only_an_unset_field_follows_the_class(kubectl, default_class, record, command, spec, replicas):
+    default_class("PrometheusClass", {"alertmanager": {"replicas": 3}})
+    kubectl(*command.split(), "-f", "-", manifest=document(MONITORING, "Alertmanager", "db", spec=spec))
+    assert record(PROMETHEUS, "Alertmanager.monitoring.coreos.com").spec.replicas == replicas
+
+
+@pytest.fixture
+def with_upstream_default(cluster, kubectl):
+    """As in prometheus-operator's CRD, the retention of a ThanosRuler defaults to 24h."""
+    path = CRD.path(None, "thanosrulers.monitoring.coreos.com")
+    default = "/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/retention/default"
+    patch = partial(cluster.request, "PATCH", path, content_type="application/json-patch+json")
+    patch([{"op": "add", "path": default, "value": "24h"}])
+    ruler = document(MONITORING, "ThanosRuler", "probe", spec=RULER)
+    eventually(lambda: "24h" in kubectl("create", "--dry-run=server", "-o", "yaml", "-f", "-", manifest=ruler))
+    yield
+    patch([{"op": "remove", "path": default}])
+
+
+@pytest.mark.usefixtures("with_upstream_default")
+def test_a_value_that_another_crd_may_have_filled_in_is_replaced_only_if_an_apply_shows_that(
+    kubectl, default_class, record
+):
+    default_class("PrometheusClass", {"thanosRuler": {"retention": "6h"}})
+    for command, spec, retention in (
+        ("create", {"retention": "24h"}, "24h"),
+        ("apply", {}, "6h"),
+        ("apply", {"retention": "24h"}, "24h"),
+        ("apply --server-side", {}, "6h"),
+        ("apply --server-side", {"retention": "24h"}, "24h"),
+    ):
+        kubectl(*command.split(), "-f", "-", manifest=document(MONITORING, "ThanosRuler", "db", spec=RULER | spec))
+        assert record(PROMETHEUS, "ThanosRuler.monitoring.coreos.com").spec.retention == retention, (command, spec)
+        kubectl("delete", "thanosruler", "db")
 
 
 def test_a_team_reads_classes_and_cannot_write_them(triad, kubectl, default_class, namespace):

@@ -1,4 +1,4 @@
-"""The real autoscaler scales a server whose manifest leaves the number out. It needs no metrics to reach a minimum."""
+"""The real autoscaler scales a server, also one that leaves its shards out. It needs no metrics to reach a minimum."""
 
 from kubernetes import client as official
 
@@ -11,7 +11,7 @@ SECOND_SHARD = {"Prometheus": "prometheus-p-shard-1", "PrometheusAgent": "prom-a
 def test_an_autoscaler_scales_each_kind(space, start, api):
     start(space)
     for kind in (*SECOND_SHARD, "Alertmanager"):
-        space.create(kind, "p", {})
+        space.create(kind, "p", {} if kind in SECOND_SHARD else {"replicas": 1})
         target = {"apiVersion": f"{GROUP}/{version_of(kind)}", "kind": kind, "name": "p"}
         spec = {"scaleTargetRef": target, "minReplicas": 2, "maxReplicas": 3}
         assert space.scale(kind, "p")["spec"] == {"replicas": 1}

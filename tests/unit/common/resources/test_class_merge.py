@@ -122,22 +122,29 @@ def test_a_new_revision_outdates_the_verdict_on_the_previous_one():
     assert edit_id(before.metadata) != edit_id(after.metadata)
 
 
+LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 CREATED = {"fieldsV1": {"f:spec": {".": {}, "f:scrapeInterval": {}}}}
 WRITTEN = {"fieldsV1": {"f:spec": {"f:scrapeInterval": {}}}}
-APPLIED = {"kubectl.kubernetes.io/last-applied-configuration": json.dumps({"spec": {"scrapeInterval": "30s"}})}
+OTHER_FIELD = {"fieldsV1": {"f:spec": {"f:replicas": {}}}}
+CLIENT_SIDE = {"fieldsV1": CREATED["fieldsV1"] | {"f:metadata": {"f:annotations": {f"f:{LAST_APPLIED}": {}}}}}
+APPLIED = {LAST_APPLIED: json.dumps({"spec": {"scrapeInterval": "30s"}})}
+NOT_APPLIED = {LAST_APPLIED: json.dumps({"spec": {}})}
 
 
 @pytest.mark.parametrize(
     ("value", "metadata", "effective"),
     [
-        ("30s", {}, "1m"),
-        ("30s", {"managedFields": [CREATED]}, "1m"),
+        ("30s", {"managedFields": [OTHER_FIELD]}, "1m"),
+        ("30s", {"managedFields": [CLIENT_SIDE], "annotations": NOT_APPLIED}, "1m"),
+        ("30s", {}, "30s"),
+        ("30s", {"managedFields": [CREATED]}, "30s"),
         ("15s", {"managedFields": [CREATED]}, "15s"),
         ("30s", {"managedFields": [WRITTEN]}, "30s"),
-        ("30s", {"managedFields": [CREATED], "annotations": APPLIED}, "30s"),
+        ("30s", {"managedFields": [CLIENT_SIDE], "annotations": APPLIED}, "30s"),
+        ("30s", {"managedFields": [CLIENT_SIDE, WRITTEN], "annotations": NOT_APPLIED}, "30s"),
     ],
 )
-def test_a_default_of_the_installed_crd_does_not_hide_that_of_the_class(value, metadata, effective):
+def test_the_class_replaces_only_a_value_that_the_crd_is_known_to_have_filled_in(value, metadata, effective):
     record = ClassRecord(
         name="a", revision="a", defaults={"scrapeInterval": "1m"}, crd_defaults={"scrapeInterval": "30s"}
     )

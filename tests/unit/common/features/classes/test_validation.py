@@ -26,6 +26,7 @@ def problem(kind, spec):
         (ETCD, {"defaults": {"version": "3.5.21"}, "limits": {"versions": ["3.6"]}}, "own limits do not allow it"),
         (ETCD, {"defaults": {"metadata": {"labels": {"a": "b"}}}}, "defaults.metadata.labels: Unknown field"),
         (PROMETHEUS, {"defaults": {"alertmanager": {"replicas": "3"}}}, "defaults.alertmanager.replicas: Expected"),
+        (PROMETHEUS, {"defaults": {"prometheus": {"shards": 2}}}, "defaults.prometheus.shards: Only a cluster itself"),
         (PROMETHEUS, {"limits": {"alertmanager": {"backupsRequired": True}}}, "has no backups"),
         (PROMETHEUS, annotated("triad.dev/restore-from", "always"), "optional"),
         (PROMETHEUS, annotated("triad.dev/class", "other"), "Only a cluster itself"),

@@ -9,6 +9,7 @@ from common.control.key import Key
 from common.control.plan import Call
 from common.features.certificates.secret_annotations import REMOVE_PREVIOUS_CA
 from common.json_types import JsonDict
+from common.keys.class_keys import CLASS_GRANT
 from common.kube.resource import CONFIG_MAP, DEPLOYMENT, JOB, POD, PVC, SECRET, SERVICE, STATEFUL_SET
 from common.operations.table import Caveat
 from common.testing.conformance.actions import OUTAGES
@@ -242,8 +243,8 @@ def _lists_waiting_work(cluster: JsonDict) -> bool:
 
 
 def _changes_cluster(change: Change) -> bool:
-    """Metadata and retention policies protect data, which goes on in every state."""
-    if change.resource not in _FROZEN_BY_PAUSE:
+    """Metadata, retention policies and the backup credentials of a class protect data, which goes on in every state."""
+    if change.resource not in _FROZEN_BY_PAUSE or at(change.new, "metadata", "labels", CLASS_GRANT):
         return False
     protection = {"metadata": None, "spec": {"persistentVolumeClaimRetentionPolicy": None}}
     return change.begins_deletion or merged(change.old, protection) != merged(change.new, protection)

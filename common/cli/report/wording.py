@@ -69,7 +69,7 @@ def _restore_time(proof: Proof) -> str:
         return _duration(proof.duration_seconds)
     if proof.recovery_seconds is None:
         return f"over {_duration(proof.duration_seconds)}"
-    return f"up to {_duration(proof.recovery_seconds)}"
+    return f"about {_duration(proof.recovery_seconds)}"
 
 
 def _duration(length: int | None) -> str:

@@ -113,7 +113,7 @@ def _restore_time(facts: _Facts, limit: float) -> _Outcome:
         message = "A drill does not start the cluster, and no start was timed. Run `triad rehearse` to time one"
         return _Outcome("Unknown", NOT_VERIFIED, message)
     if proof.recovery_seconds > limit:
-        message = f"With the start of the cluster, a recovery may take up to {proof.recovery_seconds} seconds"
+        message = f"With the start of the cluster, a recovery would take about {proof.recovery_seconds} seconds"
         return _Outcome("Unknown", NOT_VERIFIED, f"{message}. If the start was delayed, run `triad rehearse`")
     return _unless_incomplete(facts, proof.unchecked)
 

@@ -58,7 +58,7 @@ def _drills(evidence: Evidence, shard: int) -> Iterator[Proof]:
 
 
 def _with_start(evidence: Evidence, drill_seconds: int | None) -> int | None:
-    """Each timed start may include a wait or a restore, so the shortest is the best one, and still errs upward."""
+    """Each timed start may include a wait or a restore, so the shortest is the best one."""
     timed = (evidence.start_seconds, *(rehearsal.duration_seconds for rehearsal in evidence.rehearsals))
     starts = [seconds for seconds in timed if seconds is not None]
     return drill_seconds + min(starts) if starts and drill_seconds is not None else None

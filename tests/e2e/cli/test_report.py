@@ -81,5 +81,5 @@ def test_a_loss_costs_what_was_reported(cluster, namespace, kubeconfig, bucket, 
     assert lost <= at_risk if continuous else lost == at_risk == acknowledged.keys()
     proof = before["proof"]
     assert proof["recoverySeconds"] > proof["durationSeconds"]
-    print(f"Reported: a loss of {before['loss']['seconds']} s, a recovery in up to {proof['recoverySeconds']} s.")
+    print(f"Reported: a loss of {before['loss']['seconds']} s, a recovery in about {proof['recoverySeconds']} s.")
     print(f"Measured: {len(lost)} writes lost, at one a second, and a recovery in {recovery_seconds:.0f} s.")

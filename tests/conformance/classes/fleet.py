@@ -23,7 +23,7 @@ TICK_SECONDS = 4
 
 
 class Fleet:
-    """The class's defaults are the spec of the adapter's manifest, without its schedules."""
+    """The class's defaults are the spec of the adapter's manifest, without its schedules and shards."""
 
     def __init__(self, application, adapter):
         self.application = application
@@ -43,7 +43,7 @@ class Fleet:
         self.kills_operator = False
         self.kills = 0
         self.writes = []
-        self._defaults = merged(adapter.user.manifest["spec"], {"snapshots": None})
+        self._defaults = merged(adapter.user.manifest["spec"], {"snapshots": None, "shards": None})
         self._start_member = adapter.start
         adapter.start = self._start
         self.api.listeners.append(self._on_change)

@@ -250,7 +250,7 @@ class _Manager:
             for kind in kinds:
                 for namespace in self.watched.accessible if kind.resource.namespaced else [None]:
                     with suppress(ApiError, OSError, TimeoutError):
-                        await self._source.resync_optional(self._client, kind, namespace)
+                        await self._source.resync_kind(self._client, kind, namespace)
 
     async def _until_crd_returns(self) -> None:
         while await self._without_crd(self._unserved) == self._unserved:  # noqa: ASYNC110 - no watch on CRDs

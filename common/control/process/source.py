@@ -79,7 +79,7 @@ class ResourceSource:
             try:
                 for kind in self._kinds:
                     try:
-                        await (self.resync_optional if kind.optional else self._resync_kind)(client, kind, namespace)
+                        await self.resync_kind(client, kind, namespace)
                     except NotFound as missing:  # its CRD was deleted; resync the other kinds anyway
                         unserved = missing
                 self.denied.discard(namespace or "")
@@ -91,12 +91,17 @@ class ResourceSource:
         if unserved is not None:
             raise unserved
 
-    async def resync_optional(self, client: Client, kind: Kind, namespace: str | None) -> None:
+    async def resync_kind(self, client: Client, kind: Kind, namespace: str | None) -> None:
+        """Resync one kind. An optional one that cannot be read does not count as a failed list."""
+        with self.instrument_request("list", kind.resource):
+            await (self._resync_optional if kind.optional else self._update_cache)(client, kind, namespace)
+
+    async def _resync_optional(self, client: Client, kind: Kind, namespace: str | None) -> None:
         """Resync a kind that the operator can run without, and record whether it can be read."""
         forbidden = self._world.custom[kind.key].forbidden
         namespace = namespace if kind.resource.namespaced else None
         try:
-            await self._resync_kind(client, kind, namespace)
+            await self._update_cache(client, kind, namespace)
         except (Forbidden, NotFound) as error:
             # An operator for some namespaces is installed without rights to cluster-scoped kinds.
             if namespace not in forbidden and (kind.resource.namespaced or self._world.namespaces is None):
@@ -106,13 +111,12 @@ class ResourceSource:
         else:
             forbidden.discard(namespace)
 
-    async def _resync_kind(self, client: Client, kind: Kind, namespace: str | None) -> None:
+    async def _update_cache(self, client: Client, kind: Kind, namespace: str | None) -> None:
         store = self._world.custom[kind.key]
         present: set[tuple[str, str, str]] = set()
         known = store.all() if namespace is None else store.of(namespace)
         before = {(r.metadata.namespace, r.metadata.name, r.metadata.uid) for r in known}
-        with self.instrument_request("list", kind.resource):
-            items, _ = await client.list_(kind.resource, namespace, Object)
+        items, _ = await client.list_(kind.resource, namespace, Object)
         for meta in (item.metadata for item in items):
             present.add((meta.namespace, meta.name, meta.uid))
             cached = store.get(meta.namespace, meta.name)

@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 import json
+from contextlib import contextmanager
+from dataclasses import replace
 
 import pytest
 
 from common.control.key import Key
 from common.control.operator import World
 from common.control.process.source import ResourceSource
-from common.kube.errors import NotFound
+from common.kube.errors import Forbidden, NotFound
 from common.resources.decode import decode
 from tests.support.kube.api_server import ApiServer, failure
 from tests.toy.operator import BOX, OLD_BOX
@@ -43,3 +45,26 @@ async def test_resync_finds_an_edit_that_no_watch_reported() -> None:
         await api.put("boxes", box() | {"spec": {"size": 7}})
         await source.resync(client, [None])
     assert events == [Key(BOX.key, "a", "x")] * 2
+
+
+@pytest.mark.parametrize("optional", [True, False])
+async def test_a_denied_list_counts_as_a_failure_unless_its_kind_is_optional(optional):
+    """An operator for some namespaces may not list classes, and must not raise an alert about that."""
+    api = ApiServer()
+    kind = replace(BOX, optional=optional)
+    source = ResourceSource(World((kind,), (), clock=lambda: 1e9), (kind,), lambda key: None)
+    failures = []
+
+    @contextmanager
+    def count_failures(verb, resource):
+        try:
+            yield
+        except Forbidden:
+            failures.append(verb)
+            raise
+
+    source.instrument_request = count_failures
+    api.answers.append(failure(403, "Forbidden"))
+    async with api.client() as client:
+        await source.resync_or_log(client, [None])
+    assert failures == ([] if optional else ["list"])

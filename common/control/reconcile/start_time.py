@@ -14,9 +14,11 @@ from common.text import epoch
 
 def start_annotation(cluster: CustomResource, pods: Sequence[Object], now: float) -> dict[str, str]:
     """Return the annotation for a cluster that is available now, unless it was before or has adopted running pods."""
+    if cluster.condition("Available").get("status") == "True":
+        return {}
     meta = cluster.metadata
     inventory = recorded_inventory(meta.annotations)
-    if cluster.condition("Available").get("status") == "True" or (inventory is not None and inventory.uid == meta.uid):
+    if inventory is not None and inventory.uid == meta.uid:
         return {}
     if not pods or any(pod.metadata.creation_timestamp < meta.creation_timestamp for pod in pods):
         return {}

@@ -20,6 +20,7 @@ from common.sdk.engine import with_shared_features
 from common.sdk.kube import DEPLOYMENT, NETWORK_POLICY, NODE, STORAGE_CLASS, Deployment, fallback_unknown
 from es_operator.analyze import analyze
 from es_operator.api import v1_class, v1_config, v1_restore, v1_snapshot
+from es_operator.api.layout import layout
 from es_operator.api.upgrade_policy import UPGRADE_POLICY
 from es_operator.backup import controller as backup_controller
 from es_operator.cluster.act import act
@@ -68,6 +69,7 @@ _DECLARED = Operator(
     on_shutdown=enable_allocation_on_shutdown,
     retained=retained,
     blocker=cached_blocker,
+    layout=layout,
 )
 OPERATOR = with_shared_features(
     _DECLARED, certificates=CERTIFICATES, resize=RESIZE, used_memory=used_memory, upgrades=UPGRADE_POLICY

@@ -30,6 +30,7 @@ from etcd_operator.api import (
     v1_restore,
     v1_snapshot,
 )
+from etcd_operator.api.layout import layout
 from etcd_operator.api.upgrade_policy import UPGRADE_POLICY
 from etcd_operator.backup import controller as backup_controller
 from etcd_operator.backup import controller_coreos
@@ -41,6 +42,7 @@ from etcd_operator.maintenance.rules import SPACE_METRIC_HELP
 from etcd_operator.operations.observe import blocker
 from etcd_operator.rehearsal.controller import REHEARSAL_APPLICATION
 from etcd_operator.restore import controller as restores
+from etcd_operator.restore.containers import FETCH_CONTAINER
 from etcd_operator.rollout.observe_resize import used_memory
 from etcd_operator.rollout.resize import RESIZE
 from etcd_operator.standby.status import STANDBY_METRIC_HELP
@@ -91,6 +93,8 @@ _DECLARED = Operator(
     state=stateful_objects,
     retained=retained,
     blocker=blocker,
+    layout=layout,
+    restore_containers=(FETCH_CONTAINER, "restore"),
 )
 OPERATOR = with_shared_features(
     _DECLARED, certificates=CERTIFICATES, resize=RESIZE, used_memory=used_memory, upgrades=UPGRADE_POLICY

@@ -45,6 +45,7 @@ from prom_operator.alertmanager.analyze import analyze as analyze_alertmanager
 from prom_operator.alertmanager.observe import observe as observe_alertmanager
 from prom_operator.api import alertmanager, thanos_ruler, v1_class, v1_rehearsal, v1_restore, v1_snapshot
 from prom_operator.api.alertmanager_config import V1ALPHA1, V1BETA1
+from prom_operator.api.layout import layout
 from prom_operator.api.monitors import PROBE
 from prom_operator.api.rules import PROMETHEUS_RULE
 from prom_operator.api.scrape_configs import SCRAPE_CONFIG
@@ -184,6 +185,7 @@ def operator(cache: ReferenceCache | None = None) -> Operator:
         why_unmanaged=why_unmanaged,
         background=maintain_kubelet_service,
         instrumentation=OPERATOR_METRICS,
+        layout=layout,
     )
     declared = with_classes(declared, snapshot.has_schedule)
     return with_upgrade_hold(with_objectives(declared), UPGRADE_POLICY)

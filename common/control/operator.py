@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import argparse
-from collections.abc import Awaitable, Callable, Coroutine, Iterable, Iterator, Sequence
+from collections.abc import Awaitable, Callable, Coroutine, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -342,6 +342,11 @@ class Operator[SpecT = Any, ObservationT = Any, StatusT = Any]:
     """Returns what to add to the finished plan of a cluster, in every state. It must not add steps."""
     renewals: Callable[[Key, CustomResource, World], Sequence[Step]] | None = None
     """Returns the certificate renewals of a cluster from the caches alone. They run when its observation fails."""
+    layout: Callable[[CustomResource[SpecT]], Mapping[str, object]] = lambda cluster: {}
+    """Returns the numbers of members and the StorageClasses of a valid spec, by stable names. A timed start or
+    rehearsal counts for `maxRestoreTime` only while they are the same. Without any, none counts."""
+    restore_containers: tuple[str, ...] = ()
+    """The init containers in which the members of a new cluster restore its data."""
 
     def __post_init__(self) -> None:
         declare((*(watch.resource for watch in self.watches), *self.unwatched, *(k.resource for k in self.kinds)))

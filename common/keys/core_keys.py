@@ -14,6 +14,10 @@ INVENTORY = record("inventory", [On.RESOURCES], ValueType.JSON, "The objects tha
 START_SECONDS = record(
     "start-seconds", [On.RESOURCES], ValueType.NUMBER, "How long a new cluster took to become available."
 )
+START_DETAILS = record(
+    "start-details", [On.RESOURCES], ValueType.JSON, "The layout of that start, and how long it restored data."
+)
+LAYOUT = record("layout", [On.RESOURCES], ValueType.TEXT, "The members and storage that a recovery has to create.")
 RUN_RECORD = record(
     "run-record", [On.SNAPSHOTS, On.RESTORES], ValueType.JSON, "The result, which keeps a copy from running again."
 )

@@ -195,6 +195,8 @@ class ContainerState(Struct, rename="camel", frozen=True):
     reason: str = ""
     message: str = ""
     exit_code: int | None = None
+    started_at: str | None = None
+    finished_at: str | None = None
 
 
 class ContainerStates(Struct, frozen=True):

@@ -89,6 +89,7 @@ def build_operator[AppSpecT: ClusterSpec, FactsT](application: ReplicatedApplica
         state=state,
         retained=_retained,
         blocker=partial(_blocker, app),
+        layout=_layout,
     )
     return with_shared_features(
         declared,
@@ -97,6 +98,10 @@ def build_operator[AppSpecT: ClusterSpec, FactsT](application: ReplicatedApplica
         used_memory=lambda observed, world, name: used_memory(app, observed, name),
         upgrades=_upgrade_policy(app),
     )
+
+
+def _layout(cluster: CustomResource) -> dict[str, object]:
+    return {"size": cluster.spec.size, "storageClassName": cluster.spec.storage.storage_class_name}
 
 
 def _upgrade_policy(app: ReplicatedApplication) -> UpgradePolicy:

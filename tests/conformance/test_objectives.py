@@ -10,11 +10,13 @@ from common.cli.doctor import survey
 from common.cli.registered.application import adapt
 from common.cli.report import collect
 from common.control.metrics import CLUSTER_METRICS
-from common.keys.core_keys import START_SECONDS
+from common.features.recoverability.condition import POLL_SECONDS
+from common.keys.core_keys import LAYOUT, START_DETAILS, START_SECONDS
 from common.keys.user_keys import RECOVERY_OBJECTIVES
 from common.sdk import Rehearsals
 from common.testing.conformance.actions import SCHEDULE_SECONDS
 from common.text import epoch
+from common.workload.start import start_details
 from tests.conformance.classes.team import open_team
 from tests.conformance.es.adapter import ElasticsearchAdapter
 from tests.conformance.etcd.adapter import Etcd
@@ -40,7 +42,7 @@ class Rehearsed(Cache):
 
 @pytest.fixture(autouse=True)
 def with_the_replicated_application(monkeypatch):
-    known = (*applications(), adapt("cache", "cache", Cache.app))
+    known = (*applications(), adapt("cache", "cache", Rehearsed.app))
     for module in (clusters, survey):
         monkeypatch.setattr(module, "applications", lambda: known)
 
@@ -105,8 +107,41 @@ def test_a_rehearsal_proves_the_restore_of_an_application_without_drills(scenari
     scenario.user.edit({"spec": {"recoveryObjectives": {"maxProofAge": "1h", "maxRestoreTime": "10m"}}})
     assert scenario.wait(2 * SCHEDULE_SECONDS, lambda: reported(scenario).loss)
     assert condition(scenario)["reason"] == "NotVerified"
+    scenario.request("rehearse")  # the first copy has one member
+    scenario.settle()
+    assert [verdict.result for verdict in reported(scenario).objectives] == ["Unknown", "Met"]
     scenario.request("rehearse")
     assert scenario.wait(SCHEDULE_SECONDS, lambda: condition(scenario)["status"] == "True"), condition(scenario)
+
+
+@pytest.mark.parametrize("action", ["scale-up", "move"])
+@pytest.mark.parametrize("adapter", [Etcd, ElasticsearchAdapter, Prometheus, Rehearsed])
+def test_a_changed_layout_has_no_timed_start_until_it_is_rehearsed(scenario, action):
+    timed = scenario.user.cluster["metadata"]["annotations"]
+    assert start_details(timed).layout == timed[LAYOUT]
+    if isinstance(scenario.adapter, Prometheus):
+        scenario.user.annotate(RECOVERY_OBJECTIVES, "maxRestoreTime: 1h")
+    else:
+        scenario.user.edit({"spec": {"recoveryObjectives": {"maxRestoreTime": "1h"}}})
+    assert scenario.wait(2 * SCHEDULE_SECONDS, lambda: reported(scenario).loss)
+    scenario.request("rehearse")  # the first copy has one member
+    scenario.settle()
+    scenario.wait(POLL_SECONDS)
+    assert condition(scenario)["status"] == "Unknown"
+    scenario.request("rehearse")
+    assert scenario.wait(2 * SCHEDULE_SECONDS, lambda: condition(scenario)["status"] == "True"), condition(scenario)
+    scenario.settle()
+
+    scenario.request(action)
+    assert scenario.wait(10, lambda: condition(scenario)["status"] == "Unknown"), condition(scenario)
+    scenario.settle()
+    changed = scenario.user.cluster["metadata"]["annotations"]
+    assert (changed[START_DETAILS], changed[LAYOUT] != timed[LAYOUT]) == (timed[START_DETAILS], True)
+    assert "No start was timed" in condition(scenario)["message"]
+    assert condition(scenario)["message"] == str(reported(scenario).objectives[0])
+
+    scenario.request("rehearse")
+    assert scenario.wait(2 * SCHEDULE_SECONDS, lambda: condition(scenario)["status"] == "True"), condition(scenario)
 
 
 @pytest.mark.parametrize("application", ["etcd", "prometheus"])

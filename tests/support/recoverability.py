@@ -1,7 +1,9 @@
 """Statuses of backed-up clusters, with times relative to NOW."""
 
+import json
+
 from common.features.recoverability.evidence import SnapshotResource, read_evidence
-from common.keys.core_keys import START_SECONDS
+from common.keys.core_keys import LAYOUT, START_DETAILS, START_SECONDS
 from common.resources.fields import duration_seconds, go_duration
 from common.text import epoch, timestamp
 
@@ -47,20 +49,28 @@ def condition(text, since="1h", now=NOW):
     }
 
 
+def started(seconds, layout="size=3", **details):
+    """The annotations of a cluster of three members, whose start was timed with this layout."""
+    return {LAYOUT: "size=3", START_SECONDS: seconds, START_DETAILS: json.dumps({"layout": layout, **details})}
+
+
 def rehearsal(time="1h", **fields):
     step = {"name": "Restore", "result": "Succeeded", "completionTime": ago(time), "durationSeconds": 90}
-    return {"clusterUID": UID, "backup": "shop/db/2.db", "restoredAll": True, "steps": [step], **fields}
+    restored = {"backup": "shop/db/2.db", "restoredAll": True, "layout": "size=3"}
+    return {"clusterUID": UID, **restored, "steps": [step], **fields}
 
 
-def evidence(*schedules, age="30d", is_copy=False, rehearsals=(), start="0", **status):
+def evidence(*schedules, age="30d", is_copy=False, rehearsals=(), start="0", annotations=None, **status):
     """A cluster that reports its backups itself."""
     status = {"backupSchedules": list(schedules), **status}
-    metadata = {"uid": UID, "created": ago(age), "annotations": {} if start is None else {START_SECONDS: start}}
+    if annotations is None:
+        annotations = {LAYOUT: "size=3"} if start is None else started(start)
+    metadata = {"uid": UID, "created": ago(age), "annotations": annotations}
     return read_evidence(status, **metadata, is_copy=is_copy, rehearsals=rehearsals)
 
 
 def sharded(shards, *statuses, age="30d"):
     """A Prometheus, with the statuses of its snapshot resources."""
     resources = [SnapshotResource(status.get("phase") != "Succeeded", status) for status in statuses]
-    metadata = {"uid": UID, "created": ago(age), "annotations": {START_SECONDS: "0"}}
+    metadata = {"uid": UID, "created": ago(age), "annotations": started("0")}
     return read_evidence({"shards": shards}, **metadata, is_copy=False, snapshot_resources=resources)

@@ -65,10 +65,11 @@ def _proven(entry: Entry, now: float) -> str:
 
 
 def _restore_time(proof: Proof) -> str:
-    if proof.method == "Rehearsal" or proof.duration_seconds is None:
-        return _duration(proof.duration_seconds)
     if proof.recovery_seconds is None:
-        return f"over {_duration(proof.duration_seconds)}"
+        is_lower_bound = proof.method == "Drill" and proof.duration_seconds is not None
+        return f"over {_duration(proof.duration_seconds)}" if is_lower_bound else "unknown"
+    if proof.method == "Rehearsal" and proof.recovery_seconds == proof.duration_seconds:
+        return _duration(proof.recovery_seconds)
     return f"about {_duration(proof.recovery_seconds)}"
 
 

@@ -15,7 +15,7 @@ from common.control.objects import inventory
 from common.control.objects.pvc_protection import missing_annotations
 from common.control.operator import Operator, World
 from common.control.plan import Apply, Delete, Plan, Reason, Step
-from common.control.reconcile.start_time import start_annotation
+from common.control.reconcile import start_time
 from common.control.reporting import one_shot
 from common.control.reporting.class_status import keeping_record
 from common.control.reporting.status import merge_patch
@@ -26,7 +26,7 @@ from common.kube.apply import dry_run_create
 from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict, Forbidden, Invalid, NameTaken, NotFound
 from common.kube.objects import Object, RawObject
-from common.kube.resource import CONFIG_MAP, POD, PVC, SERVICE, STATEFUL_SET
+from common.kube.resource import CONFIG_MAP, PVC, SERVICE, STATEFUL_SET
 from common.resources.class_meta import edit_id
 from common.resources.decode import decode
 from common.resources.kind import CustomResource
@@ -42,7 +42,7 @@ ANNOTATIONS = frozenset(
     {
         accepted_spec.ACCEPTED_SPEC_ANNOTATION,
         inventory.INVENTORY_ANNOTATION,
-        core_keys.START_SECONDS,
+        *start_time.ANNOTATIONS,
         one_shot.ANNOTATION,
     }
 )
@@ -134,17 +134,17 @@ class Bookkeeper:
             resource = await self._annotate_all(resource, plan.annotations)
         if resource.spec is not None and one_shot.is_final(resource.kind, status):
             resource = await self._record_result(resource, status)
-        if any((c.type, c.status) == ("Available", "True") for c in plan.conditions):
-            resource = await self._record_availability(resource)
-        return resource, status
+        return await self._record_availability(resource, plan), status
 
-    async def _record_availability(self, resource: CustomResource) -> CustomResource:
+    async def _record_availability(self, resource: CustomResource, plan: Plan) -> CustomResource:
         key = resource_key(resource)
-        listed = inventory.encode(resource, self._operator.state(key, self._world))
-        if not listed:
-            return resource
-        start = start_annotation(resource, self._world.owned(key, POD), self._world.now)
-        return await self._annotate_all(resource, {inventory.INVENTORY_ANNOTATION: listed, **start})
+        annotations = start_time.start_annotations(self._operator, key, plan, self._world)
+        if any((c.type, c.status) == ("Available", "True") for c in plan.conditions):
+            listed = inventory.encode(resource, self._operator.state(key, self._world))
+            if not listed:
+                return resource
+            annotations[inventory.INVENTORY_ANNOTATION] = listed
+        return await self._annotate_all(resource, annotations)
 
     async def protect(self, key: Key) -> None:
         """Annotate PVCs, and other state without an owner, against pruning. A failure blocks nothing."""

@@ -11,6 +11,7 @@ from common.control.condition import merge_conditions
 from common.control.key import Key
 from common.control.operator import Operator, World
 from common.control.plan import Call, Condition, Plan
+from common.control.reconcile.start_time import layout_of
 from common.control.verdict import HIBERNATED, MAX_MESSAGE_LENGTH
 from common.features.backups.api import SCHEDULES_FIELD
 from common.features.recoverability.assessment import assess
@@ -29,14 +30,14 @@ POLL_SECONDS = 30.0
 
 def with_objectives(operator: Operator) -> Operator:
     """Let an operator report the objectives of its clusters."""
-    return dataclasses.replace(operator, review=partial(_report_objectives, operator.kinds))
+    return dataclasses.replace(operator, review=partial(_report_objectives, operator))
 
 
-def _report_objectives(kinds: Sequence[Kind], key: Key, plan: Plan, world: World) -> Plan | None:
+def _report_objectives(operator: Operator, key: Key, plan: Plan, world: World) -> Plan | None:
     resource = world.resource(key)
     if resource is None or (objectives := _objectives(resource)) is None:
         return None
-    evidence = _evidence(kinds, resource, plan, world)
+    evidence = _evidence(operator, resource, plan, world)
     assessment = assess(evidence, world.now, is_current=not plan.refused)
     verdicts = judge(objectives, evidence, assessment, world.now)
     if not verdicts:
@@ -63,9 +64,10 @@ def _objectives(resource: CustomResource) -> RecoveryObjectives | str | None:
     return stated if isinstance(stated, RecoveryObjectives) else None
 
 
-def _evidence(kinds: Sequence[Kind], resource: CustomResource, plan: Plan, world: World) -> Evidence:
+def _evidence(operator: Operator, resource: CustomResource, plan: Plan, world: World) -> Evidence:
     """Read the status that the plan is about to write."""
     meta = resource.metadata
+    kinds = operator.kinds
     conditions = merge_conditions(resource.status.get("conditions") or (), plan.conditions, world.now, meta.generation)
     status = resource.status if plan.refused else {**plan.status, "conditions": conditions}
     schedule_kinds = [kind for kind in kinds if kind.family == "snapshot" and _reports_schedules(kind)]
@@ -82,6 +84,7 @@ def _evidence(kinds: Sequence[Kind], resource: CustomResource, plan: Plan, world
         is_copy=is_copy(meta),
         snapshot_resources=snapshots if schedule_kinds else None,
         rehearsals=[run.status for run in runs([kind for kind in kinds if kind.family == "rehearsal"])],
+        layout=layout_of(operator, resource),
     )
 
 

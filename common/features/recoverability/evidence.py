@@ -6,18 +6,18 @@ The operator and `triad report` both start here, so they cannot disagree about t
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Annotated, Literal
+from typing import Literal
 
 import msgspec
-from msgspec import Meta, Struct, field
+from msgspec import Struct, field
 
+from common.control.errors.failures import INCOMPLETE
 from common.features.backups.api import CopyStatus, DrillStatus, ScheduleStatus, TimeSpan
 from common.json_types import JsonMapping
 from common.keys import core_keys
-from common.workload.manifests import decode_or_none
+from common.workload.start import Seconds, Start, recorded_start
 
 STREAM_CONDITION = "ContinuousBackupHealthy"
-_Seconds = Annotated[int, Meta(ge=0, lt=2**31)]
 
 
 class StoredCondition(Struct, rename="camel", frozen=True):
@@ -82,6 +82,8 @@ class _RehearsalStatus(Struct, rename="camel", frozen=True):
     cluster_uid: str = field(default="", name="clusterUID")
     backup: str = ""
     restored_all: bool = False
+    layout: str = ""
+    restore_seconds: Seconds = 0
     steps: tuple[_Step, ...] = ()
 
 
@@ -93,17 +95,25 @@ class Proof(Struct, rename="camel", frozen=True, kw_only=True):
     backup: str
     duration_seconds: int | None
     recovery_seconds: int | None
-    """How long a recovery takes at that speed. Unlike a drill, it also has to start the cluster."""
+    """How long a recovery of the cluster takes. It is None if no start was timed with the layout that it has now."""
     unchecked: str
     """What it did not restore or compare; empty if it was complete."""
+
+
+class Rehearsal(Struct, frozen=True):
+    """The Restore step of a rehearsal, which is a whole recovery of its copy."""
+
+    proof: Proof
+    start: Start | None
 
 
 class Evidence(Struct, frozen=True, kw_only=True):
     """What is known about the backups of one cluster."""
 
     created: str = ""
-    start_seconds: int | None = None
-    """How long it took to become available after its creation."""
+    layout: str = ""
+    """The members and storage that a recovery has to create. It is empty if it is not known."""
+    start: Start | None = None
     is_copy: bool = False
     shards: int = 1
     conditions: tuple[StoredCondition, ...] = ()
@@ -117,7 +127,7 @@ class Evidence(Struct, frozen=True, kw_only=True):
     streams: tuple[Stream, ...] = ()
     copies: tuple[CopyStatus, ...] = ()
     drills: tuple[Drill, ...] = ()
-    rehearsals: tuple[Proof, ...] = ()
+    rehearsals: tuple[Rehearsal, ...] = ()
 
     def condition(self, type_: str) -> StoredCondition:
         """Return the condition of this type, or an empty one."""
@@ -140,8 +150,12 @@ def read_evidence(
     is_copy: bool,
     snapshot_resources: Sequence[SnapshotResource] | None = None,
     rehearsals: Iterable[JsonMapping] = (),
+    layout: str | None = None,
 ) -> Evidence:
-    """Combine the statuses. `snapshot_resources` is None for a kind that reports its backups itself."""
+    """Combine the statuses. `snapshot_resources` is None for a kind that reports its backups itself.
+
+    The operator passes the `layout` that it is about to record.
+    """
     own = _read(status, BackupStatus)
     parts = [own]
     shards = 1
@@ -153,7 +167,8 @@ def read_evidence(
         knows_schedules = all(part.backup_schedules is not None for part in scheduled)
     return Evidence(
         created=created,
-        start_seconds=decode_or_none(annotations.get(core_keys.START_SECONDS, ""), _Seconds),
+        layout=_recorded_layout(annotations, own) if layout is None else layout,
+        start=recorded_start(annotations),
         is_copy=is_copy,
         shards=shards,
         conditions=(*own.conditions, *(c for part in parts if part is not own for c in _of_schedule(part))),
@@ -164,7 +179,7 @@ def read_evidence(
         streams=own.continuous_backup,
         copies=tuple(copy for part in parts for copy in part.copies),
         drills=tuple(drill for part in parts for drill in part.shard_drills or filter(None, [part.drill])),
-        rehearsals=tuple(filter(None, (_proof(_read(found, _RehearsalStatus), uid) for found in rehearsals))),
+        rehearsals=tuple(filter(None, (_rehearsal(_read(found, _RehearsalStatus), uid) for found in rehearsals))),
     )
 
 
@@ -174,6 +189,12 @@ def _read[T: Struct](status: Mapping[str, object], type_: type[T]) -> T:
         return msgspec.convert(status, type_)
     except msgspec.ValidationError:
         return type_()
+
+
+def _recorded_layout(annotations: Mapping[str, str], status: BackupStatus) -> str:
+    """The annotation may be out of date while the operator is not allowed to write its records."""
+    is_denied = any((found.type, found.status) == (INCOMPLETE, "True") for found in status.conditions)
+    return "" if is_denied else annotations.get(core_keys.LAYOUT, "")
 
 
 def _shard_count(status: JsonMapping, parts: Iterable[BackupStatus]) -> int:
@@ -209,11 +230,11 @@ def _unscheduled(status: BackupStatus) -> Iterable[Snapshot]:
     return (taken for taken in status.snapshots if not (names if taken.samples_until else taken.schedule in names))
 
 
-def _proof(status: _RehearsalStatus, uid: str) -> Proof | None:
+def _rehearsal(status: _RehearsalStatus, uid: str) -> Rehearsal | None:
     step = next((step for step in status.steps if (step.name, step.result) == ("Restore", "Succeeded")), None)
     if step is None or status.cluster_uid != uid or not status.backup:
         return None
-    return Proof(
+    proof = Proof(
         method="Rehearsal",
         time=step.completion_time,
         backup=status.backup,
@@ -221,3 +242,7 @@ def _proof(status: _RehearsalStatus, uid: str) -> Proof | None:
         recovery_seconds=step.duration_seconds,
         unchecked="" if status.restored_all else "The copy lacked some data; see status.unchecked of the rehearsal",
     )
+    if step.duration_seconds is None:
+        return Rehearsal(proof, None)
+    start = Start(seconds=step.duration_seconds, layout=status.layout, restore_seconds=status.restore_seconds)
+    return Rehearsal(proof, start)

@@ -12,6 +12,7 @@ from msgspec import Struct
 
 from common.features.recoverability.assessment import WITHOUT_OWN_DATA, Assessment
 from common.features.recoverability.evidence import Evidence
+from common.features.recoverability.proof import last_timing
 from common.resources.fields import duration_seconds, go_duration
 from common.text import epoch
 from common.workload.objectives import OBJECTIVES_FIELD, RecoveryObjectives
@@ -22,6 +23,7 @@ NOT_VERIFIED = "NotVerified"
 DATA_LOSS_TOO_HIGH = "DataLossTooHigh"
 RESTORE_TOO_SLOW = "RestoreTooSlow"
 RESTORE_NOT_PROVEN = "RestoreNotProven"
+_REHEARSE = "run `triad rehearse` without --members"
 _NO_PROOF = "No drill or rehearsal has restored a backup"
 
 
@@ -104,18 +106,26 @@ def _restore_time(facts: _Facts, limit: float) -> _Outcome:
         return _Outcome("Unknown", NOT_VERIFIED, facts.assessment.failed_drill)
     if proof is None:
         return _awaiting_proof(facts)
-    if proof.duration_seconds is None:
+    timing = last_timing(facts.evidence)
+    if timing is None:
+        return _no_timed_start(facts.evidence)
+    if timing.duration_seconds is None:
         return _Outcome("Unknown", NONE_YET, "The duration of the last drill was not recorded")
-    if proof.duration_seconds > limit:
-        message = f"The {proof.method.lower()} of {proof.time} took {proof.duration_seconds} seconds"
+    if timing.duration_seconds > limit:
+        message = f"The {timing.method.lower()} of {timing.time} took {timing.duration_seconds} seconds"
         return _Outcome("Missed", RESTORE_TOO_SLOW, message)
     if proof.recovery_seconds is None:
-        message = "A drill does not start the cluster, and no start was timed. Run `triad rehearse` to time one"
-        return _Outcome("Unknown", NOT_VERIFIED, message)
+        return _no_timed_start(facts.evidence)
     if proof.recovery_seconds > limit:
         message = f"With the start of the cluster, a recovery would take about {proof.recovery_seconds} seconds"
-        return _Outcome("Unknown", NOT_VERIFIED, f"{message}. If the start was delayed, run `triad rehearse`")
-    return _unless_incomplete(facts, proof.unchecked)
+        return _Outcome("Unknown", NOT_VERIFIED, f"{message}. To time a whole recovery, {_REHEARSE}")
+    return _unless_incomplete(facts, timing.unchecked)
+
+
+def _no_timed_start(evidence: Evidence) -> _Outcome:
+    layout = f" ({evidence.layout})" if evidence.layout else ""
+    message = f"No start was timed with the members and storage that the cluster has now{layout}"
+    return _Outcome("Unknown", NOT_VERIFIED, f"{message}. To time one, {_REHEARSE}")
 
 
 def _proof_age(facts: _Facts, limit: float) -> _Outcome:

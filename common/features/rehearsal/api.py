@@ -91,6 +91,8 @@ class RehearsalStatus(Struct, rename="camel", frozen=True, kw_only=True, omit_de
     backup: Annotated[str, doc("The backup that the copy was restored from.")] = ""
     backup_time: Annotated[str, doc("Time of that backup (RFC 3339).")] = ""
     restored_all: Annotated[bool, doc("Whether the copy got all data, with nothing skipped or lacking.")] = False
+    layout: Annotated[str, doc("The members and storage of the copy before the edit.")] = ""
+    restore_seconds: Annotated[int, doc("The part of the Restore step in which data was restored.")] = 0
     from_version: Annotated[str, doc("Version before the edit.")] = ""
     to_version: Annotated[str, doc("Version after the edit.")] = ""
     unchecked: Annotated[list[str], doc("How the copy differs from the original, and what was not rehearsed.")] = []

@@ -32,6 +32,7 @@ from common.features.rehearsal.record import copy_progress
 from common.features.rehearsal.start import pinned
 from common.resources.kind import CustomResource
 from common.workload.rehearsal_copy import copy_name
+from common.workload.start import start_details
 
 _WATCHING = f"Checking that the copy stays healthy for {api.HEALTHY_SECONDS} seconds"
 
@@ -144,6 +145,8 @@ def _restore(observed: RehearsalObservation, copy: CustomResource) -> RehearsalP
         return _do(observed, PrepareCopy(copy.metadata.name, copy.metadata.uid), "Preparing the copy")
     lacking = (*backup.unchecked, *copy_progress(copy.metadata).unchecked)
     observed = reporting(noting(observed, *lacking), restored_all=not lacking)
+    start = start_details(copy.metadata.annotations)
+    observed = reporting(observed, layout=start.layout, restore_seconds=start.restore_seconds)
     observed = recording(observed, fingerprint=observed.fingerprint, warnings=tuple(_warnings(copy)))
     return enter(ended(observed, f"Restored {backup.name}"), api.APPLYING, "Applying the edit")
 

@@ -3,11 +3,10 @@
 from common.cli.clusters import parse_reference
 from common.cli.doctor.survey import Survey
 from common.cli.report.collect import collect
-from common.keys.core_keys import START_SECONDS
 from common.kube.errors import Forbidden
 from common.kube.resource import NAMESPACE
 from tests.support.cli import samples
-from tests.support.recoverability import NOW, ago, drill, schedule, span, stream
+from tests.support.recoverability import NOW, ago, drill, schedule, span, started, stream
 
 OBJECTIVES = {"maxDataLoss": "2h", "maxRestoreTime": "10m", "maxProofAge": "8d"}
 STREAMING = "ContinuousBackupHealthy=True Streaming"
@@ -49,7 +48,7 @@ def _metadata(reference):
 
 def cluster(kind, reference, *conditions, objectives=None, **status):
     found = samples.manifest(kind, *conditions, **{"snapshots": [], **status}) | {"metadata": _metadata(reference)}
-    found["metadata"]["annotations"] = {START_SECONDS: "15"}
+    found["metadata"]["annotations"] = started("15")
     if objectives is not None:
         found["spec"]["recoveryObjectives"] = objectives
     return found

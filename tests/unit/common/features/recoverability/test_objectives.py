@@ -4,8 +4,9 @@ import pytest
 
 from common.features.recoverability.assessment import assess
 from common.features.recoverability.objectives import judge
+from common.keys.core_keys import LAYOUT, START_SECONDS
 from common.workload.objectives import RecoveryObjectives
-from tests.support.recoverability import NOW, condition, drill, evidence, rehearsal, schedule, stream
+from tests.support.recoverability import NOW, condition, drill, evidence, rehearsal, schedule, started, stream
 
 ALL = RecoveryObjectives(max_data_loss="1h", max_restore_time="1m", max_proof_age="1d")
 STREAMING = {
@@ -64,6 +65,47 @@ def test_a_recovery_takes_a_drill_and_the_start_of_the_cluster(start, rehearsals
     found = evidence(schedule(), drill=drill(durationSeconds=100), start=start, rehearsals=rehearsals)
     (verdict,) = verdicts(found, RecoveryObjectives(max_restore_time="2m"))
     assert (assess(found, NOW, is_current=True).proof.recovery_seconds, verdict.result) == (recovery_seconds, result)
+
+
+def restore_time(found):
+    (verdict,) = verdicts(found, RecoveryObjectives(max_restore_time="2m"))
+    return assess(found, NOW, is_current=True).proof.recovery_seconds, verdict.result
+
+
+@pytest.mark.parametrize(
+    ("fields", "expected"),
+    [
+        pytest.param({"annotations": started("20", "size=1")}, (None, "Unknown"), id="scaled since its start"),
+        pytest.param({"annotations": {START_SECONDS: "20"}}, (None, "Unknown"), id="no layout is known"),
+        pytest.param({"annotations": {START_SECONDS: "20", LAYOUT: "size=3"}}, (None, "Unknown"), id="no details"),
+        pytest.param({"conditions": [condition("RecordsIncomplete=True")]}, (None, "Unknown"), id="stale annotation"),
+        pytest.param({"start": "90", "rehearsals": [rehearsal("9h", layout="size=1")]}, (130, "Unknown"), id="smaller"),
+        pytest.param({"start": "90", "rehearsals": [rehearsal(layout="size=1")]}, (130, "Unknown"), id="and newer"),
+        pytest.param({"start": "60", "rehearsals": [rehearsal(layout="size=1")]}, (100, "Met"), id="it hides no drill"),
+        pytest.param({"rehearsals": [rehearsal(layout="size=1")]}, (90, "Met"), id="it took longer than the estimate"),
+        pytest.param({"start": None, "rehearsals": [rehearsal(layout="")]}, (None, "Unknown"), id="older rehearsal"),
+        pytest.param({"start": "5", "rehearsals": [rehearsal("9h")]}, (130, "Unknown"), id="the last start counts"),
+    ],
+)
+def test_only_a_start_with_the_current_layout_counts(fields, expected):
+    assert restore_time(evidence(schedule(), drill=drill(), **fields)) == expected
+
+
+@pytest.mark.parametrize(("limit", "result"), [("1m", "Missed"), ("2m", "Met")])
+def test_a_rehearsal_with_another_layout_neither_meets_nor_misses_the_restore_time(limit, result):
+    objectives = RecoveryObjectives(max_restore_time=limit, max_proof_age="1d")
+    assert results(evidence(schedule(), rehearsals=[rehearsal()]), objectives=objectives) == f"{result} Met"
+    smaller = evidence(schedule(), rehearsals=[rehearsal(layout="size=1")])
+    assert results(smaller, objectives=objectives) == "Unknown Met"
+    assert "(size=3). To time one, run `triad rehearse` without --members" in verdicts(smaller, objectives)[0].message
+
+
+@pytest.mark.parametrize(
+    "fields", [{"annotations": started("90", restoreSeconds=80)}, {"rehearsals": [rehearsal("9h", restoreSeconds=80)]}]
+)
+@pytest.mark.parametrize(("drill_seconds", "expected"), [(30, (90, "Met")), (80, (90, "Met")), (115, (125, "Unknown"))])
+def test_the_restore_in_a_timed_recovery_is_counted_once(fields, drill_seconds, expected):
+    assert restore_time(evidence(schedule(), drill=drill(durationSeconds=drill_seconds), **fields)) == expected
 
 
 def test_a_lag_that_nobody_keeps_up_to_date_is_neither_met_nor_missed():

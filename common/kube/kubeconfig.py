@@ -1,12 +1,11 @@
-"""Loads kubeconfig files with the official client, and follows kubectl where the two differ."""
+"""Loads and merges kubeconfig files as kubectl does."""
 
 from __future__ import annotations
 
 import base64
 import binascii
 import os
-import tempfile
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Literal
 
@@ -15,7 +14,7 @@ import yaml
 
 from common.json_types import JsonMapping
 
-_LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
+_LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)  # like kubectl, libyaml accepts JSON that is indented with tabs
 _EXEC_VERSIONS = ("client.authentication.k8s.io/v1", "client.authentication.k8s.io/v1beta1")
 _EXEC_EXTENSION = "client.authentication.k8s.io/exec"
 
@@ -106,71 +105,57 @@ def load(paths: Sequence[Path], context: str | None = None) -> Kubeconfig:
         raise ConfigError(
             f"No kubeconfig at {', '.join(map(str, paths))}; set --kubeconfig or KUBECONFIG, or run in a pod"
         )
-    files = _Files(existing)
+    documents = {path: _read(path) for path in existing}
+    current = str(next(filter(None, (document.get("current-context") for document in documents.values())), ""))
     contexts = {
         name: Context(*(str(entry.get(field) or "") for field in ("cluster", "user", "namespace")))
-        for name, (entry, _) in files.entries("context").items()
+        for name, (entry, _) in _entries(documents, "context").items()
     }
-    clusters = files.entries("cluster")
-    users = files.entries("user")
+    clusters = _entries(documents, "cluster")
+    users = _entries(documents, "user")
     if context is not None:
-        chosen = contexts.get(context or files.current_context, Context())
+        chosen = contexts.get(context or current, Context())
         clusters = {name: entry for name, entry in clusters.items() if name == chosen.cluster}
         users = {name: entry for name, entry in users.items() if name == chosen.user}
     return Kubeconfig(
-        files.current_context,
+        current,
         contexts,
         {name: _cluster(*entry) for name, entry in clusters.items()},
         {name: _user(*entry) for name, entry in users.items()},
     )
 
 
-class _Files:
-    """Kubeconfig files, merged by the official client. Its errors quote whole entries, so none is passed on."""
+def _read(path: Path) -> JsonMapping:
+    """The parser's errors quote the file, so none is passed on."""
+    try:
+        document = _parse(path.read_text())
+    except (OSError, UnicodeDecodeError) as error:
+        raise ConfigError(f"Cannot read {path}: {error}") from None
+    except yaml.YAMLError, ValueError:
+        raise ConfigError(f"{path} is not valid YAML; check it with `kubectl config view`") from None
+    if not isinstance(document, dict | None):
+        raise _malformed(path)
+    return document or {}
 
-    def __init__(self, paths: Sequence[Path]) -> None:
-        # Imported here, so that an operator with a service account does not spend memory on it.
-        from kubernetes.config.kube_config import ConfigException, KubeConfigMerger
 
-        self._merger = KubeConfigMerger("")
-        self._originals: dict[str, Path] = {}
-        for path in paths:
-            try:
-                self._add(path)
-            except (OSError, UnicodeDecodeError) as error:
-                raise ConfigError(f"Cannot read {path}: {error}") from None
-            except yaml.YAMLError, ValueError:
-                raise ConfigError(f"{path} is not valid YAML; check it with `kubectl config view`") from None
-            except (ConfigException, AttributeError, KeyError, TypeError) as error:
-                if not str(error).endswith("file is empty"):
-                    raise _malformed(path) from None
-        # The client takes current-context from the last file, kubectl from the first that sets it.
-        current = (document.get("current-context") for document in self._merger.config_files.values())
-        self.current_context = str(next(filter(None, current), ""))
+def _parse(text: str) -> object:
+    try:
+        return yaml.load(text, Loader=_LOADER)  # noqa: S506 - a safe loader
+    except yaml.YAMLError:
+        return yaml.safe_load(text)  # libyaml rejects the surrogate pairs that JSON encoders write
 
-    def _add(self, path: Path) -> None:
-        try:
-            self._merger.load_config(str(path))
-        except yaml.YAMLError:
-            if not path.is_file():  # a pipe cannot be read twice
-                raise
-            # The client's parser rejects tabs that kubectl and libyaml accept, as in tab-indented JSON.
-            document = yaml.load(path.read_text(), Loader=_LOADER)  # noqa: S506 - a safe loader
-            with tempfile.NamedTemporaryFile("w", prefix="triad-") as copy:
-                yaml.safe_dump(document, copy)
-                copy.flush()
-                self._originals[copy.name] = path
-                self._merger.load_config(copy.name)
 
-    def entries(self, kind: str) -> _Entries:
-        found: _Entries = {}
-        for node in self._merger.config.value[f"{kind}s"] if self._merger.config else ():
-            item = node.value
-            path = self._originals.get(node.path, Path(node.path))
-            if not isinstance(item, dict) or "name" not in item or not isinstance(item.get(kind) or {}, dict):
+def _entries(documents: Mapping[Path, JsonMapping], kind: str) -> _Entries:
+    found: _Entries = {}
+    for path, document in documents.items():
+        items = document.get(f"{kind}s") or []
+        if not isinstance(items, list) or not all(isinstance(item, dict) and "name" in item for item in items):
+            raise _malformed(path)
+        for item in items:
+            entry, _ = found.setdefault(str(item["name"]), (item.get(kind) or {}, path))
+            if not isinstance(entry, dict):
                 raise _malformed(path)
-            found[str(item["name"])] = item.get(kind) or {}, path
-        return found
+    return found
 
 
 def _malformed(path: Path) -> ConfigError:

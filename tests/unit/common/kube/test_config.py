@@ -127,6 +127,12 @@ def test_json_indented_with_tabs_is_read(tmp_path):
     assert load_client_config(str(path)).token_file == str(tmp_path / "token")
 
 
+def test_json_with_an_escaped_surrogate_pair_is_read(tmp_path):
+    path = Path(kubeconfig(tmp_path / "config", user={"token": "t"}))
+    path.write_text(json.dumps({**yaml.safe_load(path.read_text()), "preferences": {"icon": "\N{ROCKET}"}}))
+    assert load_client_config(str(path)).token == "t"
+
+
 @pytest.mark.parametrize(
     "text",
     [

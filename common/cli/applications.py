@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import tomllib
+from collections.abc import Iterable
 from functools import cache
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Protocol
 
 from common.cli.errors import CommandError
 from common.cli.features.application import Application
@@ -16,6 +17,18 @@ if TYPE_CHECKING:
 
 ENTRY_POINT_GROUP = "triad.applications"
 _PROJECT_FILE = Path(__file__).parents[2] / "pyproject.toml"
+
+
+class Typed(Protocol):
+    """A manifest or a preview of one, or a kind."""
+
+    @property
+    def api_version(self) -> str:
+        """Such as `data.triad.dev/v1`."""
+
+    @property
+    def kind(self) -> str:
+        """Such as `EtcdCluster`."""
 
 
 @cache
@@ -40,6 +53,26 @@ def applications() -> tuple[Application, ...]:
     if not found:
         raise CommandError(f"No application is registered under {ENTRY_POINT_GROUP}. Reinstall triad.")
     return tuple(found)
+
+
+def applications_for(subjects: Iterable[Typed]) -> tuple[Application, ...]:
+    """Return the applications that these objects may concern, so that the other operators need not be imported.
+
+    Any application may read an object that none declares as its own, such as a Secret.
+    """
+    types = {(subject.api_version, subject.kind) for subject in subjects}
+    declared = [(application, _declared_types(application)) for application in applications()]
+    if types.difference(*(own for _, own in declared)):
+        return applications()
+    return tuple(application for application, own in declared if own & types or application.registered is not None)
+
+
+def _declared_types(application: Application) -> set[tuple[str, str]]:
+    kinds = (*application.clusters, *application.auxiliary, application.rehearsal, application.cluster_class)
+    resources = [kind.resource for kind in kinds if kind is not None]
+    if application.has_backups:
+        resources += (application.snapshot, application.restore)
+    return {(resource.api_version, resource.kind) for resource in resources}
 
 
 def _entry_points() -> list[EntryPoint]:

@@ -12,7 +12,7 @@ from itertools import product
 from msgspec.structs import replace
 
 from common.cli.api import MAX_CONNECTIONS, Api
-from common.cli.applications import applications
+from common.cli.applications import Typed, applications, applications_for
 from common.cli.features.application import Application
 from common.cli.features.forecast import Edit
 from common.cli.features.values import value
@@ -51,7 +51,7 @@ _TOKEN_SECRET = "kubernetes.io/service-account-token"  # noqa: S105 - a type
 
 def check_files(documents: Sequence[Document], namespace: str | None, *, live: bool = False) -> list[Finding]:
     """Return what is wrong with the documents. `namespace` is the value of -n, which kubectl enforces."""
-    findings = check_documents(documents, _kinds(), live=live)
+    findings = check_documents(documents, _kinds(documents), live=live)
     for document, resource in relevant(documents):
         if namespace and resource.namespaced and document.namespace not in ("", namespace):
             message = f"{document.namespace} differs from --namespace {namespace}. Remove one of them"
@@ -62,7 +62,7 @@ def check_files(documents: Sequence[Document], namespace: str | None, *, live: b
 
 def has_resources(previews: Sequence[Preview]) -> bool:
     """Whether any of the previews is of an operator's own kind."""
-    kinds = {(kind.resource.api_version, kind.resource.kind) for kind in _kinds()}
+    kinds = {(kind.resource.api_version, kind.resource.kind) for kind in _kinds(previews)}
     return any((preview.api_version, preview.kind) in kinds for preview in previews)
 
 
@@ -87,7 +87,7 @@ def dry_runs(session: Session, documents: Sequence[Document], skipped: Container
         (resource, (document.namespace or session.namespace) if resource.namespaced else "", document.name): document
         for document, resource in relevant(documents)
     }
-    kinds = {kind.resource: kind for kind in _kinds()}
+    kinds = {kind.resource: kind for kind in _kinds(documents)}
     with ThreadPoolExecutor(MAX_CONNECTIONS) as pool:
         runs = [
             pool.submit(dry_run, session.api, resource, namespace, document, kinds.get(resource))
@@ -148,8 +148,9 @@ def errors_alone(document: Document) -> list[Finding]:
 
 def preview_offline(documents: Sequence[Document], namespace: str) -> list[Preview]:
     """Preview the resources in a cluster that has nothing but the other documents. Raises Refused for a bad file."""
-    previews = [p for application in applications() for p in asyncio.run(_offline(application, documents, namespace))]
-    selectable = {kind.resource for application in applications() for kind in application.operator().dependents}
+    concerned = applications_for(documents)
+    previews = [p for application in concerned for p in asyncio.run(_offline(application, documents, namespace))]
+    selectable = {kind.resource for application in concerned for kind in application.operator().dependents}
     others = (_new(document, namespace) for document, resource in relevant(documents) if resource in selectable)
     return _checked([*previews, *{preview.subject: preview for preview in others}.values()], namespace)
 
@@ -164,8 +165,8 @@ def _checked(previews: Sequence[Preview], namespace: str, more: Iterable[SpecFin
     """Add the findings, including those about monitors and rules that none of the previewed servers selects."""
     selected = {subject for preview in previews for subject in preview.forecast.selected}
     unselected = [p.document for p in previews if p.document and not p.failed and p.subject not in selected]
-    found = [*more, *annotation_findings(previews, _kinds())]
-    for application in applications():
+    found = [*more, *annotation_findings(previews, _kinds(previews))]
+    for application in applications_for(unselected):
         kinds = {(kind.resource.api_version, kind.resource.kind) for kind in application.operator().dependents}
         if documents := [document for document in unselected if (document.api_version, document.kind) in kinds]:
             found += asyncio.run(application.feature("forecast").check_unselected(documents, namespace))
@@ -214,31 +215,32 @@ async def _next_steps(edit: Edit, key: Key) -> tuple[str, ...]:
     return tuple(dict.fromkeys(texts))
 
 
-def _kinds() -> list[Kind]:
-    operators = (application.operator() for application in applications())
+def _kinds(subjects: Iterable[Typed]) -> list[Kind]:
+    operators = (application.operator() for application in applications_for(subjects))
     return [kind for operator in operators for kind in (*operator.kinds, *operator.dependents)]
 
 
 def kind_of(document: Document) -> Kind | None:
     """Return the operators' kind of a document, if it has one."""
     identity = (document.api_version, document.kind)
-    return next((kind for kind in _kinds() if (kind.resource.api_version, kind.resource.kind) == identity), None)
+    kinds = _kinds([document])
+    return next((kind for kind in kinds if (kind.resource.api_version, kind.resource.kind) == identity), None)
 
 
 def is_reconciled(document: Document) -> bool:
     """Whether an operator acts on the document itself, unlike on a monitor or a Secret."""
     found = kind_of(document)
-    return any(kind is found for application in applications() for kind in application.operator().kinds)
+    return any(kind is found for application in applications_for([document]) for kind in application.operator().kinds)
 
 
-def previewed_kinds() -> dict[tuple[str, str], Resource]:
-    """Return the kinds that `plan` previews, by apiVersion and kind."""
-    return {(r.api_version, r.kind): r for r in (*(kind.resource for kind in _kinds()), *INPUTS)}
+def previewed_kinds(documents: Iterable[Document]) -> dict[tuple[str, str], Resource]:
+    """Return the kinds that `plan` previews, by apiVersion and kind, as far as they concern these documents."""
+    return {(r.api_version, r.kind): r for r in (*(kind.resource for kind in _kinds(documents)), *INPUTS)}
 
 
 def relevant(documents: Sequence[Document]) -> Iterator[tuple[Document, Resource]]:
     """Yield the documents of those kinds that have a name."""
-    resources = previewed_kinds()
+    resources = previewed_kinds(documents)
     for document in documents:
         if document.name and (resource := resources.get((document.api_version, document.kind))):
             yield document, resource

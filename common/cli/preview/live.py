@@ -10,7 +10,7 @@ import msgspec
 from msgspec.structs import replace
 
 from common.cli.api import Object
-from common.cli.applications import applications
+from common.cli.applications import applications_for
 from common.cli.features.application import Application
 from common.cli.features.forecast import Edit
 from common.cli.features.values import mappings
@@ -62,7 +62,7 @@ class _Planner:
     async def run(self, session: Session) -> list[Preview]:
         outcomes = list(self._outcomes.values())
         async with Client(session.access) as client, Overlay(session.access, outcomes) as overlay:
-            for application in applications():
+            for application in applications_for(outcome.resource for outcome in outcomes):
                 if changed := [_key(o) for o in outcomes if o.changed and is_watched(application.operator(), o)]:
                     namespaces = {key.namespace or session.namespace for key in changed}
                     namespaces |= await self._namespaces_of_classes(application.operator(), changed, client)
@@ -204,7 +204,7 @@ def _describe(outcome: Outcome) -> Preview:
 
 
 def _stored_spec(resource: Resource, stored: Object) -> EffectiveSpec | None:
-    kinds = (kind for application in applications() for kind in application.operator().kinds)
+    kinds = (kind for application in applications_for([resource]) for kind in application.operator().kinds)
     kind = next((kind for kind in kinds if kind.resource == resource and kind.classes is not None), None)
     return None if kind is None else effective_spec(decode(kind, stored))
 

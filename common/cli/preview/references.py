@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 
 from common.cli.api import Api, Object
-from common.cli.applications import applications
+from common.cli.applications import applications, applications_for
 from common.cli.features.application import Application
 from common.cli.features.references import IfMissing, ObjectReference
 from common.cli.features.values import value
@@ -50,7 +50,7 @@ def named_objects(document: Document) -> Iterator[ObjectReference]:
 
 def _all_references(document: Document) -> Iterator[ObjectReference]:
     manifest = document.object
-    for application in applications():
+    for application in applications_for([document]):
         operator = application.operator()
         for kind in (*operator.kinds, *operator.dependents):
             if (kind.resource.api_version, kind.resource.kind) == (document.api_version, document.kind):

@@ -52,7 +52,7 @@ def run(session: Session, request: Request) -> Report:
     resolver = Resolver(session, ledger, request.offline, request.assume_unchanged)
     documents = list(resolver.resolve(read_input(request, ledger)))
     report, checked = _check(request, documents, resolver)
-    return replace(report, coverage=ledger.close(documents, checked, files.previewed_kinds()))
+    return replace(report, coverage=ledger.close(documents, checked, files.previewed_kinds(documents)))
 
 
 def read_input(request: Request, ledger: Ledger) -> list[Document]:
@@ -73,7 +73,7 @@ def _check(request: Request, documents: Sequence[Document], resolver: Resolver) 
     ledger = resolver.ledger
     findings = files.check_files(documents, session.flags.get("namespace"), live=not request.offline)
     if any(finding.error for finding in findings):
-        kinds = files.previewed_kinds()
+        kinds = files.previewed_kinds(documents)
         return Report(findings=findings), [d for d in documents if (d.api_version, d.kind) in kinds]
     checked: list[Document] = []
     if request.offline:

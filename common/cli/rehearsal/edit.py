@@ -68,7 +68,8 @@ def _read(session: Session, request: Request) -> tuple[list[Outcome], Coverage]:
     for document in unknown:
         ledger.name(document, "unread", "Its values are not known. The copy uses the live ones")
     outcomes = files.dry_runs(session, documents, unknown)
-    return outcomes, ledger.close(documents, (outcome.document for outcome in outcomes), files.previewed_kinds())
+    checked = (outcome.document for outcome in outcomes)
+    return outcomes, ledger.close(documents, checked, files.previewed_kinds(documents))
 
 
 def _require_known_values(coverage: Coverage, reference: str | None) -> None:

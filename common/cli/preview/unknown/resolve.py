@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 
@@ -50,9 +50,9 @@ class Resolver:
         """The namespace of a document that has none."""
         return self.session.flags.get("namespace") or ("default" if self.offline else self.session.namespace)
 
-    def resolve(self, documents: Iterable[Document]) -> Iterator[Document]:
+    def resolve(self, documents: Sequence[Document]) -> Iterator[Document]:
         """Yield the documents, except for those that cannot be checked at all."""
-        resources = files.previewed_kinds()
+        resources = files.previewed_kinds(documents)
         for document in documents:
             resource = resources.get((document.api_version, document.kind))
             type_ = document.api_version + document.kind

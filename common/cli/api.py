@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 import os
 import threading
 import time
@@ -12,6 +11,7 @@ from contextlib import contextmanager, suppress
 from email.utils import parsedate_to_datetime
 from typing import Any
 from urllib.parse import quote, urlencode, urlsplit
+lazy import asyncio
 
 import msgspec
 import urllib3
@@ -221,10 +221,9 @@ def _rest_client(access: ClientConfig) -> RESTClientObject:
 
     Its own loader ignores impersonation, and writes keys to temporary files that stay until the process exits.
     """
-    configuration = Configuration(host=access.server)
+    configuration = Configuration(host=access.server, connection_pool_maxsize=MAX_CONNECTIONS)
     configuration.verify_ssl = not access.insecure
     configuration.tls_server_name = access.server_name
-    configuration.connection_pool_maxsize = MAX_CONNECTIONS
     # Only reads are repeated, and credentials never follow a redirect.
     configuration.retries = urllib3.Retry(
         3, connect=0, other=0, redirect=False, allowed_methods={"GET"}, raise_on_status=False

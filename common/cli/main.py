@@ -15,6 +15,7 @@ from click.shell_completion import ShellComplete, shell_complete
 
 from common.cli import errors
 from common.cli.commands import completion
+from common.cli.lazy_imports import defer_unused_imports
 from common.cli.session import Session, connection_flags
 from common.cli.terminal import Styled, note
 from common.version import VERSION
@@ -74,6 +75,7 @@ def triad() -> None:
 def main(arguments: Sequence[str] | None = None) -> int:
     """Run one command and return its exit code."""
     atexit.register(gc.freeze)  # or the interpreter first collects every imported module
+    defer_unused_imports()
     program = "kubectl triad" if os.path.basename(sys.argv[0]).startswith("kubectl-") else "triad"
     for stream in (sys.stdout, sys.stderr):
         if isinstance(stream, io.TextIOWrapper):
@@ -104,6 +106,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
 
 def complete_for_kubectl() -> int:
     """The entry point of `kubectl_complete-triad`, which kubectl runs with the words after `kubectl triad`."""
+    defer_unused_imports()
     *words, incomplete = sys.argv[1:] or [""]
     items = ShellComplete(triad, {"obj": Session()}, "kubectl triad", "").get_completions(words, incomplete)
     wants_files = any(item.type != "plain" for item in items)

@@ -10,9 +10,9 @@ from pathlib import Path
 
 import msgspec
 
-from common.kube.exec_plugin import ExecPlugin
 from common.kube.kubeconfig import Cluster, ConfigError, User, load
 from common.kube.tls import load_certificate, verify_like_kubectl
+lazy from common.kube.exec_plugin import ExecPlugin
 
 SERVICE_ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
 TOKEN_REFRESH_SECONDS = 60.0  # as in client-go; the kubelet renews a token at 80% of its lifetime

@@ -7,7 +7,7 @@ import os
 import platform
 import ssl
 import tempfile
-from asyncio.sslproto import SSLProtocol
+lazy from asyncio.sslproto import SSLProtocol
 
 READ_BUFFER_BYTES = 32 * 1024  # twice the largest TLS record
 _MFD_CLOEXEC = 1

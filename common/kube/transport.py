@@ -11,10 +11,9 @@ from email.utils import parsedate_to_datetime
 from functools import lru_cache
 from urllib.parse import quote
 
-import aiohttp
 import msgspec
-from aiohttp.client_exceptions import ClientConnectionError
-from yarl import URL
+lazy import aiohttp
+lazy from yarl import URL
 
 from common.json_types import JsonMapping
 from common.kube.config import ClientConfig
@@ -108,7 +107,7 @@ class Transport:
         except aiohttp.ServerDisconnectedError:
             self._count(method, "<error>")
             raise
-        except (ClientConnectionError, aiohttp.ClientPayloadError, TimeoutError, OSError) as error:
+        except (aiohttp.ClientConnectionError, aiohttp.ClientPayloadError, TimeoutError, OSError) as error:
             self._count(method, "<error>")
             raise Unreachable(f"{method} {url.path}: {str(error) or type(error).__name__}") from error
         self._count(method, str(response.status))

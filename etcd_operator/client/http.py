@@ -7,8 +7,8 @@ from collections.abc import Mapping
 from functools import partial
 from typing import NamedTuple
 
-import aiohttp
 from yarl import URL
+lazy import aiohttp
 
 from common.sdk.certificates import KeyPair, load_key_pair
 from common.sdk.kube import host_and_port, read_body, timeout_for

@@ -13,10 +13,10 @@ from typing import NamedTuple
 from urllib.parse import quote, urlencode, urlsplit
 from xml.etree.ElementTree import Element, ParseError, fromstring
 
-import aiohttp
 from msgspec import Struct
 from msgspec.structs import replace
 from yarl import URL
+lazy import aiohttp
 
 from common.storage import failure
 from common.storage.backends.s3_policy import session_policy

@@ -28,10 +28,10 @@ from common.sdk.jobs import (
 from common.sdk.recovery import Inventory
 from common.sdk.storage import Storage, StoredObject
 from etcd_operator.backup.jobs.lineage import OtherBranches, other_branches, stream_inventory
-from etcd_operator.restore.jobs.replay.choose import preview_point
 from etcd_operator.restore.jobs.replay.target import Target, add_target_options, target_from
 from etcd_operator.restore.jobs.replay.timelines import may_be_ahead_of_snapshots, read_timelines
 from etcd_operator.stream.jobs.format.store import StreamStore
+lazy from etcd_operator.restore.jobs.replay.choose import preview_point
 
 _SAFETY = r"/before-restore-[^/]+"
 _COREOS_NAME = re.compile(r"|_v(?P<decimal>\d+)_[\d:-]+|/(?P<version>[\d.]+)_(?P<hex>[0-9a-f]{16})_etcd\.backup")

@@ -11,7 +11,7 @@ import re
 from enum import IntEnum
 from typing import NamedTuple
 
-import aiohttp
+lazy import aiohttp
 
 from common.sdk import JsonDict, ResponseTooLarge, StatefulSet
 from common.sdk.kube import parse_values, read_body

@@ -28,12 +28,12 @@ from common.features.backups.lineage.decision import Action, Decision, Intent, S
 from common.features.backups.lineage.model import Ancestry, Inventory
 from common.features.backups.lineage.summary import unpack
 from common.features.backups.one_time.restore import skips_initial_restore
-from common.features.backups.workloads.arguments import bucket_options, format_args, s3_mounts, without_empty
-from common.features.backups.workloads.jobs import JobTemplate, job_name
 from common.json_types import JsonMapping
 from common.keys import user_keys
 from common.kube.objects import ObjectMeta
 from common.text import timestamp
+lazy from common.features.backups.workloads.arguments import bucket_options, format_args, s3_mounts, without_empty
+lazy from common.features.backups.workloads.jobs import JobTemplate, job_name
 
 EARLIER_BACKUPS_IGNORED = "EarlierBackupsIgnored"
 IGNORED_METRIC = "earlier_backups_ignored"

@@ -111,7 +111,7 @@ def rehearsal_kind[OptionsT: RehearsalOptions](
     spec: type[OptionsT],
     description: str,
     *,
-    revision: int = 1,
+    revision: int = 2,
     short_names: tuple[str, ...] = (),
     target: str = "cluster",
 ) -> Kind[OptionsT]:

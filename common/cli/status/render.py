@@ -7,7 +7,6 @@ import time
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
-from common.cli.clusters import all_kinds
 from common.cli.features.values import seconds, value
 from common.cli.status.overview import Data
 from common.cli.status.rehearsals import copy_note
@@ -101,12 +100,9 @@ def why_lines(data: Data, now: float) -> list[Line]:
 
 
 def _verdict_lines(data: Data, now: float) -> list[Line]:
-    is_cluster = any(kind.key == data["kind"] for _, kind in all_kinds())  # `triad status` takes no other kind
-    if not data["blockers"] and not data["causes"] and (is_cluster or not data["warnings"]):
-        also = ", ".join(warning["reason"] for warning in data["warnings"])
-        rest = f" It has warnings ({also}), which `triad status {_argument(data)}` shows." if also else ""
+    if not data["blockers"] and not data["causes"] and not data["warnings"]:
         state = "has " if data["state"] == "Succeeded" else "is "
-        return [[f"{data['reference']} {state}", _state(data), f". Nothing blocks it.{rest}"], *_rehearsal_lines(data)]
+        return [[f"{data['reference']} {state}", _state(data), ". Nothing blocks it."], *_rehearsal_lines(data)]
     lines: list[Line] = [_title(data), *_rehearsal_lines(data)]
     for blocker in data["blockers"]:
         fields = {"Since": _since(blocker, now), "Meaning": blocker.get("meaning"), "Remedy": _remedy(blocker, data)}

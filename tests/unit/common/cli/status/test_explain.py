@@ -119,6 +119,13 @@ def test_kinds_of_a_registered_application_get_no_false_alarm():
     assert "Effect not checked" in run(api, "why", "hint/one")
 
 
+def test_warning_of_a_ready_cluster_is_shown_with_its_remedy():
+    cluster = samples.sample("etcd", "AtRisk=True PVCTerminating PVC data-db-0 is being deleted").object
+    shown = run(StoredApi({"etcdclusters.data.triad.dev": [cluster]}, hidden=["pods"]), "why", "etcd/db")
+    assert "Ready Warning: PVCTerminating Message: PVC data-db-0 is being deleted Remedy: Do not delete" in shown
+    assert "docs/emergencies/pvc-terminating.md" in shown
+
+
 def test_error_for_an_unknown_kind_names_all_kinds():
     with pytest.raises(CommandError, match=r"Unknown kind 'pod'.*etcdsnapshot.*esconfig.*servicemonitor"):
         find_resource(StoredApi({}), "shop", "pod/one")

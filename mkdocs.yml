@@ -54,6 +54,7 @@ nav:
   - Emergencies:
       - etcd has lost its quorum: emergencies/etcd-quorum.md
       - A red Elasticsearch cluster after a dead disk: emergencies/elasticsearch-red.md
+      - Prometheus has lost its data: emergencies/prometheus-data.md
       - A PVC is Terminating: emergencies/pvc-terminating.md
       - Respond to an alert: runbooks.md
       - Respond to an application's alert: application-runbooks.md

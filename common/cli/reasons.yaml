@@ -122,6 +122,8 @@
       [Rescue the volume](../emergencies/pvc-terminating.md) at once.
     VolumeNodeLost: A pod can run only on the node that has its local volume, and that node is down or deleted. | Bring
       the machine back. Only if it is gone for good, run the commands in the message, which give up that volume.
+      See the emergency pages for [etcd](../emergencies/etcd-quorum.md), [Elasticsearch](../emergencies/elasticsearch-red.md) and
+      [Prometheus](../emergencies/prometheus-data.md).
     RetentionRaised: An object was changed, or a snapshot Job stopped, to keep
       [what the spec retains](../data-safety.md#edits-that-protect-data).
     RetentionPending: The pod of a continuous backup or of a retained Prometheus shard uses the previous retention until
@@ -260,7 +262,7 @@
     ObjectLocked: Object Lock or an immutability policy protects an object. On a True `SnapshotsSucceed`, the snapshot was stored and retention
       kept expired ones. | See [Object Lock](../s3.md#use-versioning-and-object-lock).
     CoverageShrank: The newest snapshot lacks data that an earlier one has, and retention keeps that one. | Restore the data, or set the
-      annotation in the message.
+      annotation in the message. For a Prometheus, see [Prometheus has lost its data](../emergencies/prometheus-data.md).
     Failed: The run failed without a more specific reason. | Read the logs of the Job.
     SecretIncomplete: The Secret of the destination has no usable keys. | Add what the message names.
     InvalidSchedule: The schedule of a snapshot or drill, or its time zone, is not valid, or it is never due. | Use a value such as `0 3 * *

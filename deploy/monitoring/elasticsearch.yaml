@@ -32,7 +32,7 @@ spec:
             severity: critical
           annotations:
             summary: "Elasticsearch cluster {{ $labels.namespace }}/{{ $labels.cluster }} is red"
-            description: At least one primary shard is unassigned. Recover the nodes that held it before making other changes.
+            description: At least one primary shard is unassigned. Delete nothing while its node may come back. See docs/emergencies/elasticsearch-red.md.
         - alert: ElasticsearchYellow
           expr: min without (instance, pod) (last_over_time(elasticsearch_cluster_health_status{kind!="", color="yellow"}[3m])) == 1
           for: 1h

@@ -42,7 +42,7 @@ spec:
             severity: critical
           annotations:
             summary: "etcd cluster {{ $labels.namespace }}/{{ $labels.etcd_cluster }} has too few members up for a quorum ({{ $value }})"
-            description: Writes fail without a quorum. Recover the nodes or volumes. If they are lost, see spec.recovery.
+            description: Writes fail without a quorum. Do not delete any PVC yet. See docs/emergencies/etcd-quorum.md.
         - alert: etcdMembersDown
           expr: |
             count by (namespace, etcd_cluster) (up{etcd_cluster!=""} == 0) > 0
@@ -62,7 +62,7 @@ spec:
             severity: critical
           annotations:
             summary: "etcd member {{ $labels.namespace }}/{{ $labels.pod }} has no leader"
-            description: The member cannot serve writes. Check its connection to its peers and that a quorum is running.
+            description: The member cannot serve writes. Check its connection to its peers. If most members are down, see docs/emergencies/etcd-quorum.md.
         - alert: etcdHighNumberOfLeaderChanges
           expr: |
             max by (namespace, etcd_cluster) (increase(etcd_server_leader_changes_seen_total{etcd_cluster!=""}[15m])) >= 4

@@ -168,7 +168,7 @@ spec:
             severity: warning
           annotations:
             summary: "The newest snapshot of {{ $labels.namespace }}/{{ $labels.name }} lacks data that an earlier one has"
-            description: The cluster may have lost that data. Its conditions name the snapshot that still has it.
+            description: The cluster may have lost that data. Its conditions name the snapshot that still has it. For a Prometheus, see docs/emergencies/prometheus-data.md.
         - alert: BackupCopyFailing
           expr: min without (instance, pod) (last_over_time(triad_copy_failing[5m])) == 1
           for: 30m

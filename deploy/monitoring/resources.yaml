@@ -80,6 +80,15 @@ spec:
           annotations:
             summary: "{{ $labels.kind }} {{ $labels.namespace }}/{{ $labels.name }} became unavailable {{ $value }} times in an hour"
             description: Check why its containers restart, for example for lack of memory.
+        # It gives way to nothing. It waits out the three minutes for which the conditions of a deleted resource last.
+        - alert: PVCTerminating
+          expr: group by (kind, namespace, name) (triad:condition{type="AtRisk", status="True", reason="PVCTerminating"})
+          for: 4m
+          labels:
+            severity: critical
+          annotations:
+            summary: "A PVC of {{ $labels.kind }} {{ $labels.namespace }}/{{ $labels.name }} is being deleted"
+            description: Its data can be lost as soon as its pod stops. Do not delete the pod or drain its node. See docs/emergencies/pvc-terminating.md.
         - record: triad:schedule_failing
           expr: min by (kind, namespace, name, task, schedule) (last_over_time(triad_schedule_failing[3m]))
         # The condition also reports problems that belong to no single schedule, such as a missing plugin.
@@ -226,7 +235,7 @@ spec:
                 # These have their own alerts.
                 type!~"SnapshotsSucceed|CopiesSucceed|DrillFailed|ClientRestartRequired|Superseded|EckDataMigrated",
                 type!="ObjectivesMet",
-                reason!~"CertificateExpires|RolloutHalted",
+                reason!~"CertificateExpires|RolloutHalted|PVCTerminating",
                 # These describe a choice in the spec.
                 type!~"Encrypted|MasterLossSurvivable|MemoryLimited|VersionTested|CredentialsInSecrets|RulesSkipped",
                 type!~"FieldsNotActedOn|ValuesPlausible|ConfigurationChecked|Unrestricted|NodesTakeShards|Balanced",
@@ -261,7 +270,7 @@ spec:
               triad:condition{type=~"Ready|Reconciled", status!="True", reason!~"Paused|MaintenancePending|RolloutHalted"}
             )
             unless on (kind, namespace, name) (
-              ALERTS{alertstate="firing", alertname=~"ClusterUnavailable|ResourceDegraded|ConditionFailing|ClusterHeld"}
+              ALERTS{alertstate="firing", alertname=~"ClusterUnavailable|ResourceDegraded|ConditionFailing|ClusterHeld|PVCTerminating"}
               or triad:application_alert
               or triad:waits_for_stopped_cluster
               or triad:condition{type="Succeeded", status="False"}

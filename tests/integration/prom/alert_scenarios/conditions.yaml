@@ -62,6 +62,17 @@
     triad_resource_condition{$etcd, type="ContinuousBackupHealthy", status="False", problem="true"}: 1x15
   firing: {14m: [], 15m: [ConditionFailing, ConditionFailing]}
 
+- name: a Terminating PVC pages once, even during an outage
+  series:
+    triad_resource_condition{$prom, type="AtRisk", status="True", reason="PVCTerminating", problem="true"}: 1x30
+    triad_resource_condition{$prom, type="Available", status="False", reason="NoPodReady"}: _x20 1x10
+  firing: {3m: [], 4m: [PVCTerminating], 19m: [PVCTerminating], 30m: [PVCTerminating, ClusterUnavailable]}
+
+- name: a PVC is Terminating just before its cluster is deleted
+  series:
+    triad_resource_condition{$etcd, type="AtRisk", status="True", reason="PVCTerminating", problem="true"}: 1x1 stale
+  firing: {3m: [], 4m: [], 5m: []}
+
 - name: one cause in three conditions
   series:
     triad_resource_condition{$config, type="Synced", status="False", reason="Rejected", problem="true"}: 1x30

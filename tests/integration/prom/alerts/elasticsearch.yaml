@@ -28,7 +28,7 @@ tests:
           - exp_labels: {severity: critical, kind: k, namespace: a, cluster: e, color: red}
             exp_annotations:
               summary: Elasticsearch cluster a/e is red
-              description: At least one primary shard is unassigned. Recover the nodes that held it before making other changes.
+              description: At least one primary shard is unassigned. Delete nothing while its node may come back. See docs/emergencies/elasticsearch-red.md.
       - eval_time: 70m
         alertname: ElasticsearchYellow
         exp_alerts:

@@ -23,7 +23,7 @@ tests:
           - exp_labels: {severity: critical, namespace: a, etcd_cluster: e}
             exp_annotations:
               summary: etcd cluster a/e has too few members up for a quorum (1)
-              description: Writes fail without a quorum. Recover the nodes or volumes. If they are lost, see spec.recovery.
+              description: Writes fail without a quorum. Do not delete any PVC yet. See docs/emergencies/etcd-quorum.md.
   - name: no leader, and frequent leader changes
     interval: 1m
     input_series:
@@ -38,7 +38,7 @@ tests:
           - exp_labels: {severity: critical, namespace: a, pod: e-0, etcd_cluster: e}
             exp_annotations:
               summary: etcd member a/e-0 has no leader
-              description: The member cannot serve writes. Check its connection to its peers and that a quorum is running.
+              description: The member cannot serve writes. Check its connection to its peers. If most members are down, see docs/emergencies/etcd-quorum.md.
       - eval_time: 30m
         alertname: etcdHighNumberOfLeaderChanges
         exp_alerts:

@@ -196,7 +196,7 @@ tests:
           - exp_labels: {severity: warning, kind: PrometheusSnapshot.data.triad.dev, namespace: a, name: b}
             exp_annotations:
               summary: The newest snapshot of a/b lacks data that an earlier one has
-              description: The cluster may have lost that data. Its conditions name the snapshot that still has it.
+              description: The cluster may have lost that data. Its conditions name the snapshot that still has it. For a Prometheus, see docs/emergencies/prometheus-data.md.
   - name: an empty cluster beside earlier backups fires at once
     interval: 1m
     input_series:

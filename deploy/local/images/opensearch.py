@@ -12,6 +12,7 @@ from collections.abc import Callable, Iterator
 from dataclasses import replace
 from pathlib import Path
 
+from .. import conda
 from .elasticsearch import HERE, JAVA_HOME, USER, downloaded, extract, java_layer, plain_logging
 from .oci import PATH, Entry, Image, Layer, folder_entries
 from .recipe import Recipe, cached_layer
@@ -30,6 +31,9 @@ SECURITY_ARCHIVES = {
     "3.4.0": "sha256:fc164c084979f7f793d295b6bca56bf8bee76dafb762adef9f14fa872e0a7596",
 }
 COLLECTIONS = "sha256:1df8b9430b5c8ed143d7815e403e33ef5371b2400aadbe9bda0883762e0846d1"
+WITH_REINDEX = "2.19.4"
+CONDA_RELEASE = "2.19.1"
+"""conda-forge's distribution has the modules that Maven Central lacks."""
 EXTENDED_PLUGINS = re.compile(r"^extended\.plugins=.*$", re.MULTILINE)
 
 
@@ -49,6 +53,22 @@ def image(version: str) -> Callable[[], Image]:
         )
 
     return make
+
+
+def image_with_reindex() -> Image:
+    """Return the image with the module of the reindex API, which only some tests need."""
+
+    def entries(scratch: Path) -> Iterator[Entry]:
+        conda.create(scratch / "conda", [f"opensearch={CONDA_RELEASE}"], "--no-deps", "--copy")
+        module = scratch / "conda" / "libexec" / "opensearch" / "modules" / "reindex"
+        descriptor = module / "plugin-descriptor.properties"
+        descriptor.write_text(descriptor.read_text().replace(CONDA_RELEASE, WITH_REINDEX))
+        for entry in (Entry(HOME, mode=0o700), *folder_entries(module, f"{HOME}/modules/reindex")):
+            yield replace(entry, uid=USER, gid=USER)
+
+    official = image(WITH_REINDEX)()
+    layers = (*official.layers, cached_layer("opensearch-reindex", (), entries))
+    return replace(official, references=(f"{official.references[0]}-reindex",), layers=layers)
 
 
 def _server_layer(version: str) -> Layer:
@@ -82,4 +102,7 @@ def _add_security_plugin(server: Path, version: str) -> None:
         shutil.copy(downloaded("org.apache.commons", "commons-collections4:4.4", COLLECTIONS, "jar"), plugin)
 
 
-RECIPES = tuple(Recipe(f"opensearch-{version}", image(version), seconds=25) for version in ARCHIVES)
+RECIPES = (
+    *(Recipe(f"opensearch-{version}", image(version), seconds=25) for version in ARCHIVES),
+    Recipe(f"opensearch-{WITH_REINDEX}-reindex", image_with_reindex, seconds=40),
+)

@@ -32,6 +32,7 @@ INTEGRATION_APPS := triad-apps
 PARITY := triad-parity
 # Name of the cluster for tests that install the operators themselves.
 FRESH := triad-fresh
+EMERGENCY_IMAGES := operators etcd-3.6.16 elasticsearch-8.19.0 opensearch-2.19.4-reindex prometheus config-reloader versitygw
 ARGS ?=
 # The port of `make site-serve`.
 PORT ?= 8000
@@ -287,6 +288,17 @@ gitops-test: venv ## Install everything with Argo CD, or with GITOPS=flux, on a 
 .PHONY: install-test
 install-test: venv ## Follow docs/installation.md on a new local cluster, with a registry
 	@$(call on_fresh_cluster,versitygw,tests/installation)
+
+.PHONY: quickstart-test
+quickstart-test: venv ## Follow docs/quickstart.md, which starts and deletes a local cluster
+	@unset KUBECONFIG IMAGE PARTS; export CLUSTER=$(FRESH); \
+	$(PYTHON3) -m deploy.local down; trap '$(PYTHON3) -m deploy.local down' EXIT; \
+	env -u ARGS -u MAKEFLAGS $(BIN)/python -m pytest --capture=no tests/manual/test_quickstart.py $(ARGS)
+
+.PHONY: emergencies-test
+emergencies-test: export NODES = 3
+emergencies-test: venv ## Cause each emergency of docs/emergencies and follow its page, on a new local cluster (TESTS)
+	@$(call on_fresh_cluster,$(EMERGENCY_IMAGES),$(or $(TESTS),tests/manual/emergencies))
 
 .PHONY: package-test
 package-test: venv ## Back up and restore etcd with triad installed from a wheel and from Git, on a new local cluster

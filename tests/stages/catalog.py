@@ -104,6 +104,8 @@ RELEASE = (
         builds=("fake-gcs-server",),
     ),
     Stage("readme", "make readme-test", ("tests/readme",)),
+    Stage("quickstart", "make quickstart-test", _files("manual", "quickstart")),
+    Stage("emergencies", "make emergencies-test", ("tests/manual/emergencies",)),
     Stage("installation", "make install-test", ("tests/installation",)),
     Stage("package", "make package-test", _files("package", "etcd")),
     Stage(
@@ -245,6 +247,8 @@ GATE = (
     "rare",
     "compiled",
     "readme",
+    "quickstart",
+    "emergencies",
     "package",
     "dependencies",
     "upgrade",

@@ -18,6 +18,8 @@ PROGRAMS = (
     JobCommand(
         "restore", "run a step of a restore (run by Jobs and init containers)", "etcd_operator.restore.jobs.restore"
     ),
+    JobCommand("restore-keys", "restore keys into a running cluster (run by Jobs)", "etcd_operator.keys.jobs.restore"),
+    JobCommand("history", "send the history of keys to triad (run by Jobs)", "etcd_operator.keys.jobs.history"),
     JobCommand("list-snapshots", "list the stored snapshots (run by Jobs)", "etcd_operator.backup.jobs.listing"),
     JobCommand("backups", "verify, copy or download backups (run by Jobs)", "etcd_operator.backup.jobs.backups"),
 )

@@ -23,6 +23,7 @@ class OperationType(StrEnum):
     STANDBY = "Standby"
     SNAPSHOT = "Snapshot"
     RESTORE = "Restore"
+    KEY_RESTORE = "KeyRestore"
     HIBERNATE = "Hibernate"
     SCALE_UP = "ScaleUp"
     SCALE_DOWN = "ScaleDown"

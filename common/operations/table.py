@@ -67,6 +67,7 @@ TRAITS = {
     Type.STANDBY: Traits("Following another cluster's backup, until the promotion"),
     Type.SNAPSHOT: Traits("A scheduled or on-demand snapshot"),
     Type.RESTORE: Traits("A restore, or a rebuild after a quorum loss", True, deletes_volumes=True),
+    Type.KEY_RESTORE: Traits("Writing selected keys from a backup into a running etcd cluster"),
     Type.HIBERNATE: Traits("Stopping all pods. It lasts until the cluster is resumed", True),
     Type.SCALE_UP: Traits("Adding members"),
     Type.SCALE_DOWN: Traits("Draining and removing members", True, deletes_volumes=True),
@@ -151,6 +152,18 @@ ROWS = (
         Strength.BEHIND,
         (Type.RESTORE,),
         "An interrupted restore leaves incomplete data. Restores run in the order of their creation.",
+    ),
+    Row(
+        (Type.KEY_RESTORE,),
+        Strength.AFTER,
+        (Type.HIBERNATE, Type.CREATE, Type.RESUME, Type.RESTORE, Type.STANDBY, Type.IMPORT),
+        "It compares the backup with the cluster's own data, which the members must serve.",
+    ),
+    Row(
+        (Type.HIBERNATE,),
+        Strength.AFTER,
+        (Type.KEY_RESTORE,),
+        "Only some of the keys would be restored. It does continue across the restart of a member.",
     ),
     Row(
         (Type.RESTORE, Type.HIBERNATE, *_MEMBER_CHANGES),

@@ -2,7 +2,13 @@
 
 lazy from common.cli.api import Api as Api
 lazy from common.cli.api import Object as Object
+lazy from common.cli.backup.history import HistoryFlags as HistoryFlags
 lazy from common.cli.backup.places import live_and_manifests as live_and_manifests
+lazy from common.cli.backup.run import RunOptions as RunOptions
+lazy from common.cli.backup.run import one_shot as one_shot
+lazy from common.cli.backup.run import run as run
+lazy from common.cli.backup.run import validate as validate
+lazy from common.cli.backup.transfers import Transfer as Transfer
 lazy from common.cli.clusters import is_ready as is_ready
 lazy from common.cli.clusters import member_pods as member_pods
 lazy from common.cli.connection.endpoint import Endpoint as Endpoint
@@ -34,6 +40,15 @@ lazy from common.cli.reasons import explain as explain
 lazy from common.cli.status.probe import get_from_pod as get_from_pod
 lazy from common.cli.status.probe import scrape as scrape
 lazy from common.cli.status.state import conditions_by_type as conditions_by_type
+lazy from common.cli.terminal import Line as Line
+lazy from common.cli.terminal import Part as Part
+lazy from common.cli.terminal import Styled as Styled
+lazy from common.cli.terminal import confirm as confirm
+lazy from common.cli.terminal import note as note
+lazy from common.cli.terminal import say as say
+lazy from common.cli.terminal import show as show
+lazy from common.cli.terminal import table as table
+lazy from common.cli.terminal import write_data as write_data
 lazy from common.cli.units import format_duration as format_duration
 lazy from common.cli.units import format_size as format_size
 lazy from common.manifests.document import Document as Document

@@ -47,6 +47,9 @@ lazy from common.features.backups.programs.copy_writer import COPY_DIFFERS as CO
 lazy from common.features.backups.programs.copying import VERIFIED_EARLIER as VERIFIED_EARLIER
 lazy from common.features.backups.programs.copying import Copier as Copier
 lazy from common.features.backups.programs.copying import transfer_archive as transfer_archive
+lazy from common.features.backups.programs.download import add_download_options as add_download_options
+lazy from common.features.backups.programs.download import send_download as send_download
+lazy from common.features.backups.programs.download import write_report as write_report
 lazy from common.features.backups.programs.entrypoint import EXIT_PERMANENT as EXIT_PERMANENT
 lazy from common.features.backups.programs.entrypoint import MAX_MESSAGE_LENGTH as MAX_MESSAGE_LENGTH
 lazy from common.features.backups.programs.entrypoint import BaseSnapshotRequest as BaseSnapshotRequest

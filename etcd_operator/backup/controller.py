@@ -4,34 +4,28 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.sdk import STATEFUL_SET, CustomResource, Destination, Key, Plan, SnapshotOutcome, World
+from common.sdk import CustomResource, Destination, Key, Plan, SnapshotOutcome, World
 from common.sdk.backups import (
     JobTemplate,
     OnDemandSnapshot,
     analyze_on_demand_snapshot,
     default_destination,
-    job_image,
     observe_snapshot_request,
     observe_snapshot_run,
 )
 from common.sdk.workload import owner_reference
 from etcd_operator.api.hub import spec_of
-from etcd_operator.api.v1 import EtcdClusterSpec, SnapshotTaken
+from etcd_operator.api.v1 import SnapshotTaken
 from etcd_operator.api.v1_snapshot import KIND
-from etcd_operator.auth.observe import root_login
 from etcd_operator.backup.objects import (
     SnapshotSource,
-    cluster_source,
-    history_options,
     snapshot_options,
     snapshot_task,
 )
 from etcd_operator.backup.observe import SNAPSHOT_FORMAT
-from etcd_operator.cluster.observe import cached_objects, observe_objects
+from etcd_operator.backup.observe_source import observe_source
 from etcd_operator.cluster.observe_resources import effective_spec, find_cluster
 from etcd_operator.operations.observe import cached_gate
-from etcd_operator.tls.observation import TLS_ANNOTATION, TlsObservation, decode_tls_config, desired_tls_config
-from etcd_operator.tls.observe import TlsAccess, observe_tls
 
 JOB_SUFFIX = "etcdsnapshot"
 EtcdSnapshotObservation = OnDemandSnapshot[SnapshotTaken, SnapshotSource]
@@ -48,27 +42,10 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdSnaps
     if spec is None:
         return replace(observed, cluster_invalid=True)
     spec = effective_spec(cluster_key, cluster, spec, world)
-    tls = await _observe_cluster_tls(cluster_key, cluster, spec, world)
-    owner = owner_reference(KIND.resource, resource.metadata)
-    uid = cluster.metadata.uid
-    source = cluster_source(cluster_key, uid, spec, tls.certificates, tls.credentials, job_image(), owner)
-    lineage = history_options(observe_objects(cluster_key, cluster, world, cached_objects(cluster_key, world)))
-    source = replace(source, password=root_login(cluster_key, spec, tls.certificates, world), lineage=lineage)
+    source = await observe_source(cluster_key, cluster, spec, world, owner_reference(KIND.resource, resource.metadata))
     destination = observed.spec.destination or default_destination(spec.snapshots)
     observed = replace(observed, source=source, destination=destination)
     return observe_snapshot_run(observed, cluster_key, world, SNAPSHOT_FORMAT, cached_gate(cluster_key, world))
-
-
-async def _observe_cluster_tls(key: Key, cluster: CustomResource, spec: EtcdClusterSpec, world: World) -> TlsAccess:
-    """Observe the deployed TLS configuration, or else the desired one. Only user-provided Secrets need to be read."""
-    manifest = world.store(STATEFUL_SET).get(key.namespace, key.name)
-    observed = desired_tls_config(key.name, spec.tls)
-    effective = (
-        observed if manifest is None else decode_tls_config(manifest.metadata.annotations.get(TLS_ANNOTATION, ""))
-    )
-    if effective.mode != "Secrets":
-        return TlsAccess(TlsObservation(config=effective))
-    return await observe_tls(key, cluster, spec, effective, "", world)
 
 
 def analyze(observed: EtcdSnapshotObservation) -> Plan:

@@ -92,8 +92,6 @@ def snapshot_task(source: SnapshotSource, options: SnapshotOptions) -> JobTempla
     """Return the Job template for one snapshot run."""
     key = source.key
     labels = standard_labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
-    tls = {"tls": SecretMount(source.tls_secret, source.tls_keys)} if source.tls_secret else {}
-    login = {"login": SecretMount(source.password.name, (source.password.key,))} if source.password else {}
     return JobTemplate(
         program="snapshot",
         namespace=key.namespace,
@@ -101,7 +99,7 @@ def snapshot_task(source: SnapshotSource, options: SnapshotOptions) -> JobTempla
         owner=source.owner,
         image=source.image,
         arguments=["etcd_operator", "snapshot", *format_args(_command_options(source, options))],
-        secrets=s3_mounts(options.destination) | tls | login,
+        secrets=s3_mounts(options.destination) | client_mounts(source),
         longest=options.longest,
         pod_template=with_container_user(source.pod_template, CONTAINER),
         settings=source.settings,
@@ -109,14 +107,28 @@ def snapshot_task(source: SnapshotSource, options: SnapshotOptions) -> JobTempla
     )
 
 
-def _command_options(source: SnapshotSource, options: SnapshotOptions) -> dict[str, object]:
-    """Return the options that backup/jobs/backup.py parses."""
+def client_mounts(source: SnapshotSource) -> dict[str, SecretMount]:
+    """Return the Secrets with which a Job connects to the cluster."""
+    tls = {"tls": SecretMount(source.tls_secret, source.tls_keys)} if source.tls_secret else {}
+    login = {"login": SecretMount(source.password.name, (source.password.key,))} if source.password else {}
+    return tls | login
+
+
+def client_options(source: SnapshotSource) -> dict[str, object]:
+    """Return the options with which a Job connects to the cluster."""
     return {
         "endpoint": list(source.endpoints),
         "tls": TLS_DIR if source.tls_secret else None,
         "tls-server-name": source.server_name or None,
         "user": ROOT if source.password else None,
         "password-file": f"{LOGIN_DIR}/{source.password.key}" if source.password else None,
+    }
+
+
+def _command_options(source: SnapshotSource, options: SnapshotOptions) -> dict[str, object]:
+    """Return the options that backup/jobs/backup.py parses."""
+    return {
+        **client_options(source),
         "bucket": options.destination.name,
         "prefix": options.prefix,
         "style": options.style,

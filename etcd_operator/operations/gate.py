@@ -13,6 +13,7 @@ from common.sdk import Exemption, Gate, Operation, OperationType, Plan, admitted
 from common.sdk.backups import snapshot_operations
 from common.sdk.operations import hibernation_operation, start_has_failed
 from etcd_operator.cluster.observation import Observation
+from etcd_operator.keys.observation import key_restore_operation
 from etcd_operator.membership.member_changes import started_changes
 from etcd_operator.restore.checks import restore_obstacle, safety_attempt, unfinished_requests
 from etcd_operator.restore.first_data import awaits_restore, lineage_decides
@@ -33,6 +34,7 @@ def recorded_gate(observed: Observation) -> Gate:
         _start(observed),
         *_snapshots(observed),
         _recovery(observed),
+        *_key_restores(observed),
         *_requested_restores(observed),
         _hibernation(observed),
     )
@@ -166,6 +168,12 @@ def _describe_restore(observed: Observation, id_: str, asked_by: str) -> str:
     if asked_by == STANDBY_FIELD:
         return "the promotion of the standby"
     return next((request.description for request in observed.restores.requests if request.id == id_), "the restore")
+
+
+def _key_restores(observed: Observation) -> Iterator[Operation]:
+    for run in observed.restores.runs:
+        if run.part == "keys" and not run.ended:
+            yield key_restore_operation(run.id, run.resource_name, started=True)
 
 
 def _requested_restores(observed: Observation) -> Iterator[Operation]:

@@ -32,14 +32,19 @@ def bucket_args(to: StorageLocation) -> list[str]:
     return format_args(without_empty({**bucket_options(to), "path-style": to.path_style}))
 
 
+def query_args(source: RestoreSource) -> list[str]:
+    """Return the options that name the source of a restore."""
+    query = {"prefix": source.prefix, "key": source.key, "before": source.before}
+    options = format_args(without_empty({**query, "before-revision": source.before_revision}))
+    return [*bucket_args(source.destination), *options, *_target_args(source)]
+
+
 def choose_args(source: RestoreSource, version: str) -> list[str]:
     """Return the arguments that select a snapshot."""
-    query = {"prefix": source.prefix, "key": source.key, "before": source.before}
-    options = format_args(without_empty({**query, "before-revision": source.before_revision, "etcd-version": version}))
-    options += format_args({"read-only": source.read_only})
+    options = format_args({"etcd-version": version or None, "read-only": source.read_only})
     if source.successor is not None:
         options += format_args({"owner": source.successor, "owner-uid": source.successor.uid})
-    return subcommand_args("choose", *bucket_args(source.destination), *options, *_target_args(source))
+    return subcommand_args("choose", *query_args(source), *options)
 
 
 def drill_args(source: RestoreSource, version: str) -> list[str]:
@@ -75,8 +80,12 @@ def swap_args(active: ActiveRestore) -> list[str]:
     """Return the arguments that put the restored data in place."""
     if active.auth is None:
         return volume_args("swap", active.id)
-    reset = msgspec.json.encode(active.auth).decode().replace("$", r"\u0024")  # the kubelet expands $(NAME) and $$
-    return volume_args("swap", active.id, f"--reset-auth={reset}")
+    return volume_args("swap", active.id, f"--reset-auth={json_argument(active.auth)}")
+
+
+def json_argument(value: msgspec.Struct) -> str:
+    """Encode a value with users' text for a container's arguments, in which the kubelet expands $(NAME) and $$."""
+    return msgspec.json.encode(value).decode().replace("$", r"\u0024")
 
 
 def volume_args(part: str, id_: str, *options: str) -> list[str]:

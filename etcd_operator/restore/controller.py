@@ -47,6 +47,9 @@ from etcd_operator.api.hub import spec_of
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.cluster.observe_resources import effective_spec, find_cluster
 from etcd_operator.cluster.state import ClusterRecord
+from etcd_operator.keys.observation import KeyRestoreObservation
+from etcd_operator.keys.observe import observe_key_restore
+from etcd_operator.keys.rules import analyze_key_restore
 from etcd_operator.membership.observation import MAX_MEMBERS
 from etcd_operator.operations.observe import cached_gate
 from etcd_operator.restore.objects import RESELECTING, JobContext, discard_selection, selection_steps
@@ -57,6 +60,7 @@ from etcd_operator.restore.observation import (
     restore_volume_problem,
 )
 from etcd_operator.restore.observe import (
+    earlier_restore,
     find_members_config_map,
     find_repeated_restore,
     is_finished,
@@ -67,6 +71,7 @@ from etcd_operator.restore.observe import (
     read_record,
     request_for,
     restorable_snapshots,
+    restores_keys,
     target_cluster_name,
 )
 from etcd_operator.restore.progress import can_restore_without, insufficient_space
@@ -131,8 +136,10 @@ class EtcdRestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
         return select(self.request, self.runs).run
 
 
-async def observe(key: Key, resource: CustomResource, world: World) -> EtcdRestoreObservation:
+async def observe(key: Key, resource: CustomResource, world: World) -> EtcdRestoreObservation | KeyRestoreObservation:
     """Observe the target cluster, its recovery state and the selection Job."""
+    if restores_keys(resource):
+        return await observe_key_restore(key, resource, world)
     name = target_cluster_name(resource)
     found = find_cluster(world, key.namespace, name)
     old = resource.kind is coreos_v1beta2_restore.KIND
@@ -166,7 +173,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdResto
     request = request_for(resource, spec.snapshots, taken, on_demand, cluster.metadata.uid)
     if ours and spec.restore_from is not None:
         request = replace(request, id=restore_from_id(cluster.metadata.uid, spec.restore_from))
-    first = next((w for w in pending_requests(cluster_key, cluster, world, spec.snapshots, taken)), None)
+    pending = pending_requests(cluster_key, cluster, world, spec.snapshots, taken)
     missing: Sequence[str] = ()
     unusable = None
     runs = observe_restore_jobs(cluster_key, world)
@@ -194,7 +201,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdResto
             spec.jobs,
         ),
         version=_etcd_version(world.store(STATEFUL_SET).get(key.namespace, name), spec),
-        waits_for=first.resource_name if first is not None and first.resource_name != key.name else "",
+        waits_for=earlier_restore(resource, cluster_key, cluster, world, pending),
         blocker=unusable.message if unusable else _blocker(cluster_key, cluster, spec, record, world),
         blocking_operation=cached_gate(cluster_key, world).blocker(_RESTORE),
         started=members is not None,
@@ -207,7 +214,12 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdResto
     )
 
 
-def analyze(observed: EtcdRestoreObservation) -> Plan:
+def analyze(observed: EtcdRestoreObservation | KeyRestoreObservation) -> Plan:
+    """Plan a restore of selected keys, or of the whole cluster."""
+    return analyze_key_restore(observed) if isinstance(observed, KeyRestoreObservation) else _analyze_whole(observed)
+
+
+def _analyze_whole(observed: EtcdRestoreObservation) -> Plan:
     """Plan the selection of the snapshot, which runs once, and report the progress of the restore."""
     before = legacy_final_status(observed.status)
     if before is not None:

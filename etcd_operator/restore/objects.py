@@ -244,6 +244,11 @@ def member_image(observed: Observation) -> str:
     return image_for_version(observed.spec, version)
 
 
+def restore_job_name(cluster: str, part: RestoreJobType, id_: str, member: str = "") -> str:
+    """Return the name of a Job. `member` is the pod whose volume it uses."""
+    return "-".join(filter(None, (cluster[:36].rstrip("-"), part, member.rpartition("-")[2], id_)))
+
+
 def _pod_template(
     context: JobContext,
     labels: Mapping[str, str],
@@ -281,10 +286,11 @@ def _job(
     labels = standard_labels(OPERATOR, RESTORE_APPLICATION, context.kind, context.cluster)
     labels |= {RESTORE_ID_LABEL: id_, RESTORE_PART_LABEL: part}
     labels |= without_empty({RESTORE_MEMBER_LABEL: member, RESTORE_NAME_LABEL: resource_name})
-    name = "-".join(filter(None, (context.cluster[:36].rstrip("-"), part, member.rpartition("-")[2], id_)))
     return TEMPLATES.render(
         "restore_job",
-        metadata=object_metadata(context.namespace, name, labels, context.owner),
+        metadata=object_metadata(
+            context.namespace, restore_job_name(context.cluster, part, id_, member), labels, context.owner
+        ),
         deadline=context.deadline,
         kept=_TTL_SECONDS if part in ("choose", "notify") else _TTL_WITH_PVC_SECONDS,
         # The registry is applied here, because `ensure_job` compares the Job's hash.

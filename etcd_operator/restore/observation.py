@@ -22,7 +22,7 @@ from etcd_operator.api.v1_stream import EtcdSchedule, streaming_schedules
 from etcd_operator.membership.observation import Member
 from etcd_operator.restore.result import RestoreResult
 
-RestoreJobType = Literal["choose", "rebuild", "tidy", "drill", "notify"]
+RestoreJobType = Literal["choose", "rebuild", "tidy", "drill", "notify", "keys"]
 SnapshotLocation = tuple[Destination, str]
 """The destination and key of an EtcdSnapshot."""
 ID_LENGTH = 12
@@ -106,6 +106,8 @@ class ObservedRestoreJob(Struct, frozen=True, kw_only=True):
     part: str
     pod: str = ""
     """The member pod whose volume it uses."""
+    resource_name: str = ""
+    """The name of its EtcdRestore, if there is one."""
     schedule: str = ""
     """Set only for a drill."""
     started_at: float = 0.0

@@ -36,6 +36,7 @@ from etcd_operator.restore.objects import (
     RESTORE_APPLICATION,
     RESTORE_ID_LABEL,
     RESTORE_MEMBER_LABEL,
+    RESTORE_NAME_LABEL,
     RESTORE_PART_LABEL,
     RESTORE_SOURCE_LABEL,
 )
@@ -136,6 +137,18 @@ def pending_requests(
     schedules: Sequence[EtcdSchedule],
     taken: Mapping[str, tuple[Destination, str]],
 ) -> list[RestoreRequest]:
+    """Return the restores of the whole cluster that may still run, oldest first."""
+    pending = [resource for resource in _unfinished_restores(cluster, owner, world) if not restores_keys(resource)]
+    on_demand = newest_on_demand(cluster, world, schedules) if pending else None
+    requests = ((r, request_for(r, schedules, taken, on_demand, owner.metadata.uid)) for r in pending)
+    return [
+        msgspec.structs.replace(request, obstacle=_obstacle(r, world.now))
+        for r, request in requests
+        if find_repeated_restore(r, request, world) is None
+    ]
+
+
+def _unfinished_restores(cluster: Key, owner: CustomResource, world: World) -> list[CustomResource]:
     """Return the cluster's EtcdRestores that may still run, oldest first, except the one that created the cluster."""
     pending = [
         resource
@@ -146,14 +159,22 @@ def pending_requests(
         and may_run(resource, world)
         and resource.metadata.uid != owner.metadata.annotations.get(CREATED_BY_RESTORE)
     ]
-    pending.sort(key=lambda r: (r.metadata.creation_timestamp, r.metadata.name, r.metadata.uid))
-    on_demand = newest_on_demand(cluster, world, schedules) if pending else None
-    requests = ((r, request_for(r, schedules, taken, on_demand, owner.metadata.uid)) for r in pending)
-    return [
-        msgspec.structs.replace(request, obstacle=_obstacle(r, world.now))
-        for r, request in requests
-        if find_repeated_restore(r, request, world) is None
-    ]
+    return sorted(pending, key=lambda r: (r.metadata.creation_timestamp, r.metadata.name, r.metadata.uid))
+
+
+def restores_keys(resource: CustomResource) -> bool:
+    """Whether an EtcdRestore writes selected keys, instead of replacing all data."""
+    return resource.kind is v1_restore.KIND and resource.spec.keys is not None
+
+
+def earlier_restore(
+    resource: CustomResource, cluster: Key, owner: CustomResource, world: World, requests: Sequence[RestoreRequest]
+) -> str:
+    """Return the name of the EtcdRestore that goes before this one, if any. `requests` are the pending ones."""
+    whole = {request.resource_name for request in requests}
+    queue = (r for r in _unfinished_restores(cluster, owner, world) if restores_keys(r) or r.metadata.name in whole)
+    first = next(queue, resource).metadata.name
+    return "" if first == resource.metadata.name else first
 
 
 def _obstacle(restore: CustomResource, now: float) -> str:
@@ -280,6 +301,7 @@ def _observe_job(job: Job, pods: Sequence[Pod], now: float) -> ObservedRestoreJo
         id=labels.get(RESTORE_ID_LABEL, ""),
         part=labels.get(RESTORE_PART_LABEL, ""),
         pod=labels.get(RESTORE_MEMBER_LABEL, ""),
+        resource_name=labels.get(RESTORE_NAME_LABEL, ""),
         source_digest=labels.get(RESTORE_SOURCE_LABEL, ""),
         schedule=labels.get(SCHEDULE_LABEL, ""),
         started_at=epoch(job.metadata.creation_timestamp),

@@ -6,6 +6,7 @@ from msgspec import Struct
 
 from common.sdk import BaseResult
 from common.sdk.recovery import Ancestry
+from etcd_operator.keys.result import KeysResult
 
 SNAPSHOT_MISSING = "SnapshotMissing"
 SNAPSHOT_TOO_NEW = "SnapshotTooNew"
@@ -88,3 +89,4 @@ class RestoreResult(BaseResult, frozen=True, kw_only=True):
     chosen: SelectedSnapshot | None = None
     revision: int = 0
     """The revision of the etcd that was verified."""
+    keys: KeysResult | None = None

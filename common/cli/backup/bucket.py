@@ -43,7 +43,6 @@ TTL_SECONDS = 60  # Kubernetes deletes the Job if the command is killed before i
 POLL_SECONDS = 0.5
 START_SECONDS = 900.0
 """How long the pod may take to start, however long the Job may run."""
-_SCRATCH_DIRECTORY = "/tmp"  # noqa: S108 - a volume of its own
 _PULL_ERRORS = ("ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull")
 
 
@@ -89,6 +88,7 @@ def bucket_job(
     timeout: float,
     target: Destination | None = None,
     defaults: JobDefaults | None = None,
+    scratch: bool = False,
 ) -> Iterator[BucketJob]:
     """Create a Job with access to the place and to the `target` of a copy, and delete it afterwards."""
     require_references(api, subject.namespace, place.destination)
@@ -101,7 +101,7 @@ def bucket_job(
     defaults = msgspec.structs.replace(defaults, image=image or defaults.image, assigned_uids=assigned)
     name = job_name(subject.name, f"{query.get('action', 'list')}-{secrets.token_hex(3)}")
     manifest = listing_job(
-        name, subject, place, defaults, {**query, "owner-uid": subject.uid}, timeout, program, target
+        name, subject, place, defaults, {**query, "owner-uid": subject.uid}, timeout, program, target, scratch=scratch
     )
     try:
         job = api.create(JOB, manifest)
@@ -130,6 +130,8 @@ def listing_job(
     timeout: float,
     program: str = PROGRAM,
     target: Destination | None = None,
+    *,
+    scratch: bool = False,
 ) -> Object:
     """Return the Job. Its pod has the labels of a snapshot Job's, so that the same NetworkPolicies apply.
 
@@ -142,6 +144,7 @@ def listing_job(
     template = listing_template(
         at, subject.application.package, subject.namespace, defaults.image, query, timeout, program
     )
+    template = msgspec.structs.replace(template, scratch=scratch)
     if target is not None:
         template = with_target_access(template, target)
     job = defaults.registry.manifest(build_job(name, template))
@@ -149,23 +152,12 @@ def listing_job(
     if subject.resource is not None and (entries := own_entries(subject.resource)):
         for part in (job, job["spec"]["template"]):
             part["metadata"] = with_defaults(part["metadata"], entries)
-    if program != PROGRAM and query.get("timeline"):
-        _add_scratch_volume(job["spec"]["template"]["spec"], program)
     limits = {
         "activeDeadlineSeconds": max(1, round(timeout)),
         "backoffLimit": 0,
         "ttlSecondsAfterFinished": TTL_SECONDS if program == PROGRAM else TTL_SECONDS + round(OUTAGE_SECONDS),
     }
     return job | {"spec": job["spec"] | limits}
-
-
-def _add_scratch_volume(pod: Object, container_name: str) -> None:
-    """A download replays a continuous backup in a temporary file, and the root file system is read-only."""
-    container = next(container for container in pod["containers"] if container["name"] == container_name)
-    mounts = container.get("volumeMounts", [])
-    if all(mount["mountPath"] != _SCRATCH_DIRECTORY for mount in mounts):
-        container["volumeMounts"] = [*mounts, {"name": "triad-scratch", "mountPath": _SCRATCH_DIRECTORY}]
-        pod["volumes"] = [*pod.get("volumes", ()), {"name": "triad-scratch", "emptyDir": {}}]
 
 
 class BucketJob:

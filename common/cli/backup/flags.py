@@ -5,7 +5,7 @@ from __future__ import annotations
 import functools
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, cast
 
 import click
 
@@ -134,3 +134,22 @@ def indices_flag[F: Callable[..., Any]](command: F) -> F:
     """Add --indices."""
     text = "Elasticsearch: only these indices, such as logs-*,-logs-debug."
     return click.option("--indices", multiple=True, callback=comma_separated, metavar="PATTERN,...", help=text)(command)
+
+
+def _not_empty(context: click.Context, parameter: click.Parameter, value: str | tuple[str, ...] | None) -> object:
+    if value == "" or (isinstance(value, tuple) and "" in value):  # an unset shell variable must not select everything
+        raise click.BadParameter("Expected a text that is not empty, such as /orders/")
+    return value
+
+
+def key_flag(*names: str, **settings: Any) -> Callable[[Any], Any]:
+    """Return the decorator for a flag that takes an etcd key, or the start of one."""
+    return click.option(*names, callback=_not_empty, **settings)
+
+
+def key_flags[F: Callable[..., Any]](command: F) -> F:
+    """Add the flags that select etcd's keys: `prefixes` and `keys`."""
+    prefix = r"etcd: only the keys with this prefix, in which \xff stands for a byte. Can be repeated."
+    key = "etcd: only this key. Can be repeated."
+    command = key_flag("--key", "keys", multiple=True, metavar="KEY", help=key)(command)
+    return cast("F", key_flag("--prefix", "prefixes", multiple=True, metavar="PREFIX", help=prefix)(command))

@@ -112,6 +112,13 @@ def choose_place(subject: Subject, places: Sequence[Place], flags: DestinationFl
     return replace(places[0], destination=parse_destination(destination_fields(places[0].destination) | flags.fields))
 
 
+def continuous_place(api: Api, subject: Subject, flags: DestinationFlags) -> Place:
+    """Return the destination of the flags, or else that of the continuous backup."""
+    places = find_places(api, subject)
+    continuous = [place for place in places if place.continuous and not flags.schedule]
+    return choose_place(subject, continuous or places, flags)
+
+
 def places_to_search(subject: Subject, places: Sequence[Place], flags: DestinationFlags) -> list[Place]:
     """Return the destination of the flags, or else each one once: the schedules, their copies, and the others."""
     if flags.schedule or flags.fields or not places:

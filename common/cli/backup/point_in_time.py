@@ -1,4 +1,4 @@
-"""The `--to` and `--timeline` flags of `triad restore`."""
+"""The flags that name a point of a continuous backup."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from common.features.backups.one_time.target import RecoveryTarget
 from common.resources.fields import TIME_PATTERN, duration_seconds, go_duration
 
 _EXPECTED = "Expected a revision such as 48211, a time such as 2026-01-31T12:00:00Z, an age such as -10m, or latest"
-_AGE = re.compile(r"-(?P<age>([0-9]{1,5}(\.[0-9]{1,3})?[smhd]){1,4})")
+_AGE = re.compile(r"-?(?P<age>([0-9]{1,5}(\.[0-9]{1,3})?[smhd]){1,4})")
 
 
 def has_continuous_backups(subject: Subject) -> bool:
@@ -20,8 +20,8 @@ def has_continuous_backups(subject: Subject) -> bool:
     return subject.application.title == "etcd"
 
 
-def parse_target(to: str, timeline: str | None, now: float) -> RecoveryTarget:
-    """Return the target that `--to` names. An age counts back from `now`. Raises CommandError."""
+def parse_target(to: str, timeline: str | None, now: float, flag: str = "--to") -> RecoveryTarget:
+    """Return the target that the value of a flag names. An age counts back from `now`. Raises CommandError."""
     if to == LATEST:
         return RecoveryTarget(timeline=timeline)
     if re.fullmatch(r"[1-9][0-9]{0,17}", to):
@@ -30,13 +30,13 @@ def parse_target(to: str, timeline: str | None, now: float) -> RecoveryTarget:
         time = datetime.fromtimestamp(now - seconds, UTC).isoformat(timespec="milliseconds")
         return RecoveryTarget(time=time.replace("+00:00", "Z"), timeline=timeline)
     if "://" in to:
-        raise CommandError(f"--to: {_EXPECTED}. Give the bucket with --destination.", USAGE)
+        raise CommandError(f"{flag}: {_EXPECTED}. Give the bucket with --destination.", USAGE)
     time = to.upper().replace(" ", "T", 1)
     try:
         has_zone = datetime.fromisoformat(time).tzinfo is not None
     except ValueError:
-        raise CommandError(f"--to: {_EXPECTED}", USAGE) from None
+        raise CommandError(f"{flag}: {_EXPECTED}", USAGE) from None
     if not has_zone or not re.fullmatch(TIME_PATTERN, time):
         example = "2026-01-31T12:00:00Z or 2026-01-31T13:00:00.250+01:00"
-        raise CommandError(f"--to: Expected a time with seconds and a time zone, such as {example}", USAGE)
+        raise CommandError(f"{flag}: Expected a time with seconds and a time zone, such as {example}", USAGE)
     return RecoveryTarget(time=time, timeline=timeline)

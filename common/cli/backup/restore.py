@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from common.cli import terminal, units
 from common.cli.api import Api, Object
 from common.cli.backup.bucket import read_bucket
 from common.cli.backup.flags import DestinationFlags
 from common.cli.backup.most_recent import Found, find_most_recent
-from common.cli.backup.places import choose_place, find_places, place_of, snapshot_resources, url_of
+from common.cli.backup.places import choose_place, continuous_place, find_places, place_of, snapshot_resources, url_of
 from common.cli.backup.point_in_time import has_continuous_backups, parse_target
 from common.cli.backup.run import RunOptions, one_shot, run, validate
 from common.cli.backup.subject import require_elasticsearch
@@ -24,9 +24,10 @@ from common.cli.backup.target import (
 )
 from common.cli.clusters import member_pods
 from common.cli.errors import USAGE, CommandError
-from common.cli.features.backup import RestoreRequest, Row, Subject
+from common.cli.features.backup import RestoreRequest, Row, Subject, destination_fields
 from common.features.backups.formats.listing import COMPLETE, LATEST, PARTIAL
 from common.features.backups.one_time.target import RecoveryTarget
+from common.features.backups.workloads.arguments import without_empty
 from common.text import epoch, format_names
 
 
@@ -44,12 +45,13 @@ class RestoreFlags:
     yes: bool
     to: str | None = None
     timeline: str | None = None
+    keys: Object = field(default_factory=dict)
+    """The fields of an EtcdRestore's `spec.keys` that flags set."""
+    undo: str | None = None
 
 
 def restore_snapshot(api: Api, subject: Subject, flags: RestoreFlags, options: RunOptions) -> None:
     """Nothing but a Job that reads the bucket is created before the user has agreed."""
-    if flags.snapshot == "":
-        raise CommandError("--from: Expected the name of a snapshot, or latest", USAGE)
     own, annotations = _fields_and_annotations(subject, flags)
     to = _recovery_target(api, subject, flags)
     target = choose_target(subject, flags.into)
@@ -80,6 +82,42 @@ def restore_snapshot(api: Api, subject: Subject, flags: RestoreFlags, options: R
     run(api, kind, manifest, options, lambda status: terminal.show([line] for line in _result(subject, target, status)))
 
 
+def restore_keys(api: Api, subject: Subject, flags: RestoreFlags, options: RunOptions) -> None:
+    """Find the data as for any restore, and let the application write selected keys from it."""
+    if not has_continuous_backups(subject):
+        raise CommandError(f"Only the keys of etcd can be restored, and {subject} has none.", USAGE)
+    if flags.into is not None:
+        raise CommandError("Keys are restored into the cluster itself. Remove --into, or use --into-prefix.", USAGE)
+    _, annotations = _fields_and_annotations(subject, flags)
+    to = _recovery_target(api, subject, flags)
+    feature = subject.application.feature("restore_keys")
+    if flags.undo is None:
+        feature.check_keys(subject, flags.keys)
+    elif flags.keys or to is not None or flags.snapshot is not None or flags.destination != DestinationFlags():
+        raise CommandError("--undo reverts a whole restore. Remove the flags that select keys or data.", USAGE)
+    check_target(api, subject, Target(subject.name))
+    if flags.undo is None:
+        source, keys = _key_source(api, subject, flags, to), flags.keys
+    else:
+        source, keys = feature.undo_fields(api, subject, flags.undo)
+    feature.KeyRestoreCommand(api, subject, source, keys, options).run(yes=flags.yes, skip_journal=bool(annotations))
+
+
+def _key_source(api: Api, subject: Subject, flags: RestoreFlags, to: RecoveryTarget | None) -> Object:
+    """Return a source that names the same data for the preview and for the restore."""
+    if to is not None and to.revision is not None:
+        place = continuous_place(api, subject, flags.destination)
+        prefix = subject.feature.prefix(subject, place.destination)
+        point = without_empty({"toRevision": to.revision, "timeline": to.timeline})
+        return {"destination": destination_fields(place.destination, prefix=prefix), **point}
+    found = _resolve(api, subject, flags) if to is None else _resolve_point(api, subject, flags, to)
+    for warning in filter(None, (found.warning, *(f"It leaves out {data}" for data in found.listing.left_out))):
+        terminal.warn(warning)
+    (snapshot,) = found.listing.snapshots
+    source = {"destination": destination_fields(found.place.destination, prefix=snapshot.prefix), "key": snapshot.key}
+    return source | ({"toRevision": found.point.revision, "timeline": found.point.timeline} if found.point else {})
+
+
 def _action(api: Api, request: RestoreRequest) -> str:
     subject = request.subject
     if request.template is not None:
@@ -99,6 +137,8 @@ def _fields_and_annotations(subject: Subject, flags: RestoreFlags) -> tuple[Obje
 
 
 def _recovery_target(api: Api, subject: Subject, flags: RestoreFlags) -> RecoveryTarget | None:
+    if flags.snapshot == "":
+        raise CommandError("--from: Expected the name of a snapshot, or latest", USAGE)
     if flags.to is None:
         if flags.timeline is not None:
             raise CommandError("--timeline needs --to, such as --to latest.", USAGE)
@@ -112,9 +152,7 @@ def _recovery_target(api: Api, subject: Subject, flags: RestoreFlags) -> Recover
 
 def _resolve_point(api: Api, subject: Subject, flags: RestoreFlags, to: RecoveryTarget) -> Found:
     """Find the revision in the continuous backup, and the snapshot from which it is replayed."""
-    places = find_places(api, subject)
-    continuous = [place for place in places if place.continuous and not flags.destination.schedule]
-    place = choose_place(subject, continuous or places, flags.destination)
+    place = continuous_place(api, subject, flags.destination)
     terminal.note(f"Reading {url_of(subject, place)} (from {place.origin})")
     return Found(place, read_bucket(api, subject, place, target=to, image=flags.image))
 

@@ -107,7 +107,7 @@ def check_target(api: Api, subject: Subject, target: Target) -> None:
     kind = subject.application.restore
     for other in api.list_(kind, subject.namespace):
         finished = (other.get("status") or {}).get("phase") in FINAL_PHASES
-        if other["spec"].get(subject.application.cluster_field) == target.name and not finished:
+        if subject.application.cluster_of(other) == target.name and not finished:
             name = other["metadata"]["name"]
             raise CommandError(f"{kind.kind} {name} into {target.name} has not finished. Wait for it, or delete it.")
     if target.template is None:

@@ -21,7 +21,7 @@ from common.cli.api import Api
 from common.cli.backup.bucket import POLL_SECONDS, BucketJob, bucket_job
 from common.cli.backup.flags import DestinationFlags
 from common.cli.backup.most_recent import find_most_recent
-from common.cli.backup.places import choose_place, find_places, parse_destination, url_of
+from common.cli.backup.places import choose_place, continuous_place, find_places, parse_destination, url_of
 from common.cli.errors import FAILED, USAGE, CommandError
 from common.cli.features.backup import Place, Subject, destination_fields
 from common.cli.terminal import Part, Styled
@@ -52,6 +52,10 @@ class Transfer:
         """Return the destination to read."""
         return choose_place(self.subject, find_places(self.api, self.subject), self.flags)
 
+    def continuous_source(self) -> Place:
+        """Return the destination whose continuous backup to read."""
+        return continuous_place(self.api, self.subject, self.flags)
+
     def download_source(self, snapshot: str) -> tuple[Place, dict[str, object]]:
         """Return the destination of a download, and the options that select its data there."""
         subject = self.subject
@@ -68,13 +72,42 @@ class Transfer:
         return found.place, {"select": found.listing.snapshots[0].key, **replay}
 
     def job(
-        self, place: Place, query: Mapping[str, object], target: Destination | None = None
+        self,
+        place: Place,
+        query: Mapping[str, object],
+        target: Destination | None = None,
+        *,
+        program: str = PROGRAM,
+        scratch: bool = False,
     ) -> AbstractContextManager[BucketJob]:
-        """Return the context manager of the running Job."""
+        """Return the context manager of the running Job. With `scratch`, it can write temporary files."""
         timeout = self.timeout or DEFAULT_TIMEOUT_SECONDS
         return bucket_job(
-            self.api, self.subject, place, PROGRAM, query, image=self.image, timeout=timeout, target=target
+            self.api,
+            self.subject,
+            place,
+            program,
+            query,
+            image=self.image,
+            timeout=timeout,
+            target=target,
+            scratch=scratch,
         )
+
+    def fetch(
+        self, place: Place, program: str, query: Mapping[str, object], file: IO[bytes], *, scratch: bool
+    ) -> Report:
+        """Run a Job that sends data, and write that to an empty file. Raises CommandError unless it is complete."""
+        token = secrets.token_bytes(32)
+        url = url_of(self.subject, place)
+        terminal.note(f"Downloading from {url} (from {place.origin})")
+        query = {**query, "token-sha256": hashlib.sha256(token).hexdigest()}
+        with self.job(place, query, program=program, scratch=scratch) as job:
+            digest = _receive(self.api, job, token, file)
+            report = job.result(f"download from {url}", Report)
+        if digest != report.sha256:
+            raise CommandError("The download was interrupted or damaged in transit. Try again.")
+        return report
 
     def finish(self, place: Place, report: Report, summary: str, **data: object) -> int:
         """Print the report and return the exit code. The summary is only for one without failures."""
@@ -143,23 +176,17 @@ def download_backup(transfer: Transfer, snapshot: str, file: Path) -> int:
     if os.path.lexists(file):
         raise exists
     place, selection = transfer.download_source(snapshot)
-    token = secrets.token_bytes(32)
-    url = url_of(transfer.subject, place)
-    query = {"action": "download", **selection, "token-sha256": hashlib.sha256(token).hexdigest()}
     with tempfile.NamedTemporaryFile(dir=file.parent, prefix=f".{file.name}.") as partial:
-        terminal.note(f"Downloading from {url} (from {place.origin})")
-        with transfer.job(place, query) as job:
-            digest = _receive(transfer.api, job, token, partial)
-            report = job.result(f"download from {url}", Report)
-        if digest != report.sha256:
-            raise CommandError("The download was interrupted or damaged in transit. Try again.")
+        report = transfer.fetch(
+            place, PROGRAM, {"action": "download", **selection}, partial, scratch="timeline" in selection
+        )
         partial.flush()
         os.fsync(partial)
         if not publish_new(Path(partial.name), file):
             raise exists
         Path(partial.name).touch()  # in case it was renamed, because the context manager deletes it
     summary = f"Wrote {file} ({units.format_size(report.size)})."
-    return transfer.finish(place, report, summary, file=str(file), size=report.size, sha256=digest)
+    return transfer.finish(place, report, summary, file=str(file), size=report.size, sha256=report.sha256)
 
 
 def _connect(api: Api, job: BucketJob) -> PortForward | None:

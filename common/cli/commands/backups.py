@@ -15,6 +15,8 @@ from common.cli.backup.flags import (
     comma_separated,
     destination_flags,
     indices_flag,
+    key_flag,
+    key_flags,
     run_flags,
     target_flags,
 )
@@ -246,6 +248,13 @@ def backup(session: Session, name: str, destination: DestinationFlags, indices: 
     metavar="NAME,...",
     help="Elasticsearch: replace the system indices of these features.",
 )
+@key_flags
+@click.option("--all-keys", is_flag=True, help="etcd: restore any key, and keep the cluster running.")
+@click.option("--overwrite", is_flag=True, help="etcd: also replace the selected keys that have another value now.")
+@click.option("--delete-newer", is_flag=True, help="etcd: also delete the selected keys that the backup lacks.")
+@click.option("--include-expired", is_flag=True, help="etcd: also restore keys whose lease has ended, without a lease.")
+@key_flag("--into-prefix", metavar="PREFIX", help="etcd: put this before each restored key, to inspect the data.")
+@click.option("--undo", metavar="RESTORE", help="etcd: revert the restore of keys that has this name.")
 @click.option("--skip-safety-snapshot", is_flag=True, help="Do not first save what is overwritten.")
 @run_flags
 @output_flag
@@ -256,15 +265,20 @@ def restore(session: Session, name: str, files: tuple[str, ...], rename: tuple[s
     By default, it reads all of the cluster's destinations, including a continuous backup. It shows what it restores
     and replaces, and asks before it changes anything. If you interrupt it afterwards, the restore continues.
 
+    With --prefix, --key or --all-keys, it only recreates those etcd keys that are missing, and stops no member.
+    --dry-run then lists each key.
+
     \b
       triad restore db
       triad restore db --from 20261123T070000Z-48102-hourly.db --into db-copy
       triad restore db --to 2026-11-23T07:41:30Z
+      triad restore db --to 48210 --prefix /orders/
       triad restore db -f db.yaml    # after db was deleted
     """
-    from common.cli.backup.restore import RestoreFlags, restore_snapshot
+    from common.cli.backup.restore import RestoreFlags, restore_keys, restore_snapshot
     from common.cli.backup.run import RunOptions
     from common.cli.backup.subject import find_subject
+    from common.features.backups.workloads.arguments import without_empty
 
     options = RunOptions(**{flag: flags.pop(flag) for flag in ("wait", "timeout", "dry_run", "output")})
     fields = {
@@ -274,6 +288,18 @@ def restore(session: Session, name: str, files: tuple[str, ...], rename: tuple[s
         "featureStates": flags.pop("feature_states"),
         "skipSafetySnapshot": flags.pop("skip_safety_snapshot"),
     }
+    keys = {
+        "prefixes": list(flags.pop("prefixes")),
+        "names": list(flags.pop("keys")),
+        "allKeys": flags.pop("all_keys"),
+        "overwrite": flags.pop("overwrite"),
+        "deleteNewer": flags.pop("delete_newer"),
+        "includeExpired": flags.pop("include_expired"),
+        "intoPrefix": flags.pop("into_prefix"),
+    }
     subject = find_subject(session.api, session.namespace, name, files)
-    requested = RestoreFlags(fields={field: value for field, value in fields.items() if value}, **flags)
-    restore_snapshot(session.api, subject, requested, options)
+    requested = RestoreFlags(fields=without_empty(fields), keys=without_empty(keys), **flags)
+    if requested.keys or requested.undo is not None:
+        restore_keys(session.api, subject, requested, options)
+    else:
+        restore_snapshot(session.api, subject, requested, options)

@@ -8,6 +8,7 @@ from importlib import import_module
 from typing import TYPE_CHECKING, Any, cast
 
 from common.cli.errors import CommandError
+from common.cli.features.values import value
 
 if TYPE_CHECKING:
     from common.control.operator import Operator
@@ -69,6 +70,11 @@ class Application:
     def auxiliary(self) -> tuple[ClusterKind, ...]:
         """The kinds that manage something inside a cluster: users and configuration objects."""
         return self.configurations if self.user is None else (self.user, *self.configurations)
+
+    def cluster_of(self, run: Mapping[str, Any]) -> str:
+        """Return the name of the cluster that a resource is about. A restore of keys has it in `spec.keys`."""
+        spec = value(run, dict, "spec")
+        return value(spec, str, self.cluster_field) or value(spec, str, "keys", self.cluster_field)
 
     def feature(self, name: str) -> Any:
         """Import the module of its `cli` package that a command needs, such as `connect`. Raises CommandError."""

@@ -80,6 +80,7 @@ def _own_resources(manifest: Object, application: Application, kind: Kind) -> It
     creates_cluster = kind.resource == application.restore and "template" in spec
     if not kind.is_cluster and not creates_cluster:
         fields[application.cluster_field,] = targets
+        fields["keys", application.cluster_field] = targets
     for source in ("source", "restoreFrom"):
         fields[source, "snapshotName"] = (application.snapshot,)
         if not value(spec, dict, source, "destination"):

@@ -50,9 +50,7 @@ def describe(api: Api, cluster: Cluster, ask: Callable[[Api, Cluster, Sequence[O
 
     def runs(resource: Resource) -> list[Object]:
         found = reader.list_(resource) if cluster.kind.resource.kind in module.BACKUP_KINDS else None
-        return [
-            run for run in found or () if value(run, str, "spec", cluster.application.cluster_field) == cluster.name
-        ]
+        return [run for run in found or () if cluster.application.cluster_of(run) == cluster.name]
 
     with ThreadPoolExecutor() as pool:
         claims = pool.submit(reader.list_, PVC)  # those of other tools have no labels of ours

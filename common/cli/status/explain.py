@@ -174,7 +174,7 @@ def _arguments(resource: Cluster) -> reasons.Arguments:
     namespace = f"-n {resource.namespace}"
     if resource.kind in resource.application.clusters:
         return reasons.Arguments(resource.argument, namespace)
-    name = value(resource.spec, str, resource.application.cluster_field) or "NAME"
+    name = resource.application.cluster_of(resource.object) or "NAME"
     cluster_namespace = value(resource.spec, str, "clusterNamespace") or resource.namespace
     return reasons.Arguments(f"-n {cluster_namespace} {name}", namespace)
 
@@ -185,7 +185,7 @@ def _notable_warnings(resource: Cluster, state: State) -> list[ReportedCondition
 
 def _targets(api: Api, run: Cluster) -> list[Cluster]:
     module = status_module(run)
-    name = value(run.status, str, "copyName") or value(run.object, str, "spec", run.application.cluster_field)
+    name = value(run.status, str, "copyName") or run.application.cluster_of(run.object)
     try:
         named = list_clusters(api, run.namespace, name).clusters if name else []
     except Forbidden, CommandError:

@@ -53,7 +53,7 @@ from common.sdk.storage import (
 from etcd_operator.auth.observation import ROOT
 from etcd_operator.backup.jobs.guard import DEFAULT_QUOTA_BYTES, QuotaGuard
 from etcd_operator.backup.jobs.keys import belongs_to_series, is_scheduled_key, listing_prefix, snapshot_key
-from etcd_operator.backup.jobs.login import ETCD_REFUSED, add_login_options
+from etcd_operator.backup.jobs.login import ETCD_REFUSED
 from etcd_operator.backup.jobs.snapshot_file import STREAM_CUT, VerifiedStream, read_revision
 from etcd_operator.backup.jobs.source import (
     NO_QUORUM,
@@ -61,6 +61,7 @@ from etcd_operator.backup.jobs.source import (
     WINDOW_BYTES,
     Candidate,
     SnapshotClient,
+    add_client_options,
     select_member,
 )
 from etcd_operator.backup.result import KeyStyle, SnapshotResult, encode_snapshot_result, summarize_manifest
@@ -93,18 +94,13 @@ def parser() -> argparse.ArgumentParser:
     """Return the parser for the options that backup/objects.py generates."""
     command = snapshot_parser("etcd-operator", CONNECT_TIMEOUT_SECONDS)
     add = command.add_argument
-    add("--endpoint", dest="endpoints", action="append", required=True, metavar="URL", help="client URL (repeatable)")
-    add("--tls", dest="tls_folder", default="", metavar="FOLDER", help="directory with the client TLS Secret's files")
-    add("--tls-server-name", dest="server_name", default="", metavar="NAME", help="name to verify in certificates")
-    add_login_options(command)
+    add_client_options(command)
     add("--prefix", required=True, help="key prefix, or the whole key with --style once")
     add("--style", default="plain", choices=("plain", "backup", "once", "2017"), help="key format (default: plain)")
     add("--longest", type=float, default=3600.0, metavar="SECONDS", help="timeout of a run (default: 3600)")
     text = "owner of the prefix before the cluster was restored and its resource recreated (repeatable)"
     add("--former-owner", dest="former_owners", action="append", default=[], metavar="UID/CLUSTER_ID", help=text)
-    add("--cluster-id", default="", metavar="ID", help="hex ID of the etcd cluster; any other is refused")
     add("--ignore-promotion", default="", metavar="TIME", help="promotion despite which this cluster stays in use")
-    add("--quota-bytes", type=int, default=DEFAULT_QUOTA_BYTES, metavar="BYTES", help="backend quota of the members")
     add("--continuous", action="store_true", help="keep the snapshot from which the continuous backup is replayed")
     return command
 

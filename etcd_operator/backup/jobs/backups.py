@@ -30,6 +30,7 @@ from etcd_operator.backup.jobs.snapshot_file import VerifiedStream
 from etcd_operator.restore.jobs.replay.choose import ContinuousBackup
 from etcd_operator.restore.jobs.replay.database import replay_stream
 from etcd_operator.restore.jobs.replay.target import Target
+from etcd_operator.restore.jobs.select import SnapshotQuery
 from etcd_operator.restore.jobs.volume import download_verified
 from etcd_operator.stream.jobs.copying import check_timeline, copy_timelines
 from etcd_operator.stream.jobs.format.retention import prune_segments, stream_series
@@ -110,7 +111,7 @@ def contents(storage: Storage, snapshot: StoredSnapshot) -> Iterator[bytes]:
     if not snapshot.timeline:
         return checked_contents(storage, snapshot.key, VerifiedStream)
     target = Target(revision=snapshot.revision, timeline=snapshot.timeline, base_key=snapshot.key)
-    selected = ContinuousBackup(storage, snapshot.prefix).select(target, version="")
+    selected = ContinuousBackup(storage, snapshot.prefix).select(target, SnapshotQuery())
     assert selected.replay is not None  # noqa: S101
     with TemporaryDirectory() as folder, translate_volume_errors(Path(folder)):
         file = Path(folder, "snapshot.db")

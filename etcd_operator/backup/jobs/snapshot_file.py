@@ -8,8 +8,9 @@ Sources: bbolt internal/common (page.go, meta.go, inode.go); etcd server/storage
 from __future__ import annotations
 
 import struct
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import contextmanager
+from itertools import chain
 
 from common.sdk import Failure
 from common.sdk.storage import CHECKSUM_MISMATCH
@@ -100,9 +101,14 @@ class BoltReader:
         """Return each bucket as it is stored: its root page and sequence, followed by the contents of a small one."""
         return dict(self._elements(self._root))
 
-    def items(self, bucket: bytes) -> Iterator[Element]:
-        """Yield the keys and values of a bucket in order, with one leaf in memory at a time."""
-        return self._elements(self._bucket(bucket))
+    def items(self, bucket: bytes, containing: Collection[bytes] = (b"",)) -> Iterator[Element]:
+        """Yield the keys and values of a bucket in order, with one leaf in memory at a time.
+
+        A leaf that is `containing` none of these strings is skipped, which is much faster than decoding it.
+        """
+        for leaf in self._leaves(self._bucket(bucket)):
+            if any(map(leaf.__contains__, containing)):
+                yield from leaf_elements(leaf)
 
     def revision(self) -> int:
         """Return the revision at which etcd would start."""
@@ -142,14 +148,17 @@ class BoltReader:
             raise ValueError(f"page {at} is too large")
         return page if not overflow else page + self._read((at + 1) * self.page_bytes, overflow * self.page_bytes)
 
-    def _elements(self, at: bytes | int, depth: int = 0) -> Iterator[Element]:
+    def _elements(self, at: bytes | int) -> Iterator[Element]:
+        return chain.from_iterable(map(leaf_elements, self._leaves(at)))
+
+    def _leaves(self, at: bytes | int, depth: int = 0) -> Iterator[bytes]:
         page = self._page(at)
         _, flags, count, _ = PAGE.unpack_from(page)
         if flags & BRANCH and depth < _MAX_DEPTH:
             for index in range(count):
-                yield from self._elements(_child(page, index), depth + 1)
+                yield from self._leaves(_child(page, index), depth + 1)
         elif flags & LEAF:
-            yield from leaf_elements(page)
+            yield page
         else:
             raise ValueError(f"page {at!r} is neither branch nor leaf")
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import argparse
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
@@ -14,7 +15,8 @@ from msgspec import Struct
 from common.sdk import Failure
 from common.sdk.certificates import HandshakeError, describe_handshake_errors
 from etcd_operator.auth.observation import ROOT
-from etcd_operator.backup.jobs.login import ETCD_REFUSED, BlockingLoginChannel, Login
+from etcd_operator.backup.jobs.guard import DEFAULT_QUOTA_BYTES
+from etcd_operator.backup.jobs.login import ETCD_REFUSED, BlockingLoginChannel, Login, add_login_options
 from etcd_operator.client.channel import BASE_CHANNEL_OPTIONS, HEALTH_KEY, is_denial
 from etcd_operator.client.handshake import diagnose
 from etcd_operator.tls.keys import ACCEPTED_SECRET_KEYS, describe_missing_keys, find_secret_keys
@@ -53,6 +55,17 @@ class Candidate(Struct, frozen=True, kw_only=True):
     corrupt: bool = False
     cut_off: bool = False
     """True if it names a leader, but failed a linearizable read."""
+
+
+def add_client_options(command: argparse.ArgumentParser) -> None:
+    """Add the options that say how to reach a cluster, and what is known about it."""
+    add = command.add_argument
+    add("--endpoint", dest="endpoints", action="append", required=True, metavar="URL", help="client URL (repeatable)")
+    add("--tls", dest="tls_folder", default="", metavar="FOLDER", help="directory with the client TLS Secret's files")
+    add("--tls-server-name", dest="server_name", default="", metavar="NAME", help="name to verify in certificates")
+    add_login_options(command)
+    add("--cluster-id", default="", metavar="ID", help="hex ID of the etcd cluster; any other is refused")
+    add("--quota-bytes", type=int, default=DEFAULT_QUOTA_BYTES, metavar="BYTES", help="backend quota of the members")
 
 
 def select_member(members: Iterable[Candidate]) -> Candidate:

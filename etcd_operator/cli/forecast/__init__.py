@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from msgspec.structs import replace
 
 from common.sdk import POD, CustomResource, Reason, Retention, World
-from common.sdk.control import HIBERNATION_REFUSED, accepted_fallback, is_paused, is_rejected, stored_spec
+from common.sdk.control import HIBERNATION_REFUSED, accepted_fallback, is_paused, is_rejected, may_run, stored_spec
 from common.sdk.forecast import (
     DataLoss,
     Edit,
@@ -40,7 +40,13 @@ from etcd_operator.membership.evidence import deletion_releases_data, unverified
 from etcd_operator.operations.gate import base_gate
 from etcd_operator.restore.first_data import awaits_restore, may_start_over
 from etcd_operator.restore.observation import RESTORE_FROM_FIELD, resolve_source
-from etcd_operator.restore.observe import RESTORE_KINDS, pending_requests, target_cluster_name
+from etcd_operator.restore.observe import (
+    RESTORE_KINDS,
+    is_finished,
+    pending_requests,
+    restores_keys,
+    target_cluster_name,
+)
 from etcd_operator.tls.observation import TlsConfig, TlsObservation
 from etcd_operator.tls.rules import ca_operation
 from etcd_operator.upgrade.rules import target_release
@@ -310,6 +316,8 @@ def _restore(edit: Edit, resource: CustomResource) -> Forecast:
     if found is None:
         return Forecast()
     key, cluster = found
+    if restores_keys(resource):
+        return _key_restore(edit, resource, cluster)
     requests = pending_requests(key, cluster, edit.after, (), {})
     request = next((request for request in requests if request.resource_name == edit.key.name), None)
     if request is None:
@@ -329,6 +337,22 @@ def _restore(edit: Edit, resource: CustomResource) -> Forecast:
         restarts=tuple(restarts),
         data_loss=(DataLoss(cluster.kind.resource.kind, name, "The snapshot replaces all keys, users and roles"),),
         messages=(f"The cluster is unavailable during the restore. {safety}",),
+    )
+
+
+def _key_restore(edit: Edit, resource: CustomResource, cluster: CustomResource) -> Forecast:
+    keys = resource.spec.keys
+    if keys.preview or is_finished(resource) or not may_run(resource, edit.after):
+        return Forecast()
+    effects = {
+        "Selected keys that have another value are overwritten": keys.overwrite,
+        "Selected keys that the backup lacks are deleted": keys.delete_newer,
+        "The keys that an earlier restore wrote are overwritten or deleted": keys.undo,
+    }
+    kind = cluster.kind.resource.kind
+    return Forecast(
+        data_loss=tuple(DataLoss(kind, keys.cluster_name, effect) for effect, applies in effects.items() if applies),
+        messages=("Missing keys are recreated, and no member restarts. With keys.preview, it only reports them.",),
     )
 
 

@@ -7,6 +7,7 @@ import logging
 from datetime import datetime
 from typing import NamedTuple
 
+from msgspec import Struct
 from msgspec.structs import replace
 
 from common.sdk import Failure
@@ -29,6 +30,15 @@ from etcd_operator.stream.jobs.format.store import StreamStore
 log = logging.getLogger(__name__)
 
 
+class SourceQuery(Struct, frozen=True):
+    """What the source of a restore names."""
+
+    query: SnapshotQuery
+    target: Target | None
+    backups_of: str = ""
+    """An ID of the cluster whose backups count as the latest, if the prefix has those of several."""
+
+
 class _Request(NamedTuple):
     query: SnapshotQuery
     target: Target | None
@@ -37,32 +47,50 @@ class _Request(NamedTuple):
     """Whether nothing was named, so that the most recent data is wanted."""
 
 
-def choose(bucket: Storage, options: argparse.Namespace) -> SelectedSnapshot:
-    """Select and verify the data of a restore, and protect it from retention. Raises Failure."""
-    request = _request(bucket, options)
+def source_from(options: argparse.Namespace) -> SourceQuery:
+    """Return what the options name. Raises Failure."""
+    query = SnapshotQuery(
+        prefix=options.prefix,
+        key=options.key,
+        before=datetime.fromisoformat(options.before).timestamp() if options.before else None,
+        before_revision=options.before_revision,
+        version=options.etcd_version,
+    )
+    return SourceQuery(query, target_from(options, options.key), options.backups_of)
+
+
+def select_source(bucket: Storage, source: SourceQuery, *, best_effort: bool = False) -> SelectedSnapshot:
+    """Select and verify the data of a restore. Raises Failure, and changes nothing."""
+    request = _request(bucket, source)
+    best_effort = best_effort or request.is_default
     if request.target is None:
         selected = select_snapshot(bucket, request.query)
     else:
         from etcd_operator.restore.jobs.replay.choose import select_point  # only a replay needs to load gRPC
 
-        best_effort = options.best_effort or request.is_default
         selected = select_point(bucket, request.query, request.target, best_effort=best_effort)
-    if request.is_default or options.best_effort:
-        selected = with_warning(selected, _truncated_warning(bucket, options.prefix, selected))
+    if best_effort:
+        selected = with_warning(selected, _truncated_warning(bucket, source.query.prefix, selected))
+    return with_warning(selected, request.warning)
+
+
+def choose(bucket: Storage, options: argparse.Namespace) -> SelectedSnapshot:
+    """Select and verify the data of a restore, and protect it from retention. Raises Failure."""
+    selected = select_source(bucket, source_from(options), best_effort=options.best_effort)
     if not options.read_only and not hold_snapshot(bucket, selected.key):
         selected = replace(selected, hold_failed=True)
     store = StreamStore(bucket, selected.key.rpartition("/")[0])
     selected = _with_ancestry(store, selected)
     if options.owner_uid:
         hand_over_prefix(bucket, store.prefix, owner_from(options))
-    return with_warning(selected, request.warning)
+    return selected
 
 
 def choose_for_drill(bucket: Storage, options: argparse.Namespace) -> SelectedSnapshot:
     """Select the data that a restore of the latest backup would. Raises Failure, also for damage that it would skip."""
     from etcd_operator.restore.jobs.replay.choose import select_for_drill
 
-    request = _request(bucket, options)
+    request = _request(bucket, source_from(options))
     if request.target is None:
         return select_snapshot(bucket, request.query)
     return select_for_drill(bucket, request.query, request.target)
@@ -75,26 +103,20 @@ def _truncated_warning(bucket: Storage, prefix: str, selected: SelectedSnapshot)
     return f"Skipped the newer snapshot {newest.key}, which does not have its recorded size"
 
 
-def _request(bucket: Storage, options: argparse.Namespace) -> _Request:
+def _request(bucket: Storage, source: SourceQuery) -> _Request:
     """A key, time, revision or timeline means what it names, whichever cluster wrote it."""
-    target = target_from(options, options.key)
-    names_snapshot = options.key or options.before or options.before_revision is not None
+    query = source.query
+    target = source.target
+    names_snapshot = query.key or query.before is not None or query.before_revision is not None
     names_point = target is not None and (target.timeline or not target.latest)
     others = OtherBranches()
-    store = StreamStore(bucket, options.prefix)
+    store = StreamStore(bucket, query.prefix)
     if not names_snapshot and not names_point:
-        others = other_branches(store, options.backups_of)
+        others = other_branches(store, source.backups_of)
     is_default = not names_snapshot and target is None
     if is_default and may_be_ahead_of_snapshots(store, others.excluded):
         target = Target()
-    query = SnapshotQuery(
-        prefix=options.prefix,
-        key=options.key,
-        before=datetime.fromisoformat(options.before).timestamp() if options.before else None,
-        before_revision=options.before_revision,
-        version=options.etcd_version,
-        excluded=others.excluded,
-    )
+    query = replace(query, excluded=others.excluded)
     return _Request(query, target and replace(target, excluded=others.excluded), others.warning, is_default)
 
 

@@ -34,7 +34,7 @@ from etcd_operator.restore.result import (
 from etcd_operator.stream.report import CHAIN_BROKEN, Promotion
 
 _Options = Callable[[argparse.ArgumentParser], None]
-_PERMANENT_FAILURES = PERMANENT_REASONS | {
+PERMANENT_FAILURES = PERMANENT_REASONS | {
     SNAPSHOT_MISSING, SNAPSHOT_TOO_NEW, SNAPSHOT_TOO_OLD, CHECKSUM_MISMATCH, DRILL_DIFFERS,
     "ObjectMissing", "NotAnEtcdSnapshot", STREAM_MISSING, CHAIN_BROKEN, TARGET_NOT_RECOVERABLE, TIMELINE_AMBIGUOUS,
 }  # fmt: skip
@@ -43,7 +43,7 @@ _PERMANENT_FAILURES = PERMANENT_REASONS | {
 def main(arguments: Sequence[str]) -> int:
     """Run one restore step, write the result to the termination message and return the exit code."""
     options = parser().parse_args(arguments)
-    return run_restore_job(lambda: options.do(options), _PERMANENT_FAILURES, options.termination_log)
+    return run_restore_job(lambda: options.do(options), PERMANENT_FAILURES, options.termination_log)
 
 
 def parser() -> argparse.ArgumentParser:
@@ -57,12 +57,12 @@ def parser() -> argparse.ArgumentParser:
         for add_options in (add_termination_log_option, *option_groups):
             add_options(command)
 
-    add("choose", _choose, "select and verify a snapshot", _query_options, _successor_options, _choice_options)
+    add("choose", _choose, "select and verify a snapshot", add_query_options, _successor_options, _choice_options)
     add("fetch", _fetch, "download the selected snapshot to a volume", _object_options, _volume_options, _pod_options)
     add("swap", _swap, "replace the data directory with the restored one", _volume_options, _auth_options)
     add("keep", _keep, "back up the data directory before a rebuild", _volume_options)
     add("tidy", _tidy, "delete the data from before a restore", _folder_options)
-    add("drill", _drill, "download the newest snapshot for a drill", _query_options, _folder_options)
+    add("drill", _drill, "download the newest snapshot for a drill", add_query_options, _folder_options)
     add("access", _access, "let the drill log in to the restored data", _folder_options)
     add("compare", _compare, "compare the pod's etcd with the drill's snapshot", _folder_options)
     add("check", _check, "wait until the pod's etcd is a single-member cluster", _member_options, _volume_options)
@@ -78,7 +78,8 @@ def _promotion_options(command: argparse.ArgumentParser) -> None:
     command.add_argument("--branch", default="", metavar="JSON", help="the record to add to the lineage")
 
 
-def _query_options(command: argparse.ArgumentParser) -> None:
+def add_query_options(command: argparse.ArgumentParser) -> None:
+    """Add the options that name the source of a restore."""
     add_bucket_options(command)
     command.add_argument("--prefix", default="", help="key prefix under which to search for snapshots")
     command.add_argument("--key", default="", help="exact key of the snapshot, or of the one to replay from")

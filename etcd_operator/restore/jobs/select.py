@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import re
+from collections import deque
 from collections.abc import Iterable
+from pathlib import Path
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -13,6 +15,7 @@ from common.sdk.jobs import MANIFEST_SUFFIX, Catalog, Manifest, read_manifest_at
 from common.sdk.storage import CHECKSUM_MISMATCH, Storage
 from etcd_operator.api.versions import parse_version
 from etcd_operator.backup.jobs.snapshot_file import VerifiedStream, read_revision
+from etcd_operator.restore.jobs.volume import write_file
 from etcd_operator.restore.result import (
     SNAPSHOT_MISSING,
     SNAPSHOT_TOO_NEW,
@@ -37,6 +40,10 @@ class SnapshotQuery(Struct, frozen=True, kw_only=True):
     """The etcd version that will restore the snapshot."""
     excluded: frozenset[str] = frozenset()
     """The IDs of the clusters whose backups the lineage has ruled out."""
+    keep: Path | None = None
+    """Where to put the snapshot that is selected, decrypted, so that it is downloaded only once."""
+    measure: bool = True
+    """Whether to find out how much a replay adds to the database, which takes memory for each key."""
 
 
 def select_snapshot(bucket: Storage, query: SnapshotQuery) -> SelectedSnapshot:
@@ -50,27 +57,33 @@ def select_snapshot(bucket: Storage, query: SnapshotQuery) -> SelectedSnapshot:
         limits = [" before that time"] if query.before is not None else []
         limits += [f" up to revision {query.before_revision}"] if query.before_revision is not None else []
         raise Failure(SNAPSHOT_MISSING, f"No usable snapshot in {bucket.name}/{query.prefix}{' and'.join(limits)}")
-    return verify_snapshot(bucket, key, manifest, query.version)
+    return verify_snapshot(bucket, key, manifest, query)
 
 
-def verify_snapshot(bucket: Storage, key: str, manifest: Manifest | None, version: str) -> SelectedSnapshot:
+def verify_snapshot(bucket: Storage, key: str, manifest: Manifest | None, query: SnapshotQuery) -> SelectedSnapshot:
     """Read a snapshot completely. Raises Failure if it is corrupt, or if this version of etcd cannot restore it."""
-    if manifest is not None and (blocker := version_conflict(manifest.version, version)):
+    if manifest is not None and (blocker := version_conflict(manifest.version, query.version)):
         raise Failure(*blocker)
     checked = VerifiedStream(bucket.contents(key))
-    for _ in checked:
-        pass
+    part = query.keep and query.keep.with_suffix(".part")
+    if part is None:
+        deque(checked, maxlen=0)
+    else:
+        write_file(part, checked, sync=False)
     # The manifest has the size after encryption, and the checksum before it.
     if manifest is not None and (checked.sha256, stored := bucket.size(key)) != (manifest.sha256, manifest.size):
         sizes = f"{stored} bytes, {manifest.size} in {key}{MANIFEST_SUFFIX}"
         message = f"{bucket.name}/{key} does not match its manifest ({sizes}); select another snapshot by its key"
         raise Failure(CHECKSUM_MISMATCH, message)
+    revision = read_revision(bucket.ranges(key))
+    if part is not None and query.keep is not None:
+        part.rename(query.keep)
     return SelectedSnapshot(
         bucket=bucket.name,
         key=key,
         size=checked.size,
         sha256=checked.sha256,
-        revision=read_revision(bucket.ranges(key)),
+        revision=revision,
         version=manifest.version if manifest is not None else "",
         time=manifest.time if manifest is not None else "",
         cluster_id=manifest.owner.cluster_id if manifest is not None else "",

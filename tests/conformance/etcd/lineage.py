@@ -56,7 +56,7 @@ class LineageJobs(Jobs):
         write_manifest(self.storage, manifest)
         return manifest
 
-    def verify(self, bucket, key, manifest, version):
+    def verify(self, bucket, key, manifest, query):
         return replace(selection(key, self.bucket[key]), time=manifest.time, volume_bytes=manifest.volume_bytes or 0)
 
 

@@ -48,9 +48,13 @@ def run_kind[SpecT](
     revision: int,
     short_names: tuple[str, ...] = (),
     target: str = "cluster",
+    target_path: str = "",
     readiness: Readiness | None = None,
 ) -> Kind[SpecT]:
-    """Declare a snapshot or restore kind whose spec names its cluster in the field `<target>Name`."""
+    """Declare a snapshot or restore kind whose spec names its cluster in the field `<target>Name`.
+
+    `target_path` is the JSONPath of that field, if it is not always directly in the spec.
+    """
     return Kind(
         resource,
         spec,
@@ -58,7 +62,7 @@ def run_kind[SpecT](
         resource.kind.lower(),
         short_names,
         categories=("triad",),
-        columns=(Column(target.title(), f".spec.{target}Name"), *columns, AGE_COLUMN),
+        columns=(Column(target.title(), target_path or f".spec.{target}Name"), *columns, AGE_COLUMN),
         family=family,
         doc=doc,
         revision=revision,

@@ -3,23 +3,16 @@
 from __future__ import annotations
 
 import argparse
-import hashlib
-import hmac
 import os
-import socket
-import sys
 import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from contextlib import suppress
 from typing import NamedTuple
 
 import msgspec
 
-from common.features.backups.formats.listing import LATEST, StoredSnapshot, select_snapshot, to_log
+from common.features.backups.formats.listing import LATEST, StoredSnapshot, select_snapshot
 from common.features.backups.formats.report import (
     CHECKS_SKIPPED,
-    DOWNLOAD_PORT,
-    FRAME_HEADER_BYTES,
     PROGRAM,
     Check,
     CopyResult,
@@ -29,6 +22,7 @@ from common.features.backups.formats.result import BaseResult, shorten
 from common.features.backups.programs.cleanup import abort_uploads
 from common.features.backups.programs.copy_retention import CopyRetention
 from common.features.backups.programs.copying import LONGEST_RUN_SECONDS, Copier
+from common.features.backups.programs.download import add_download_options, send_download, write_report
 from common.features.backups.programs.entrypoint import (
     MAX_MESSAGE_LENGTH,
     add_bucket_options,
@@ -41,15 +35,11 @@ from common.features.backups.programs.pruning import PRUNE_ACTIONS, PruneFormat,
 from common.features.backups.programs.verification import check_manifests, check_snapshots, checked_contents
 from common.storage.backends import open_storage
 from common.storage.failure import PERMANENT_REASONS, STORAGE_FULL, Failure
-from common.storage.transfer.storage import BucketConfig, HashingStream, Storage
+from common.storage.transfer.storage import BucketConfig, Storage
 from common.text import epoch
 
 SNAPSHOT_MISSING = "SnapshotMissing"
-DOWNLOAD_INTERRUPTED = "DownloadInterrupted"
 COPY_INCOMPLETE = "CopyIncomplete"
-CLIENT_SECONDS = 300.0
-"""How long a download waits for the `triad` command to connect, or to take more data."""
-_TOKEN_BYTES = 32
 
 
 def verify_folder(
@@ -103,8 +93,7 @@ def _parser(operator: str) -> argparse.ArgumentParser:
         metavar="TIME",
         help="let irreplaceable snapshots expire until then",
     )
-    add("--token-sha256", default="", metavar="DIGEST", help="digest of the token that a download's client must send")
-    add("--port", type=int, default=DOWNLOAD_PORT, help="loopback port of a download (default: %(default)s)")
+    add_download_options(command)
     add_prune_options(command)
     add_termination_log_option(command)
     return command
@@ -119,7 +108,7 @@ def run_backups_program(operator: str, backups: BackupFormat, arguments: Sequenc
         storage = open_apart(request.place)
         snapshots = backups.list_(storage, request)
         if options.action in PRUNE_ACTIONS:
-            return _write_log(prune_action(backups.pruning, storage, snapshots, options))
+            return write_report(prune_action(backups.pruning, storage, snapshots, options))
         if options.action == "copy" and options.scheduled:
             return _scheduled_copy(backups, _copier(storage, request, options), snapshots, options)
         if options.action == "verify":
@@ -133,15 +122,9 @@ def run_backups_program(operator: str, backups: BackupFormat, arguments: Sequenc
         if not report.checks:
             requested = f"snapshot {request.select}" if request.select not in ("", LATEST) else "snapshots"
             raise Failure(SNAPSHOT_MISSING, f"Found no {requested} in {storage.name}/{request.prefix}")
-        return _write_log(report)
+        return write_report(report)
 
     return run_restore_job(work, PERMANENT_REASONS, options.termination_log)
-
-
-def _write_log(report: msgspec.Struct) -> BaseResult:
-    sys.stdout.buffer.write(to_log(report))
-    sys.stdout.flush()
-    return BaseResult()
 
 
 def open_apart(config: BucketConfig) -> Storage:
@@ -226,36 +209,6 @@ def _download(
     if options.timeline:
         desired = msgspec.structs.replace(chosen, timeline=options.timeline, revision=options.to_revision)
         details += f", with timeline {options.timeline} up to revision {options.to_revision}"
-    sent = HashingStream(backups.contents(storage, desired))
-    with _await_client(options.port, options.token_sha256) as client:
-        for frame in _frames(sent):
-            try:
-                client.sendall(frame)
-            except OSError as error:
-                raise Failure(DOWNLOAD_INTERRUPTED, f"The connection ended after {sent.size} bytes: {error}") from None
-        with suppress(OSError):
-            client.recv(1)  # a port forward can drop data that is still in transit when the pod ends
+    sent = send_download(options, backups.contents(storage, desired))
     others = (Check(one.name, "Skipped", "Another shard; download it too") for one in snapshots if one != chosen)
-    return Report(checks=(Check(chosen.name, "OK", details), *others), size=sent.size, sha256=sent.sha256)
-
-
-def _frames(chunks: Iterable[bytes]) -> Iterator[bytes]:
-    yield from (len(chunk).to_bytes(FRAME_HEADER_BYTES, "big") + chunk for chunk in chunks if chunk)
-    yield bytes(FRAME_HEADER_BYTES)
-
-
-def _await_client(port: int, token_sha256: str) -> socket.socket:
-    """Return the first connection that sends the token. Others may also forward ports, but not read the backup."""
-    with socket.create_server(("127.0.0.1", port)) as listener:
-        listener.settimeout(CLIENT_SECONDS)
-        while True:
-            try:
-                client = listener.accept()[0]
-            except TimeoutError:
-                raise Failure(DOWNLOAD_INTERRUPTED, "The triad command did not connect") from None
-            client.settimeout(10)
-            with suppress(OSError), client.makefile("rb") as received:
-                if hmac.compare_digest(hashlib.sha256(received.read(_TOKEN_BYTES)).hexdigest(), token_sha256):
-                    client.settimeout(CLIENT_SECONDS)
-                    return client
-            client.close()
+    return msgspec.structs.replace(sent, checks=(Check(chosen.name, "OK", details), *others))

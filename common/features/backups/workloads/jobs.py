@@ -14,6 +14,7 @@ from common.json_types import JsonMapping
 from common.keys import core_keys
 from common.kube.objects import ObjectMeta
 from common.workload.manifests import container_security, pod_security
+from common.workload.pod_template import as_mappings, find_container, merge_pod_template
 from common.workload.schedule import DEFAULT_TIME_ZONE, cron_job_schedule
 from common.workload.templates import Templates
 
@@ -22,6 +23,8 @@ SECRETS_DIRECTORY = "/var/run/triad"
 """Each Secret is mounted in its own subdirectory."""
 MAX_CRON_JOB_NAME_LENGTH = 52
 MAX_JOB_NAME_LENGTH = 63
+_SCRATCH_DIRECTORY = "/tmp"  # noqa: S108 - a volume of its own
+_SCRATCH_VOLUME = "triad-scratch"
 _SNAPSHOT = "-snapshot-"
 _STREAM = "-stream-"
 _DRILL = "-drill"
@@ -59,6 +62,8 @@ class JobTemplate(Struct, frozen=True, kw_only=True):
     settings: JobSettings = JobSettings()
     location: StorageLocation | None = None
     """The bucket that the Job accesses."""
+    scratch: bool = False
+    """Whether it gets an emptyDir at /tmp. The root file system is read-only."""
     exclusive: bool = False
     """Set it if the Job changes an application's data other than on a volume. It is not replaced if its node fails."""
 
@@ -163,7 +168,7 @@ def build_job_pod(job_template: JobTemplate) -> Manifest:
         pod_security=pod_security(JOB_USER_ID),
         container_security=container_security(),
     )
-    return fit_job_pod(
+    pod = fit_job_pod(
         template,
         image=job_template.image,
         application=job_template.pod_template,
@@ -171,3 +176,14 @@ def build_job_pod(job_template: JobTemplate) -> Manifest:
         location=job_template.location,
         more=job_template.pod_patch,
     )
+    return _with_scratch_volume(pod, job_template.program) if job_template.scratch else pod
+
+
+def _with_scratch_volume(pod: Manifest, container: str) -> Manifest:
+    """Add the emptyDir, unless the user has mounted a volume there."""
+    mounts = as_mappings(find_container(pod, container).get("volumeMounts"))
+    if any(mount.get("mountPath") == _SCRATCH_DIRECTORY for mount in mounts):
+        return pod
+    mounted = {"name": container, "volumeMounts": [{"name": _SCRATCH_VOLUME, "mountPath": _SCRATCH_DIRECTORY}]}
+    volume = {"name": _SCRATCH_VOLUME, "emptyDir": {}}
+    return merge_pod_template(pod, {"spec": {"containers": [mounted], "volumes": [volume]}})

@@ -19,6 +19,7 @@ from etcd_operator.restore.jobs.replay.timelines import (
     not_recoverable,
     pick_timeline,
     read_timelines,
+    stream_missing,
 )
 from etcd_operator.restore.jobs.select import (
     SnapshotQuery,
@@ -68,9 +69,9 @@ def select_point(bucket: Storage, query: SnapshotQuery, target: Target, *, best_
     best_effort = best_effort and target.latest
     try:
         backup = ContinuousBackup(bucket, query.prefix)
-        selected = backup.select(target, query.version, best_effort=best_effort)
+        selected = backup.select(target, query, best_effort=best_effort)
     except InGap as gap:
-        return _verify_newer(bucket, _snapshot_in_gap(bucket, target, gap), query.version, target)
+        return _verify_newer(bucket, _snapshot_in_gap(bucket, target, gap), query, target)
     except Failure as failure:
         if not best_effort or failure.reason not in _UNUSABLE_STREAM:
             raise
@@ -79,7 +80,7 @@ def select_point(bucket: Storage, query: SnapshotQuery, target: Target, *, best_
     if newer is None:
         return selected
     try:
-        verified = _verify_newer(bucket, newer, query.version, target, selected.replay)
+        verified = _verify_newer(bucket, newer, query, target, selected.replay)
     except Failure as failure:
         if failure.reason not in _UNUSABLE_BASE:
             raise
@@ -89,9 +90,9 @@ def select_point(bucket: Storage, query: SnapshotQuery, target: Target, *, best_
 
 def select_for_drill(bucket: Storage, query: SnapshotQuery, target: Target) -> SelectedSnapshot:
     """Like `select_point` for the latest revision, but raise Failure for damage that a restore would work around."""
-    selected = ContinuousBackup(bucket, query.prefix).select(target, query.version, newest_base_only=True)
+    selected = ContinuousBackup(bucket, query.prefix).select(target, query, newest_base_only=True)
     newer = _newer_snapshot(bucket, target, selected.replay, selected.time)
-    return selected if newer is None else _verify_newer(bucket, newer, query.version, target, selected.replay)
+    return selected if newer is None else _verify_newer(bucket, newer, query, target, selected.replay)
 
 
 def preview_point(
@@ -127,9 +128,9 @@ def _snapshot_point(snapshot: Manifest, warning: str) -> tuple[str, RecoveryPoin
 
 
 def _verify_newer(
-    bucket: Storage, snapshot: Manifest, version: str, target: Target, end: Replay | None = None
+    bucket: Storage, snapshot: Manifest, query: SnapshotQuery, target: Target, end: Replay | None = None
 ) -> SelectedSnapshot:
-    selected = verify_snapshot(bucket, snapshot.key, snapshot, version)
+    selected = verify_snapshot(bucket, snapshot.key, snapshot, query)
     return with_warning(selected, _newer_snapshot_warning(snapshot, target, end))
 
 
@@ -177,17 +178,17 @@ class ContinuousBackup:
         self._store = StreamStore(bucket, prefix)
         self._timelines = read_timelines(self._store)
         if not self._timelines:
-            remedy = "set continuous on the snapshot schedule, or restore a full snapshot"
-            raise Failure(STREAM_MISSING, f"{bucket.name}/{prefix} has no continuous backup; {remedy}")
+            raise stream_missing(self._store)
 
     def select(
-        self, target: Target, version: str, *, best_effort: bool = False, newest_base_only: bool = False
+        self, target: Target, query: SnapshotQuery, *, best_effort: bool = False, newest_base_only: bool = False
     ) -> SelectedSnapshot:
         """Verify a base and the revisions from it to the target."""
         timeline, skipped = self._pick(target, best_effort=best_effort)
         bases = timeline.bases_for(target)
-        base, selected = self._first_usable(bases[:1] if newest_base_only else bases, version)
-        replay, warning = self._follow(timeline, base, target, Growth(), best_effort=best_effort)
+        base, selected = self._first_usable(bases[:1] if newest_base_only else bases, query)
+        growth = Growth() if query.measure else None
+        replay, warning = self._follow(timeline, base, target, growth, best_effort=best_effort)
         return with_warning(with_warning(replace(selected, replay=replay), skipped), warning)
 
     def preview(self, target: Target, *, best_effort: bool = False) -> tuple[Base, Replay, str]:
@@ -206,11 +207,11 @@ class ContinuousBackup:
             return timeline, f"Timeline {eligible[-1].record.id} has no full snapshot to start from"
         return timeline, ""
 
-    def _first_usable(self, bases: Sequence[Base], version: str) -> tuple[Base, SelectedSnapshot]:
+    def _first_usable(self, bases: Sequence[Base], query: SnapshotQuery) -> tuple[Base, SelectedSnapshot]:
         failures: list[Failure] = []
         for base in bases:
             try:
-                selected = verify_snapshot(self._store.bucket, base.manifest.key, base.manifest, version)
+                selected = verify_snapshot(self._store.bucket, base.manifest.key, base.manifest, query)
             except Failure as failure:
                 if failure.reason not in _UNUSABLE_BASE:
                     raise

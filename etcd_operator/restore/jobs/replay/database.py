@@ -11,6 +11,7 @@ import hashlib
 import os
 import struct
 from collections.abc import Callable, Iterable, Iterator, Mapping
+from functools import partial
 from pathlib import Path
 
 from aetcd import rpc
@@ -29,7 +30,7 @@ from etcd_operator.restore.jobs.replay.bolt_writer import write_snapshot
 from etcd_operator.restore.result import Replay
 from etcd_operator.stream.jobs.format.chain import read_revisions
 from etcd_operator.stream.jobs.format.segment import Revision
-from etcd_operator.stream.jobs.format.store import StreamStore
+from etcd_operator.stream.jobs.format.store import Base, StreamStore
 from etcd_operator.stream.report import CHAIN_BROKEN
 
 DEFAULT_LEASE_TTL_SECONDS = 60
@@ -76,20 +77,30 @@ class Growth:
 
 def replay_stream(bucket: Storage, base_key: str, replay: Replay, file: Path) -> KeyspaceDigest:
     """Replace the downloaded base snapshot with the snapshot of the target. Raises Failure."""
+    store, base = _find_base(bucket, base_key, replay)
+    return apply_revisions(file, partial(_verified_revisions, store, base, replay), replay.revision)
+
+
+def replayed_revisions(bucket: Storage, base_key: str, replay: Replay) -> Iterator[Revision]:
+    """Yield the revisions from the base to the target. Raises Failure, at the end if they are not the selected ones."""
+    return _verified_revisions(*_find_base(bucket, base_key, replay), replay)
+
+
+def _find_base(bucket: Storage, base_key: str, replay: Replay) -> tuple[StreamStore, Base]:
     store = StreamStore(bucket, replay.prefix)
     base = next((base for base in store.bases(replay.timeline) if base.manifest.key == base_key), None)
     if base is None:
         raise Failure(OBJECT_MISSING, f"{bucket.name}/{base_key} is no longer a base of timeline {replay.timeline}")
+    return store, base
 
-    def revisions() -> Iterator[Revision]:
-        digest = base.digest
-        for revision in read_revisions(store, base, replay.revision):
-            digest = revision.digest
-            yield revision
-        if digest != replay.digest:
-            raise Failure(CHAIN_BROKEN, f"Timeline {replay.timeline} has changed since it was verified")
 
-    return apply_revisions(file, revisions, replay.revision)
+def _verified_revisions(store: StreamStore, base: Base, replay: Replay) -> Iterator[Revision]:
+    digest = base.digest
+    for revision in read_revisions(store, base, replay.revision):
+        digest = revision.digest
+        yield revision
+    if digest != replay.digest:
+        raise Failure(CHAIN_BROKEN, f"Timeline {replay.timeline} has changed since it was verified")
 
 
 def apply_revisions(file: Path, revisions: Callable[[], Iterable[Revision]], target: int) -> KeyspaceDigest:

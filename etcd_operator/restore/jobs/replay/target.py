@@ -45,11 +45,12 @@ def target_from(options: argparse.Namespace, base_key: str = "") -> Target | Non
         if options.timeline:
             raise Failure(TARGET_NOT_RECOVERABLE, "A timeline needs a target; add toRevision, toTime or toLatest")
         return None
-    moment = _past_time(options.to_time) if options.to_time else None
+    moment = past_time(options.to_time) if options.to_time else None
     return Target(revision=options.to_revision, time=moment, timeline=options.timeline, base_key=base_key)
 
 
-def _past_time(text: str) -> int:
+def past_time(text: str) -> int:
+    """Return an RFC 3339 time in milliseconds since the epoch. Raises Failure, also for one in the future."""
     try:
         moment = datetime.fromisoformat(text.upper())
     except ValueError:

@@ -12,7 +12,7 @@ from common.sdk.recovery import MAX_CLOCK_SKEW_SECONDS
 from common.sdk.resources import epoch
 from etcd_operator.restore.jobs.replay.target import Target, format_time
 from etcd_operator.restore.jobs.select import SnapshotQuery, newest_matching
-from etcd_operator.restore.result import TARGET_NOT_RECOVERABLE, TIMELINE_AMBIGUOUS
+from etcd_operator.restore.result import STREAM_MISSING, TARGET_NOT_RECOVERABLE, TIMELINE_AMBIGUOUS
 from etcd_operator.stream.jobs.format.store import (
     Base,
     StreamStore,
@@ -60,6 +60,12 @@ def read_timelines(store: StreamStore) -> list[StoredTimeline]:
         windows = recoverable_windows(bases, runs)
         found.append(StoredTimeline(record=record, bases=bases, windows=windows, last_revision=last))
     return found
+
+
+def stream_missing(store: StreamStore) -> Failure:
+    """Return the failure for a prefix without timelines."""
+    remedy = "set continuous on the snapshot schedule, or restore a full snapshot"
+    return Failure(STREAM_MISSING, f"{store.bucket.name}/{store.prefix} has no continuous backup; {remedy}")
 
 
 def may_be_ahead_of_snapshots(store: StreamStore, excluded: frozenset[str]) -> bool:

@@ -29,6 +29,14 @@ class Start(NamedTuple):
     digest: int
 
 
+class Position(NamedTuple):
+    """A revision of a timeline whose digest is unknown, so that the next one is taken as it is."""
+
+    timeline: str
+    revision: int
+    digest: None = None
+
+
 class ChainBroken(Failure):
     """A segment is missing or corrupt."""
 
@@ -39,7 +47,7 @@ class ChainBroken(Failure):
 
 
 def read_revisions(
-    store: StreamStore, base: Base | Start, until: int | None = None, *, with_events: bool = True
+    store: StreamStore, base: Base | Start | Position, until: int | None = None, *, with_events: bool = True
 ) -> Iterator[Revision]:
     """Yield each revision after the base once and in order, up to `until` or else the end of the timeline.
 
@@ -51,7 +59,8 @@ def read_revisions(
     while until is None or chain.reached < until:
         newest = chain.reached
         skipped = 0
-        for segment, chunks in _prefetch(store, store.segments(base.timeline, chain.reached)):
+        needed = (s for s in store.segments(base.timeline, chain.reached) if until is None or s.first <= until)
+        for segment, chunks in _prefetch(store, needed):
             newest = segment.last
             skipped = skipped + 1 if segment.first > chain.reached + 1 else 0
             if skipped > MAX_SKIPPED_SEGMENTS:
@@ -69,17 +78,17 @@ def read_revisions(
 
 
 class _Chain:
-    def __init__(self, base: Base | Start, with_events: bool) -> None:
+    def __init__(self, base: Base | Start | Position, with_events: bool) -> None:
         self._with_events = with_events
         self.reached = base.revision
-        self._digest = base.digest
+        self._digest: int | None = base.digest
         self.problem = ""
         """Why a segment did not provide the next revision."""
 
     def extend(self, key: str, chunks: Iterable[bytes]) -> Iterator[Revision]:
         try:
             for revision, digest in self._successors(chunks):
-                if digest != revision.digest:
+                if self._digest is not None and digest != revision.digest:
                     self.problem = f"{key} belongs to a different history"
                     continue
                 self.reached = revision.number
@@ -100,7 +109,7 @@ class _Chain:
             if begun and part.number != begun:
                 break
             if part.number == self.reached + 1:
-                digest = next_digest(digest if begun else self._digest, part.events)
+                digest = next_digest(digest if begun else self._digest or 0, part.events)
                 events += part.events if self._with_events else ()
                 if not part.partial:
                     yield Revision(part.number, events, part.digest, part.observed, part.not_before), digest

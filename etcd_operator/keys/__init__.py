@@ -1,0 +1,1 @@
+"""The history of keys, and the restore of selected keys into the running cluster."""

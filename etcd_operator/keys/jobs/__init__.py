@@ -1,0 +1,1 @@
+"""The programs that read keys from the backups."""

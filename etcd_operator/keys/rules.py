@@ -1,0 +1,114 @@
+"""Runs the Job of a key restore when it is its turn, and reports the result."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+import msgspec
+
+from common.sdk import Admission, Plan, Reason, Step
+from common.sdk.backups import (
+    FINAL_PHASES,
+    final_condition,
+    final_status,
+    in_progress_plan,
+    name_too_long,
+    status_with_start_time,
+    waiting_reason,
+)
+from common.sdk.control import REQUEUE_WAIT_SECONDS
+from etcd_operator.keys.objects import journal_key, key_restore_job
+from etcd_operator.keys.observation import KeyRestoreObservation, key_restore_operation
+from etcd_operator.keys.result import VALUE_TOO_LARGE, KeysResult, describe_groups
+from etcd_operator.restore.objects import ensure_job
+from etcd_operator.restore.observation import ObservedRestoreJob
+from etcd_operator.restore.recovery import describe_data
+
+RESULT_TIMEOUT_SECONDS = 30.0
+"""The result of a pod can reach the cache after the end of its Job."""
+
+
+def analyze_key_restore(observed: KeyRestoreObservation) -> Plan:
+    """Plan the Job, which runs once, and report its result."""
+    if observed.status.get("phase") in FINAL_PHASES:
+        return _finished(observed, observed.status)
+    run = observed.run
+    if run is not None and run.ended:
+        return _report(observed, run)
+    if (problem := name_too_long(observed.key)) is not None:
+        return _failed(observed, problem)
+    cluster = observed.cluster
+    request = observed.request
+    if cluster is None or request.source is None or (run is None and observed.obstacle):
+        return _unfinished(observed, "Pending", observed.obstacle)
+    operation = key_restore_operation(request.id, observed.key.name, started=run is not None)
+    if run is None and (waiting := waiting_reason(observed.gate, operation, cluster.key.name)) is not None:
+        return _unfinished(observed, "Pending", waiting.message)
+    journal = ""
+    if not (observed.keys.preview or request.skip_safety_snapshot):
+        journal = str(observed.status.get("undoKey") or journal_key(cluster.key, request, request.source.destination))
+    job = key_restore_job(cluster, request, request.source, observed.keys, journal)
+    message = "Comparing the keys with the backup" if observed.keys.preview else "Restoring the keys"
+    admission = Admission(cluster.key, operation)
+    steps = tuple(msgspec.structs.replace(step, admission=admission) for step in ensure_job(job, run, message))
+    phase = "Verifying" if observed.keys.preview else "Restoring"
+    return _unfinished(observed, phase, (run and run.stall_reason) or message, steps, journal)
+
+
+def _unfinished(
+    observed: KeyRestoreObservation, phase: str, message: str, steps: tuple[Step, ...] = (), journal: str = ""
+) -> Plan:
+    status = status_with_start_time(observed.status, observed.now, phase, message) | _undo_key(observed)
+    return in_progress_plan(phase, status | ({"undoKey": journal} if journal else {}), steps, REQUEUE_WAIT_SECONDS)
+
+
+def _report(observed: KeyRestoreObservation, run: ObservedRestoreJob) -> Plan:
+    result = run.outcome.keys
+    if result is None and not run.succeeded:
+        return _failed(observed, Reason(run.outcome.reason or "Failed", run.why))
+    if result is None:
+        if observed.now < run.ended_at + RESULT_TIMEOUT_SECONDS:
+            return _unfinished(observed, str(observed.status.get("phase", "Restoring")), "Reading the result")
+        message = f"Job {run.name} succeeded, but its pod was deleted before the result was read"
+        return _failed(observed, Reason("ResultLost", message))
+    message = _describe(observed, result)
+    fields = _result_fields(result) | (_undo_key(observed) if result.has_journal else {})
+    if any(group.outcome == "SkipTooLarge" for group in result.groups):
+        failure = Reason(VALUE_TOO_LARGE, f"{message}. Raise spec.etcd.maxRequest, and restore the keys again")
+        return _finished(observed, final_status(observed, failure) | fields)
+    return _finished(observed, final_status(observed, None) | fields | {"message": message})
+
+
+def _describe(observed: KeyRestoreObservation, result: KeysResult) -> str:
+    keys = observed.keys
+    source = f"From {describe_data(result.key, result.revision, result.timeline, result.time)}"
+    outcomes = describe_groups(result.groups, preview=keys.preview)
+    return ". ".join(filter(None, (outcomes, f"Undoing {result.key}" if keys.undo else source, result.warning)))
+
+
+def _result_fields(result: KeysResult) -> dict[str, object]:
+    fields = {
+        "key": result.key,
+        "revision": result.revision,
+        "timeline": result.timeline,
+        "revisionTime": result.time if result.timeline else "",
+        "revisionBefore": result.revision_before,
+        "revisionAfter": result.revision_after,
+        "keys": [msgspec.to_builtins(group) for group in result.groups],
+    }
+    return {name: value for name, value in fields.items() if value}
+
+
+def _undo_key(observed: KeyRestoreObservation) -> dict[str, object]:
+    """It is in the status from the start, because a restore that fails may have written some keys."""
+    return {"undoKey": key} if (key := observed.status.get("undoKey")) else {}
+
+
+def _failed(observed: KeyRestoreObservation, failure: Reason) -> Plan:
+    plan = _finished(observed, final_status(observed, failure) | _undo_key(observed))
+    return msgspec.structs.replace(plan, reasons=(failure,))
+
+
+def _finished(observed: KeyRestoreObservation, status: Mapping[str, object]) -> Plan:
+    reason = "Previewed" if observed.keys.preview else "Restored"
+    return Plan(status=status, conditions=(final_condition(status, reason, str(status.get("message", ""))),))

@@ -74,6 +74,7 @@ nav:
           - Back up: etcd/backup.md
           - Restore: etcd/restore.md
           - Back up continuously: etcd/continuous-backup.md
+          - Undo a deletion: etcd/undo.md
           - Recover to a point in time: etcd/point-in-time-recovery.md
           - Run a standby: etcd/standby.md
       - Failure modes: etcd/failure-modes.md

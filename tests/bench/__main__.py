@@ -26,6 +26,7 @@ from tests.bench import (
     command,
     continuous,
     copies,
+    keys,
     plan,
     report,
     resize,
@@ -88,7 +89,7 @@ def main() -> int:
     )
     parser.add_argument("--unrelated", type=int, default=10_000, help="number of unrelated Secrets and ConfigMaps")
     parser.add_argument(
-        "--database-mb", type=int, default=1000, help="database size for etcd-snapshots-* and etcd-standby"
+        "--database-mb", type=int, default=1000, help="database size for etcd-snapshots-*, -standby and -keys"
     )
     parser.add_argument("--blocks-mb", type=int, default=2000, help="size of the blocks for prometheus-snapshots")
     parser.add_argument("--files", type=int, default=3000, help="number of files for copy")
@@ -156,6 +157,7 @@ async def _measure_all(options: argparse.Namespace) -> dict[str, Any]:
     runs["etcd-upgrade"] = partial(applications.on_cluster, applications.upgrade)
     runs["etcd-resize"] = partial(applications.on_cluster, applications.resize)
     runs["etcd-standby"] = partial(applications.on_cluster, partial(standby.measure, megabytes=options.database_mb))
+    runs["etcd-keys"] = partial(applications.on_cluster, partial(keys.measure, megabytes=options.database_mb))
     runs["elasticsearch-resize"] = resize.measure
     results: dict[str, Any] = {}
     for name in options.operators or [name for name in runs if name != "etcd-tenfold"]:

@@ -61,7 +61,7 @@ COMPILED_APPLICATION_TESTS = (
     *_files("integration/snapshot", "mixed_versions object_lock odd_objects rclone replay_choose replay_file"),
     *_files("integration/snapshot", "replay_histories restore restore_shown search small_volume standby"),
     *_files("integration/snapshot", "standby_encrypted stream stream_backlog stream_timelines successor"),
-    *_files("integration/snapshot", "confinement drill most_recent prune"),
+    *_files("integration/snapshot", "confinement drill history key_restore most_recent prune"),
 )
 COMPILED_CHART_TEST = "tests/integration/chart/test_kube_prometheus_stack.py"
 COMPILED_TESTS = (*COMPILED_APPLICATION_TESTS, COMPILED_CHART_TEST)
@@ -138,6 +138,7 @@ RELEASE = (
     _e2e("etcd-clusters", "etcd", "etcd coreos_cases remediation maintenance forward learners"),
     _e2e("etcd-backup-security", "etcd", "snapshots restore tls auth data_safety"),
     _e2e("etcd-point-in-time", "etcd", "continuous point_in_time api_server"),
+    _e2e("etcd-keys", "cli", "history"),
     _e2e("etcd-operations", "operations", "etcd"),
     _e2e("etcd-rehearsal", "rehearsal", "etcd"),
     _e2e("etcd-rehearsal-cases", "rehearsal", "etcd_obstacles etcd_sources"),

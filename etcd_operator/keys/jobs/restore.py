@@ -53,20 +53,21 @@ Decision = tuple[bytes, Change | Outcome]
 def main(arguments: Sequence[str]) -> int:
     """Restore the keys, write the result to the termination message and return the exit code."""
     options = parser().parse_args(arguments)
+    return run_restore_job(lambda: RestoreResult(keys=restore_keys(options)), _PERMANENT, options.termination_log)
 
-    def work() -> RestoreResult:
-        bucket = open_storage(bucket_config_from(options))
-        client = SnapshotClient(
-            options.endpoints, options.tls_folder, options.server_name, options.user, options.password_file
-        )
-        with (
-            TemporaryDirectory() as folder,
-            translate_volume_errors(Path(folder)),
-            LiveKeys(client, options.cluster_id, options.outage_timeout) as live,
-        ):
-            return RestoreResult(keys=_Restore(bucket, live, options, Path(folder)).run())
 
-    return run_restore_job(work, _PERMANENT, options.termination_log)
+def restore_keys(options: argparse.Namespace) -> KeysResult:
+    """Start or resume the restore. Raises Failure."""
+    bucket = open_storage(bucket_config_from(options))
+    client = SnapshotClient(
+        options.endpoints, options.tls_folder, options.server_name, options.user, options.password_file
+    )
+    with (
+        TemporaryDirectory() as folder,
+        translate_volume_errors(Path(folder)),
+        LiveKeys(client, options.cluster_id, options.outage_timeout) as live,
+    ):
+        return _Restore(bucket, live, options, Path(folder)).run()
 
 
 def parser() -> argparse.ArgumentParser:

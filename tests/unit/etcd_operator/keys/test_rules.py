@@ -1,0 +1,157 @@
+"""An EtcdRestore of keys, from its resource to its Job and its status."""
+
+import json
+
+import msgspec
+import pytest
+
+from common.control.admission import Operation, OperationType
+from common.features.backups.formats.result import MAX_MESSAGE_BYTES
+from common.resources.decode import decode_spec
+from etcd_operator.api import v1, v1_restore
+from etcd_operator.api.v1_keys import KeyGroup
+from etcd_operator.keys.jobs.restore import parser
+from etcd_operator.keys.jobs.tally import Tally
+from etcd_operator.keys.result import WORDING, KeysResult
+from etcd_operator.operations.observe import cached_gate
+from etcd_operator.restore.jobs.select import MAX_WARNING_BYTES
+from etcd_operator.restore.observe import pending_requests
+from etcd_operator.restore.result import RestoreResult
+from tests.support.etcd.resources import CLUSTER, Cluster, kinds, made
+
+SOURCE = {"destination": {"bucket": "backups"}, "toRevision": 41}
+KEYS = {"clusterName": "db", "prefixes": ["/orders/$(HOME)"]}
+RECREATED = KeyGroup(outcome="Recreate", count=3, first="/orders/1", last="/orders/3")
+
+
+@pytest.fixture
+def there(monkeypatch):
+    monkeypatch.setattr("etcd_operator.operations.observe._is_being_created", lambda *_: False)
+    cluster = Cluster()
+    cluster.db = cluster.add(v1.KIND, "db", CLUSTER)
+    return cluster
+
+
+def request(there, name="back", **keys):
+    return there.add(v1_restore.KIND, name, {"source": SOURCE, "keys": KEYS | keys})
+
+
+def options_of(job):
+    return parser().parse_args(job["spec"]["template"]["spec"]["containers"][0]["args"][2:])
+
+
+async def finish(there, result, over="Complete"):
+    key = request(there)
+    job = made(await there.plan(key), "Job")
+    await there.report(key)
+    there.ran(job, msgspec.json.encode(result).decode(), over=over)
+    return await there.report(key)
+
+
+async def test_job_gets_the_keys_as_text_and_the_journal_that_the_status_names(there):
+    plan = await there.plan(request(there))
+
+    options = options_of(made(plan, "Job"))
+    assert (options.keys.prefixes, options.to_revision) == (KEYS["prefixes"], 41)
+    assert "$" not in json.dumps(made(plan, "Job"))
+    assert options.journal == plan.status["undoKey"]
+    assert options.journal.startswith("default/db/before-restore-")
+
+
+async def test_preview_has_no_journal(there):
+    plan = await there.plan(request(there, preview=True))
+
+    assert (options_of(made(plan, "Job")).journal, plan.status.get("undoKey")) == ("", None)
+
+
+async def test_cluster_never_stops_for_it_but_does_not_hibernate_meanwhile(there):
+    hibernation = Operation(OperationType.HIBERNATE, "hibernation")
+    plan = await there.plan(request(there))
+    assert pending_requests(there.db, there.world.resource(there.db), there.world, (), {}) == []
+
+    there.ran(made(plan, "Job"), over="")
+
+    assert cached_gate(there.db, there.world).blocker(hibernation).description == "restore back"
+
+
+async def test_it_waits_for_a_paused_cluster(there):
+    there.add(v1.KIND, "other", CLUSTER | {"paused": True})
+
+    plan = await there.plan(request(there, clusterName="other"))
+
+    assert (kinds(plan), plan.status["phase"]) == ([], "Pending")
+    assert "spec.paused" in plan.status["message"]
+
+
+@pytest.mark.parametrize(("keys", "whole"), [("a", "b"), ("b", "a")])
+async def test_restores_of_both_types_run_in_their_order(there, keys, whole):
+    resources = {
+        keys: request(there, keys),
+        whole: there.add(v1_restore.KIND, whole, {"clusterName": "db", "source": SOURCE}),
+    }
+
+    assert kinds(await there.plan(resources["a"])) == ["Job"]
+    second = await there.plan(resources["b"])
+    assert (kinds(second), second.status["message"]) == ([], "Waiting for EtcdRestore a to finish")
+
+
+async def test_status_has_the_outcomes(there):
+    result = KeysResult(
+        key="k", revision=41, revision_before=50, revision_after=51, has_journal=True, groups=(RECREATED,)
+    )
+
+    status = await finish(there, RestoreResult(keys=result))
+
+    assert (status["phase"], status["message"]) == ("Succeeded", "3 keys recreated. From k at revision 41")
+    assert (status["keys"], status["revisionAfter"]) == ([msgspec.to_builtins(RECREATED)], 51)
+    assert status["undoKey"]
+
+
+async def test_restore_that_wrote_nothing_has_nothing_to_undo(there):
+    assert "undoKey" not in await finish(there, RestoreResult(keys=KeysResult(key="k")))
+
+
+async def test_failed_restore_can_be_undone(there):
+    status = await finish(there, RestoreResult(reason="QuotaTooSmall", message="No room"), "Failed")
+
+    assert (status["phase"], status["message"]) == ("Failed", "QuotaTooSmall: No room")
+    assert status["undoKey"]
+
+
+async def test_value_that_etcd_refuses_is_a_failure(there):
+    groups = (RECREATED, KeyGroup(outcome="SkipTooLarge", count=1, first="/large", last="/large"))
+
+    status = await finish(there, RestoreResult(keys=KeysResult(key="k", groups=groups)))
+
+    assert status["phase"] == "Failed"
+    assert "Raise spec.etcd.maxRequest" in status["message"]
+
+
+def test_largest_result_fits_in_a_termination_message():
+    tally = Tally()
+    for outcome in WORDING:
+        tally.add(b"\xff" * 500, outcome)
+    numbers = dict.fromkeys(("revision", "revision_before", "revision_after"), 2**62)
+    result = KeysResult(key="k" * 500, warning="w" * MAX_WARNING_BYTES, groups=tally.groups(), **numbers)
+
+    assert len(msgspec.json.encode(RestoreResult(keys=result))) < MAX_MESSAGE_BYTES
+
+
+@pytest.mark.parametrize(
+    ("spec", "remedy"),
+    [
+        ({"source": SOURCE}, "set either clusterName"),
+        ({"clusterName": "db", "source": SOURCE, "keys": KEYS}, "set either clusterName"),
+        ({"keys": KEYS}, "set source.toRevision"),
+        ({"source": SOURCE, "keys": {"clusterName": "db"}}, "set prefixes, names or allKeys"),
+        ({"source": SOURCE, "keys": KEYS | {"prefixes": [""]}}, "prefixes"),
+        ({"source": SOURCE, "keys": KEYS | {"undo": True}}, "remove all fields"),
+        ({"source": SOURCE, "keys": {"clusterName": "db", "undo": True}}, "status.undoKey"),
+        ({"source": SOURCE, "keys": KEYS, "template": CLUSTER}, "remove template"),
+    ],
+)
+def test_mistake_is_rejected_with_its_remedy(spec, remedy):
+    decoded, problem = decode_spec(v1_restore.KIND, spec)
+
+    assert decoded is None
+    assert remedy in problem.message

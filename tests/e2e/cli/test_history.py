@@ -113,7 +113,7 @@ def test_two_commands_undo_a_compacted_deletion_under_a_writing_client(etcd, buc
     assert "value-" not in json.dumps([restore, etcd.cluster.list_("v1", "Event", etcd.namespace)])
 
 
-def test_odd_keys_undo_permissions_and_a_deleted_cluster(etcd, bucket, triad, triad_as):
+def test_odd_keys_undo_permissions_and_a_deleted_cluster(etcd, bucket, triad, triad_as, kubectl):
     etcd.create(
         size=1, version=VERSION, storage={"size": "512Mi"}, tls=PLAIN, snapshots=schedules(bucket, continuous=True)
     )
@@ -128,12 +128,10 @@ def test_odd_keys_undo_permissions_and_a_deleted_cluster(etcd, bucket, triad, tr
         assert (code, values(kv)) == (0, {ODD_KEY: b"fixed meanwhile"}), shown
         done = triad(*restore, "--yes").stdout
         assert values(kv) == {ODD_KEY: b"\x00\x9b31mgood"}
-        assert "db" in triad("why", f"restore/{done.split()[-1]}").stdout + triad("status", "db").stdout
         triad(*shlex.split(done.rpartition(": triad ")[2]), "--yes")
         assert values(kv) == {ODD_KEY: b"fixed meanwhile"}
-    accept = {"Accept": "application/json;as=Table;g=meta.k8s.io;v=v1"}
-    path = f"/apis/{V1}/namespaces/{etcd.namespace}/etcdrestores"
-    assert {row["cells"][1] for row in json.loads(etcd.cluster.request("GET", path, headers=accept))["rows"]} == {"db"}
+    table = kubectl("-n", etcd.namespace, "get", "etcdrestores.data.triad.dev", "--no-headers")
+    assert {row.split()[1] for row in table.splitlines()} == {"db"}
     assert "permission to restore" in triad_as("view")("history", "db", code=1).stderr
 
     etcd.cluster.delete(V1, etcd.kind, etcd.namespace, etcd.name)

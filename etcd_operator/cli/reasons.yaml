@@ -177,6 +177,10 @@
       the message names, or to a later window. Take a snapshot to start a new window.
     TargetNotRecoverable: The revision or time is outside the recoverable windows. | Choose one from the windows that
       the message or `triad backups {cluster}` lists.
+    NotAJournal: The object that a restore of keys should revert is damaged, or is no journal. | Set `source.key` to the `status.undoKey` of that restore.
+    QuotaTooSmall: The restored keys might fill the quota. | Raise `spec.etcd.quotaBackend`, or restore fewer keys.
+    ValueTooLarge: etcd has refused some keys, and the others were restored. | Raise `spec.etcd.maxRequest`, and restore the keys again.
+    Previewed: A restore of keys has only reported what it would do.
     TimelineAmbiguous: Several timelines have the revision. | Set `timeline` to one that the message lists.
     RestoreNotPending: A pod started for a restore that the member record does not list as pending.
     NotRestored: The new cluster started from retained volumes instead of the snapshot. | Create another EtcdRestore to

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import heapq
-
 from msgspec.structs import replace
 
 from etcd_operator.keys.history_format import LARGE_DELETION_KEYS, Deletion
@@ -47,4 +45,4 @@ class DeletionFinder:
 
     def _close(self, deletion: Deletion) -> None:
         if deletion.count >= LARGE_DELETION_KEYS:
-            self._largest = heapq.nlargest(MAX_REPORTED, [deletion, *self._largest], key=lambda one: one.count)
+            self._largest = sorted([*self._largest, deletion], key=lambda one: one.count)[-MAX_REPORTED:]

@@ -12,7 +12,7 @@ from common.features.backups.one_time.target import RecoveryTarget
 from common.resources.fields import TIME_PATTERN, duration_seconds, go_duration
 
 _EXPECTED = "Expected a revision such as 48211, a time such as 2026-01-31T12:00:00Z, an age such as -10m, or latest"
-_AGE = re.compile(r"-?(?P<age>([0-9]{1,5}(\.[0-9]{1,3})?[smhd]){1,4})")
+_AGE = re.compile(r"-(?P<age>([0-9]{1,5}(\.[0-9]{1,3})?[smhd]){1,4})")
 
 
 def has_continuous_backups(subject: Subject) -> bool:
@@ -26,7 +26,8 @@ def parse_target(to: str, timeline: str | None, now: float, flag: str = "--to") 
         return RecoveryTarget(timeline=timeline)
     if re.fullmatch(r"[1-9][0-9]{0,17}", to):
         return RecoveryTarget(revision=int(to), timeline=timeline)
-    if (age := _AGE.fullmatch(to)) and (seconds := duration_seconds(go_duration(age["age"]))) is not None:
+    age = _AGE.fullmatch(to) or (flag == "--since" and _AGE.fullmatch(f"-{to}"))  # as in kubectl logs --since 2h
+    if age and (seconds := duration_seconds(go_duration(age["age"]))) is not None:
         time = datetime.fromtimestamp(now - seconds, UTC).isoformat(timespec="milliseconds")
         return RecoveryTarget(time=time.replace("+00:00", "Z"), timeline=timeline)
     if "://" in to:

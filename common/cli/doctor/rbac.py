@@ -51,7 +51,8 @@ def command_permissions(applications: Sequence[Application]) -> dict[str, list[P
     read = permissions("get list", *clusters)
     inspect = [*read, *permissions("list", POD, PVC, STATEFUL_SET, CORE_EVENT)]
     connect = [*read, *permissions("list", POD), *permissions("get", SECRET)]
-    connect += permissions("get create", POD, subresource="portforward")
+    forward = permissions("get create", POD, subresource="portforward")
+    connect += forward
     edit = [*read, *permissions("patch", *clusters)]
     logs = permissions("get", POD, subresource="log")
     job = [*permissions("create get delete", JOB), *permissions("list", POD), *logs]
@@ -63,7 +64,8 @@ def command_permissions(applications: Sequence[Application]) -> dict[str, list[P
         "rehearse": [*read, *permissions("create", *clusters), *permissions("create get", *rehearsals)],
         "backup": [*read, *permissions("create get", *(a.snapshot for a in applications if a.has_backups))],
         "backups": [*read, *job],
-        "restore": [*read, *job, *permissions("create get", *restores)],
+        "history": [*read, *job, *forward, *permissions("create", *restores)],
+        "restore": [*read, *job, *permissions("create get delete", *restores)],
         "delete-copy": [
             *read,
             *permissions("delete", *clusters),

@@ -22,6 +22,8 @@ WAITS = (
     "started Upgrade, requested Restore",
     "requested Restore, started Restore",
     "requested Hibernate, requested Restore",
+    "requested KeyRestore, started Restore",
+    "requested Hibernate, started KeyRestore",
     "requested ScaleUp, started Import",
     "requested Hibernate, started Takeover",
     "requested Snapshot, started Standby",

@@ -89,14 +89,16 @@ def test_continuous_backup_counts_unless_only_a_snapshot_is_wanted(buckets):
     assert transfer.download_source("latest")[1] == {"select": "latest"}
 
 
-def test_only_a_download_that_replays_gets_a_scratch_volume():
-    def mounts(**query):
-        job = listing_job("j", DB, Place(Destination(bucket="hot"), ""), JobDefaults(image="i"), query, 9, "backups")
+def test_only_a_job_that_asks_for_it_gets_a_scratch_volume():
+    def mounts(**options):
+        job = listing_job(
+            "j", DB, Place(Destination(bucket="hot"), ""), JobDefaults(image="i"), {}, 9, "backups", **options
+        )
         pod = job["spec"]["template"]["spec"]
         assert len(pod.get("volumes", ())) == len(pod["containers"][0].get("volumeMounts", ()))
         return [mount["mountPath"] for mount in pod["containers"][0].get("volumeMounts", ())]
 
-    assert (mounts(), mounts(timeline="1-a")) == ([ROOT_CA_DIRECTORY], [ROOT_CA_DIRECTORY, "/tmp"])
+    assert (mounts(), mounts(scratch=True)) == ([ROOT_CA_DIRECTORY], [ROOT_CA_DIRECTORY, "/tmp"])
 
 
 @pytest.mark.parametrize("unreadable", ["cold", "far"])

@@ -24,7 +24,7 @@ def api(monkeypatch):
     monkeypatch.setattr(time, "sleep", slept.append)
     monkeypatch.setattr(time, "monotonic", lambda: sum(slept))
     monkeypatch.setattr(bucket, "job_defaults", lambda *_: JobDefaults(image="triad"))
-    monkeypatch.setattr(bucket, "listing_job", lambda *_: METADATA)
+    monkeypatch.setattr(bucket, "listing_job", lambda *_, **__: METADATA)
     answers = {"create": METADATA, "get": METADATA, "list_": [POD], "request": to_log(Report(copied=7))}
     return Mock(**{f"{method}.return_value": answer for method, answer in answers.items()})
 

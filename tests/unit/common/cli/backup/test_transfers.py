@@ -2,6 +2,7 @@
 
 import hashlib
 from contextlib import nullcontext
+from functools import partial
 from unittest.mock import Mock
 
 import pytest
@@ -14,8 +15,8 @@ SNAPSHOT = b"snapshot"
 
 
 def download(monkeypatch, file, meanwhile):
-    def receive(api, job, token, partial):
-        partial.write(SNAPSHOT)
+    def receive(api, job, token, received):
+        received.write(SNAPSHOT)
         meanwhile()
         return digest
 
@@ -23,7 +24,8 @@ def download(monkeypatch, file, meanwhile):
     job = Mock(result=lambda *_: Report(size=len(SNAPSHOT), sha256=digest))
     monkeypatch.setattr(transfers, "_receive", receive)
     monkeypatch.setattr(transfers, "url_of", lambda *_: "s3://backups")
-    transfer = Mock(job=lambda *_: nullcontext(job), download_source=lambda _: (Mock(), {}))
+    transfer = Mock(job=lambda *_, **__: nullcontext(job), download_source=lambda _: (Mock(), {}))
+    transfer.fetch = partial(transfers.Transfer.fetch, transfer)
     transfers.download_backup(transfer, "", file)
 
 

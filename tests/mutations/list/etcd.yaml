@@ -290,3 +290,17 @@
     before: 'if len(body) != length or hashlib.sha256(body).digest() != checksum:'
     after: 'if len(body) != length:'
   caught_by: tests/unit/etcd_operator/stream/jobs/format/test_segment.py::test_any_changed_byte_is_detected_before_a_revision_is_returned
+
+- name: A restore of keys overwrites a later write by default
+  edits:
+  - file: etcd_operator/keys/changes.py
+    before: 'if live is not None and not request.overwrite:'
+    after: 'if False:'
+  caught_by: tests/unit/etcd_operator/keys/test_changes.py::test_default_only_recreates
+
+- name: A restore of keys rolls back the whole cluster
+  edits:
+  - file: etcd_operator/restore/observe.py
+    before: ' if not restores_keys(resource)]'
+    after: ']'
+  caught_by: tests/unit/etcd_operator/keys/test_rules.py::test_cluster_never_stops_for_it_but_does_not_hibernate_meanwhile

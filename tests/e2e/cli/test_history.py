@@ -89,7 +89,13 @@ def member_starts(etcd):
 
 @pytest.mark.long
 def test_two_commands_undo_a_compacted_deletion_under_a_writing_client(etcd, bucket, triad):
-    etcd.create(size=3, version=VERSION, storage={"size": "1Gi"}, snapshots=schedules(bucket, continuous=True))
+    etcd.create(
+        size=3,
+        version=VERSION,
+        storage={"size": "1Gi"},
+        tls={"mode": "Own"},
+        snapshots=schedules(bucket, continuous=True),
+    )
     await_streamed(etcd)
     with connected(etcd, "db-client-tls") as kv:
         for batch in batched(KEYS.items(), 125, strict=True):

@@ -13,7 +13,7 @@ import requests
 
 from deploy.install.waiting import State, eventually
 from deploy.local.builds import kubernetes_program
-from tests.support.certificates import ca, certificate
+from tests.support.certificates import certificate
 from tests.support.ports import free_port
 from tests.support.servers import Process
 
@@ -60,10 +60,9 @@ class ApiServer(ApiClient):
         port = free_port()
         folder = folder / f"kube-apiserver-{port}"
         folder.mkdir()
-        issuer = ca("kube-apiserver")
-        serving = certificate("localhost", issuer, names=["localhost"])
+        serving = certificate("localhost", names=["localhost"])  # Python rejects a chain without key identifiers
         super().__init__(f"https://localhost:{port}", secrets.token_hex(), folder / "ca.crt")
-        self._ca.write_bytes(issuer.certificate)
+        self._ca.write_bytes(serving.certificate)
         (folder / "tls.crt").write_bytes(serving.certificate)
         (folder / "tls.key").write_bytes(serving.key)
         (folder / "tokens.csv").write_text(f"{self._token},admin,1,system:masters\n")

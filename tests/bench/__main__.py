@@ -28,6 +28,7 @@ from tests.bench import (
     copies,
     keys,
     plan,
+    recovery,
     report,
     resize,
     snapshots,
@@ -158,6 +159,7 @@ async def _measure_all(options: argparse.Namespace) -> dict[str, Any]:
     runs["etcd-resize"] = partial(applications.on_cluster, applications.resize)
     runs["etcd-standby"] = partial(applications.on_cluster, partial(standby.measure, megabytes=options.database_mb))
     runs["etcd-keys"] = partial(applications.on_cluster, partial(keys.measure, megabytes=options.database_mb))
+    runs["etcd-recovery"] = partial(applications.on_cluster, recovery.measure)
     runs["elasticsearch-resize"] = resize.measure
     results: dict[str, Any] = {}
     for name in options.operators or [name for name in runs if name != "etcd-tenfold"]:

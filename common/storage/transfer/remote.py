@@ -9,8 +9,8 @@ import re
 from abc import abstractmethod
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from contextlib import AbstractContextManager
-from functools import partial
+from contextlib import AbstractContextManager, contextmanager
+from functools import cache, partial
 from io import BytesIO
 from itertools import chain
 
@@ -73,6 +73,7 @@ class RemoteStorage(Storage):
         self._about = about
         self._retrier = Retrier(retry_seconds)
         self._prompt_retrier = Retrier(PROMPT_SECONDS)
+        self._folder_page = self._requested_page
 
     @abstractmethod
     def _get(self, key: str, extent: str) -> AbstractContextManager[Download]:
@@ -118,10 +119,23 @@ class RemoteStorage(Storage):
             yield first.objects
             yield from rest
 
+    @contextmanager
+    def listing_once(self) -> Iterator[None]:
+        """Remember the pages of each folder's own listing."""
+        before = self._folder_page
+        self._folder_page = cache(before)
+        try:
+            yield
+        finally:
+            self._folder_page = before
+
+    def _requested_page(self, query: PageQuery, token: str) -> Page:
+        return self._retrier.call(partial(self._page, query, token))
+
     def _pages(self, query: PageQuery) -> Iterator[Page]:
         token = ""
         while True:
-            page = self._retrier.call(partial(self._page, query, token))
+            page = (self._requested_page if query.recursive else self._folder_page)(query, token)
             yield page
             if page.token is None:
                 return

@@ -5,6 +5,7 @@ from __future__ import annotations
 import hashlib
 from abc import ABC, abstractmethod
 from collections.abc import Iterable, Iterator, Mapping
+from contextlib import AbstractContextManager, nullcontext
 from functools import partial
 
 import msgspec
@@ -125,6 +126,10 @@ class Storage(ABC):
     @abstractmethod
     def delete(self, key: str) -> None:
         """Delete an object if it exists."""
+
+    def listing_once(self) -> AbstractContextManager[object]:
+        """Return a context in which a folder is listed only once, for a reader that needs no later changes to it."""
+        return nullcontext()
 
     def reload_credentials(self) -> None:  # noqa: B027 - optional
         """Use the Secret's current files if they have changed, for a process that outlives its keys."""

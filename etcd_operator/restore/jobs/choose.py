@@ -61,6 +61,11 @@ def source_from(options: argparse.Namespace) -> SourceQuery:
 
 def select_source(bucket: Storage, source: SourceQuery, *, best_effort: bool = False) -> SelectedSnapshot:
     """Select and verify the data of a restore. Raises Failure, and changes nothing."""
+    with bucket.listing_once():
+        return _select(bucket, source, best_effort=best_effort)
+
+
+def _select(bucket: Storage, source: SourceQuery, *, best_effort: bool) -> SelectedSnapshot:
     request = _request(bucket, source)
     best_effort = best_effort or request.is_default
     if request.target is None:

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import logging
 import time
+from collections import deque
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from datetime import UTC, datetime
 from functools import partial
-from itertools import chain, islice
+from itertools import batched, chain, islice
 
 import msgspec
 from msgspec import Struct
@@ -29,6 +30,7 @@ from common.features.backups.programs.cleanup import (
     snapshot_keys,
 )
 from common.features.backups.programs.entrypoint import UploadRequest
+from common.features.backups.programs.manifest_cache import MIN_MANIFESTS, caches_of, folder_of, read_cache, write_cache
 from common.features.backups.retention import expired_snapshots
 from common.storage import failure
 from common.storage.failure import OBJECT_MISSING, Failure, Unavailable
@@ -64,10 +66,16 @@ def verify_size(bucket: Storage, key: str, size: int) -> None:
 class Catalog:
     """The snapshots under one prefix, listed once at construction."""
 
-    def __init__(self, bucket: Storage, prefix: str, ours: Callable[[str], bool] = lambda _: True) -> None:
-        """List the prefix, and keep only the keys that `ours` accepts."""
+    def __init__(
+        self,
+        bucket: Storage,
+        prefix: str,
+        ours: Callable[[str], bool] = lambda _: True,
+        listed: Sequence[StoredObject] | None = None,
+    ) -> None:
+        """List the prefix unless it is `listed`, and keep only the keys that `ours` accepts."""
         self._bucket = bucket
-        listed = bucket.list_(prefix)
+        listed = bucket.list_(prefix) if listed is None else listed
         self._index = index_objects([o for o in listed if ours(o.key.removesuffix(MANIFEST_SUFFIX))])
         self._records = [o for o in listed if o.key.startswith(f"{prefix.rstrip('/')}/{LINEAGE_FOLDER}")]
         self._archived: dict[str, Failure] = {}
@@ -80,7 +88,8 @@ class Catalog:
     @classmethod
     def directly_under(cls, bucket: Storage, prefix: str) -> Catalog:
         """Return the snapshots in one folder. Deeper keys are copies, or belong to other clusters."""
-        return cls(bucket, f"{prefix}/", lambda key: key.rpartition("/")[0] == prefix)
+        listed = [*bucket.scan(f"{prefix}/", recursive=False), *bucket.scan(f"{prefix}/{LINEAGE_FOLDER}")]
+        return cls(bucket, f"{prefix}/", lambda key: key.rpartition("/")[0] == prefix, listed)
 
     def good(self) -> Iterator[Manifest]:
         """Yield the snapshots that are not empty and have the size in their manifest, newest first.
@@ -184,6 +193,14 @@ class Catalog:
         for suffix in (MANIFEST_SUFFIX,) if held_since is None else (MANIFEST_SUFFIX, HOLD_SUFFIX):
             self._bucket.delete_unless_locked(key + suffix, now)
 
+    def update_caches(self) -> None:
+        """Store the manifests of each large folder in one object, if that lacks many of them. Raises Failure."""
+        for folder, known in caches_of(self._bucket, self._index.manifests).items():
+            listed = [one for one in self._index.manifests if folder_of(one) == folder]
+            if len(set(listed).difference(read_cache(self._bucket, folder))) >= MIN_MANIFESTS:
+                deque(self._index.read(self._bucket, {}), maxlen=0)
+                write_cache(self._bucket, folder, {one: known[one] for one in listed if one in known})
+
     def describe_kept(self) -> str:
         """Return the warning about the snapshots that `prune` could not delete, or ""."""
         if self.locked:
@@ -220,9 +237,14 @@ def prune_and_list(
     # Without retention, the number of manifests to read would grow forever.
     limit = MAX_LISTED_SNAPSHOTS if count is None and max_age is None else None
     try:
-        return deleted, catalog().newest(owner, schedule, limit), warning
+        after = catalog()
+        newest = after.newest(owner, schedule, limit)
     except Exception as error:
         return deleted, [], warning or as_warning(error)
+    if newest:  # the prefix is this cluster's
+        with best_effort(newest[0].key):
+            after.update_caches()
+    return deleted, newest, warning
 
 
 def expire_incomplete(
@@ -367,15 +389,19 @@ def read_manifests(
     bucket: Storage, stored: Sequence[StoredObject], skips: Callable[[str, Failure], bool] = lambda *_: False
 ) -> Iterator[tuple[str, Manifest]]:
     """Lazily yield the key and content of each readable manifest, in the given order. Raises Failure."""
-    keys = [one.key for one in stored if one.size <= 1 << 16]
+    caches = caches_of(bucket, stored)
     with ThreadPoolExecutor(MAX_CONCURRENT_READS) as readers:
-        for first in range(0, len(keys), MAX_CONCURRENT_READS):
-            batch = keys[first : first + MAX_CONCURRENT_READS]
-            for key, reading in [(key, readers.submit(read_manifest_at, bucket, key)) for key in batch]:
-                if isinstance(error := reading.exception(), Failure) and skips(key, error):
-                    continue
-                if (manifest := reading.result()) is not None:
-                    yield key, manifest
+        for batch in batched((one for one in stored if one.size <= 1 << 16), MAX_CONCURRENT_READS, strict=False):
+            known = {one: caches.get(folder_of(one), {}) for one in batch}
+            reads = {one: readers.submit(read_manifest_at, bucket, one.key) for one in batch if one not in known[one]}
+            for one in batch:
+                if one in reads:
+                    if isinstance(error := reads[one].exception(), Failure) and skips(one.key, error):
+                        continue
+                    if (manifest := reads[one].result()) is not None:
+                        known[one][one] = manifest
+                if one in known[one]:
+                    yield one.key, known[one][one]
 
 
 HOLD_SUFFIX = ".held"

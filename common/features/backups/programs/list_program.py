@@ -6,7 +6,6 @@ The operators run it with `--newest`, to search for the backups of an earlier cl
 from __future__ import annotations
 
 import argparse
-import sys
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 
@@ -23,7 +22,6 @@ from common.features.backups.formats.listing import (
     Listings,
     StoredSnapshot,
     describe_manifest,
-    to_log,
 )
 from common.features.backups.formats.manifest import MANIFEST_SUFFIX, Owner
 from common.features.backups.formats.result import BaseResult
@@ -33,6 +31,7 @@ from common.features.backups.lineage.preview import with_left_out, with_recovery
 from common.features.backups.lineage.store import OWNER_MARKER, hand_over_prefix, read_inventory
 from common.features.backups.lineage.summary import pack
 from common.features.backups.programs.catalog import BucketIndex
+from common.features.backups.programs.download import write_report
 from common.features.backups.programs.entrypoint import (
     add_bucket_options,
     add_termination_log_option,
@@ -94,14 +93,13 @@ def run_list_program(
 
     def work() -> BaseResult:
         bucket = open_storage(bucket_config_from(options), INTERACTIVE_SECONDS)
-        if options.newest:
-            return _report_newest(bucket, options, inventory(bucket, list_(bucket, options.select)))
         if options.each_prefix:
-            sys.stdout.buffer.write(to_log(_list_each(options.each_prefix, partial(list_, bucket, ""))))
-        else:
-            sys.stdout.buffer.write(to_log(without_part_names(report(bucket))))
-        sys.stdout.flush()
-        return BaseResult()
+            return write_report(_list_each(options.each_prefix, partial(list_, bucket, "")))
+        with bucket.listing_once():
+            if not options.newest:
+                return write_report(without_part_names(report(bucket)))
+            found = inventory(bucket, list_(bucket, options.select))
+        return _report_newest(bucket, options, found)
 
     return run_restore_job(work, PERMANENT_REASONS | {NO_COMPLETE_SNAPSHOT}, options.termination_log)
 

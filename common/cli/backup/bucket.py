@@ -16,6 +16,7 @@ from common.cli.api import Api, Object
 from common.cli.backup.image import job_defaults
 from common.cli.backup.outages import OUTAGE_SECONDS, despite_outage
 from common.cli.backup.places import require_references, url_of
+from common.cli.backup.polling import poll_delay
 from common.cli.clusters import member_pods
 from common.cli.errors import CommandError
 from common.cli.features.backup import Place, Subject
@@ -40,7 +41,7 @@ from common.workload.pod import start_error
 DEFAULT_TIMEOUT_SECONDS = 300.0
 MANAGER = "triad-cli"
 TTL_SECONDS = 60  # Kubernetes deletes the Job if the command is killed before it can
-POLL_SECONDS = 0.5
+POLL_SECONDS = 3.0
 START_SECONDS = 900.0
 """How long the pod may take to start, however long the Job may run."""
 _PULL_ERRORS = ("ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull")
@@ -207,7 +208,7 @@ class BucketJob:
         name = self._name
         problem = ""
         while time.monotonic() < self._started + self._limit:
-            time.sleep(POLL_SECONDS if time.monotonic() < self._started + 60 else 6 * POLL_SECONDS)
+            time.sleep(poll_delay(time.monotonic() - self._started, POLL_SECONDS))
             if self.stopped.is_set():
                 raise BucketError("Interrupted")
             current = self.read(partial(api.get, JOB, namespace, name))  # first, so that the pods are not older

@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from common.cli import terminal, units
 from common.cli.api import Api, Object
 from common.cli.backup.outages import despite_outage
+from common.cli.backup.polling import poll_delay
 from common.cli.errors import INTERRUPTED, CommandError
 from common.features.backups.one_time.on_demand import FINAL_PHASES
 from common.kube.errors import ApiError
@@ -88,7 +89,7 @@ def _follow(api: Api, kind: Resource, created: Object, timeout: float, if_unfini
     try:
         terminal.note(f"Created {kind.kind} {name}")
         while time.monotonic() < deadline:
-            time.sleep(POLL_SECONDS)
+            time.sleep(poll_delay(time.monotonic() - started, POLL_SECONDS))
             try:
                 resource = despite_outage(lambda: api.get(kind, namespace, name), deadline)
             except ApiError as error:

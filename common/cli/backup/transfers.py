@@ -18,7 +18,7 @@ from kubernetes.stream.ws_client import PortForward
 
 from common.cli import terminal, units
 from common.cli.api import Api
-from common.cli.backup.bucket import POLL_SECONDS, BucketJob, bucket_job
+from common.cli.backup.bucket import BucketJob, bucket_job
 from common.cli.backup.flags import DestinationFlags
 from common.cli.backup.most_recent import find_most_recent
 from common.cli.backup.places import choose_place, continuous_place, find_places, parse_destination, url_of
@@ -34,6 +34,7 @@ from common.kube.errors import ApiError
 from common.storage.backends.volume import publish_new
 
 DEFAULT_TIMEOUT_SECONDS = 6 * 3600.0
+RECONNECT_SECONDS = 0.2
 _STYLES = {"OK": "green", "Failed": "red", "Skipped": "yellow"}
 
 
@@ -217,5 +218,5 @@ def _receive(api: Api, job: BucketJob, token: bytes, file: IO[bytes]) -> str:
                     digest.update(chunk)
         if file.tell():
             break
-        time.sleep(POLL_SECONDS)
+        time.sleep(RECONNECT_SECONDS)
     return ""

@@ -31,7 +31,6 @@ from etcd_operator.restore.jobs.replay.choose import ContinuousBackup
 from etcd_operator.restore.jobs.replay.database import replay_stream
 from etcd_operator.restore.jobs.replay.target import Target
 from etcd_operator.restore.jobs.select import SnapshotQuery
-from etcd_operator.restore.jobs.volume import download_verified
 from etcd_operator.stream.jobs.copying import check_timeline, copy_timelines
 from etcd_operator.stream.jobs.format.retention import prune_segments, stream_series
 from etcd_operator.stream.jobs.format.store import StreamStore
@@ -111,11 +110,10 @@ def contents(storage: Storage, snapshot: StoredSnapshot) -> Iterator[bytes]:
     if not snapshot.timeline:
         return checked_contents(storage, snapshot.key, VerifiedStream)
     target = Target(revision=snapshot.revision, timeline=snapshot.timeline, base_key=snapshot.key)
-    selected = ContinuousBackup(storage, snapshot.prefix).select(target, SnapshotQuery())
-    assert selected.replay is not None  # noqa: S101
     with TemporaryDirectory() as folder, translate_volume_errors(Path(folder)):
         file = Path(folder, "snapshot.db")
-        download_verified(storage, selected.key, selected.sha256, file)
+        selected = ContinuousBackup(storage, snapshot.prefix).select(target, SnapshotQuery(keep=file, measure=False))
+        assert selected.replay is not None  # noqa: S101
         replay_stream(storage, selected.key, selected.replay, file)
         return _chunks(file.open("rb"))  # an open file outlives its folder
 

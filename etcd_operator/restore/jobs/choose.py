@@ -5,6 +5,7 @@ from __future__ import annotations
 import argparse
 import logging
 from datetime import datetime
+from pathlib import Path
 from typing import NamedTuple
 
 from msgspec import Struct
@@ -91,14 +92,15 @@ def choose(bucket: Storage, options: argparse.Namespace) -> SelectedSnapshot:
     return selected
 
 
-def choose_for_drill(bucket: Storage, options: argparse.Namespace) -> SelectedSnapshot:
-    """Select the data that a restore of the latest backup would. Raises Failure, also for damage that it would skip."""
+def choose_for_drill(bucket: Storage, options: argparse.Namespace, file: Path) -> SelectedSnapshot:
+    """Download the snapshot that a restore of the latest backup would. Raises Failure, also for damage that it skips."""
     from etcd_operator.restore.jobs.replay.choose import select_for_drill
 
     request = _request(bucket, source_from(options))
+    query = replace(request.query, keep=file)
     if request.target is None:
-        return select_snapshot(bucket, request.query)
-    return select_for_drill(bucket, request.query, request.target)
+        return select_snapshot(bucket, query)
+    return select_for_drill(bucket, query, request.target)
 
 
 def _truncated_warning(bucket: Storage, prefix: str, selected: SelectedSnapshot) -> str:

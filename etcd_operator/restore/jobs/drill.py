@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import argparse
 import secrets
 from pathlib import Path
 
@@ -14,9 +15,10 @@ from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.auth.observation import ROOT
 from etcd_operator.backup.jobs.login import Login
 from etcd_operator.restore.jobs.auth import set_root_password
+from etcd_operator.restore.jobs.choose import choose_for_drill
 from etcd_operator.restore.jobs.replay.database import KeyspaceDigest, digest_snapshot, replay_stream
 from etcd_operator.restore.jobs.verify import LocalEtcd, verify_revision
-from etcd_operator.restore.jobs.volume import DATA_FOLDER, write_file
+from etcd_operator.restore.jobs.volume import DATA_FOLDER
 from etcd_operator.restore.result import DRILL_DIFFERS, RestoreResult, SelectedSnapshot
 
 SNAPSHOT_FILE = "snapshot.db"
@@ -25,18 +27,21 @@ _DIGEST_FILE = "keyspace.json"
 _PASSWORD_FILE = "root-password"  # noqa: S105 - the name of a file
 
 
-def download(bucket: Storage, prefix: str, selected: SelectedSnapshot, folder: Path) -> None:
+def download(bucket: Storage, options: argparse.Namespace) -> SelectedSnapshot:
     """Write the snapshot that a restore would load, and what to compare the restored etcd with. Raises Failure."""
-    remove_path(folder / DATA_FOLDER)  # left by an earlier attempt if the pod restarted
-    _reject_newer_corrupt(bucket, prefix, selected)
+    folder: Path = options.folder
     file = folder / SNAPSHOT_FILE
-    with translate_volume_errors(folder):
-        write_file(file, bucket.contents(selected.key))
+    remove_path(folder / DATA_FOLDER)  # left by an earlier attempt if the pod restarted
+    remove_path(file)
+    with translate_volume_errors(folder), bucket.listing_once():
+        selected = choose_for_drill(bucket, options, file)
+        _reject_newer_corrupt(bucket, options.prefix, selected)
         if not _has_kv_hash(selected):
             replay = selected.replay
             digest = digest_snapshot(file) if replay is None else replay_stream(bucket, selected.key, replay, file)
             (folder / _DIGEST_FILE).write_bytes(msgspec.json.encode(digest))
         (folder / _SELECTION_FILE).write_bytes(msgspec.json.encode(selected))
+    return selected
 
 
 def _has_kv_hash(selected: SelectedSnapshot) -> bool:

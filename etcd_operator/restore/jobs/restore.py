@@ -189,13 +189,9 @@ def _tidy(options: argparse.Namespace) -> RestoreResult:
 
 
 def _drill(options: argparse.Namespace) -> RestoreResult:
-    from etcd_operator.restore.jobs.choose import choose_for_drill
     from etcd_operator.restore.jobs.drill import download
 
-    bucket = open_storage(bucket_config_from(options))
-    selected = choose_for_drill(bucket, options)
-    download(bucket, options.prefix, selected, options.folder)
-    return RestoreResult(chosen=selected)
+    return RestoreResult(chosen=download(open_storage(bucket_config_from(options)), options))
 
 
 def _access(options: argparse.Namespace) -> RestoreResult:

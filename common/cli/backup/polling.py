@@ -1,0 +1,11 @@
+"""How often a command asks whether a Job or a resource has finished."""
+
+from __future__ import annotations
+
+SHORTEST_SECONDS = 0.1
+SHARE_OF_ELAPSED = 0.05
+
+
+def poll_delay(elapsed: float, longest: float) -> float:
+    """Return the seconds until the next request. Short work is noticed at once, and long work causes little load."""
+    return min(longest, max(SHORTEST_SECONDS, SHARE_OF_ELAPSED * elapsed))

@@ -93,7 +93,7 @@ def choose(bucket: Storage, options: argparse.Namespace) -> SelectedSnapshot:
 
 
 def choose_for_drill(bucket: Storage, options: argparse.Namespace, file: Path) -> SelectedSnapshot:
-    """Download the snapshot that a restore of the latest backup would. Raises Failure, also for damage that it skips."""
+    """Download what a restore of the latest backup would. Raises Failure, also for damage that it would skip."""
     from etcd_operator.restore.jobs.replay.choose import select_for_drill
 
     request = _request(bucket, source_from(options))

@@ -66,16 +66,10 @@ def verify_size(bucket: Storage, key: str, size: int) -> None:
 class Catalog:
     """The snapshots under one prefix, listed once at construction."""
 
-    def __init__(
-        self,
-        bucket: Storage,
-        prefix: str,
-        ours: Callable[[str], bool] = lambda _: True,
-        listed: Sequence[StoredObject] | None = None,
-    ) -> None:
-        """List the prefix unless it is `listed`, and keep only the keys that `ours` accepts."""
+    def __init__(self, bucket: Storage, prefix: str, ours: Callable[[str], bool] = lambda _: True) -> None:
+        """List the prefix, and keep only the keys that `ours` accepts."""
         self._bucket = bucket
-        listed = bucket.list_(prefix) if listed is None else listed
+        listed = bucket.list_(prefix)
         self._index = index_objects([o for o in listed if ours(o.key.removesuffix(MANIFEST_SUFFIX))])
         self._records = [o for o in listed if o.key.startswith(f"{prefix.rstrip('/')}/{LINEAGE_FOLDER}")]
         self._archived: dict[str, Failure] = {}
@@ -88,8 +82,7 @@ class Catalog:
     @classmethod
     def directly_under(cls, bucket: Storage, prefix: str) -> Catalog:
         """Return the snapshots in one folder. Deeper keys are copies, or belong to other clusters."""
-        listed = [*bucket.scan(f"{prefix}/", recursive=False), *bucket.scan(f"{prefix}/{LINEAGE_FOLDER}")]
-        return cls(bucket, f"{prefix}/", lambda key: key.rpartition("/")[0] == prefix, listed)
+        return cls(bucket, f"{prefix}/", lambda key: key.rpartition("/")[0] == prefix)
 
     def good(self) -> Iterator[Manifest]:
         """Yield the snapshots that are not empty and have the size in their manifest, newest first.

@@ -61,6 +61,7 @@ lazy from common.features.backups.programs.entrypoint import bucket_config_of as
 lazy from common.features.backups.programs.entrypoint import owner_from as owner_from
 lazy from common.features.backups.programs.entrypoint import request_from as request_from
 lazy from common.features.backups.programs.entrypoint import retry_failures as retry_failures
+lazy from common.features.backups.programs.entrypoint import run_job as run_job
 lazy from common.features.backups.programs.entrypoint import run_restore_job as run_restore_job
 lazy from common.features.backups.programs.entrypoint import run_snapshot_job as run_snapshot_job
 lazy from common.features.backups.programs.entrypoint import snapshot_parser as snapshot_parser

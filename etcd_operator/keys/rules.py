@@ -105,7 +105,8 @@ def _undo_key(observed: KeyRestoreObservation) -> dict[str, object]:
 
 
 def _failed(observed: KeyRestoreObservation, failure: Reason) -> Plan:
-    plan = _finished(observed, final_status(observed, failure) | _undo_key(observed))
+    wrote_nothing = observed.run is not None and observed.run.outcome.wrote_nothing
+    plan = _finished(observed, final_status(observed, failure) | ({} if wrote_nothing else _undo_key(observed)))
     return msgspec.structs.replace(plan, reasons=(failure,))
 
 

@@ -90,3 +90,5 @@ class RestoreResult(BaseResult, frozen=True, kw_only=True):
     revision: int = 0
     """The revision of the etcd that was verified."""
     keys: KeysResult | None = None
+    wrote_nothing: bool = False
+    """Whether a restore of keys has failed before its first write."""

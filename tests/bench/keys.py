@@ -47,6 +47,7 @@ def _measure(etcd, channel, destination, megabytes):
     status = _fill(channel, megabytes)
     etcd.edit(snapshots=[{"name": "all", "schedule": "@yearly", "continuous": True, "destination": destination}])
     application = applications.Etcd(etcd.cluster, V1, etcd.kind, etcd.namespace, etcd.name)
+    eventually(lambda: application.streamed(status.header.revision), TIMEOUT_SECONDS, "the first snapshot")
     triad = Triad(str(etcd.cluster.kubeconfig))
 
     def restore(*flags):

@@ -13,7 +13,8 @@ import msgspec
 from aetcd import rpc
 from msgspec.structs import replace
 
-from common.sdk.jobs import add_termination_log_option, bucket_config_from, run_restore_job
+from common.sdk import Failure
+from common.sdk.jobs import add_termination_log_option, bucket_config_from, run_job
 from common.sdk.storage import Storage, open_storage, translate_volume_errors
 from etcd_operator.api.v1_keys import KeyRestore, Outcome
 from etcd_operator.backup.jobs.login import ETCD_REFUSED
@@ -50,10 +51,27 @@ _PERMANENT = {
 Decision = tuple[bytes, Change | Outcome]
 
 
+class NothingWritten(Failure):
+    """The restore has failed before its first write."""
+
+
 def main(arguments: Sequence[str]) -> int:
     """Restore the keys, write the result to the termination message and return the exit code."""
     options = parser().parse_args(arguments)
-    return run_restore_job(lambda: RestoreResult(keys=restore_keys(options)), _PERMANENT, options.termination_log)
+    wrote_nothing = False
+
+    def work() -> bytes:
+        nonlocal wrote_nothing
+        try:
+            return msgspec.json.encode(RestoreResult(keys=restore_keys(options)))
+        except NothingWritten:
+            wrote_nothing = True
+            raise
+
+    def failed(reason: str, message: str) -> bytes:
+        return msgspec.json.encode(RestoreResult(reason=reason, message=message, wrote_nothing=wrote_nothing))
+
+    return run_job(work, failed, _PERMANENT, options.termination_log)
 
 
 def restore_keys(options: argparse.Namespace) -> KeysResult:
@@ -100,12 +118,15 @@ class _Restore:
             summary = self._journal.summary()
             self._live.cluster_id = summary.cluster_id
             return self._write(summary.result)
-        summary, needed = self._plan()
-        require_room(self._live, self._options.quota_bytes, needed)
-        if self._request.preview or not needed:
-            return summary.result
-        if stored_at:
-            self._journal.upload(self._bucket, stored_at)
+        try:
+            summary, needed = self._plan()
+            require_room(self._live, self._options.quota_bytes, needed)
+            if self._request.preview or not needed:
+                return summary.result
+            if stored_at:
+                self._journal.upload(self._bucket, stored_at)
+        except Failure as failure:
+            raise NothingWritten(failure.reason, failure.message) from None
         return self._write(summary.result)
 
     def _write(self, planned: KeysResult) -> KeysResult:

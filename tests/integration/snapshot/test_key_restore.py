@@ -237,6 +237,13 @@ def test_keys_that_might_fill_the_quota_are_refused_before_any_write(db):
     assert db.values() == {}
 
 
+def test_job_reports_that_it_has_failed_before_its_first_write(db):
+    assert db.spawn(db.arguments({"to-revision": 999}, allKeys=True)).wait(60) == 2
+
+    result = json.loads((db.folder / "message").read_text())
+    assert (result["reason"], result["wroteNothing"]) == ("TargetNotRecoverable", True)
+
+
 def test_each_kubernetes_object_gets_its_own_revision(db):
     result = db.restore(lose_orders(db, {key: b"k8s\0" + value for key, value in ORDERS.items()}), allKeys=True)
 

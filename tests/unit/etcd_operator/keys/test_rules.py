@@ -118,6 +118,10 @@ async def test_failed_restore_can_be_undone(there):
     assert status["undoKey"]
 
 
+async def test_restore_that_failed_before_its_first_write_has_nothing_to_undo(there):
+    assert "undoKey" not in await finish(there, RestoreResult(reason="ChainBroken", wrote_nothing=True), "Failed")
+
+
 async def test_value_that_etcd_refuses_is_a_failure(there):
     groups = (RECREATED, KeyGroup(outcome="SkipTooLarge", count=1, first="/large", last="/large"))
 

@@ -206,7 +206,9 @@ async def _build_observation(
     spec = observed.spec
     stateful_set = observed.stateful_set
     record = observed.record
-    ours = {p.name for p in observed.pods if not p.follows}
+    restoring = record.recovery.restoring if record is not None else None
+    # The address of a pod that stops for a restore answers with a timeout, during which the clients would wait.
+    ours = {p.name for p in observed.pods if not p.follows and not (restoring is not None and p.terminating)}
     running = {
         p.metadata.name: pod_address(world.route, key.namespace, p.metadata.name, p.status.pod_ip)
         for p in objects.pods
@@ -227,7 +229,6 @@ async def _build_observation(
         as_peer = partial(peer_credentials, key, spec, tls.certificates, world)
         if known or (record is not None and record.is_placeholder):
             report = await with_leaderless_members(report, running, known, as_peer)
-        restoring = record.recovery.restoring if record is not None else None
         if restoring is not None and restoring.stage == "Restoring" and report.cluster_id == restoring.old_cluster:
             report = ClusterReport()  # these members have not been restored yet
     observed = replace(

@@ -239,6 +239,9 @@ class ClusterObjects:
         user = with_metrics_listener(observed.spec.pod_template)
         derived = self._record.default_quota
         options = with_frequent_snapshots(self._version, quota.with_derived_quota(observed.spec, derived), self._record)
+        if containers.restore_in_template(self._record.recovery) is not None and not observed.ephemeral:
+            # Members that start together each wait 7 s for every peer's hash. Their data is one verified snapshot.
+            options = replace(options, corruption_check=False)
         domain = names.member_domain(observed.key.name, observed.key.namespace, observed.spec.cluster_domain)
         tls = observed.tls.config.mounted
         generated = self._render(

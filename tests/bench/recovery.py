@@ -1,6 +1,7 @@
 """How long a small etcd is down in a restore in place and after the loss of its namespace, against its creation."""
 
 import json
+import statistics
 import sys
 import time
 from contextlib import suppress
@@ -17,6 +18,7 @@ from tests.e2e.recreation.test_lost_namespace import lose_namespace
 
 SPEC = {"size": 3, "version": "3.6.16", "tls": {"mode": "Off"}, "storage": {"size": "1Gi", "whenDeleted": "Delete"}}
 FEW_SNAPSHOTS, MANY_SNAPSHOTS = 20, 2000
+CREATIONS = 3
 TIMEOUT_SECONDS = 600
 POLL_SECONDS = 0.1
 
@@ -42,8 +44,7 @@ def _measure(etcd, bucket):
         print(f"started in {seconds:.1f} s", file=sys.stderr)
         return seconds
 
-    seconds_to_start()  # pulls the images
-    creation = seconds_to_start()
+    creation = statistics.median(seconds_to_start() for _ in range(CREATIONS))
     schedules = [{"name": "all", "schedule": "@yearly", "destination": bucket.destination()}]
     etcd.edit(snapshots=schedules)
     etcd.settle(3)

@@ -43,6 +43,4 @@ def recovery_status(state: RecoveryState) -> dict[str, object]:
     if done is None:
         return {}
     status = {"time": done.time, "source": done.source, "revisionBefore": done.before, "revisionAfter": done.after}
-    if done.timeline or done.snapshot_time or done.warning:
-        status["message"] = describe_recovery(done)
-    return {"recovery": status}
+    return {"recovery": status | {"message": describe_recovery(done)}}

@@ -71,12 +71,13 @@ def _writes(etcd):
 
 
 def _restore_in_place(etcd):
-    """Return the longest time between two writes, and how many pods are replaced after the cluster serves again."""
+    """Return the longest time between two writes, and how many of the restored pods are then replaced."""
     manifest = {"apiVersion": etcd.api_version, "kind": "EtcdRestore", "metadata": {"name": "back"}}
     etcd.cluster.apply(manifest | {"spec": {"clusterName": etcd.name}}, etcd.namespace)
     began = last_write = time.monotonic()
     outage = 0.0
     shown = None
+    restored = set()
     while not etcd.read()["status"].get("recovery") or time.monotonic() - last_write > 2 * POLL_SECONDS:
         if time.monotonic() - began > TIMEOUT_SECONDS:
             raise RuntimeError(f"The restore has not finished: {etcd.condition('Progressing')}")
@@ -84,10 +85,11 @@ def _restore_in_place(etcd):
         if writes := _writes(etcd):
             outage = max(outage, time.monotonic() - last_write)
             last_write = time.monotonic()
-        state = (writes, etcd.condition("Progressing").get("reason"), *map(_activity, etcd.pods().values()))
+        pods = etcd.pods().values()
+        restored |= {pod["metadata"]["uid"] for pod in pods if pod["spec"].get("initContainers")}
+        state = (writes, etcd.condition("Progressing").get("reason"), *map(_activity, pods))
         if state != shown:
             print(f"{time.monotonic() - began:5.1f} s", *(shown := state), file=sys.stderr)
-    restored = {pod["metadata"]["uid"] for pod in etcd.pods().values()}
     etcd.settle(3)
     return outage, len(restored - {pod["metadata"]["uid"] for pod in etcd.pods().values()})
 

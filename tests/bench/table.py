@@ -36,6 +36,7 @@ GROWTH = (
 BLOCKS = ("blocks_mb", "first_s", "second_s", "upload_ratio", "memory_mb", "tenfold_memory_mb")
 STANDBY = ("database_mb", "writes_per_s", "lag_p50_s", "lag_max_s", "promotion_s", "restore_s", "ratio")
 KEYS = ("database_mb", "keys_s", "preview_s", "manual_s", "ratio", "rss_mb", "tenfold_s", "tenfold_rss_mb")
+RECOVERY = ("creation_s", "outage_s", "outage_ratio", "restarts", "recovery_s", "recovery_ratio", "many_ratio")
 MONITORS = ("all_configured_s", "burst_cpu_s", "touch_p50_ms", "touch_max_ms", "rss_end_mb", "idle_cpu_percent")
 MANY = (
     "bare_s",
@@ -124,6 +125,7 @@ ROWS = {
     "etcd-resize": Row("## etcd under load", "**resize 3 to 5 to 3**", CLIENTS),
     "etcd-standby": Row("## etcd standby", "**triad: etcd**", STANDBY),
     "etcd-keys": Row("## etcd restore of keys", "**triad: etcd**", KEYS),
+    "etcd-recovery": Row("## etcd restore and recovery", "**triad: etcd**", RECOVERY),
     "etcd-continuous": Row("## etcd continuous backup", "**triad: etcd**", CONTINUOUS),
     "elasticsearch-restart": Row("## Elasticsearch rolling restart", "**rolling restart of 3 nodes**", RESTART),
     "elasticsearch-resize": Row("## Elasticsearch in-place resize", "**CPU limit of 3 nodes**", RESIZE),

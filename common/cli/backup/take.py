@@ -48,12 +48,13 @@ def describe_taken(subject: Subject, status: Object) -> list[str]:
     """Return one line for each stored snapshot. A Prometheus has one for each shard."""
     lines = []
     for taken in status.get("snapshots") or ([status] if status.get("key") else []):
-        details = [units.format_size(taken.get("size", 0))]
+        details = [units.format_size(taken["size"])] if taken.get("size") else []  # OpenSearch may not report it
         if "revision" in taken:
             details.append(f"revision {taken['revision']}")
         if "indices" in taken:
             details.append(f"{taken['indices']} {'index' if taken['indices'] == 1 else 'indices'}")
         if taken.get("samplesFrom"):
             details.append(f"samples from {taken['samplesFrom']} to {taken.get('samplesUntil', '')}")
-        lines.append(f"Saved {subject} as {taken['key']} in bucket {status.get('bucket', '')} ({', '.join(details)})")
+        saved = f"Saved {subject} as {taken['key']} in bucket {status.get('bucket', '')}"
+        lines.append(f"{saved} ({', '.join(details)})" if details else saved)
     return lines or [f"Saved {subject}. {status.get('message', '')}"]

@@ -386,3 +386,12 @@ def test_recovery_state_round_trips() -> None:
     record = under_way(cluster("abc"), "Restoring", pending=("db-1",)).record
     assert record is not None
     assert decode_record(encode_record(record)) == record
+
+
+def test_members_compare_their_hashes_at_every_start_but_the_one_that_restores_them():
+    def checks_at_start(observed):
+        (etcd,) = applied(observed, "StatefulSet")["spec"]["template"]["spec"]["containers"]
+        return any("InitialCorruptCheck=true" in flag for flag in etcd["args"])
+
+    assert checks_at_start(cluster("abc"))
+    assert not checks_at_start(under_way(cluster("abc", known=False), "Restoring"))

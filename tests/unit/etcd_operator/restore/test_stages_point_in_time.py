@@ -191,9 +191,9 @@ def test_loss_is_counted_only_if_it_is_known(before, loss):
     assert describe_recovery(done).endswith(loss)
 
 
-def test_status_of_a_snapshot_restore_is_unchanged():
-    done = FinishedRecovery(id="r", time=TIME, source="k", snapshot=50)
-    assert "message" not in recovery_status(RecoveryState(finished=(done,)))["recovery"]
+def test_status_says_what_a_rebuild_has_lost():
+    done = FinishedRecovery(id="r", time=TIME, source="db-1", before=52, after=50)
+    assert recovery_status(RecoveryState(finished=(done,)))["recovery"]["message"].endswith("2 revisions are lost")
 
 
 def test_drill_replays_only_a_continuous_schedule():

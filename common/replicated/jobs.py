@@ -30,6 +30,7 @@ from common.features.backups.lineage.store import hand_over_prefix, read_invento
 from common.features.backups.programs import backups_program, catalog, entrypoint, list_program, pruning, verification
 from common.features.backups.programs.backups_program import SNAPSHOT_MISSING
 from common.features.backups.programs.cleanup import snapshot_keys
+from common.features.backups.programs.holds import hold_snapshot
 from common.features.backups.programs.lifecycle import harmful_expiry
 from common.features.backups.recovery.search import DISMISS_ANNOTATION
 from common.features.backups.workloads.jobs import SECRETS_DIRECTORY
@@ -199,7 +200,7 @@ def _restore(options: argparse.Namespace, owner: Owner, load: Load) -> JobResult
         storage = open_storage(entrypoint.bucket_config_from(options))
         snapshot, result = _select(storage, options, owner)
         if not options.no_hold:
-            catalog.hold_snapshot(storage, snapshot.key)
+            hold_snapshot(storage, snapshot.key)
         size = restored_bytes(options.volume_bytes, options.max_volume_bytes, snapshot)
         if size > options.volume_bytes:
             return JobResult(volume_bytes=size)

@@ -25,13 +25,10 @@ lazy from common.features.backups.formats.result import shorten as shorten
 lazy from common.features.backups.programs.backups_program import BackupFormat as BackupFormat
 lazy from common.features.backups.programs.backups_program import open_apart as open_apart
 lazy from common.features.backups.programs.backups_program import run_backups_program as run_backups_program
-lazy from common.features.backups.programs.catalog import HOLD_SECONDS as HOLD_SECONDS
-lazy from common.features.backups.programs.catalog import HOLD_SUFFIX as HOLD_SUFFIX
 lazy from common.features.backups.programs.catalog import MAX_CONCURRENT_READS as MAX_CONCURRENT_READS
 lazy from common.features.backups.programs.catalog import Catalog as Catalog
 lazy from common.features.backups.programs.catalog import add_snapshot as add_snapshot
 lazy from common.features.backups.programs.catalog import expire_incomplete as expire_incomplete
-lazy from common.features.backups.programs.catalog import hold_snapshot as hold_snapshot
 lazy from common.features.backups.programs.catalog import index_objects as index_objects
 lazy from common.features.backups.programs.catalog import prune_and_list as prune_and_list
 lazy from common.features.backups.programs.catalog import read_manifest_at as read_manifest_at
@@ -65,6 +62,9 @@ lazy from common.features.backups.programs.entrypoint import run_job as run_job
 lazy from common.features.backups.programs.entrypoint import run_restore_job as run_restore_job
 lazy from common.features.backups.programs.entrypoint import run_snapshot_job as run_snapshot_job
 lazy from common.features.backups.programs.entrypoint import snapshot_parser as snapshot_parser
+lazy from common.features.backups.programs.holds import HOLD_SECONDS as HOLD_SECONDS
+lazy from common.features.backups.programs.holds import HOLD_SUFFIX as HOLD_SUFFIX
+lazy from common.features.backups.programs.holds import hold_snapshot as hold_snapshot
 lazy from common.features.backups.programs.lifecycle import harmful_expiry as harmful_expiry
 lazy from common.features.backups.programs.list_program import ListRequest as ListRequest
 lazy from common.features.backups.programs.list_program import described_snapshots as described_snapshots

@@ -71,14 +71,10 @@ def _print(transfer: Transfer, query: HistoryQuery, records: Iterable[Record]) -
         lines = table(_header(query), (_cells(row, query) for row in rows))
         show(lines[1:] if count else lines)
         count += len(rows)
-    if not count:
-        note(_nothing_found(query))
+    note(_describe_range(query, [record for record in closing if isinstance(record, Point)], count))
     for record in closing:
         if isinstance(record, Notice):
             note(f"{record.message}.")
-        elif isinstance(record, Point):
-            timeline = f" of timeline {record.timeline}" if record.timeline else ""
-            note(f"Read revision {record.revision}{timeline}, recorded at {record.time}.")
         elif isinstance(record, LargeDeletions) and record.deletions:
             show(_deletion_table(record.deletions))
             say(f"To undo the largest: {_undo_command(transfer, query.keys, record.deletions)}")
@@ -92,11 +88,15 @@ def _rows(records: Iterable[Record], others: list[Record]) -> Iterator[Write | D
             others.append(record)
 
 
-def _nothing_found(query: HistoryQuery) -> str:
-    if query.view == "keys":
-        return "No selected key existed then."
-    start = query.since.time or f"revision {query.since.revision}"
-    return f"The backup has no change of a selected key after {start}. --since sets another start."
+def _describe_range(query: HistoryQuery, points: Sequence[Point], rows: int) -> str:
+    """The backup may start later than the range that was asked for, or end earlier."""
+    if not points:
+        return (
+            "The backup has no revision in this range. `triad backups` shows its windows, and --since sets the start."
+        )
+    ends = " to ".join(f"revision {point.revision} ({point.time})" for point in points)
+    nothing = "" if rows else " No selected key existed then." if query.view == "keys" else " No selected key changed."
+    return f"Read {ends}.{nothing}"
 
 
 def _header(query: HistoryQuery) -> list[str]:
@@ -176,8 +176,7 @@ def _as_data(query: HistoryQuery, records: Iterable[Record]) -> Object:
     if query.view == "changes":
         deletions = (one for record in others if isinstance(record, LargeDeletions) for one in record.deletions)
         data["largeDeletions"] = list(map(_deletion_data, deletions))
-    else:
-        data["points"] = [msgspec.structs.asdict(record) for record in others if isinstance(record, Point)]
+    data["points"] = [msgspec.structs.asdict(record) for record in others if isinstance(record, Point)]
     return data | {"notices": [record.message for record in others if isinstance(record, Notice)]}
 
 

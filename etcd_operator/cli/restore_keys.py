@@ -18,6 +18,7 @@ from common.sdk.cli import (
     Styled,
     Subject,
     confirm,
+    destination_fields,
     note,
     one_shot,
     run,
@@ -74,6 +75,9 @@ def undo_fields(api: Api, subject: Subject, name: str) -> tuple[Object, Object]:
     if snapshot := source.get("snapshotName"):
         source = (api.get(subject.application.snapshot, subject.namespace, snapshot) or {}).get("spec", {})
     destination = {"destination": source["destination"]} if source.get("destination") else {}
+    if not destination and any(map(source.get, ("toRevision", "toTime", "toLatest"))):
+        continuous = (place for place in subject.feature.own_places(api, subject) if place.continuous)
+        destination = next(({"destination": destination_fields(place.destination)} for place in continuous), {})
     since = {"unchangedSince": status["revisionAfter"]} if status.get("revisionAfter") else {}
     return {"key": status["undoKey"], **destination}, {"undo": True, **since}
 
@@ -93,7 +97,7 @@ class KeyRestoreCommand:
         """Nothing is written before the user has agreed, and nothing is overwritten that changed since the preview."""
         validate(self._api, self._kind, self._manifest({}))
         limit: Object = {}
-        if not (yes or (self._options.dry_run and self._options.output)):
+        if not (self._options.output if self._options.dry_run else yes):
             status = self._preview()
             if self._options.dry_run:
                 return

@@ -105,16 +105,22 @@ class History:
         query = self._query
         finder = DeletionFinder()
         tail = _Tail(query.limit)
+        ends: list[tuple[str, int, int]] = []
         for found in read_range(self._store, _target(query.since), _target(query.until)):
             if isinstance(found, Notice):
                 yield found
-            elif query.limit:
-                tail.extend(self._writes(*found, finder))
+                continue
+            timeline, revision = found
+            ends = [*ends[:1], (timeline, revision.number, revision.observed)]
+            if query.limit:
+                tail.extend(self._writes(timeline, revision, finder))
             else:
-                yield from self._writes(*found, finder)
+                yield from self._writes(timeline, revision, finder)
         if tail.dropped:
             yield Notice(message=f"{tail.dropped} earlier changes are not shown; --limit 0 shows all")
         yield from tail.records
+        for timeline, number, observed in ends:
+            yield Point(timeline=timeline, revision=number, time=format_time(observed))
         yield LargeDeletions(deletions=finder.largest())
 
     def _writes(self, timeline: str, revision: Revision, finder: DeletionFinder) -> Iterator[Write | Deletion]:

@@ -27,7 +27,7 @@ def read_range(store: StreamStore, since: Target, until: Target) -> Iterator[tup
     for timeline in [until.timeline] if until.timeline else timelines:
         number = sequence_number(timeline)
         after = max(since.revision or 0, reached.get(number, 0))
-        segments = _segments(store, timeline, after, since, until)
+        after, segments = _segments(store, timeline, after, since, until)
         if segments and reached and number not in reached and (record := store.timeline(timeline)):
             yield Notice(message=f"Timeline {timeline} starts at {record.time} ({record.reason}): {record.message}")
         for found in _read(store, timeline, segments, after):
@@ -44,20 +44,23 @@ def _is_after(revision: int, observed: int, point: Target) -> bool:
     return point.time is not None and observed > point.time
 
 
-def _segments(store: StreamStore, timeline: str, after: int, since: Target, until: Target) -> list[Segment]:
-    """Return the segments of the range. A name has the number and the time of the segment's last revision."""
+def _segments(store: StreamStore, timeline: str, after: int, since: Target, until: Target) -> tuple[int, list[Segment]]:
+    """Return the revision before the range, and its segments. A name has the number and time of the last revision."""
+    earlier = 0
     found = []
     for segment in store.segments(timeline, after):
-        if segment.observed > (since.time or 0) and not _is_after(segment.first, 0, until):
+        if segment.observed <= (since.time or 0):
+            earlier = segment.last
+        elif not _is_after(segment.first, 0, until):
             found.append(segment)
         if _is_after(segment.last, segment.observed, until):
             break
-    return found
+    return earlier or max(after, found[0].first - 1 if found else 0), found
 
 
 def _read(store: StreamStore, timeline: str, segments: Sequence[Segment], after: int) -> Iterator[Revision | Notice]:
     """Continue behind a missing or corrupt segment, because the accident may be there."""
-    reached = max(after, segments[0].first - 1) if segments else 0
+    reached = after
     for segment in segments:
         if segment.last <= reached:
             continue

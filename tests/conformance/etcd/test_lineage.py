@@ -5,7 +5,8 @@ from functools import partial
 
 import pytest
 
-from common.features.backups.programs.catalog import HOLD_SECONDS, Catalog
+from common.features.backups.programs.catalog import Catalog
+from common.features.backups.programs.holds import HOLD_SECONDS
 from common.kube.quantity import to_bytes
 from common.kube.resource import CRON_JOB, JOB, POD, PVC
 from common.storage.failure import Failure

@@ -13,8 +13,8 @@ import pytest
 from common.features.backups.api import Destination
 from common.features.backups.formats.manifest import Owner
 from common.features.backups.lineage.store import claim_prefix
-from common.features.backups.programs.catalog import hold_snapshot
 from common.features.backups.programs.entrypoint import add_bucket_options, bucket_config_from
+from common.features.backups.programs.holds import hold_snapshot
 from common.features.backups.workloads.arguments import bucket_options, format_args
 from common.storage.backends.s3 import Bucket
 from common.storage.failure import Failure

@@ -137,15 +137,28 @@ def test_listing_names_a_damaged_segment_and_continues_behind_it(db, damage):
     ]
 
 
+def test_missing_segment_at_the_start_of_a_time_range_is_named(db):
+    one_segment_each(db, 1)
+    since = now()
+    lost, kept = one_segment_each(db, 2)
+    db.streamer.stop()
+    store = db.streamer.store
+    db.bucket.delete(next(one.key for one in store.segments(store.timeline_ids()[0]) if one.last == lost))
+
+    notice, write, *_ = db.history(since={"time": since})
+
+    assert (notice.message.partition(" of ")[0], write.revision) == (f"Revisions {lost} to {lost}", kept)
+
+
 def test_listing_shows_where_a_restore_began_another_timeline(db):
     empty = db.save()
     (before,) = one_segment_each(db, 1)
     db.roll_back(empty)
     (after,) = one_segment_each(db, 1)
 
-    first, notice, second, _ = db.history()
+    first, notice, second, start, end, _ = db.history()
 
-    assert (first.revision, second.revision) == (before, after)
+    assert (first.revision, second.revision) == (start.revision, end.revision) == (before, after)
     assert f"Timeline {second.timeline} starts" in notice.message and "ClusterReplaced" in notice.message
     assert only(Write, db.history(until={"timeline": first.timeline})) == [first]
     with pytest.raises(Failure, match="There is no timeline 9-abc"):

@@ -14,7 +14,8 @@ import pytest
 
 from common.features.backups.formats.manifest import Manifest, Owner
 from common.features.backups.lineage.store import claim_prefix
-from common.features.backups.programs.catalog import Catalog, hold_snapshot, prune_and_list, write_manifest
+from common.features.backups.programs.catalog import Catalog, prune_and_list, write_manifest
+from common.features.backups.programs.holds import hold_snapshot
 from common.features.backups.programs.lifecycle import harmful_expiry
 from common.storage.backends.s3 import Bucket
 from common.storage.failure import Failure

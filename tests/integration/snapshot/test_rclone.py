@@ -6,7 +6,7 @@ from contextlib import ExitStack
 
 import pytest
 
-from common.features.backups.programs.catalog import hold_snapshot, hold_time
+from common.features.backups.programs.holds import hold_snapshot, hold_time
 from common.storage.backends import open_storage
 from common.storage.transfer.storage import BucketConfig
 from deploy.local.tools import tool

@@ -18,7 +18,8 @@ from aetcd import rpc
 
 from common.features.backups.formats.listing import from_log
 from common.features.backups.formats.manifest import Manifest, Owner
-from common.features.backups.programs.catalog import HOLD_SUFFIX, write_manifest
+from common.features.backups.programs.catalog import write_manifest
+from common.features.backups.programs.holds import HOLD_SUFFIX
 from common.features.backups.workloads.arguments import format_args
 from common.storage.backends.s3 import Bucket
 from common.storage.failure import Failure

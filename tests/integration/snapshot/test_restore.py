@@ -14,7 +14,7 @@ from typing import Any
 import msgspec
 import pytest
 
-from common.features.backups.programs.catalog import HOLD_SECONDS, HOLD_SUFFIX
+from common.features.backups.programs.holds import HOLD_SECONDS, HOLD_SUFFIX
 from common.storage.failure import Failure
 from etcd_operator.restore.jobs.verify import LocalEtcd, verify_revision, verify_single_member
 from etcd_operator.restore.result import SelectedSnapshot

@@ -7,7 +7,8 @@ import time
 import pytest
 
 from common.features.backups.formats.manifest import Manifest, Owner
-from common.features.backups.programs.catalog import hold_snapshot, write_manifest
+from common.features.backups.programs.catalog import write_manifest
+from common.features.backups.programs.holds import hold_snapshot
 from common.storage.transfer.storage import BucketConfig
 from common.text import timestamp
 from etcd_operator.backup.jobs.backup import SnapshotRequest, apply_retention

@@ -23,7 +23,8 @@ from common.features.backups.formats.manifest import MANIFEST_SUFFIX, Manifest
 from common.features.backups.lineage.model import Inventory
 from common.features.backups.lineage.site import local_site
 from common.features.backups.lineage.store import backup_folders, read_branches, read_inventory, record_branch
-from common.features.backups.programs.catalog import HOLD_SECONDS, HOLD_SUFFIX, hold_time, index_objects, is_held
+from common.features.backups.programs.catalog import index_objects
+from common.features.backups.programs.holds import HOLD_SECONDS, HOLD_SUFFIX, hold_time, is_held
 from common.features.backups.pruning.survey import (
     BACKUPS_CHANGED,
     Deletion,

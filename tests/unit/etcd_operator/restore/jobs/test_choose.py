@@ -3,7 +3,7 @@
 import pytest
 
 from common.features.backups.api import BackupVolume
-from common.features.backups.programs.catalog import HOLD_SUFFIX
+from common.features.backups.programs.holds import HOLD_SUFFIX
 from common.sdk import Destination
 from etcd_operator.restore.arguments import choose_args
 from etcd_operator.restore.jobs.fetch import empty_snapshot

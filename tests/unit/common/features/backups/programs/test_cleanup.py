@@ -7,8 +7,9 @@ from itertools import count
 import pytest
 
 from common.features.backups.formats.manifest import Owner
-from common.features.backups.programs.catalog import add_snapshot, hold_snapshot, upload_object
+from common.features.backups.programs.catalog import add_snapshot, upload_object
 from common.features.backups.programs.entrypoint import UploadRequest
+from common.features.backups.programs.holds import hold_snapshot
 from common.storage.backends import open_storage
 from common.storage.failure import Failure
 from tests.support.storages import volume

@@ -14,8 +14,9 @@ from common.features.backups.formats.manifest import Manifest, Owner
 from common.features.backups.lineage.model import Ancestry, Fork
 from common.features.backups.lineage.store import OWNER_MARKER, claim_prefix, read_branches, read_owner
 from common.features.backups.programs.backups_program import BackupFormat, run_backups_program
-from common.features.backups.programs.catalog import hold_snapshot, index_objects, write_manifest
+from common.features.backups.programs.catalog import index_objects, write_manifest
 from common.features.backups.programs.copy_marker import CopyMarker
+from common.features.backups.programs.holds import hold_snapshot
 from common.features.backups.programs.list_program import ListRequest, described_snapshots
 from common.features.backups.programs.verification import check_snapshots
 from common.storage.failure import Failure

@@ -9,8 +9,9 @@ from msgspec.structs import replace
 from common.features.backups.formats.listing import COMPLETE
 from common.features.backups.formats.manifest import Owner
 from common.features.backups.lineage.model import Ancestry, Fork
-from common.features.backups.programs.catalog import HOLD_SECONDS, add_snapshot, hold_snapshot, upload_object
+from common.features.backups.programs.catalog import add_snapshot, upload_object
 from common.features.backups.programs.entrypoint import UploadRequest
+from common.features.backups.programs.holds import HOLD_SECONDS, hold_snapshot
 from common.replicated.jobs import backup_format
 from common.storage.backends import open_storage
 from common.storage.failure import OBJECT_LOCKED, Failure

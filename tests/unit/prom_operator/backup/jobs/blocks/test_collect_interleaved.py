@@ -10,8 +10,9 @@ from functools import partial
 import pytest
 
 from common.features.backups.formats.manifest import Owner
-from common.features.backups.programs.catalog import Catalog, hold_snapshot, write_manifest
+from common.features.backups.programs.catalog import Catalog, write_manifest
 from common.features.backups.programs.entrypoint import UploadRequest
+from common.features.backups.programs.holds import hold_snapshot
 from common.storage.failure import OBJECT_MISSING, Failure, Ignoring
 from common.storage.transfer.storage import BucketConfig, Storage, StoredObject
 from prom_operator.backup.jobs.blocks import collect

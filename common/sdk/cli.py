@@ -57,6 +57,8 @@ lazy from common.manifests.document import value_at as value_at
 
 # isort: split
 # Supporting types
+lazy from common.cli.backup.bucket import BucketJob as BucketJob
+lazy from common.cli.backup.flags import DestinationFlags as DestinationFlags
 lazy from common.cli.reasons import Explanation as Explanation
 lazy from common.cli.status.overview import Data as Data
 lazy from common.cli.status.state import ReportedCondition as ReportedCondition

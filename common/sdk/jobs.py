@@ -78,6 +78,7 @@ lazy from common.features.backups.programs.verification import failed_check as f
 # isort: split
 # Supporting types
 lazy from common.features.backups.formats.listing import RecoveredParts as RecoveredParts
+lazy from common.features.backups.formats.report import Report as Report
 lazy from common.features.backups.programs.catalog import BucketIndex as BucketIndex
 lazy from common.features.backups.programs.copy_retention import CopyRetention as CopyRetention
 lazy from common.features.backups.programs.copy_writer import CopyWriter as CopyWriter

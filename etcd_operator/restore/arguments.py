@@ -32,11 +32,11 @@ def bucket_args(to: StorageLocation) -> list[str]:
     return format_args(without_empty({**bucket_options(to), "path-style": to.path_style}))
 
 
-def query_args(source: RestoreSource) -> list[str]:
-    """Return the options that name the source of a restore."""
+def query_args(source: RestoreSource, *more: str) -> list[str]:
+    """Return the options that name the source of a restore, with more of them before its target."""
     query = {"prefix": source.prefix, "key": source.key, "before": source.before}
     options = format_args(without_empty({**query, "before-revision": source.before_revision}))
-    return [*bucket_args(source.destination), *options, *_target_args(source)]
+    return [*bucket_args(source.destination), *options, *more, *_target_args(source)]
 
 
 def choose_args(source: RestoreSource, version: str) -> list[str]:
@@ -44,7 +44,7 @@ def choose_args(source: RestoreSource, version: str) -> list[str]:
     options = format_args({"etcd-version": version or None, "read-only": source.read_only})
     if source.successor is not None:
         options += format_args({"owner": source.successor, "owner-uid": source.successor.uid})
-    return subcommand_args("choose", *query_args(source), *options)
+    return subcommand_args("choose", *query_args(source, *options))
 
 
 def drill_args(source: RestoreSource, version: str) -> list[str]:

@@ -5,6 +5,7 @@ from common.kube.resource import NODE, POD, PVC, SECRET
 from common.testing.conformance.user import UserAction
 from common.testing.kubernetes.documents import at, condition_of, is_terminating, name_of
 from etcd_operator.api import v1_restore
+from etcd_operator.restore.objects import RESTORE_PART_LABEL
 from tests.conformance.etcd.jobs import BUCKET, EARLIER_KEY, EARLIER_VALUES
 from tests.conformance.etcd.members import SOURCES
 
@@ -24,6 +25,7 @@ class OwnActions:
     def by_name(self):
         return {
             "restore": UserAction(self.restore, (Type.RESTORE,), under_way=self._is_restoring),
+            "restore-keys": UserAction(self._restore_keys, (Type.KEY_RESTORE,), under_way=self._is_restoring_keys),
             "defragment": UserAction(
                 self._fragment, (Type.MAINTENANCE,), under_way=self._is_defragmenting, unmet=self._still_fragmented
             ),
@@ -50,6 +52,13 @@ class OwnActions:
 
     def restore(self, user):
         user.run(v1_restore.KIND.resource, {"clusterName": user.name, "source": {"key": EARLIER_KEY}})
+
+    def _restore_keys(self, user):
+        keys = {"clusterName": user.name, "allKeys": True}
+        user.run(v1_restore.KIND.resource, {"keys": keys, "source": {"key": EARLIER_KEY}})
+
+    def _is_restoring_keys(self, user):
+        return any(pod.labels.get(RESTORE_PART_LABEL) == "keys" for pod in user.kubernetes.pods.values())
 
     def _fragment(self, user):
         """Only once, because a member is defragmented at most once an hour."""

@@ -9,6 +9,8 @@ from common.testing.kubernetes.pods import ProcessExit
 from common.text import timestamp
 from common.workload.names import INSTANCE_LABEL
 from etcd_operator.backup.result import SnapshotResult, encode_snapshot_result, summarize_manifest
+from etcd_operator.keys.jobs.restore import OUTAGE_SECONDS
+from etcd_operator.keys.result import KeysResult
 from etcd_operator.restore.objects import RESTORE_PART_LABEL
 from etcd_operator.restore.result import RestoreResult, SelectedSnapshot
 from tests.conformance.etcd.listeners import read_file, secret_file
@@ -22,6 +24,7 @@ EARLIER_VALUES = (-3, -2, -1)
 CONNECT_SECONDS = 10.0
 SNAPSHOT_SECONDS = 20.0
 SELECTION_SECONDS = 4.0
+KEY_RESTORE_SECONDS = 20.0
 
 
 def selection(key, values):
@@ -44,6 +47,8 @@ class Jobs:
             return _encode(RestoreResult(chosen=self._choose(pod)))
         if pod.container["name"] == listing.PROGRAM and pod.labels[INSTANCE_LABEL] != NAME:
             return self._catalog.search(pod, list(self.bucket))
+        if part == "keys":
+            return (yield from self._restore_keys(pod))
         if part == "rebuild":
             return _encode(RestoreResult(revision=_force_new_cluster(pod.volume.data)))
         return "{}"  # the search for earlier backups, the cleanup and the notification of a primary
@@ -57,6 +62,18 @@ class Jobs:
             raise ProcessExit(_encode(RestoreResult(reason="SnapshotMissing", message="There is no snapshot")), code=2)
         chosen = selection(keys[-1], self.bucket[keys[-1]])
         return msgspec.structs.replace(chosen, time=self._catalog.describe(chosen.key).time)
+
+    def _restore_keys(self, pod):
+        """Work through any member, and wait while none serves. No key is missing in this model."""
+        worked = waited = 0
+        while worked < KEY_RESTORE_SECONDS:
+            worked, waited = (worked, waited + 2) if self._connect(pod) is None else (worked + 2, 0)
+            if waited > OUTAGE_SECONDS:
+                raise ProcessExit(
+                    _encode(RestoreResult(reason="EtcdUnreachable", message="No member responds")), code=2
+                )
+            yield 2
+        return _encode(RestoreResult(keys=KeysResult(key=pod.option("key"))))
 
     def _snapshot(self, pod):
         """Read from one member, and fail if it stops meanwhile."""

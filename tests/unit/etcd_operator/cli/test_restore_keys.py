@@ -18,7 +18,7 @@ DB = live(etcd("db", snapshots=[DAILY, STREAM]))
 
 def undo(source, status, cluster="db"):
     restore = {"spec": {"source": source, "keys": {"clusterName": cluster}}, "status": status}
-    return undo_fields(Mock(get=lambda *_: restore), DB, "back")
+    return undo_fields(Mock(get=lambda *_: restore, list_=lambda *_: []), DB, "back")
 
 
 @pytest.mark.parametrize(

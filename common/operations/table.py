@@ -362,6 +362,9 @@ class Caveat(StrEnum):
         "because only you can change the leader."
     )
     NO_QUORUM = "An etcd snapshot fails during a quorum loss, because no member can show that its data is current."
+    KEYS_WITHOUT_QUORUM = (
+        "A restore of keys fails after five minutes without a quorum, so that it does not delay the restores after it."
+    )
     FAILED_NODE = "A snapshot fails while a cluster does not serve because it has lost a node that it cannot spare."
     FOLLOWERS = "The followers of an etcd standby restart together and at any time, because they serve no clients."
     OTHER_FOLLOWER = (

@@ -16,6 +16,7 @@ from common.testing.conformance.rehearsal_actions import rehearsal_actions
 from common.testing.conformance.violations import Check
 from common.testing.kubernetes.documents import condition_of, name_of
 from common.testing.kubernetes.pods import data_of
+from etcd_operator.api import v1_restore
 from etcd_operator.cli import APPLICATION
 from etcd_operator.cluster.state import RECOVERY_KEY
 from etcd_operator.restore.objects import RESTORE_PART_LABEL
@@ -162,6 +163,9 @@ class Etcd(ConformanceAdapter):
             return True
         return False
 
+    def _restores_keys(self, subject):
+        return any(name_of(run) in subject and "keys" in run["spec"] for run in self.api.all(v1_restore.KIND.resource))
+
     def tolerates(self, check, subject):
         user = self.user
         pod = self.kubernetes.pods.get(subject)
@@ -169,6 +173,8 @@ class Etcd(ConformanceAdapter):
             return Caveat.FOLLOWERS
         if check in (Check.SNAPSHOT_FAILED, Check.RUN_FAILED) and user.did("lose-quorum") and "restore" not in subject:
             return Caveat.NO_QUORUM
+        if check is Check.RUN_FAILED and user.did("lose-quorum") and self._restores_keys(subject):
+            return Caveat.KEYS_WITHOUT_QUORUM
         if check is Check.UNPREDICTED and user.did("rebalance") and user.did("defragment"):
             return Caveat.OTHER_FOLLOWER
         return ""

@@ -72,6 +72,7 @@ class Catalog:
     def __init__(self, bucket: Storage, prefix: str, ours: Callable[[str], bool] = lambda _: True) -> None:
         """List the prefix, and keep only the keys that `ours` accepts."""
         self._bucket = bucket
+        self._prefix = prefix
         listed = bucket.list_(prefix)
         self._index = index_objects([o for o in listed if ours(o.key.removesuffix(MANIFEST_SUFFIX))])
         self._records = [o for o in listed if o.key.startswith(f"{prefix.rstrip('/')}/{LINEAGE_FOLDER}")]
@@ -192,6 +193,8 @@ class Catalog:
     def update_caches(self) -> None:
         """Store the manifests of each large folder in one object, if that lacks many of them. Raises Failure."""
         for folder, known in caches_of(self._bucket, self._index.manifests).items():
+            if not folder.startswith(self._prefix):  # the prefix of a legacy series is not a folder of its own
+                continue
             listed = [one for one in self._index.manifests if folder_of(one) == folder]
             if len(set(listed).difference(read_cache(self._bucket, folder))) >= MIN_MANIFESTS:
                 deque(self._index.read(self._bucket, {}), maxlen=0)

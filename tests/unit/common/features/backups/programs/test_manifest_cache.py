@@ -77,3 +77,13 @@ def test_damaged_cache_is_ignored_and_then_written_again(config):
     assert (found, len(reads)) == (manifests, 151)
     store(config, ())
     assert read_all(config) == (manifests, [CACHE])
+
+
+def test_nothing_is_written_outside_the_prefix(config):
+    store(config, range(150))
+    bucket = open_storage(config)
+    bucket.delete(CACHE)
+
+    Catalog(bucket, "db/0").update_caches()
+
+    assert bucket.size(CACHE) is None

@@ -83,7 +83,7 @@ spec:
         # It gives way to nothing. It waits out the three minutes for which the conditions of a deleted resource last.
         - alert: PVCTerminating
           expr: group by (kind, namespace, name) (triad:condition{type="AtRisk", status="True", reason="PVCTerminating"})
-          for: 4m
+          for: 5m
           labels:
             severity: critical
           annotations:

@@ -66,7 +66,7 @@
   series:
     triad_resource_condition{$prom, type="AtRisk", status="True", reason="PVCTerminating", problem="true"}: 1x30
     triad_resource_condition{$prom, type="Available", status="False", reason="NoPodReady"}: _x20 1x10
-  firing: {3m: [], 4m: [PVCTerminating], 19m: [PVCTerminating], 30m: [PVCTerminating, ClusterUnavailable]}
+  firing: {4m: [], 5m: [PVCTerminating], 19m: [PVCTerminating], 30m: [PVCTerminating, ClusterUnavailable]}
 
 - name: a PVC is Terminating just before its cluster is deleted
   series:

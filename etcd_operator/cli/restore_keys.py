@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+import signal
+import sys
+from collections.abc import Iterator, Sequence
+from contextlib import ExitStack, contextmanager
 from dataclasses import replace
 
 import msgspec
@@ -27,11 +30,12 @@ from common.sdk.cli import (
     table,
     validate,
 )
+from etcd_operator.api.v1 import RestoreFrom
 from etcd_operator.api.v1_keys import KeyGroup, KeyRestore, Outcome
 from etcd_operator.keys.objects import PROGRAM
 from etcd_operator.keys.result import WRITES
 from etcd_operator.restore.objects import RESTORE_NAME_LABEL
-from etcd_operator.restore.observation import SKIP_SAFETY_SNAPSHOT
+from etcd_operator.restore.observation import SKIP_SAFETY_SNAPSHOT, resolve_source
 
 _ACTIONS: dict[Outcome, Part] = {
     "Recreate": Styled("Recreate", "green"),
@@ -74,12 +78,12 @@ def undo_fields(api: Api, subject: Subject, name: str) -> tuple[Object, Object]:
     source = found["spec"]["source"]
     if snapshot := source.get("snapshotName"):
         source = (api.get(subject.application.snapshot, subject.namespace, snapshot) or {}).get("spec", {})
-    destination = {"destination": source["destination"]} if source.get("destination") else {}
-    if not destination and any(map(source.get, ("toRevision", "toTime", "toLatest"))):
-        continuous = (place for place in subject.feature.own_places(api, subject) if place.continuous)
-        destination = next(({"destination": destination_fields(place.destination)} for place in continuous), {})
+    schedules = subject.feature.hub_spec(subject.resource).snapshots if subject.resource else ()
+    resolved = resolve_source(msgspec.convert(source, RestoreFrom), "", schedules, {})
+    if isinstance(resolved, str):
+        raise CommandError(f"{resolved}.")
     since = {"unchangedSince": status["revisionAfter"]} if status.get("revisionAfter") else {}
-    return {"key": status["undoKey"], **destination}, {"undo": True, **since}
+    return {"key": status["undoKey"], "destination": destination_fields(resolved.destination)}, {"undo": True, **since}
 
 
 class KeyRestoreCommand:
@@ -98,7 +102,8 @@ class KeyRestoreCommand:
         validate(self._api, self._kind, self._manifest({}))
         limit: Object = {}
         if not (self._options.output if self._options.dry_run else yes):
-            status = self._preview()
+            with _exit_on_stop_signals():
+                status = self._preview()
             if self._options.dry_run:
                 return
             if not any(group.outcome in WRITES for group in _groups(status)):
@@ -171,6 +176,17 @@ class KeyRestoreCommand:
             return "There is nothing to undo."
         history = f"`triad history {self._subject.argument}`"
         return f"There is nothing to write. If the backup has the accident too, {history} finds the point for --to."
+
+
+@contextmanager
+def _exit_on_stop_signals() -> Iterator[None]:
+    """By default, these signals end the process without running its `finally` clauses."""
+    with ExitStack() as handlers:
+        for number in (number for number in signal.Signals if number.name in ("SIGTERM", "SIGHUP")):
+            if signal.getsignal(number) is not signal.SIG_IGN:  # as under nohup
+                previous = signal.signal(number, lambda received, _: sys.exit(128 + received))
+                handlers.callback(signal.signal, number, previous)
+        yield
 
 
 def _groups(status: Object) -> list[KeyGroup]:

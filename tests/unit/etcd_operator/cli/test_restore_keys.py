@@ -1,5 +1,6 @@
 """What `triad restore` refuses before it restores keys, and where it finds the journal to undo."""
 
+import signal
 from unittest.mock import Mock
 
 import pytest
@@ -8,12 +9,14 @@ from common.cli.backup.flags import DestinationFlags
 from common.cli.backup.restore import RestoreFlags, restore_keys
 from common.cli.backup.run import RunOptions
 from common.cli.errors import USAGE, CommandError
-from etcd_operator.cli.restore_keys import undo_fields
+from etcd_operator.cli.restore_keys import KeyRestoreCommand, undo_fields
+from tests.support.cli.local_jobs import LocalJobs
 from tests.unit.common.cli.backup.test_target import etcd, live
 
 DAILY = {"name": "daily", "schedule": "@daily", "destination": {"bucket": "cold"}}
 STREAM = {"name": "all", "schedule": "@daily", "continuous": True, "destination": {"bucket": "hot"}}
-DB = live(etcd("db", snapshots=[DAILY, STREAM]))
+SUSPENDED = STREAM | {"name": "old", "suspend": True, "destination": {"bucket": "old"}}
+DB = live(etcd("db", snapshots=[DAILY, SUSPENDED, STREAM]))
 
 
 def undo(source, status, cluster="db"):
@@ -23,7 +26,7 @@ def undo(source, status, cluster="db"):
 
 @pytest.mark.parametrize(
     ("source", "bucket"),
-    [({"toRevision": 5}, "hot"), ({"toRevision": 5, "destination": {"bucket": "own"}}, "own"), ({"key": "k"}, None)],
+    [({"toRevision": 5}, "hot"), ({"toRevision": 5, "destination": {"bucket": "own"}}, "own"), ({"key": "k"}, "cold")],
 )
 def test_undo_reads_the_destination_that_the_restore_has_read(source, bucket):
     found, keys = undo(source, {"undoKey": "journal", "revisionAfter": 9})
@@ -56,3 +59,38 @@ def test_mistake_is_a_usage_error_before_any_request(flags, advice):
     with pytest.raises(CommandError, match=advice) as refused:
         restore_keys(api, DB, RestoreFlags(**defaults | flags, yes=True), RunOptions())
     assert refused.value.exit_code == USAGE
+
+
+class StoppedWhileWaiting(LocalJobs):
+    """The command gets a signal when it first asks for the status of its resource."""
+
+    def __init__(self, folder, number):
+        super().__init__(folder)
+        self._signals = [number]
+
+    def create(self, resource, manifest, *, dry_run=False):
+        meta = manifest["metadata"]
+        return dry_run or self.add(resource.kind, meta["name"], manifest["spec"], namespace=meta["namespace"])
+
+    def get(self, resource, namespace, name):
+        if self._signals:
+            signal.raise_signal(self._signals.pop())
+        return super().get(resource, namespace, name)
+
+    def delete(self, resource, namespace, name, uid):
+        self.objects.remove(self.get(resource, namespace, name))
+
+
+@pytest.mark.parametrize("number", [signal.SIGTERM, signal.SIGHUP])
+def test_preview_is_deleted_when_the_command_is_stopped(tmp_path, number):
+    api = StoppedWhileWaiting(tmp_path, number)
+    command = KeyRestoreCommand(api, DB, {"toRevision": 5}, {"allKeys": True}, RunOptions())
+    previous = signal.signal(number, lambda *_: pytest.fail("The signal ends the process without any cleanup"))
+
+    try:
+        with pytest.raises(SystemExit) as stopped:
+            command.run(yes=False, skip_journal=False)
+    finally:
+        signal.signal(number, previous)
+
+    assert (stopped.value.code, api.objects) == (128 + number, [])

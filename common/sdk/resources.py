@@ -44,6 +44,7 @@ lazy from common.resources.fields import duration_seconds as duration_seconds
 lazy from common.resources.fields import go_duration as go_duration
 lazy from common.resources.fields import keyed as keyed
 lazy from common.resources.fields import port_name as port_name
+lazy from common.resources.fields import rule as rule
 lazy from common.resources.kind import AGE_COLUMN as AGE_COLUMN
 lazy from common.resources.kind import InvalidResource as InvalidResource
 lazy from common.resources.shapes import MAX_PATHS as MAX_PATHS

@@ -8,7 +8,7 @@ from msgspec import Struct, field
 
 from common.sdk import Column, Conditions, Label, ObservedGeneration, Resource, doc
 from common.sdk.backups import KEY_COLUMN, MESSAGE_COLUMN, PHASE_COLUMN, CopyOf, run_kind
-from common.sdk.resources import CompletionTime, StartTime
+from common.sdk.resources import CompletionTime, StartTime, rule
 from etcd_operator.api.v1 import EtcdClusterSpec, RestoreFrom
 from etcd_operator.api.v1_keys import KeyGroup, KeyRestore
 
@@ -22,6 +22,7 @@ class EtcdRestoreSpec(Struct, rename="camel", frozen=True, kw_only=True):
     keys: Annotated[
         KeyRestore | None,
         doc("Restores selected keys into a cluster that keeps running. Set it instead of clusterName."),
+        rule("self == oldSelf", "keys cannot be changed. Create another EtcdRestore instead."),
     ] = None
     source: Annotated[
         RestoreFrom,

@@ -178,6 +178,7 @@
     TargetNotRecoverable: The revision or time is outside the recoverable windows. | Choose one from the windows that
       the message or `triad backups {cluster}` lists.
     NotAJournal: The object that a restore of keys should revert is damaged, or is no journal. | Set `source.key` to the `status.undoKey` of that restore.
+    CannotResume: An interrupted restore of keys might bring back keys that clients have deleted since. | Restore the keys again, and check the preview.
     QuotaTooSmall: The restored keys might fill the quota. | Raise `spec.etcd.quotaBackend`, or restore fewer keys.
     ValueTooLarge: etcd has refused some keys, and the others were restored. | Raise `spec.etcd.maxRequest`, and restore the keys again.
     Previewed: A restore of keys has only reported what it would do.

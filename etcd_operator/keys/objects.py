@@ -20,7 +20,7 @@ from etcd_operator.workload.names import CONTAINER, OPERATOR, Manifest
 
 PROGRAM = "restore-keys"
 MAX_RETRIES = 6
-"""Each attempt resumes the one before."""
+"""Each attempt resumes the one before. Without a journal, it would bring back what clients have deleted since."""
 
 
 def journal_key(cluster: Key, request: RestoreRequest, destination: Destination) -> str:
@@ -58,4 +58,4 @@ def key_restore_job(
         scratch=True,
     )
     job = build_job(restore_job_name(key.name, "keys", request.id), template)
-    return {**job, "spec": {**job["spec"], "backoffLimit": MAX_RETRIES}}
+    return {**job, "spec": {**job["spec"], "backoffLimit": MAX_RETRIES if journal or keys.preview else 0}}

@@ -13,6 +13,7 @@ QUOTA_TOO_SMALL = "QuotaTooSmall"
 NOT_A_JOURNAL = "NotAJournal"
 VALUE_TOO_LARGE = "ValueTooLarge"
 CLUSTER_REPLACED = "ClusterReplaced"
+CANNOT_RESUME = "CannotResume"
 
 
 class Wording(NamedTuple):
@@ -48,7 +49,7 @@ class KeysResult(Struct, frozen=True, omit_defaults=True, rename="camel", kw_onl
     revision_before: int = 0
     """The cluster's revision before the first key was read."""
     revision_after: int = 0
-    has_journal: bool = False
+    """0 if no key needed a change."""
     groups: tuple[KeyGroup, ...] = ()
 
 

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 
 import msgspec
 
-from common.sdk import Admission, Plan, Reason, Step
+from common.sdk import Admission, Delete, Plan, Reason, Step
 from common.sdk.backups import (
     FINAL_PHASES,
     final_condition,
@@ -19,7 +19,7 @@ from common.sdk.backups import (
 from common.sdk.control import REQUEUE_WAIT_SECONDS
 from etcd_operator.keys.objects import journal_key, key_restore_job
 from etcd_operator.keys.observation import KeyRestoreObservation, key_restore_operation
-from etcd_operator.keys.result import VALUE_TOO_LARGE, KeysResult, describe_groups
+from etcd_operator.keys.result import CANNOT_RESUME, VALUE_TOO_LARGE, KeysResult, describe_groups
 from etcd_operator.restore.objects import ensure_job
 from etcd_operator.restore.observation import ObservedRestoreJob
 from etcd_operator.restore.recovery import describe_data
@@ -37,6 +37,8 @@ def analyze_key_restore(observed: KeyRestoreObservation) -> Plan:
         return _report(observed, run)
     if (problem := name_too_long(observed.key)) is not None:
         return _failed(observed, problem)
+    if (stopping := _stop_for_pause(observed)) is not None:
+        return stopping
     cluster = observed.cluster
     request = observed.request
     if cluster is None or request.source is None or (run is None and observed.obstacle):
@@ -53,6 +55,23 @@ def analyze_key_restore(observed: KeyRestoreObservation) -> Plan:
     steps = tuple(msgspec.structs.replace(step, admission=admission) for step in ensure_job(job, run, message))
     phase = "Verifying" if observed.keys.preview else "Restoring"
     return _unfinished(observed, phase, (run and run.stall_reason) or message, steps, journal)
+
+
+def _stop_for_pause(observed: KeyRestoreObservation) -> Plan | None:
+    """Delete the Job of a paused cluster. After the pause, a new one resumes from the journal."""
+    run = observed.run
+    is_stopping = observed.status.get("phase") == "Stopping"
+    if run is None:
+        if is_stopping and not (observed.keys.preview or _undo_key(observed)):
+            message = "The cluster was paused, and the restore has skipped the journal to resume from"
+            return _failed(observed, Reason(CANNOT_RESUME, f"{message}. Restore the keys again"))
+        return None
+    operation = key_restore_operation(run.id, observed.key.name, started=True)
+    if observed.gate.admits(operation) and not (is_stopping and run.terminating):
+        return None
+    message = f"Stopping Job {run.name}, because the cluster was paused"
+    delete = Delete("batch/v1", "Job", observed.key.namespace, run.name, run.uid, propagation="Foreground")
+    return _unfinished(observed, "Stopping", message, () if run.terminating else (Step(delete, message),))
 
 
 def _unfinished(
@@ -72,7 +91,7 @@ def _report(observed: KeyRestoreObservation, run: ObservedRestoreJob) -> Plan:
         message = f"Job {run.name} succeeded, but its pod was deleted before the result was read"
         return _failed(observed, Reason("ResultLost", message))
     message = _describe(observed, result)
-    fields = _result_fields(result) | (_undo_key(observed) if result.has_journal else {})
+    fields = _result_fields(result) | (_undo_key(observed) if result.revision_after else {})
     if any(group.outcome == "SkipTooLarge" for group in result.groups):
         failure = Reason(VALUE_TOO_LARGE, f"{message}. Raise spec.etcd.maxRequest, and restore the keys again")
         return _finished(observed, final_status(observed, failure) | fields)

@@ -13,8 +13,9 @@ from aetcd import rpc
 from common.sdk import Failure
 from common.sdk.jobs import retry_failures
 from etcd_operator.backup.jobs.login import ETCD_REFUSED
-from etcd_operator.backup.jobs.source import NO_QUORUM, UNREACHABLE, SnapshotClient, select_member
+from etcd_operator.backup.jobs.source import NO_QUORUM, UNREACHABLE, Candidate, SnapshotClient, select_member
 from etcd_operator.keys.changes import Change, Entry
+from etcd_operator.keys.jobs.written import read_written_keys
 from etcd_operator.keys.result import CLUSTER_REPLACED
 from etcd_operator.keys.selection import KeyRange
 
@@ -48,6 +49,8 @@ class LiveKeys(ExitStack):
         self._channel: grpc.Channel | None = None
         self._url = ""
         self._page_keys = FIRST_PAGE_KEYS
+        self._last_revision = 0
+        """The highest in any response."""
         self.cluster_id = cluster_id
         """In hexadecimal. If it is empty, the first connection sets it."""
         self.is_alive = lru_cache(10_000)(self._has_lease)
@@ -85,11 +88,27 @@ class LiveKeys(ExitStack):
         """Return what a key holds."""
         return next((entry for _, entry in self.read(KeyRange(key, key + b"\0"))), None)
 
+    def written_since(self, revision: int) -> set[bytes]:
+        """Return the keys that were put or deleted after a revision."""
+        return self._retry(lambda: read_written_keys(self._client, self._member(), revision))
+
     def commit(self, changes: Sequence[Change]) -> list[Change]:
         """Make all changes in one transaction, or none and return those whose key has been written since it was read.
 
-        Raises TooLarge or LeaseMissing. Repeating it after a lost response is safe, because the condition then fails.
+        Raises TooLarge or LeaseMissing. After a lost response, the transaction's own writes are among those returned.
         """
+        revision = self._last_revision
+        may_have_recreated = False
+
+        def attempt() -> list[Change]:
+            nonlocal may_have_recreated
+            written = self.written_since(revision) if may_have_recreated else ()
+            may_have_recreated = any(change.before is None for change in changes)
+            return [change for change in changes if change.key in written] or self._transact(changes)
+
+        return self._retry(attempt)
+
+    def _transact(self, changes: Sequence[Change]) -> list[Change]:
         request = rpc.TxnRequest()
         for change in changes:
             request.compare.add(key=change.key, target=rpc.Compare.MOD, mod_revision=change.expected_revision)
@@ -98,7 +117,7 @@ class LiveKeys(ExitStack):
                 request.success.add(request_delete_range={"key": change.key})
             else:
                 request.success.add(request_put={"key": change.key, "value": after.value, "lease": after.lease})
-        response = self._call(lambda channel: rpc.KVStub(channel).Txn, request)
+        response = self._send(lambda channel: rpc.KVStub(channel).Txn, request)
         if response.succeeded:
             return []
         revisions = (sum(found.mod_revision for found in read.response_range.kvs) for read in response.responses)
@@ -112,13 +131,18 @@ class LiveKeys(ExitStack):
             return False
 
     def _call(self, method: Callable[[grpc.Channel], Callable[..., Any]], request: object) -> Any:
-        def attempt() -> Any:
-            try:
-                return method(self._connection())(request, timeout=CALL_TIMEOUT_SECONDS)
-            except grpc.RpcError as error:
-                raise self._translate(error) from None
+        return self._retry(lambda: self._send(method, request))
 
+    def _retry[V](self, attempt: Callable[[], V]) -> V:
         return retry_failures(attempt, self._timeout, (UNREACHABLE, NO_QUORUM))
+
+    def _send(self, method: Callable[[grpc.Channel], Callable[..., Any]], request: object) -> Any:
+        try:
+            response = method(self._connection())(request, timeout=CALL_TIMEOUT_SECONDS)
+        except grpc.RpcError as error:
+            raise self._translate(error) from None
+        self._last_revision = max(self._last_revision, response.header.revision)
+        return response
 
     def _translate(self, error: grpc.RpcError) -> Exception:
         details = error.details() or ""
@@ -134,15 +158,18 @@ class LiveKeys(ExitStack):
 
     def _connection(self) -> grpc.Channel:
         if self._channel is None:
-            member = select_member(self._client.candidates())
-            found = f"{member.cluster_id:x}"
-            if self.cluster_id not in ("", found):
-                problem = f"The members belong to etcd cluster {found} instead of {self.cluster_id}"
-                raise Failure(CLUSTER_REPLACED, f"{problem}, as after a full restore. Restore the keys again")
-            self.cluster_id = found
-            self._url = member.url
-            self._channel = self.enter_context(self._client.channel(member.url, MAX_RESPONSE_BYTES))
+            self._url = self._member().url
+            self._channel = self.enter_context(self._client.channel(self._url, MAX_RESPONSE_BYTES))
         return self._channel
+
+    def _member(self) -> Candidate:
+        member = select_member(self._client.candidates())
+        found = f"{member.cluster_id:x}"
+        if self.cluster_id not in ("", found):
+            problem = f"The members belong to etcd cluster {found} instead of {self.cluster_id}"
+            raise Failure(CLUSTER_REPLACED, f"{problem}, as after a full restore. Restore the keys again")
+        self.cluster_id = found
+        return member
 
 
 def _range(channel: grpc.Channel) -> Any:

@@ -1,4 +1,4 @@
-"""The progress of a key restore, so that a new attempt does not bring back the keys that clients have deleted since."""
+"""The progress of a key restore, which limits how much of etcd's history a new attempt has to read."""
 
 from __future__ import annotations
 
@@ -21,6 +21,8 @@ class Progress(Struct, frozen=True):
 
     finished: int
     groups: tuple[KeyGroup, ...]
+    revision: int
+    """No attempt had made any of the remaining changes at this revision."""
 
 
 class ProgressStore:

@@ -27,7 +27,7 @@ from etcd_operator.keys.jobs.stored import load_keys
 from etcd_operator.keys.jobs.table import KeyTable, join, key_table
 from etcd_operator.keys.jobs.tally import Tally
 from etcd_operator.keys.jobs.writer import growth, require_room, write_changes
-from etcd_operator.keys.result import CLUSTER_REPLACED, NOT_A_JOURNAL, QUOTA_TOO_SMALL, KeysResult
+from etcd_operator.keys.result import CANNOT_RESUME, CLUSTER_REPLACED, NOT_A_JOURNAL, QUOTA_TOO_SMALL, KeysResult
 from etcd_operator.keys.selection import KeySelection, from_text
 from etcd_operator.restore.jobs.choose import source_from
 from etcd_operator.restore.jobs.restore import PERMANENT_FAILURES, add_query_options
@@ -44,6 +44,7 @@ _PERMANENT = {
     ETCD_REFUSED,
     UNREACHABLE,
     NO_QUORUM,
+    CANNOT_RESUME,
     CLUSTER_REPLACED,
     NOT_A_JOURNAL,
     QUOTA_TOO_SMALL,
@@ -117,7 +118,7 @@ class _Restore:
             self._journal.download(self._bucket, stored_at)
             summary = self._journal.summary()
             self._live.cluster_id = summary.cluster_id
-            return self._write(summary.result)
+            return self._write(summary.result, is_resumed=True)
         try:
             summary, needed = self._plan()
             require_room(self._live, self._options.quota_bytes, needed)
@@ -127,24 +128,35 @@ class _Restore:
                 self._journal.upload(self._bucket, stored_at)
         except Failure as failure:
             raise NothingWritten(failure.reason, failure.message) from None
-        return self._write(summary.result)
+        return self._write(summary.result, is_resumed=False)
 
-    def _write(self, planned: KeysResult) -> KeysResult:
+    def _write(self, planned: KeysResult, *, is_resumed: bool) -> KeysResult:
         store = ProgressStore(self._bucket, self._options.journal) if self._options.journal else None
-        earlier = (store and store.load()) or Progress(0, planned.groups)
+        earlier = (store and store.load()) or Progress(0, planned.groups, planned.revision_before)
+        written = self._written_since(earlier) if is_resumed else set()
+        last_written = max(written, default=b"")
         finished = earlier.finished
         tally = Tally(earlier.groups)
         changes = islice(self._journal.changes(), finished, None)
-        for batch in write_changes(self._live, changes, self._options.quota_bytes):
+        for batch in write_changes(self._live, changes, self._options.quota_bytes, written):
             finished += len(batch)
             for change, outcome in batch:
                 tally.add(change.key, outcome)
-            if store is not None and store.is_due:
-                store.save(Progress(finished, tally.groups()))
-        if store is not None:
-            store.save(Progress(finished, tally.groups()))
+            # Until the last written key, a newer revision would hide those writes from the next attempt.
+            if store is not None and store.is_due and any(change.key >= last_written for change, _ in batch):
+                store.save(Progress(finished, tally.groups(), self._live.revision()))
         after = self._live.revision()
-        return replace(planned, groups=tally.groups(), revision_after=after, has_journal=store is not None)
+        if store is not None:
+            store.save(Progress(finished, tally.groups(), after))
+        return replace(planned, groups=tally.groups(), revision_after=after)
+
+    def _written_since(self, progress: Progress) -> set[bytes]:
+        """Return the keys that remain to be recreated, but that an earlier attempt or a client has written."""
+        remaining = islice(self._journal.changes(), progress.finished, None)
+        missing = (change.key for change in remaining if change.before is None)
+        if (first := next(missing, None)) is None:
+            return set()
+        return self._live.written_since(progress.revision).intersection(chain([first], missing))
 
     def _plan(self) -> tuple[Summary, int]:
         """Write the local journal. Return its summary, and the most bytes that its changes add to the database."""

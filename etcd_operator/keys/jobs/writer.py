@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 
 from common.sdk import Failure
 from etcd_operator.api.v1_keys import Outcome
@@ -38,8 +38,13 @@ def require_room(live: LiveKeys, quota: int, needed: int) -> None:
         raise Failure(QUOTA_TOO_SMALL, f"{problem}. Raise spec.etcd.quotaBackend, or restore fewer keys")
 
 
-def write_changes(live: LiveKeys, changes: Iterable[Change], quota: int) -> Iterator[list[Result]]:
-    """Yield the changes in consecutive batches, each with what became of it. Raises Failure."""
+def write_changes(
+    live: LiveKeys, changes: Iterable[Change], quota: int, written: Container[bytes]
+) -> Iterator[list[Result]]:
+    """Yield the changes in consecutive batches, each with what became of it. Raises Failure.
+
+    The keys in `written` are known to have changed since they were read, so they are only counted.
+    """
     unchecked = 0
     for batch in _batches(changes):
         unchecked += sum(map(growth, batch))
@@ -47,7 +52,7 @@ def write_changes(live: LiveKeys, changes: Iterable[Change], quota: int) -> Iter
             require_room(live, quota, sum(map(growth, batch)))
             unchecked = 0
         earliest_next = time.monotonic() + sum(change.size for change in batch) / MAX_BYTES_PER_SECOND
-        yield list(_write(live, batch))
+        yield list(_write_except(live, batch, [change for change in batch if change.key in written]))
         time.sleep(max(0, earliest_next - time.monotonic()))
 
 
@@ -79,6 +84,10 @@ def _write(live: LiveKeys, batch: Sequence[Change]) -> Iterator[Result]:
     if not outdated:
         yield from ((change, change.outcome) for change in batch)
         return
+    yield from _write_except(live, batch, outdated)
+
+
+def _write_except(live: LiveKeys, batch: Sequence[Change], outdated: Sequence[Change]) -> Iterator[Result]:
     for change in outdated:  # an earlier attempt may have made it
         yield change, change.outcome if has_same_value(change.after, live.get(change.key)) else "SkipConflict"
     outdated_keys = {change.key for change in outdated}

@@ -1,11 +1,13 @@
 """Selected keys go from a real backup into a real etcd. KEY_SEEDS=5-20 or KEY_SEEDS=7 selects other seeds."""
 
 import json
+import math
 import os
 import random
 import threading
 
 import pytest
+from aetcd import rpc
 
 from common.storage.failure import Failure
 from etcd_operator.keys.jobs import progress
@@ -266,21 +268,99 @@ def test_restore_continues_across_a_restart_of_the_member(db, monkeypatch):
     assert db.values().keys() == ORDERS.keys()
 
 
-def test_resumed_restore_does_not_bring_back_what_a_client_has_deleted_since(db, monkeypatch):
-    arguments = db.arguments(lose_orders(db), prefixes=["/orders/"])
+def kill_before(db, monkeypatch, arguments, key, save_seconds):
+    """Run an attempt until it would write a key."""
 
     def kill(changes):
-        if changes[0].key == b"/orders/0256":
+        if key in [change.key for change in changes]:
             raise SystemExit
 
-    monkeypatch.setattr(progress, "SAVE_SECONDS", 0)
     with monkeypatch.context() as patch, pytest.raises(SystemExit):
+        patch.setattr(progress, "SAVE_SECONDS", save_seconds)
         before_each_commit(patch, kill)
         db.run(arguments)
+
+
+@pytest.mark.parametrize(
+    ("save_seconds", "outcomes"), [(0, {"Recreate": 300}), (math.inf, {"Recreate": 299, "SkipConflict": 1})]
+)
+def test_resumed_restore_does_not_bring_back_what_a_client_has_deleted_since(db, monkeypatch, save_seconds, outcomes):
+    arguments = db.arguments(lose_orders(db), prefixes=["/orders/"])
+    kill_before(db, monkeypatch, arguments, b"/orders/0256", save_seconds)
     db.delete(b"/orders/0003")
 
-    assert counts(db.run(arguments)) == {"Recreate": 300}
+    assert counts(db.run(arguments)) == outcomes
     assert db.values().keys() == ORDERS.keys() - {b"/orders/0003"}
+
+
+def test_deletion_of_all_recreated_keys_outlasts_several_attempts(db, monkeypatch):
+    arguments = db.arguments(lose_orders(db), prefixes=["/orders/"])
+    kill_before(db, monkeypatch, arguments, b"/orders/0256", math.inf)
+    db.delete_prefix(b"/orders/")
+    save = progress.ProgressStore.save
+
+    def save_and_die(store, saved):
+        save(store, saved)
+        raise SystemExit
+
+    with monkeypatch.context() as patch, pytest.raises(SystemExit):
+        patch.setattr(progress, "SAVE_SECONDS", 0)
+        patch.setattr(progress.ProgressStore, "save", save_and_die)
+        db.run(arguments)
+
+    assert counts(db.run(arguments)) == {"Recreate": 44, "SkipConflict": 256}
+    assert list(db.values()) == list(ORDERS)[256:]
+
+
+def test_restore_is_not_resumed_after_etcd_has_compacted_a_possible_deletion(db, monkeypatch):
+    arguments = db.arguments(lose_orders(db), prefixes=["/orders/"])
+    kill_before(db, monkeypatch, arguments, b"/orders/0256", math.inf)
+    db.client.compact(db.delete(b"/orders/0003").header.revision)
+    before = db.values()
+
+    with pytest.raises(Failure, match="Restore the keys again") as refusal:
+        db.run(arguments)
+
+    assert (refusal.value.reason, db.values()) == ("CannotResume", before)
+
+
+def test_compaction_before_the_saved_progress_does_not_prevent_resuming(db, monkeypatch):
+    arguments = db.arguments(lose_orders(db), prefixes=["/orders/"])
+    kill_before(db, monkeypatch, arguments, b"/orders/0256", 0)
+    db.client.compact(db.client.revision())
+    db.client.put(b"other")
+
+    assert counts(db.run(arguments)) == {"Recreate": 300}
+
+
+def test_transaction_whose_response_is_lost_does_not_bring_back_a_deleted_key(db, monkeypatch):
+    source = lose_orders(db)
+    deletions = [b"/orders/0003"]
+    create = rpc.KVStub.__init__
+
+    def create_lossy(stub, channel):
+        create(stub, channel)
+        send = stub.Txn
+
+        def lose_response(request, **options):
+            response = send(request, **options)
+            if deletions:
+                db.delete(deletions.pop())
+                db.etcd.stop(15)
+                try:
+                    return send(request, **options)  # raises the error of a broken connection
+                finally:
+                    db.restart()
+            return response
+
+        stub.Txn = lose_response
+
+    monkeypatch.setattr(rpc.KVStub, "__init__", create_lossy)
+
+    result = db.restore(source, prefixes=["/orders/"])
+
+    assert db.values().keys() == ORDERS.keys() - {b"/orders/0003"}
+    assert counts(result) == {"Recreate": 299, "SkipConflict": 1}
 
 
 def test_journal_of_a_replaced_cluster_is_not_resumed(db):

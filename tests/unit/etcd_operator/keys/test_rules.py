@@ -6,7 +6,10 @@ import msgspec
 import pytest
 
 from common.control.admission import Operation, OperationType
+from common.control.plan import Delete
 from common.features.backups.formats.result import MAX_MESSAGE_BYTES
+from common.kube.resource import JOB
+from common.resources.crd import object_schema
 from common.resources.decode import decode_spec
 from etcd_operator.api import v1, v1_restore
 from etcd_operator.api.v1_keys import KeyGroup
@@ -15,6 +18,7 @@ from etcd_operator.keys.jobs.tally import Tally
 from etcd_operator.keys.result import WORDING, KeysResult
 from etcd_operator.operations.observe import cached_gate
 from etcd_operator.restore.jobs.select import MAX_WARNING_BYTES
+from etcd_operator.restore.observation import SKIP_SAFETY_SNAPSHOT
 from etcd_operator.restore.observe import pending_requests
 from etcd_operator.restore.result import RestoreResult
 from tests.support.etcd.resources import CLUSTER, Cluster, kinds, made
@@ -83,6 +87,42 @@ async def test_it_waits_for_a_paused_cluster(there):
     assert "spec.paused" in plan.status["message"]
 
 
+async def pause_during(there, key):
+    """Return the status after the Job has been deleted, and the Job."""
+    job = made(await there.plan(key), "Job")
+    await there.report(key)
+    there.ran(job, over="")
+    there.add(v1.KIND, "db", CLUSTER | {"paused": True})
+
+    (step,) = (await there.plan(key)).steps
+    assert (type(step.action), step.action.name) == (Delete, job["metadata"]["name"])
+    assert (await there.report(key))["phase"] == "Stopping"
+    there.world.store(JOB).discard("default", step.action.name)
+    return await there.report(key), job
+
+
+@pytest.mark.parametrize("preview", [False, True])
+async def test_pause_stops_the_job_and_another_continues_afterwards(there, preview):
+    key = request(there, preview=preview)
+
+    status, job = await pause_during(there, key)
+
+    assert (status["phase"], kinds(await there.plan(key))) == ("Pending", [])
+    assert "spec.paused" in status["message"]
+    there.add(v1.KIND, "db", CLUSTER)
+    assert made(await there.plan(key), "Job") == job
+
+
+async def test_restore_without_a_journal_never_starts_over(there):
+    key = request(there)
+    there.world.resource(key).metadata.annotations[SKIP_SAFETY_SNAPSHOT] = "true"
+
+    status, job = await pause_during(there, key)
+
+    assert (status["phase"], job["spec"]["backoffLimit"]) == ("Failed", 0)
+    assert "Restore the keys again" in status["message"]
+
+
 @pytest.mark.parametrize(("keys", "whole"), [("a", "b"), ("b", "a")])
 async def test_restores_of_both_types_run_in_their_order(there, keys, whole):
     resources = {
@@ -96,9 +136,7 @@ async def test_restores_of_both_types_run_in_their_order(there, keys, whole):
 
 
 async def test_status_has_the_outcomes(there):
-    result = KeysResult(
-        key="k", revision=41, revision_before=50, revision_after=51, has_journal=True, groups=(RECREATED,)
-    )
+    result = KeysResult(key="k", revision=41, revision_before=50, revision_after=51, groups=(RECREATED,))
 
     status = await finish(there, RestoreResult(keys=result))
 
@@ -129,6 +167,12 @@ async def test_value_that_etcd_refuses_is_a_failure(there):
 
     assert status["phase"] == "Failed"
     assert "Raise spec.etcd.maxRequest" in status["message"]
+
+
+def test_crd_forbids_an_edit_of_the_keys():
+    keys = object_schema(v1_restore.KIND)["properties"]["spec"]["properties"]["keys"]
+
+    assert "self == oldSelf" in [rule["rule"] for rule in keys.get("x-kubernetes-validations", ())]
 
 
 def test_largest_result_fits_in_a_termination_message():

@@ -226,6 +226,7 @@
     NotStartedEmpty: The cluster was restored or imported, or it started on existing volumes.
     EarlierBackupsExist: The schedules point to the backups of an earlier cluster. A new cluster waits, and one that has
       started keeps running without that data. | Restore the backups or go on without them, as the message describes.
+      See [Recover a lost cluster](../disaster-recovery.md).
     EarlierBackupsDismissed: An annotation confirms that the cluster should be empty.
 - title: Recovery objectives
   text: These reasons appear on `ObjectivesMet`. `triad report` shows the figures.

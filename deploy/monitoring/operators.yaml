@@ -135,7 +135,7 @@ spec:
             severity: critical
           annotations:
             summary: "{{ $labels.namespace }}/{{ $labels.name }} lacks data that an earlier cluster has left"
-            description: Its conditions say how to restore that data or to go on without it.
+            description: Its conditions say how to restore that data or to go on without it. See docs/disaster-recovery.md.
         # The value is the time until the volume is full. One that can still be expanded counts with its maximum size.
         - alert: VolumeFillingUp
           expr: |

@@ -61,7 +61,7 @@ spec:
             severity: critical
           annotations:
             summary: "{{ $labels.kind }} {{ $labels.namespace }}/{{ $labels.name }} is unavailable"
-            description: It serves no clients. Run triad status to see whether its pods are Pending, refused or failing.
+            description: It serves no clients. Run triad status to see whether its pods are Pending, refused or failing. If most etcd members are down, see docs/emergencies/etcd-quorum.md. If a Prometheus has lost its disk, see docs/emergencies/prometheus-data.md.
         # The consequences of an outage that has been reported raise no further alerts.
         - record: triad:outage
           expr: |

@@ -125,7 +125,8 @@
       message, or annotate the EtcdRestore with `triad.dev/skip-safety-snapshot=true`.
     RestoreFailed: The snapshot that the cluster should start from cannot be selected or verified. | Fix the source that
       the message names.
-    RebuildFailed: The Job that rebuilds the cluster from a survivor failed. | Read its logs, or restore a snapshot.
+    RebuildFailed: The Job that rebuilds the cluster from a survivor failed. | Read its logs, or
+      [restore a backup](../emergencies/etcd-quorum.md#restore-a-backup).
     TidyingFailed: The data from before a restore could not be removed from a volume. | Read the logs of the Job.
     DataRolledBack: A restore or rebuild may have discarded writes (event). The message gives the revisions.
     EphemeralStorage: The data is in emptyDir volumes, and is lost if a majority of the pods is deleted at once. | Use
@@ -159,8 +160,8 @@
   entries:
     EtcdUnreachable: No member responds to the Job, or the restored member does not serve. | Check the cluster, network
       policies and the logs of the Job.
-    NoQuorum: No member that responds has a leader, so a snapshot could miss acknowledged writes. | Restore the quorum
-      first.
+    NoQuorum: No member that responds has a leader, so a snapshot could miss acknowledged writes. |
+      [Restore the quorum](../emergencies/etcd-quorum.md) first.
     EtcdRefused: etcd denied the snapshot request. | Check the client certificate and its permissions.
     TLSSecretInvalid: The client TLS Secret is incomplete. | Add the keys that the message lists.
     StreamCut: The snapshot stream ended early. | If it recurs, check the logs of the member.

@@ -209,4 +209,4 @@ tests:
           - exp_labels: {severity: critical, kind: EtcdCluster.data.triad.dev, namespace: a, name: b}
             exp_annotations:
               summary: a/b lacks data that an earlier cluster has left
-              description: Its conditions say how to restore that data or to go on without it.
+              description: Its conditions say how to restore that data or to go on without it. See docs/disaster-recovery.md.

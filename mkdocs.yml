@@ -210,7 +210,12 @@ nav:
       - Metrics: reference/metrics.md
       - The triad command: reference/triad.md
       - Operator commands: reference/cli.md
+      - Output of the commands: reference/output.md
+      - Helm values: reference/helm-values.md
+      - Steps that can delete data: reference/safeguards.md
+      - Differences in the Prometheus configuration: reference/prometheus-differences.md
       - SDK: reference/sdk.md
+      - The conformance suite: reference/conformance.md
       - Stored formats: stored-formats.md
       - Continuous backup format: etcd/stream-format.md
       - Glossary: glossary.md

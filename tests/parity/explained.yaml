@@ -1,4 +1,4 @@
-# Intentional differences from the configuration of prometheus-operator. docs/prometheus/differences.md lists each.
+# Intentional differences from the configuration of prometheus-operator. docs/reference/prometheus-differences.md lists each.
 - case: 'scrape-config: static targets'
   prometheus: v2-30-0
   where: configuration.scrape_configs

@@ -39,7 +39,7 @@ class Case(msgspec.Struct, frozen=True, eq=False, forbid_unknown_fields=True):
     elsewhere: tuple[Manifest, ...] = ()
     """Like `receivers`, but in a second namespace."""
     explained: dict[str, str] = {}
-    """Why we differ on purpose, by a pattern for the difference. docs/prometheus/differences.md lists them."""
+    """Why we differ on purpose, by a pattern. See docs/reference/prometheus-differences.md."""
     explained_unless_adopted: dict[str, str] = {}
     """Like `explained`, but an Alertmanager that we adopted from prometheus-operator must not differ there."""
 

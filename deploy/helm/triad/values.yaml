@@ -1,4 +1,4 @@
-# docs/helm.md describes every value.
+# docs/reference/helm-values.md describes every value.
 
 # The image of the operators and of their snapshot and restore Jobs. Build it with `make push IMAGE=...`.
 image:

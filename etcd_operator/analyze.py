@@ -33,9 +33,10 @@ from etcd_operator.operations.gate import base_gate
 from etcd_operator.operations.rules import full_gate
 from etcd_operator.quorum_loss.rules import recover_quorum
 from etcd_operator.rehearsal.rules import report_damaged_copy
-from etcd_operator.restore import new_cluster
+from etcd_operator.restore import new_cluster, staging
 from etcd_operator.restore.lineage import record_history
-from etcd_operator.restore.progress import without_retained_restore
+from etcd_operator.restore.progress import prompt_stop_steps, without_retained_restore
+from etcd_operator.restore.restored_pods import label_restored_pods
 from etcd_operator.restore.safety import safety_snapshot_is_blocked
 from etcd_operator.restore.stages import await_safety_snapshot, clean_up_old_data, restore
 from etcd_operator.rollout import repair, restarts
@@ -81,6 +82,8 @@ CONCURRENT_RULES = (
     switch_rules.record_peer_tls,
     record_history,
     serving.label_serving_pods,
+    label_restored_pods,
+    staging.stop_obsolete_staging,
     usage.record_growth,
 )
 """Rules that run in every reconcile. Their calls come last, so that one that keeps failing cannot block the replacement
@@ -121,6 +124,7 @@ RULES = (
     health.await_members,
     move.await_move_record,
     clean_up_old_data,
+    staging.remove_staged_data,
     rebalance,
     health.steady_state,
 )
@@ -309,6 +313,7 @@ def _apply_steps(observed: Observation, objects: ClusterObjects, why: str) -> tu
         service = objects.client_service()
         rest.remove(service)
         closing.append(Step(Apply(service), "Keeping clients away until the members have started", alone=True))
+        closing += prompt_stop_steps(observed)
     first = observed.stateful_set is None
     why = _CREATED if first else why or "Updating to match the spec"
     starts_over = observed.is_new and observed.was_available  # the caches may not show imported objects yet

@@ -39,6 +39,8 @@ class Delete(msgspec.Struct, frozen=True):
     propagation: Literal["Background", "Foreground", "Orphan"] = "Background"
     successor: Manifest | None = None
     """The object that the next reconcile creates in its place. Nothing is deleted if its dry run is rejected."""
+    grace_seconds: int | None = None
+    """Replaces the grace period of a pod."""
 
 
 class Call(msgspec.Struct, frozen=True):

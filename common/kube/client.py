@@ -277,6 +277,7 @@ class Client:
         uid: str | None = None,
         resource_version: str | None = None,
         propagation: Propagation = "Background",
+        grace_seconds: int | None = None,
     ) -> bool:
         """Delete the object and return whether it existed. Raises Conflict if `uid` or `resource_version` differs."""
         preconditions = {"uid": uid, "resourceVersion": resource_version}
@@ -285,6 +286,7 @@ class Client:
             "kind": "DeleteOptions",
             "propagationPolicy": propagation,
             "preconditions": {k: v for k, v in preconditions.items() if v},
+            **({} if grace_seconds is None else {"gracePeriodSeconds": grace_seconds}),
         }
         try:
             await self._transport.request("DELETE", resource, namespace, name, body=options)

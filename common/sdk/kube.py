@@ -50,6 +50,7 @@ lazy from common.kube.resource import POD_MONITOR as POD_MONITOR
 lazy from common.kube.resource import SERVICE_ACCOUNT as SERVICE_ACCOUNT
 lazy from common.kube.resource import SERVICE_MONITOR as SERVICE_MONITOR
 lazy from common.kube.resource import STORAGE_CLASS as STORAGE_CLASS
+lazy from common.kube.revisions import REVISION_LABEL as REVISION_LABEL
 lazy from common.kube.revisions import read_revisions as read_revisions
 lazy from common.kube.secrets import decode_secret as decode_secret
 lazy from common.kube.secrets import read_secret as read_secret

@@ -49,6 +49,7 @@
     Defragmenting: Members are defragmented one at a time.
     MakingRoom: The operator compacts and defragments the database to clear a NOSPACE alarm.
     Verifying: The snapshot for a restore is being selected and verified.
+    Staging: Jobs write the data of a restore to the volumes, while the members still serve.
     SafetySnapshot: A snapshot of the current data is being taken before a restore.
     Stopping: All members are stopping for a restore.
     TidyingUp: The data from before the restore is being removed from the volumes.
@@ -184,6 +185,7 @@
     ValueTooLarge: etcd has refused some keys, and the others were restored. | Raise `spec.etcd.maxRequest`, and restore the keys again.
     Previewed: A restore of keys has only reported what it would do.
     TimelineAmbiguous: Several timelines have the revision. | Set `timeline` to one that the message lists.
+    NotStaged: A pod did not find the data that a Job had written to its volume, so its successor restores the snapshot itself.
     RestoreNotPending: A pod started for a restore that the member record does not list as pending.
     NotRestored: The new cluster started from retained volumes instead of the snapshot. | Create another EtcdRestore to
       overwrite them.
@@ -247,6 +249,7 @@
     ChangeAuth: Updates users and roles, and enables or disables authentication.
     SetSecretOwner: Adds or removes the owner reference of a Secret.
     RenewCertificates: Asks cert-manager to issue certificates again, because the issuer has changed its CA.
+    SetRevision: Labels a restored pod with the StatefulSet's newest revision, because it needs no restart.
     SetServing: Labels a pod so that the client Service selects it only if its member votes.
     CreateCluster: Creates the cluster from the template of a restore.
     ConfirmNoVolume: Checks with the API server that no member ever had a volume.

@@ -6,6 +6,7 @@ from collections.abc import Awaitable, Callable, Sequence
 
 from common.sdk import POD, Call, Client, CustomResource, Key, Pod, World
 from common.sdk.control import require_resource, set_secret_owner
+from common.sdk.kube import REVISION_LABEL
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.auth.act import AuthExecutor
 from etcd_operator.auth.observe_watches import voter_addresses
@@ -46,8 +47,8 @@ async def act(call: Call, key: Key, world: World, client: Client) -> None:
     if isinstance(call, calls.SetSecretOwner):
         await set_secret_owner(call.secret, call.resource_version, resource, world, client, owned=call.owned)
         return
-    if isinstance(call, calls.SetServing):
-        await _set_serving(call, key, world, client)
+    if isinstance(call, calls.SetServing | calls.SetRevision):
+        await _label_pod(call, key, world, client)
         return
     await _act_on_live_cluster(call, key, resource, world, client)
 
@@ -71,12 +72,16 @@ async def _act_on_live_cluster(call: Call, key: Key, resource: CustomResource, w
     await _check_and_act(call, observed, world, client)
 
 
-async def _set_serving(call: calls.SetServing, key: Key, world: World, client: Client) -> None:
+async def _label_pod(call: calls.SetServing | calls.SetRevision, key: Key, world: World, client: Client) -> None:
     """Label a pod, unless an earlier step of the same plan has deleted it."""
     pod = await client.get_as(POD, key.namespace, call.pod, Pod)
     if pod is None or pod.metadata.uid != call.uid or pod.metadata.deletion_timestamp:
         return
-    patch = {"metadata": {"uid": call.uid, "labels": {SERVING_LABEL: "true" if call.serving else "false"}}}
+    if isinstance(call, calls.SetRevision):
+        labels = {REVISION_LABEL: call.revision}
+    else:
+        labels = {SERVING_LABEL: "true" if call.serving else "false"}
+    patch = {"metadata": {"uid": call.uid, "labels": labels}}
     world.remember(POD, await client.merge_patch(POD, key.namespace, call.pod, patch))
 
 

@@ -147,6 +147,14 @@ class SetServing(InertCall, frozen=True):
     serving: bool
 
 
+class SetRevision(InertCall, frozen=True):
+    """Set the label by which a pod counts as one of the StatefulSet's revision."""
+
+    pod: str
+    uid: str
+    revision: str
+
+
 class MaintenanceCall(InertCall, frozen=True):
     """Base class of the remediation and maintenance calls."""
 

@@ -56,6 +56,7 @@ from etcd_operator.membership.observation import MAX_MEMBERS, Member, ObservedPv
 from etcd_operator.membership.observe_leaderless import with_leaderless_members
 from etcd_operator.restore.observation import RestoreObservation
 from etcd_operator.restore.observe import observe_restores, observe_survivors, restore_destinations
+from etcd_operator.restore.observe_restored_pods import with_restored_pods
 from etcd_operator.rollout.observe_resize import with_resizes
 from etcd_operator.standby.observe import observe_followers
 from etcd_operator.stream.observe import observe_streams
@@ -269,6 +270,7 @@ async def _build_observation(
     accounts = await observe_accounts(USER_POLICY, resource, world)
     observed = replace(observed, auth=await observe_auth(key, spec, leader, credentials, world, login, accounts))
     observed = await with_outdated_user_certificates(observed, world)
+    observed = await with_restored_pods(observed, objects.stateful_set, objects.pods, world)
     observed = await with_resizes(observed, objects.stateful_set, objects.pods, world)
     return with_revoked_watches(await with_certificate_checks(observed, lookup), world)
 

@@ -9,7 +9,7 @@ initial cluster configuration". A member with a WAL never reads the list (etcd: 
 ServerConfig.hasLocalMember).
 
 `members` maps each member to the UID of its PVC, or of its pod for an emptyDir. A new UID alone does not prove that the
-data is gone; see `evidence`. The keys `recovery` and `restore-pending` track a restore; see `recovery`.
+data is gone; see `evidence`. The keys `recovery`, `restore-pending` and `check-at-start` track a restore.
 
 `<name>-care` holds the timestamps of remediation and maintenance, and is created on first use. Losing it only resets
 the backoffs.
@@ -43,6 +43,7 @@ V2_LOG_KEY = "v2-log-until"
 V2_LOG_STILL_WRITTEN = 0
 RECOVERY_KEY = "recovery"
 RESTORE_PENDING_KEY = "restore-pending"
+CHECK_AT_START_KEY = "check-at-start"
 TEMPLATE_KEY = "template"
 QUOTA_KEY = "default-quota"
 TLS_KEY = "tls"
@@ -202,6 +203,7 @@ def encode_record(record: ClusterRecord) -> dict[str, str]:
         data[RECOVERY_KEY] = recovery
     if record.recovery.pending:
         data[RESTORE_PENDING_KEY] = record.recovery.pending
+        data[CHECK_AT_START_KEY] = "false" if record.recovery.phase == "Restoring" else "true"
     return data
 
 

@@ -133,6 +133,8 @@ class MemberPod(ObservedPod, frozen=True, kw_only=True):
     guard: LearnerGuard | None = None
     predates_guard: bool = False
     """True if the guard against learners is all that it lacks of the current template."""
+    lacks_only_revision: bool = False
+    """True if it started with a restore, and otherwise has the current template."""
     serves_clients: bool = False
     """True if its label lets the client Service select it while there is a learner."""
     unready_seconds: float = 0.0

@@ -10,6 +10,7 @@ from common.sdk import StorageLocation
 from common.sdk.backups import bucket_options, format_args, without_empty
 from etcd_operator.api.ports import CLIENT_PORT, PEER_PORT
 from etcd_operator.api.versions import Version
+from etcd_operator.restore.layout import scratch_name
 from etcd_operator.restore.observation import RestoreSource
 from etcd_operator.restore.recovery import ActiveRestore
 
@@ -20,6 +21,7 @@ BUMP_REVISION_SINCE = Version(3, 5, 10)
 """Source: etcd's CHANGELOG-3.5 (etcdutl snapshot restore --bump-revision, #16165), and 3.6."""
 DEFAULT_REVISION_BUMP = 1_000_000_000
 """Exceeds any plausible number of writes since the snapshot. The Kubernetes and etcd docs suggest this value."""
+_POD_OPTIONS = ("--pod=$(POD_NAME)", "--pending=$(RESTORE_PENDING)")
 
 
 def subcommand_args(part: str, *options: str) -> list[str]:
@@ -60,27 +62,36 @@ def _target_args(source: RestoreSource) -> list[str]:
 
 def fetch_args(active: ActiveRestore) -> list[str]:
     """Return the arguments that download the selected snapshot to the pod's volume."""
+    return _download_args("fetch", active, *_POD_OPTIONS)
+
+
+def stage_args(active: ActiveRestore) -> list[str]:
+    """Return the arguments that download the selected snapshot next to a running member."""
+    return _download_args("stage", active)
+
+
+def _download_args(part: str, active: ActiveRestore, *options: str) -> list[str]:
     selected = active.chosen
     replay = [] if selected.replay is None else [f"--replay={msgspec.json.encode(selected.replay).decode()}"]
     return subcommand_args(
-        "fetch",
+        part,
         *bucket_args(active.destination),
         f"--key={selected.key}",
         f"--size={selected.size}",
         f"--sha256={selected.sha256}",
         f"--folder={DATA_DIR}",
         f"--id={active.id}",
-        "--pod=$(POD_NAME)",
-        "--pending=$(RESTORE_PENDING)",
+        *options,
         *replay,
     )
 
 
 def swap_args(active: ActiveRestore) -> list[str]:
     """Return the arguments that put the restored data in place."""
-    if active.auth is None:
-        return volume_args("swap", active.id)
-    return volume_args("swap", active.id, f"--reset-auth={json_argument(active.auth)}")
+    reset = [] if active.auth is None else [f"--reset-auth={json_argument(active.auth)}"]
+    if active.staged:
+        return volume_args("adopt", active.id, *_POD_OPTIONS, *reset)
+    return volume_args("swap", active.id, *reset)
 
 
 def json_argument(value: msgspec.Struct) -> str:
@@ -99,17 +110,19 @@ def restore_command(version: Version) -> list[str]:
 
 
 def snapshot_restore_args(
-    active: ActiveRestore, urls: Sequence[str], own_url: str, token: str, version: Version
+    active: ActiveRestore, cluster: str, urls: Sequence[str], pod: str, version: Version
 ) -> list[str]:
     """Return the `snapshot restore` arguments for a new cluster whose members are named after their pods.
 
-    The revision is bumped and marked compacted, so that watchers resync instead of receiving known revisions with
-    different contents.
+    Each restore gets a new cluster token and cluster ID. The revision is bumped and marked compacted, so that watchers
+    resync instead of receiving known revisions with different contents.
     """
-    folder = f"{DATA_DIR}/restore-{active.id}"
+    folder = f"{DATA_DIR}/{scratch_name(active.id, staged=active.staged)}"
+    token = f"{cluster}-{active.id}"
+    own_url = urls[0].replace(active.members[0], pod, 1)
     initial = ",".join(f"{pod}={url}" for pod, url in zip(active.members, urls, strict=True))
     arguments = [
-        "snapshot", "restore", f"{folder}/snapshot.db", f"--data-dir={folder}/data", "--name=$(POD_NAME)",
+        "snapshot", "restore", f"{folder}/snapshot.db", f"--data-dir={folder}/data", f"--name={pod}",
         f"--initial-cluster={initial}", f"--initial-cluster-token={token}", f"--initial-advertise-peer-urls={own_url}",
     ]  # fmt: skip
     bump = DEFAULT_REVISION_BUMP if active.bump is None else active.bump

@@ -295,6 +295,9 @@ def _verify(observed: EtcdRestoreObservation, context: JobContext) -> Plan:
 def _next_step(observed: EtcdRestoreObservation) -> str:
     if observed.blocking_operation is not None and not observed.safety_blocker:
         return waiting_message(_RESTORE, observed.blocking_operation.description)
+    staging = observed.recovery_state.staging
+    if staging is not None and staging.id == observed.request.id and staging.pending:
+        return "Jobs write it to the volumes, while the members still serve"
     if observed.request.skip_safety_snapshot:
         return "The cluster stops without a safety snapshot"
     return observed.safety_blocker or f"The cluster saves its current data, then stops. {skip_advice(observed.request)}"

@@ -35,6 +35,8 @@ from etcd_operator.restore.arguments import (
     drill_args,
     drill_restore_args,
     restore_command,
+    snapshot_restore_args,
+    stage_args,
     standalone_etcd_args,
     subcommand_args,
     volume_args,
@@ -47,7 +49,7 @@ from etcd_operator.restore.observation import (
     RestoreSource,
     destination_digest,
 )
-from etcd_operator.restore.recovery import ActiveRebuild
+from etcd_operator.restore.recovery import ActiveRebuild, ActiveRestore
 from etcd_operator.restore.selection import Selection
 from etcd_operator.workload.names import (
     CONTAINER,
@@ -57,6 +59,7 @@ from etcd_operator.workload.names import (
     TEMPLATES,
     Manifest,
     image_for_version,
+    peer_url,
 )
 from etcd_operator.workload.resources import HELPER_RESOURCES, job_etcd_resources
 
@@ -183,6 +186,41 @@ def cleanup_job(observed: Observation, pod: str) -> Manifest:
     )
 
 
+def staging_job(observed: Observation, active: ActiveRestore, source: StorageLocation, pod: str) -> Manifest:
+    """Return the Job that restores the snapshot next to a running member. It is not retried, as it is optional."""
+    context = job_context(observed)
+    version = parse_version(member_version(observed))
+    assert version is not None  # noqa: S101 - validated by an earlier rule
+    active = msgspec.structs.replace(active, staged=True)
+    urls = [peer_url(observed, i) for i in range(len(active.members))]
+    fetch = {"name": "fetch", "image": context.image, "arguments": stage_args(active)}
+    etcdutl = {
+        "name": "etcdutl",
+        "image": member_image(observed),
+        "command": restore_command(version),
+        "arguments": snapshot_restore_args(active, context.cluster, urls, pod, version),
+    }
+    return _job(
+        context,
+        active.id,
+        "stage",
+        member=pod,
+        retries=0,
+        neighbor=pod,
+        location=source,
+        steps=[fetch, etcdutl],
+        arguments=volume_args("staged", active.id),
+        data=_pvc_source(pod),
+    )
+
+
+def unstaging_job(observed: Observation, id_: str, pod: str) -> Manifest:
+    """Return the Job that deletes the staged data from a member's volume."""
+    arguments = volume_args("unstage", id_)
+    context = job_context(observed)
+    return _job(context, id_, "unstage", member=pod, neighbor=pod, arguments=arguments, data=_pvc_source(pod))
+
+
 def rebuild_job(observed: Observation, active: ActiveRebuild) -> Manifest:
     """Return the Job that backs up the survivor's data and turns it into a single-member cluster."""
     forced = ("--force-new-cluster", f"--name={active.survivor}")
@@ -281,7 +319,14 @@ def _pod_template(
 
 
 def _job(
-    context: JobContext, id_: str, part: RestoreJobType, *, resource_name: str = "", member: str = "", **pod: Any
+    context: JobContext,
+    id_: str,
+    part: RestoreJobType,
+    *,
+    resource_name: str = "",
+    member: str = "",
+    retries: int = 3,
+    **pod: Any,
 ) -> Manifest:
     labels = standard_labels(OPERATOR, RESTORE_APPLICATION, context.kind, context.cluster)
     labels |= {RESTORE_ID_LABEL: id_, RESTORE_PART_LABEL: part}
@@ -292,6 +337,7 @@ def _job(
             context.namespace, restore_job_name(context.cluster, part, id_, member), labels, context.owner
         ),
         deadline=context.deadline,
+        retries=retries,
         kept=_TTL_SECONDS if part in ("choose", "notify") else _TTL_WITH_PVC_SECONDS,
         # The registry is applied here, because `ensure_job` compares the Job's hash.
         template=context.registry.pod_template(_pod_template(context, labels, **pod)),

@@ -22,7 +22,7 @@ from etcd_operator.api.v1_stream import EtcdSchedule, streaming_schedules
 from etcd_operator.membership.observation import Member
 from etcd_operator.restore.result import RestoreResult
 
-RestoreJobType = Literal["choose", "rebuild", "tidy", "drill", "notify", "keys"]
+RestoreJobType = Literal["choose", "stage", "unstage", "rebuild", "tidy", "drill", "notify", "keys"]
 SnapshotLocation = tuple[Destination, str]
 """The destination and key of an EtcdSnapshot."""
 ID_LENGTH = 12

@@ -10,6 +10,7 @@ from collections.abc import Collection, Sequence
 
 from msgspec.structs import replace
 
+from common.sdk import Delete, Step
 from common.sdk.recovery import Action
 from etcd_operator.api.versions import Version
 from etcd_operator.cluster.observation import Observation
@@ -21,6 +22,8 @@ from etcd_operator.restore.result import SelectedSnapshot
 
 WAL_RESERVE_BYTES = 192 << 20
 """etcd preallocates a 64 MB WAL file for the restored data, and the old data has up to two more."""
+STOP_SECONDS = 1
+"""With 0, the pod would be gone before its member has stopped."""
 
 
 def quorum_is_back(observed: Observation) -> bool:
@@ -64,6 +67,22 @@ def recovery_replicas(observed: Observation) -> int | None:
     return 0 if awaits_restore(observed) else None
 
 
+def prompt_stop_steps(observed: Observation) -> list[Step]:
+    """Delete the pods with a short grace period, which the scale-down that follows cannot set.
+
+    A leader would wait 7 s for a successor that has stopped too, and any member as long for its clients' open watches.
+    An emptyDir must last until that scale-down is accepted.
+    """
+    active = observed.recovery_state.restoring
+    if active is None or recovery_replicas(observed) != 0 or observed.ephemeral:
+        return []
+    pods = (pod for pod in observed.pods if not pod.terminating)
+    deletions = (
+        Delete("v1", "Pod", observed.key.namespace, pod.name, pod.uid, grace_seconds=STOP_SECONDS) for pod in pods
+    )
+    return [Step(delete, "Stopping all members", quiet=True) for delete in deletions]
+
+
 def next_recovery_state(observed: Observation, *, quorum_lost: bool) -> RecoveryState:
     """Return the recovery state updated from this observation. Only rules start or finish a restore or rebuild."""
     state = observed.recovery_state
@@ -80,7 +99,7 @@ def next_recovery_state(observed: Observation, *, quorum_lost: bool) -> Recovery
         state,
         history=history,
         awaits=awaits_restore(observed),
-        restoring=_with_restored_members(observed, state.restoring),
+        restoring=_without_unusable_staging(observed, _with_restored_members(observed, state.restoring)),
         lasting=None if outgrown else state.lasting,
         doubted_since=state.doubted_since if quorum_lost and not observed.has_quorum else 0.0,
         unnotified="" if notified else state.unnotified,
@@ -111,6 +130,14 @@ def _with_restored_members(observed: Observation, active: ActiveRestore | None) 
     unresponsive = {m.pod for m in observed.members if not m.alive}
     pending = tuple(p for p in active.pending if p in unresponsive)
     return replace(active, pending=pending, served_since=active.served_since or observed.now)
+
+
+def _without_unusable_staging(observed: Observation, active: ActiveRestore | None) -> ActiveRestore | None:
+    """A pod that fails may lack its staged data. With the next template, it restores the snapshot itself."""
+    if active is None or not active.staged:
+        return active
+    has_failed = any(pod.failure_reason for pod in observed.pods if pod.name in active.pending and not pod.terminating)
+    return replace(active, staged=False) if has_failed else active
 
 
 def _is_cleaned_up(observed: Observation, state: RecoveryState, pod: str) -> bool:

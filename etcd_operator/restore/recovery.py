@@ -52,10 +52,25 @@ class ActiveRestore(Struct, frozen=True, omit_defaults=True, rename="camel", kw_
     """The Unix time at which a quorum of the restored members first responded."""
     safety: SafetySnapshot | None = None
     auth: AuthReset | None = None
+    staged: bool = False
+    """Whether the restored data is already on the volumes, so that the pods only put it in place."""
 
     def former_owner(self, uid: str) -> str:
         """Return `<resource UID>/<cluster ID>` before the restore."""
         return f"{uid}/{self.old_cluster:x}" if self.old_cluster else f"{uid}/"
+
+
+class Staging(Struct, frozen=True, omit_defaults=True, rename="camel", kw_only=True):
+    """The data that a restore writes to the volumes before the members stop."""
+
+    id: str
+    digest: str = ""
+    """Identifies the data and the volumes; empty if the attempt was given up."""
+    since: float = 0.0
+    pending: tuple[str, ...] = ()
+    """The pods whose Jobs are awaited."""
+    volumes: tuple[str, ...] = ()
+    """The pods whose volumes may have staged data."""
 
 
 class ActiveRebuild(Struct, frozen=True, omit_defaults=True, rename="camel", kw_only=True):
@@ -106,6 +121,7 @@ class RecoveryState(Struct, frozen=True, omit_defaults=True, rename="camel", kw_
 
     awaits: bool = False
     """True while a new cluster waits for its initial snapshot to be selected."""
+    staging: Staging | None = None
     restoring: ActiveRestore | None = None
     lasting: ActiveRestore | None = None
     """A finished restore that stays in the pod template, because restarting the pods would erase their emptyDirs."""

@@ -23,6 +23,7 @@ from etcd_operator.operations.gate import admits, restore_operation, with_admiss
 from etcd_operator.restore.arguments import DEFAULT_REVISION_BUMP
 from etcd_operator.restore.auth import auth_reset, invalidate_passwords, is_recreating_users
 from etcd_operator.restore.checks import (
+    safety_attempt,
     stop_obstacle,
     unfinished_requests,
 )
@@ -55,13 +56,13 @@ from etcd_operator.restore.recovery import (
     ActiveRestore,
     FinishedRecovery,
     RecoveryState,
-    SafetySnapshot,
     describe_selection,
 )
 from etcd_operator.restore.report import describe_recovery, with_loss_event
 from etcd_operator.restore.result import SelectedSnapshot
 from etcd_operator.restore.safety import QUORUM_LOST, safety_snapshot, safety_snapshot_is_blocked
 from etcd_operator.restore.selection import select
+from etcd_operator.restore.staging import is_staged, stage
 from etcd_operator.standby.observation import STANDBY_FIELD
 from etcd_operator.workload.names import peer_url
 from etcd_operator.workload.objects import members_config_map
@@ -123,16 +124,23 @@ def _next_request(observed: Observation) -> _Verified | None:
 
 
 def _restore_in_place(observed: Observation) -> Plan | None:
-    """Take the safety snapshot of the next EtcdRestore, and then stop all members."""
+    """Stage the data of the next EtcdRestore, take its safety snapshot, and then stop all members."""
     if (verified := _next_request(observed)) is None:
         return None
     request = verified.request
     if request.source is None:
         return wait("RestoreFailed", f"{request.asked_by}: {request.source_error}")
     safety = safety_snapshot(observed, request, request.source.destination)
+    if isinstance(safety, Plan) and safety_snapshot_is_blocked(safety):
+        return None
+    active = _planned_restore(observed, request, request.source, verified.selected)
+    # The safety snapshot comes last, because it lacks the writes that follow it.
+    may_stage = safety_attempt(observed, request)[1] is None
+    if (staging := stage(observed, active, request.source.destination, may_start=may_stage)) is not None:
+        return staging
     if isinstance(safety, Plan):
-        return None if safety_snapshot_is_blocked(safety) else safety
-    state, reason = _initial_state(observed, request, request.source, verified.selected, safety)
+        return safety
+    state, reason = _initial_state(observed, replace(active, safety=safety, staged=is_staged(observed, active)))
     checks = [ConfirmLoss(lost_voters(observed), corrupt_voters(observed))] if safety == QUORUM_LOST else []
     plan = save_recovery_state(observed, state, reason, *checks, ConfirmRestore(request.id))
     return with_admission(observed, restore_operation(observed, request.description), plan)
@@ -160,20 +168,14 @@ def select_snapshot(observed: Observation, request: RestoreRequest, *confirmatio
     selected = run.outcome.chosen
     if selected.ancestry is not None:
         selected = replace(selected, ancestry=selected.ancestry.after(source.ancestry))
-    state, reason = _initial_state(observed, request, source, selected)
+    state, reason = _initial_state(observed, _planned_restore(observed, request, source, selected))
     return save_recovery_state(observed, state, reason, ConfirmRestore(request.id), *confirmations)
 
 
-def _initial_state(
-    observed: Observation,
-    request: RestoreRequest,
-    source: RestoreSource,
-    selected: SelectedSnapshot,
-    safety: SafetySnapshot | None = None,
-) -> tuple[RecoveryState, Reason]:
-    state = observed.recovery_state
-    running = observed.stateful_set is not None and (observed.replicas > 0 or bool(observed.pods))
-    active = ActiveRestore(
+def _planned_restore(
+    observed: Observation, request: RestoreRequest, source: RestoreSource, selected: SelectedSnapshot
+) -> ActiveRestore:
+    return ActiveRestore(
         id=request.id,
         asked_by=request.asked_by,
         stage="Stopping",
@@ -181,11 +183,15 @@ def _initial_state(
         destination=StoredLocation.of(source.destination),
         members=tuple(observed.pod_name(i) for i in range(observed.spec.size)),
         bump=source.bump if source.bump is not None else _revision_bump(observed, selected),
-        safety=safety,
         before=max((m.revision for m in observed.members), default=0),
         old_cluster=observed.cluster_id or (observed.record.cluster_id if observed.record else 0),
     )
-    message = f"{request.asked_by}: restoring {describe_selection(selected)}"
+
+
+def _initial_state(observed: Observation, active: ActiveRestore) -> tuple[RecoveryState, Reason]:
+    state = observed.recovery_state
+    running = observed.stateful_set is not None and (observed.replicas > 0 or bool(observed.pods))
+    message = f"{active.asked_by}: restoring {describe_selection(active.chosen)}"
     message += "; stopping all members" if running else ""
     state = replace(state, awaits=False, restoring=active, rebuild=None, lasting=None, doubted_since=0.0)
     return state, Reason(active.stage, message)
@@ -285,6 +291,7 @@ def _await_start(observed: Observation, active: ActiveRestore) -> Plan:
         state,
         history=observed.history,
         empty_volumes=(),
+        staging=None,
         restoring=None,
         lasting=active if observed.ephemeral else None,
         leftovers=() if observed.ephemeral or keeps_old_data else active.members,
@@ -295,7 +302,7 @@ def _await_start(observed: Observation, active: ActiveRestore) -> Plan:
 
 
 def clean_up_old_data(observed: Observation) -> Plan | None:
-    """Delete the old data once every member is ready and runs without the restore containers.
+    """Delete the old data once every member is ready and needs no restart.
 
     Each member needs a Job on its own node, because only a pod that mounts the volume can delete from it.
     """

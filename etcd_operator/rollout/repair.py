@@ -49,10 +49,15 @@ def _state(observed: Observation, pod: MemberPod) -> PodState:
 
 
 def _failure(observed: Observation, pod: MemberPod) -> str:
-    """With a quorum, `restarts.replace_stuck_pods` replaces the pods that cannot start, one at a time."""
+    """With a quorum, `restarts.replace_stuck_pods` replaces the pods that cannot start, one at a time.
+
+    That rule does not run during a restore, whose pending members have no vote to lose.
+    """
     if _rejects_current_ca(observed, pod):
         return "it does not trust the CA of the current certificates, and etcd loads CAs only at startup"
-    return "it cannot start from its outdated template" if pod.failure_reason and not observed.has_quorum else ""
+    active = observed.recovery_state.restoring
+    is_stuck = pod.failure_reason and (not observed.has_quorum or (active is not None and pod.name in active.pending))
+    return "it cannot start from its outdated template" if is_stuck else ""
 
 
 def _rejects_current_ca(observed: Observation, pod: MemberPod) -> bool:

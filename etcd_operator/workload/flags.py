@@ -75,13 +75,15 @@ def health_endpoints(version: Version, *, secured: bool = False, earlier_probe: 
     return HealthEndpoints(port, "/health", "")
 
 
-def etcd_flags(version: Version, options: EtcdOptions, env: frozenset[str] = frozenset()) -> list[str]:
+def etcd_flags(
+    version: Version, options: EtcdOptions, env: frozenset[str] = frozenset(), check_at_start: str = "true"
+) -> list[str]:
     """Return the flags other than the member's identity, omitting those whose variable the user sets in `env`."""
     flags: dict[str, str] = {}
     if version >= _METRICS_LISTENER_SINCE:
         flags["listen-metrics-urls"] = METRICS_URL
     flags.update(_compaction_flags(version, options, env))
-    flags.update(_corruption_check_flags(version, options, env))
+    flags.update(_corruption_check_flags(version, options, env, check_at_start))
     if options.quota_backend is not None:
         flags["quota-backend-bytes"] = str(to_bytes(options.quota_backend))
     if options.max_request is not None and version >= _MAX_REQUEST_SINCE:
@@ -112,7 +114,9 @@ def unsupported_settings(version: Version, options: EtcdOptions, env: Iterable[s
     return [*fields, *sorted({*gone, *early})]
 
 
-def _corruption_check_flags(version: Version, options: EtcdOptions, env: frozenset[str]) -> dict[str, str]:
+def _corruption_check_flags(
+    version: Version, options: EtcdOptions, env: frozenset[str], at_start: str
+) -> dict[str, str]:
     """Return the flags that check for corruption at startup and at each compaction, which computes the hash anyway.
 
     3.5 passes the startup check on any data until it has a Raft snapshot, so it depends on the compaction check.
@@ -122,10 +126,11 @@ def _corruption_check_flags(version: Version, options: EtcdOptions, env: frozens
     if not options.corruption_check:
         return {}
     had = {gate: flag for gate, (flag, since) in _CORRUPTION_CHECKS.items() if version >= since}
+    values = {"InitialCorruptCheck": at_start, "CompactHashCheck": "true"}
     if version < _FEATURE_GATES_SINCE:
-        return dict.fromkeys(had.values(), "true")
+        return {flag: values[gate] for gate, flag in had.items()}
     twice = env if version < _REMOVED_VARIABLES["ETCD_EXPERIMENTAL_"] else ()
-    gates = [f"{gate}=true" for gate, flag in had.items() if env_var_name(flag) not in twice]
+    gates = [f"{gate}={values[gate]}" for gate, flag in had.items() if env_var_name(flag) not in twice]
     return {"feature-gates": ",".join(gates)} if gates else {}
 
 

@@ -239,9 +239,8 @@ class ClusterObjects:
         user = with_metrics_listener(observed.spec.pod_template)
         derived = self._record.default_quota
         options = with_frequent_snapshots(self._version, quota.with_derived_quota(observed.spec, derived), self._record)
-        if containers.restore_in_template(self._record.recovery) is not None and not observed.ephemeral:
-            # Members that start together each wait 7 s for every peer's hash. Their data is one verified snapshot.
-            options = replace(options, corruption_check=False)
+        restoring = containers.restore_in_template(self._record.recovery) is not None and not observed.ephemeral
+        check_at_start = containers.CHECK_AT_START if restoring else "true"
         domain = names.member_domain(observed.key.name, observed.key.namespace, observed.spec.cluster_domain)
         tls = observed.tls.config.mounted
         generated = self._render(
@@ -249,8 +248,9 @@ class ClusterObjects:
             image=self._image,
             domain=domain,
             token=self._token(),
+            restoring=restoring,
             flags=[
-                *flags.etcd_flags(self._version, options, frozenset(etcd_env(user))),
+                *flags.etcd_flags(self._version, options, frozenset(etcd_env(user)), check_at_start),
                 *quota.wal_flags(observed.spec, derived),
                 *tls_objects.tls_flags(tls, self._version, observed.key, observed.spec, any_peer=self._any_peer),
             ],
@@ -272,8 +272,10 @@ class ClusterObjects:
                 merge_pod_template(generated, user), observed, standby, self._version, self._member_user
             )
         if (active := containers.restore_in_template(self._record.recovery)) is not None:
-            restoring = merge_pod_template(self._with_restore(generated, active), user)
-            return with_job_access(restoring, containers.FETCH_CONTAINER, observed.spec.jobs, active.destination)
+            pod = merge_pod_template(self._with_restore(generated, active), user)
+            if active.staged:
+                return pod
+            return with_job_access(pod, containers.FETCH_CONTAINER, observed.spec.jobs, active.destination)
         if containers.cleans_up_at_start(observed, self._record.recovery):
             generated = containers.with_cleanup_container(
                 generated, self._restore_image(), self._member_user, self._restore_resources()
@@ -291,7 +293,6 @@ class ClusterObjects:
             operators_image=self._restore_image(),
             version=self._version,
             urls=urls,
-            own_url=urls[0].replace(observed.pod_name(0), "$(POD_NAME)", 1),
             user=self._restore_user(),
             resources=self._restore_resources(),
         )

@@ -18,7 +18,7 @@ from etcd_operator.api.versions import parse_version
 from etcd_operator.cluster.state import parse_count
 from etcd_operator.membership.learner_observation import SERVING_LABEL, LearnerGuard, decode_guard, unguarded_digest
 from etcd_operator.membership.observation import MemberPod, ObservedPvc, ObservedStatefulSet
-from etcd_operator.restore.containers import cleanup_succeeded, operator_container
+from etcd_operator.restore.containers import cleanup_succeeded, is_held_up_by_restore, operator_container
 from etcd_operator.restore.history import HISTORY_ANNOTATION, decode_history
 from etcd_operator.standby.observation import FOLLOWER_CONTAINER
 from etcd_operator.tls.objects import TRUST_ANNOTATION
@@ -96,10 +96,13 @@ def observe_member_pod(pod: Pod, stateful_set: ObservedStatefulSet | None, now: 
     """Describe a member pod."""
     current = stateful_set if stateful_set is not None and stateful_set.settled else None
     predates_guard = stateful_set is not None and _predates_guard(pod, stateful_set)
+    unready = unready_seconds(pod, now)
+    is_current = current is None or pod.revision == current.revision or predates_guard
+    needs_plain_template = current is not None and not current.restore_image and is_held_up_by_restore(pod, unready)
     return MemberPod(
         **asdict(replace(observe_pod(pod, CONTAINER), failure_reason=pod_problem(pod, now))),
-        unready_seconds=unready_seconds(pod, now),
-        outdated=current is not None and pod.revision != current.revision and not predates_guard,
+        unready_seconds=unready,
+        outdated=not is_current or needs_plain_template,
         guard=decode_guard(pod.metadata.annotations),
         predates_guard=predates_guard,
         tolerates_defragmentation=TOLERANT_PROBE_ANNOTATION in pod.metadata.annotations,

@@ -205,9 +205,12 @@ async def execute_delete(client: Client, delete: Delete, field_manager: str) -> 
     if delete.successor is not None:
         await dry_run_create(client, delete.successor, field_manager)
     resource = resource_of({"apiVersion": delete.api_version, "kind": delete.kind})
-    namespace = delete.namespace
-    name = delete.name
-    version = delete.resource_version
     return await client.delete(
-        resource, namespace, name, uid=delete.uid, resource_version=version, propagation=delete.propagation
+        resource,
+        delete.namespace,
+        delete.name,
+        uid=delete.uid,
+        resource_version=delete.resource_version,
+        propagation=delete.propagation,
+        grace_seconds=delete.grace_seconds,
     )

@@ -187,6 +187,7 @@ class Api:
         propagation: str = "Background",
         preconditions: JsonDict | None = None,
         namespace: str = NAMESPACE,
+        grace_seconds: int | None = None,
     ) -> None:
         """Delete an object, which stays while it has finalizers. Raises NotFound or Conflict."""
         old = self.require(resource, name, namespace)
@@ -209,7 +210,8 @@ class Api:
         if resource == NAMESPACES:
             finalizers.append(_NAMESPACE_FINALIZER)
         deletion = {"finalizers": finalizers, "deletionTimestamp": timestamp(self.now())}
-        self._store(resource, old, _next_generation(merged(old, {"metadata": deletion})))
+        requested = {} if grace_seconds is None else {"deletionGracePeriodSeconds": grace_seconds}
+        self._store(resource, old, _next_generation(merged(old, {"metadata": deletion | requested})))
 
     def finalize(self, resource: Resource, name: str, finalizer: str, namespace: str = NAMESPACE) -> None:
         """Remove a finalizer."""

@@ -58,7 +58,8 @@ def respond(api: Api, request: Request) -> JsonDict:
     if request.method == "GET":
         return api.require(resource, name, namespace)
     if request.method == "DELETE":
-        api.delete(resource, name, body["propagationPolicy"], body["preconditions"], namespace)
+        grace = body.get("gracePeriodSeconds")
+        api.delete(resource, name, body["propagationPolicy"], body["preconditions"], namespace, grace)
         return {"kind": "Status", "status": "Success"}
     if request.content_type == APPLY_PATCH:
         force = request.query.get("force") == "true"

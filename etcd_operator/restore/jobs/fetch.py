@@ -47,6 +47,11 @@ class SnapshotObject(Struct, frozen=True):
     sha256: str
     replay: Replay | None = None
 
+    @property
+    def needed_bytes(self) -> int:
+        """The space for the snapshot and for the data that is restored from it."""
+        return 2 * (self.size + (self.replay.size if self.replay else 0)) + WAL_BYTES
+
 
 def needs_restore(volume: MemberDataDir, id_: str, pod: str, pending: str) -> bool:
     """Whether this pod must be restored. `pending` is the restore ID followed by the pods that still need it.
@@ -76,15 +81,16 @@ def fetch_snapshot(volume: MemberDataDir, snapshot: SnapshotObject, *, needed: b
 
             seal(volume, partial(open_storage, snapshot.place), snapshot.key, snapshot.replay)
         else:
-            _download_and_replay(volume, snapshot)
+            download_and_replay(volume, snapshot)
         volume.real.touch()
 
 
-def _download_and_replay(volume: MemberDataDir, snapshot: SnapshotObject) -> None:
+def download_and_replay(volume: MemberDataDir, snapshot: SnapshotObject) -> None:
+    """Write the snapshot to the volume, with the revisions of a continuous backup. Raises Failure or OSError."""
     if not (volume.snapshot.exists() and _sha256(volume.snapshot) == snapshot.sha256):
         remove_path(volume.snapshot)
         remove_path(volume.snapshot.with_suffix(".part"))
-        ensure_free_space(volume, snapshot.size + (snapshot.replay.size if snapshot.replay else 0))
+        ensure_free_space(volume, snapshot.needed_bytes)
         log.info("Fetching", extra={"key": snapshot.key, "bytes": snapshot.size})
         download_verified(open_storage(snapshot.place), snapshot.key, snapshot.sha256, volume.snapshot)
     if snapshot.replay is not None:
@@ -94,9 +100,8 @@ def _download_and_replay(volume: MemberDataDir, snapshot: SnapshotObject) -> Non
         replay_stream(open_storage(snapshot.place), snapshot.key, snapshot.replay, volume.snapshot)
 
 
-def ensure_free_space(volume: MemberDataDir, size: int) -> None:
+def ensure_free_space(volume: MemberDataDir, needed: int) -> None:
     """Raise Failure unless the snapshot and the restored data fit on the volume next to the old data."""
-    needed = 2 * size + WAL_BYTES
     if shutil.disk_usage(volume.folder).free < needed:
         volume.remove_earlier_copies()
     free = shutil.disk_usage(volume.folder).free

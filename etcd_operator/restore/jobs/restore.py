@@ -15,9 +15,12 @@ from common.sdk.storage import (
     INTERACTIVE_SECONDS,
     PERMANENT_REASONS,
     open_storage,
+    remove_path,
     translate_volume_errors,
 )
 from etcd_operator.restore.auth_reset import AuthReset
+from etcd_operator.restore.jobs import staging
+from etcd_operator.restore.jobs.fetch import SnapshotObject, fetch_snapshot, needs_restore
 from etcd_operator.restore.jobs.replay.target import add_target_options
 from etcd_operator.restore.jobs.volume import MemberDataDir, back_up_data, mark_rebuilt, remove_old_data
 from etcd_operator.restore.result import (
@@ -60,6 +63,10 @@ def parser() -> argparse.ArgumentParser:
     add("choose", _choose, "select and verify a snapshot", add_query_options, _successor_options, _choice_options)
     add("fetch", _fetch, "download the selected snapshot to a volume", _object_options, _volume_options, _pod_options)
     add("swap", _swap, "replace the data directory with the restored one", _volume_options, _auth_options)
+    add("stage", _stage, "download the selected snapshot next to a running member", _object_options, _volume_options)
+    add("staged", _staged, "mark the data that was restored there as complete", _volume_options)
+    add("adopt", _adopt, "replace the data directory with that data", _volume_options, _pod_options, _auth_options)
+    add("unstage", _unstage, "delete the data that was staged", _volume_options)
     add("keep", _keep, "back up the data directory before a rebuild", _volume_options)
     add("tidy", _tidy, "delete the data from before a restore", _folder_options)
     add("drill", _drill, "download the newest snapshot for a drill", add_query_options, _folder_options)
@@ -142,17 +149,45 @@ def _choose(options: argparse.Namespace) -> RestoreResult:
 
 
 def _fetch(options: argparse.Namespace) -> RestoreResult:
-    from etcd_operator.restore.jobs.fetch import SnapshotObject, fetch_snapshot, needs_restore
-
     volume = MemberDataDir(options.folder, options.id)
+    needed = needs_restore(volume, options.id, options.pod, options.pending)
+    fetch_snapshot(volume, _snapshot_object(options), needed=needed)
+    return RestoreResult()
+
+
+def _snapshot_object(options: argparse.Namespace) -> SnapshotObject:
     replay = msgspec.json.decode(options.replay, type=Replay) if options.replay else None
-    snapshot = SnapshotObject(bucket_config_from(options), options.key, options.size, options.sha256, replay)
-    fetch_snapshot(volume, snapshot, needed=needs_restore(volume, options.id, options.pod, options.pending))
+    return SnapshotObject(bucket_config_from(options), options.key, options.size, options.sha256, replay)
+
+
+def _stage(options: argparse.Namespace) -> RestoreResult:
+    staging.fetch_next_to_member(MemberDataDir(options.folder, options.id, staged=True), _snapshot_object(options))
+    return RestoreResult()
+
+
+def _staged(options: argparse.Namespace) -> RestoreResult:
+    staging.finish_staging(MemberDataDir(options.folder, options.id, staged=True))
+    return RestoreResult()
+
+
+def _adopt(options: argparse.Namespace) -> RestoreResult:
+    volume = MemberDataDir(options.folder, options.id, staged=True)
+    if not needs_restore(volume, options.id, options.pod, options.pending):
+        return RestoreResult()
+    staging.require_staged(volume)
+    return _put_in_place(volume, options)
+
+
+def _unstage(options: argparse.Namespace) -> RestoreResult:
+    remove_path(MemberDataDir(options.folder, options.id, staged=True).scratch)
     return RestoreResult()
 
 
 def _swap(options: argparse.Namespace) -> RestoreResult:
-    volume = MemberDataDir(options.folder, options.id)
+    return _put_in_place(MemberDataDir(options.folder, options.id), options)
+
+
+def _put_in_place(volume: MemberDataDir, options: argparse.Namespace) -> RestoreResult:
     if volume.sealed.exists() and not volume.done:
         from etcd_operator.standby.jobs.promotion import join
 

@@ -3,6 +3,7 @@
     data               etcd's data directory
     restore-<id>/      scratch space: snapshot.db, the restored data, `real` unless it is the placeholder,
                        and `sealed` if the keys are still in the standby's copy
+    staged-<id>/       the same, if a Job restores the data while the member still runs
     standby/           that copy, until a standby is promoted
     before-<id>        the old data, deleted once the restored or rebuilt cluster is healthy
     restored-<id>      marks the volume as restored or rebuilt, so that a pod restart never repeats it
@@ -21,6 +22,7 @@ from pathlib import Path
 from common.sdk import Failure
 from common.sdk.storage import CHECKSUM_MISMATCH, Storage, fsync_path, remove_path
 from etcd_operator.backup.jobs.background_hash import BackgroundSha256
+from etcd_operator.restore.layout import STAGED_PREFIX, scratch_name
 
 DATA_FOLDER = "data"
 STANDBY_FOLDER = "standby"
@@ -31,10 +33,10 @@ SPARE_BYTES = 192 << 20
 class MemberDataDir:
     """The paths on one member's volume for one restore."""
 
-    def __init__(self, folder: Path, id_: str) -> None:
+    def __init__(self, folder: Path, id_: str, *, staged: bool = False) -> None:
         self.folder = folder
         self.data = folder / DATA_FOLDER
-        self.scratch = folder / f"restore-{id_}"
+        self.scratch = folder / scratch_name(id_, staged=staged)
         self.snapshot = self.scratch / "snapshot.db"
         self.restored = self.scratch / "data"
         self.database = self.restored / "member/snap/db"
@@ -53,6 +55,8 @@ class MemberDataDir:
         for left in self.folder.glob("restore-*"):
             if left != self.scratch:
                 remove_path(left)
+        for staged in self.folder.glob(f"{STAGED_PREFIX}-*"):
+            shutil.rmtree(staged, ignore_errors=True)  # it may be another user's, which the cleanup Job has
         remove_path(self.real)
         remove_path(self.sealed)
         remove_path(self.restored)
@@ -148,7 +152,7 @@ def _copy_and_fsync(source: str, target: str) -> None:
 
 def remove_old_data(folder: Path) -> list[str]:
     """Delete the old data and scratch directories, and return their names. Markers are kept."""
-    left = [p for p in folder.iterdir() if p.name.startswith(("before-", "restore-", STANDBY_FOLDER))]
+    left = [p for p in folder.iterdir() if p.name.startswith(("before-", "restore-", STAGED_PREFIX, STANDBY_FOLDER))]
     for path in left:
         remove_path(path)
     return sorted(p.name for p in left)

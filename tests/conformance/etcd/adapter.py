@@ -8,18 +8,19 @@ from unittest.mock import patch
 import msgspec
 
 from common.control.admission import OperationType
-from common.kube.resource import CONFIG_MAP, NODE
+from common.kube.resource import CONFIG_MAP, NODE, POD
 from common.operations.table import Caveat
 from common.testing.conformance.adapter import ConformanceAdapter
 from common.testing.conformance.copy_actions import copy_actions
 from common.testing.conformance.rehearsal_actions import rehearsal_actions
 from common.testing.conformance.violations import Check
-from common.testing.kubernetes.documents import condition_of, name_of
+from common.testing.kubernetes.documents import at, condition_of, name_of
 from common.testing.kubernetes.pods import data_of
 from etcd_operator.api import v1_restore
 from etcd_operator.cli import APPLICATION
 from etcd_operator.cluster.state import RECOVERY_KEY
 from etcd_operator.restore.objects import RESTORE_PART_LABEL
+from etcd_operator.restore.progress import STOP_SECONDS
 from etcd_operator.restore.recovery import decode_recovery_state
 from etcd_operator.restore.result import Replay
 from etcd_operator.standby.observation import FOLLOWER_CONTAINER, FollowerReport
@@ -147,7 +148,8 @@ class Etcd(ConformanceAdapter):
         cause = super().stop_cause(pod)
         if cause is OperationType.HIBERNATE:
             return cause
-        if self.running_restores() and (follows(pod) or cause is OperationType.SCALE_DOWN):
+        is_prompt_stop = at(self.api.get(POD, pod.name), "metadata", "deletionGracePeriodSeconds") == STOP_SECONDS
+        if self.running_restores() and (follows(pod) or cause is OperationType.SCALE_DOWN or is_prompt_stop):
             return OperationType.RESTORE
         return cause
 

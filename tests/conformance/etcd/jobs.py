@@ -14,7 +14,7 @@ from etcd_operator.keys.result import KeysResult
 from etcd_operator.restore.objects import RESTORE_PART_LABEL
 from etcd_operator.restore.result import RestoreResult, SelectedSnapshot
 from tests.conformance.etcd.listeners import read_file, secret_file
-from tests.conformance.etcd.members import NAME, SOURCES, values_of
+from tests.conformance.etcd.members import NAME, SOURCES, options_of, values_of
 from tests.support.simulation.etcd.raft import Entry
 
 BUCKET = "backups"
@@ -24,6 +24,7 @@ EARLIER_VALUES = (-3, -2, -1)
 CONNECT_SECONDS = 10.0
 SNAPSHOT_SECONDS = 20.0
 SELECTION_SECONDS = 4.0
+STAGING_SECONDS = 6.0
 KEY_RESTORE_SECONDS = 20.0
 
 
@@ -47,6 +48,8 @@ class Jobs:
             return _encode(RestoreResult(chosen=self._choose(pod)))
         if pod.container["name"] == listing.PROGRAM and pod.labels[INSTANCE_LABEL] != NAME:
             return self._catalog.search(pod, list(self.bucket))
+        if part in ("stage", "unstage"):
+            yield from self._change_staged_data(pod, part)
         if part == "keys":
             return (yield from self._restore_keys(pod))
         if part == "rebuild":
@@ -62,6 +65,15 @@ class Jobs:
             raise ProcessExit(_encode(RestoreResult(reason="SnapshotMissing", message="There is no snapshot")), code=2)
         chosen = selection(keys[-1], self.bucket[keys[-1]])
         return msgspec.structs.replace(chosen, time=self._catalog.describe(chosen.key).time)
+
+    def _change_staged_data(self, pod, part):
+        yield STAGING_SECONDS
+        members = self._clusters[pod.labels[INSTANCE_LABEL]]
+        key = members.staging_key(pod.option("id"), pod)
+        if part == "stage":
+            members.staged[key] = tuple(map(options_of, pod.manifest["spec"]["initContainers"]))
+        else:
+            members.staged.pop(key, None)
 
     def _restore_keys(self, pod):
         """Work through any member, and wait while none serves. No key is missing in this model."""

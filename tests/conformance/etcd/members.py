@@ -3,10 +3,12 @@
 import random
 from typing import NamedTuple
 
+from common.kube.resource import PVC
 from common.testing.kubernetes.pods import ProcessExit, environment
+from common.testing.kubernetes.volumes import claims_of
 from etcd_operator.api.versions import parse_version
 from etcd_operator.cluster.state import INITIAL_CLUSTER, INITIAL_STATE
-from etcd_operator.restore.containers import FETCH_CONTAINER
+from etcd_operator.restore.containers import FETCH_CONTAINER, SWAP_CONTAINER
 from tests.conformance.etcd.listeners import Listener
 from tests.support.simulation.etcd.etcd import Etcd, initial_member_id
 from tests.support.simulation.etcd.raft import DataDir, Ensemble, Entry, Peer
@@ -45,6 +47,8 @@ class Members:
         self.etcd = Etcd(rng, Trace(False), self.ensemble, api.now, self._joins, self._crashed)
         self.schemes = {}
         self.ports = {}
+        self.staged = {}
+        """The options of the staging Jobs that have succeeded, by restore and volume."""
         self._api = api
         self._load_snapshot = load_snapshot
         self._exits = {}
@@ -101,24 +105,34 @@ class Members:
     def _restore(self, pod):
         """Do what the restore's init containers do."""
         containers = {container["name"]: container for container in pod.manifest["spec"].get("initContainers", ())}
-        if FETCH_CONTAINER not in containers:
+        if SWAP_CONTAINER not in containers:
             return
-        fetch = options_of(containers[FETCH_CONTAINER])
-        cluster = initial_member_id(fetch["id"])
+        first = containers.get(FETCH_CONTAINER, containers[SWAP_CONTAINER])
+        id_ = options_of(first)["id"]
+        cluster = initial_member_id(id_)
         if pod.volume.data is not None and pod.volume.data.cluster == cluster:
             return
-        restore, *pending = environment(self._api, containers[FETCH_CONTAINER]).get("RESTORE_PENDING", "-").split()
-        if restore != fetch["id"]:
+        restore, *pending = environment(self._api, first).get("RESTORE_PENDING", "-").split()
+        if restore != id_:
             raise ProcessExit("RestoreNotPending")
         if pod.name not in pending:
             return
-        peers = self._initial_peers(options_of(containers["restore"])["initial-cluster"], token=restore)
+        if FETCH_CONTAINER in containers:
+            fetch, etcdutl = options_of(first), options_of(containers["restore"])
+        elif (staged := self.staged.pop(self.staging_key(id_, pod), None)) is not None:
+            fetch, etcdutl = staged
+        else:
+            raise ProcessExit("NotStaged")
+        peers = self._initial_peers(etcdutl["initial-cluster"], token=restore)
         if restore not in self._restored_logs:
             writes = (Entry(1, write=value) for value in self._load_snapshot(fetch["key"]))
             self._restored_logs[restore] = [Entry(1, config=peers), *writes]
         member = next(peer.id for peer in peers.values() if peer.pod == pod.name)
         pod.volume.data = DataDir(cluster, member, list(self._restored_logs[restore]), term=1)
         pod.volume.data.commit_to(len(pod.volume.data.log))
+
+    def staging_key(self, id_, pod):
+        return id_, self._api.require(PVC, claims_of(pod.manifest)["data"])["metadata"]["uid"]
 
     def _initial_peers(self, listed, token=""):
         peers = {}

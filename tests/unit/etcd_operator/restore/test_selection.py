@@ -16,7 +16,7 @@ from etcd_operator.restore.result import RestoreResult
 from tests.support.etcd.observations import cluster, new
 from tests.support.etcd.resources import Cluster
 from tests.unit.etcd_operator.quorum_loss.test_rules import ALLOWED, A, lost
-from tests.unit.etcd_operator.restore.test_stages import CHOSEN, REQUEST, asked, written_by
+from tests.unit.etcd_operator.restore.test_stages import CHOSEN, REQUEST, asked, past_staging, written_by
 
 COPY = {"schedule": "@daily", "destination": {"bucket": "far"}}
 DAILY = {"name": "daily", "schedule": "@daily", "destination": {"bucket": "cold"}, "copy": COPY}
@@ -127,7 +127,7 @@ async def test_etcd_restore_and_its_cluster_agree_on_the_most_recent_data():
     observed = with_results(await etcd_restore({}), cold=data(2), hot=data(5, "The chain is broken"), far=data(1))
     status = controller.analyze(observed).status
     assert (status["revision"], "The chain is broken" in status["message"]) == (50, True)
-    running = asked(cluster("abc", snapshots=SCHEDULES), *observed.runs)
+    running = past_staging(asked(cluster("abc", snapshots=SCHEDULES), *observed.runs), observed.request.id)
     request = replace(observed.request, skip_safety_snapshot=True)
     active = written_by(analyze(replace(running, restores=replace(running.restores, requests=(request,))))).restoring
     assert (active.id, active.destination.bucket, active.chosen.revision) == (request.id, "hot", 50)

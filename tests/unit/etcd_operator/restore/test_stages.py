@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import re
 from typing import Any
 
 import msgspec
 import pytest
 
+from common.control.objects.closed_service import ServiceState
 from common.control.plan import Apply, Plan
 from common.features.backups.api import Destination, StoredLocation
 from common.features.backups.schedules.observation import ObservedRun as SnapshotRun
@@ -40,11 +42,13 @@ from etcd_operator.restore.recovery import (
     ActiveRebuild,
     ActiveRestore,
     RecoveryState,
+    Staging,
     decode_recovery_state,
     encode_recovery_state,
 )
 from etcd_operator.restore.result import RestoreResult, SelectedSnapshot
 from tests.support.etcd.observations import applied, cluster, new, next_actions, reasons
+from tests.support.etcd.operations import recovering
 from tests.unit.etcd_operator.restore.test_stages_new_cluster import FROM
 
 HERE = Destination(bucket="backups", secret_name="s3")
@@ -73,6 +77,10 @@ def asked(observed: Observation, *runs: ObservedRestoreJob, stopped: bool = Fals
     return msgspec.structs.replace(
         observed, restores=restores, snapshots=ObservedSnapshots(runs=(SAFETY,), reported=(TAKEN,))
     )
+
+
+def past_staging(observed, id_="r1"):
+    return observed if observed.record is None else recovering(observed, staging=Staging(id=id_))
 
 
 def under_way(observed: Observation, stage: Any, *, stopped: bool = False, **fields: Any) -> Observation:
@@ -388,10 +396,28 @@ def test_recovery_state_round_trips() -> None:
     assert decode_record(encode_record(record)) == record
 
 
-def test_members_compare_their_hashes_at_every_start_but_the_one_that_restores_them():
-    def checks_at_start(observed):
-        (etcd,) = applied(observed, "StatefulSet")["spec"]["template"]["spec"]["containers"]
-        return any("InitialCorruptCheck=true" in flag for flag in etcd["args"])
+@pytest.mark.parametrize("version", ["3.5.35", "3.6.16"])
+def test_only_the_start_that_restores_the_members_skips_a_corruption_check(version):
+    restoring = under_way(cluster("abc", known=False, made=version, version=version), "Restoring")
+    (etcd,) = applied(restoring, "StatefulSet")["spec"]["template"]["spec"]["containers"]
+    key = next(one for one in etcd["env"] if one["name"] == "CHECK_AT_START")["valueFrom"]["configMapKeyRef"]["key"]
 
-    assert checks_at_start(cluster("abc"))
-    assert not checks_at_start(under_way(cluster("abc", known=False), "Restoring"))
+    def checks(record):
+        flags = " ".join(etcd["args"]).replace("$(CHECK_AT_START)", encode_record(record)[key])
+        return re.findall(r"(initial|compact)[a-z-]*=true", flags.lower())
+
+    assert checks(restoring.record) == ["compact"]
+    assert checks(over(restoring).record) == ["initial", "compact"]
+
+
+def test_pods_get_a_short_grace_period_once_between_closing_the_service_and_the_scale_down():
+    def writes(observed):
+        actions = (step.action for step in analyze(observed).steps)
+        return [one.object["kind"] if isinstance(one, Apply) else one.grace_seconds for one in actions]
+
+    stopping = msgspec.structs.replace(under_way(cluster("abc"), "Stopping"), client_service=ServiceState.OPEN)
+    assert writes(stopping)[:4] == ["Service", 1, 1, 1]
+    assert "StatefulSet" in writes(stopping)[4:]
+    assert 1 not in writes(msgspec.structs.replace(stopping, client_service=ServiceState.CLOSED))
+    ephemeral = under_way(cluster("abc", ephemeral=True), "Stopping")
+    assert 1 not in writes(msgspec.structs.replace(ephemeral, client_service=ServiceState.OPEN))

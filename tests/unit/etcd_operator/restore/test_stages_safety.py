@@ -32,6 +32,7 @@ from tests.unit.etcd_operator.restore.test_stages import (
     chosen,
     confirmations,
     over,
+    past_staging,
     under_way,
     written_by,
 )
@@ -42,7 +43,8 @@ ON_VOLUME = [{"name": "h", "schedule": "@hourly", "destination": {"volume": {"cl
 
 
 def verified(observed, *runs, **snapshots):
-    return replace(asked(observed, chosen()), now=NOW, snapshots=ObservedSnapshots(runs=runs, **snapshots))
+    observed = past_staging(asked(observed, chosen()))
+    return replace(observed, now=NOW, snapshots=ObservedSnapshots(runs=runs, **snapshots))
 
 
 def job(**fields):

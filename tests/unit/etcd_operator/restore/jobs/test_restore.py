@@ -287,10 +287,10 @@ def test_second_restore_frees_the_old_data_of_the_first(tmp_path: Path, monkeypa
         return SimpleNamespace(free=0 if (folder / "before-r").exists() else WAL_BYTES + 20)
 
     monkeypatch.setattr(shutil, "disk_usage", usage)
-    ensure_free_space(again, 10)
+    ensure_free_space(again, WAL_BYTES + 20)
     assert again.before.exists()
     with pytest.raises(Failure) as failed:
-        ensure_free_space(again, 11)
+        ensure_free_space(again, WAL_BYTES + 21)
     assert failed.value.reason == VOLUME_TOO_SMALL
 
 

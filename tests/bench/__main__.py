@@ -27,6 +27,8 @@ from tests.bench import (
     continuous,
     copies,
     keys,
+    lifecycle,
+    outage,
     plan,
     recovery,
     report,
@@ -160,6 +162,9 @@ async def _measure_all(options: argparse.Namespace) -> dict[str, Any]:
     runs["etcd-standby"] = partial(applications.on_cluster, partial(standby.measure, megabytes=options.database_mb))
     runs["etcd-keys"] = partial(applications.on_cluster, partial(keys.measure, megabytes=options.database_mb))
     runs["etcd-recovery"] = partial(applications.on_cluster, recovery.measure)
+    runs["etcd-outage"] = partial(applications.on_cluster, partial(outage.measure, megabytes=options.database_mb))
+    for name, application in lifecycle.APPLICATIONS.items():
+        runs[f"lifecycle-{name}"] = partial(lifecycle.measure, application)
     runs["elasticsearch-resize"] = resize.measure
     results: dict[str, Any] = {}
     for name in options.operators or [name for name in runs if name != "etcd-tenfold"]:

@@ -22,17 +22,17 @@ READY_TIMEOUT_SECONDS = 120
 BUSY = Mix(writes_per_second=200, writers=8)
 
 
-async def on_cluster(measure, application=Etcd, deployment="etcd-operator", images=IMAGES):
-    """Run a benchmark on a cluster that has a node and one operator."""
+async def on_cluster(measure, application=Etcd, operator="etcd-operator", images=IMAGES):
+    """Run a benchmark on a cluster that has a node and one operator, given as its Deployment's name or installation."""
+    operator = next((found for found in operators() if found.deployment == operator), operator)
 
     def run(place):
         with closing(Cluster(place.kubeconfig)) as cluster:
-            operator = next(found for found in operators() if found.deployment == deployment)
             operator.apply(cluster)
             operator.wait(cluster)
             return measure(application(cluster, place.namespace))
 
-    async with environment(deployment, images=images) as place:
+    async with environment(operator.deployment, images=images) as place:
         return await asyncio.to_thread(run, place)
 
 

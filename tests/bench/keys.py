@@ -5,7 +5,6 @@ import json
 import os
 import re
 import threading
-import time
 from contextlib import contextmanager, suppress
 from itertools import batched
 from pathlib import Path
@@ -15,7 +14,7 @@ from aetcd import rpc
 
 from deploy.demo import applications
 from deploy.install.waiting import eventually
-from tests.e2e.bucket import Bucket
+from tests.bench.timing import own_bucket, timed
 from tests.e2e.etcd.conftest import CLIENT_PORT, V1, Etcd
 from tests.e2e.etcd.etcdctl import Etcdctl
 from tests.support.cli import Triad
@@ -31,15 +30,10 @@ TIMEOUT_SECONDS = 1200
 
 
 def measure(etcd, megabytes):
-    bucket = Bucket(etcd.cluster, etcd.namespace)
-    bucket.create()
-    try:
-        bucket.give_access(etcd.cluster, etcd.namespace)
+    with own_bucket(etcd.cluster, etcd.namespace) as bucket:
         etcd.create(**SPEC)
         with grpc.insecure_channel(f"{etcd.address()}:{CLIENT_PORT}") as channel:
             return _measure(etcd, channel, bucket.destination(), megabytes)
-    finally:
-        bucket.remove()
 
 
 def _measure(etcd, channel, destination, megabytes):
@@ -58,7 +52,7 @@ def _measure(etcd, channel, destination, megabytes):
         keys = {"key": prefix.encode(), "range_end": prefix.encode() + b"\xff"}
         accident = kv.DeleteRange(rpc.DeleteRangeRequest(**keys), timeout=600)
         eventually(lambda: application.streamed(accident.header.revision), TIMEOUT_SECONDS, "the continuous backup")
-        seconds = _timed(repair)
+        seconds = timed(repair)
         if not accident.deleted or kv.Range(rpc.RangeRequest(**keys, count_only=True)).count != accident.deleted:
             raise RuntimeError(f"The keys with prefix {prefix} are not all back")
         return round(seconds, 1)
@@ -72,7 +66,7 @@ def _measure(etcd, channel, destination, megabytes):
     figures = {"database_mb": status.dbSize // 10**6}
     with _peak_memory(figures, "rss_mb"):
         figures["keys_s"] = seconds_to_repair(PREFIX, lambda: restore("--prefix", PREFIX, "--yes"))
-    figures["preview_s"] = round(_timed(lambda: restore("--prefix", PREFIX, "--dry-run")), 1)
+    figures["preview_s"] = round(timed(lambda: restore("--prefix", PREFIX, "--dry-run")), 1)
     with _peak_memory(figures, "tenfold_rss_mb"):
         figures["tenfold_s"] = seconds_to_repair(TENFOLD_PREFIX, lambda: restore("--prefix", TENFOLD_PREFIX, "--yes"))
     figures["manual_s"] = seconds_to_repair(PREFIX, manually)
@@ -96,12 +90,6 @@ def _copy_keys(source, target):
     for found in batched(json.loads(source("get", "--prefix", PREFIX, "-w", "json"))["kvs"], 128, strict=False):
         puts = (" ".join(base64.b64decode(one[part]).decode() for part in ("key", "value")) for one in found)
         target("txn", stdin="\n" + "".join(f"put {put}\n" for put in puts) + "\n\n")
-
-
-def _timed(work):
-    began = time.monotonic()
-    work()
-    return time.monotonic() - began
 
 
 @contextmanager

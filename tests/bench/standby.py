@@ -13,8 +13,8 @@ import grpc
 from aetcd import rpc
 
 from deploy.install.waiting import State, eventually
+from tests.bench.timing import own_bucket
 from tests.bench.writers import Writers
-from tests.e2e.bucket import Bucket
 from tests.e2e.etcd.conftest import CLIENT_PORT, Etcd
 
 SPEC = {"version": "3.6.16", "tls": {"mode": "Off"}, "storage": {"size": "8Gi"}}
@@ -26,18 +26,13 @@ TIMEOUT_SECONDS = 1200
 
 
 def measure(primary, megabytes):
-    bucket = Bucket(primary.cluster, primary.namespace)
-    bucket.create()
-    try:
-        bucket.give_access(primary.cluster, primary.namespace)
+    with own_bucket(primary.cluster, primary.namespace) as bucket:
         return _measure(primary, bucket.destination("primary"), megabytes)
-    finally:
-        bucket.remove()
 
 
 def _measure(primary, destination, megabytes):
     primary.create(size=1, **SPEC)
-    size = _fill(primary, megabytes)
+    size = fill(primary, megabytes)
     primary.edit(snapshots=[{"name": "all", "schedule": "@yearly", "continuous": True, "destination": destination}])
     _wait_for(primary, "ContinuousBackupHealthy")
     standby = _create(primary, "standby", standby={"destination": destination, "notifyPrimary": False})
@@ -80,7 +75,7 @@ def _wait_for(etcd, type_):
     print(f"{etcd.name}: {type_}", file=sys.stderr)
 
 
-def _fill(etcd, megabytes):
+def fill(etcd, megabytes):
     with grpc.insecure_channel(f"{etcd.address()}:{CLIENT_PORT}") as channel:
         for number in range(megabytes * 10**6 // (VALUE_BYTES * VALUES_PER_WRITE)):
             puts = (

@@ -29,8 +29,9 @@ class Bucket:
             "the cluster has no S3 server (deploy/local/manifests/s3.yaml)"
         )
         self.keys = [base64.b64decode(secret["data"][k]).decode() for k in ("access-key", "secret-key")]
+        self.endpoint = f"http://{service['spec']['clusterIP']}:7070"
         self._client: Any = boto3.client(
-            "s3", endpoint_url=f"http://{service['spec']['clusterIP']}:7070", region_name="us-east-1",
+            "s3", endpoint_url=self.endpoint, region_name="us-east-1",
             aws_access_key_id=self.keys[0], aws_secret_access_key=self.keys[1],
         )  # fmt: skip
 

@@ -20,6 +20,9 @@ from tests.support.crds import await_crd
 EXAMPLE = ROOT / "deploy/examples/postgres"
 API_VERSION = "example.triad.dev/v1"
 KIND = "PostgresCluster"
+INSTALLATION = Installation(
+    EXAMPLE / "deployment.yaml", "postgres-system", "postgres-operator", "app.kubernetes.io/name=postgres-operator"
+)
 
 
 class Postgres:
@@ -139,13 +142,11 @@ def postgres_images(kubeconfig):
 
 @pytest.fixture(scope="module")
 def example_operator(cluster, postgres_images):
-    name = "postgres-operator"
-    installation = Installation(EXAMPLE / "deployment.yaml", "postgres-system", name, f"app.kubernetes.io/name={name}")
-    installation.apply(cluster)
-    installation.wait(cluster)
+    INSTALLATION.apply(cluster)
+    INSTALLATION.wait(cluster)
     install_user_roles(cluster)
     yield
-    installation.delete_deployment(cluster)
+    INSTALLATION.delete_deployment(cluster)
 
 
 @pytest.fixture

@@ -1,0 +1,142 @@
+"""How long clients cannot write during an etcd restore in place, and the manual procedure for a large database."""
+
+import shutil
+import subprocess
+import sys
+import threading
+import time
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager, suppress
+from pathlib import Path
+
+import grpc
+from aetcd import rpc
+
+from deploy.local.tools import tool
+from etcd_operator.workload.names import RUN_AS_USER
+from tests.bench.standby import fill
+from tests.bench.timing import POLL_SECONDS, own_bucket, timed, until
+from tests.e2e.etcd.conftest import CLIENT_PORT
+from tests.e2e.etcd.test_restore import ask, leftovers_deleted
+from tests.support.servers import program
+
+SPEC = {"size": 3, "version": "3.6.16", "tls": {"mode": "Off"}, "storage": {"size": "8Gi", "whenDeleted": "Delete"}}
+WITHOUT_CHECKS = {"corruptionCheck": False}
+"""etcd's own default. With the check, members that are started manually would wait 14 s for each other."""
+
+
+def measure(etcd, megabytes):
+    with own_bucket(etcd.cluster, etcd.namespace) as bucket:
+        schedules = [{"name": "all", "schedule": "@yearly", "destination": bucket.destination()}]
+        etcd.create(**SPEC, etcd=WITHOUT_CHECKS, snapshots=schedules)
+        size = fill(etcd, megabytes)
+        key = ask(etcd, "EtcdSnapshot", "first", clusterName=etcd.name)["key"]
+        restore = restore_in_place(etcd)
+        etcd.edit(paused=True)
+        until(lambda: etcd.read()["status"]["phase"] == "Paused", "the pause")
+        with _longest_gap(etcd) as manual:
+            _restore_manually(etcd, bucket, key)
+    return {"database_mb": size // 10**6, **restore, "manual_s": round(manual["seconds"], 2)}
+
+
+def writes(etcd):
+    """Whether a write through the Service succeeds."""
+    with suppress(AssertionError, grpc.RpcError), grpc.insecure_channel(f"{etcd.address()}:{CLIENT_PORT}") as channel:
+        return bool(rpc.KVStub(channel).Put(rpc.PutRequest(key=b"probe"), timeout=0.5).header.revision)
+    return False
+
+
+def restore_in_place(etcd):
+    """Return the duration, the longest time between two writes, and how many restored pods are then replaced."""
+    restored = set()
+
+    def restore():
+        ask(etcd, "EtcdRestore", "back", clusterName=etcd.name)
+        restored.update(pod["metadata"]["uid"] for pod in etcd.pods().values())
+
+    with _longest_gap(etcd) as gap:
+        seconds = timed(restore)
+    etcd.settle(3, lambda: leftovers_deleted(etcd))
+    restarts = len(restored - {pod["metadata"]["uid"] for pod in etcd.pods().values()})
+    return {"restore_s": round(seconds, 1), "outage_s": round(gap["seconds"], 2), "restarts": restarts}
+
+
+@contextmanager
+def _longest_gap(etcd):
+    """Write during the block and until a write succeeds after it. Print what the pods do, as a profile."""
+    gap = {"seconds": 0.0}
+    done = threading.Event()
+
+    def write():
+        began = last_write = time.monotonic()
+        shown = None
+        while True:
+            is_last = done.is_set()
+            if has_written := writes(etcd):
+                gap["seconds"] = max(gap["seconds"], time.monotonic() - last_write)
+                last_write = time.monotonic()
+            state = (has_written, etcd.condition("Progressing").get("reason"), *map(_activity, etcd.pods().values()))
+            if state != shown:
+                print(f"{time.monotonic() - began:5.1f} s", *(shown := state), file=sys.stderr)
+            if is_last and has_written:
+                return
+            time.sleep(POLL_SECONDS)
+
+    writer = threading.Thread(target=write, daemon=True)
+    writer.start()
+    yield gap
+    done.set()
+    until(lambda: not writer.is_alive(), "a write after the restore")
+
+
+def _activity(pod):
+    if "deletionTimestamp" in pod["metadata"]:
+        return "terminating"
+    statuses = (*pod["status"].get("initContainerStatuses", ()), *pod["status"].get("containerStatuses", ()))
+    current = next((one for one in statuses if "terminated" not in one["state"]), None)
+    if current is None:
+        return "pending"
+    return "ready" if current["ready"] else f"{current['name']}:{next(iter(current['state']))}"
+
+
+def _restore_manually(etcd, bucket, key):
+    """Stop the members as quickly as triad does, and work directly on the node's volumes, all three at once."""
+    cluster = etcd.cluster
+    pods = sorted(etcd.pods())
+    urls = {pod: f"http://{pod}.{etcd.name}.{etcd.namespace}.svc:2380" for pod in pods}
+
+    def scale(replicas):
+        cluster.patch("apps/v1", "StatefulSet", etcd.namespace, etcd.name, {"spec": {"replicas": replicas}})
+
+    def restore(pod):
+        claim = cluster.get("v1", "PersistentVolumeClaim", etcd.namespace, f"data-{pod}")
+        volume = cluster.get("v1", "PersistentVolume", None, claim["spec"]["volumeName"])
+        folder = Path(volume["spec"]["hostPath"]["path"])
+        subprocess.run([tool("rclone"), "--config=", "copyto", _remote(bucket, key), folder / "manual.db"], check=True)
+        (folder / "data").rename(folder / "old")
+        flags = {
+            "data-dir": folder / "data",
+            "name": pod,
+            "initial-cluster": ",".join(map("=".join, urls.items())),
+            "initial-advertise-peer-urls": urls[pod],
+        }
+        etcdutl = [program("etcd-3.6.16", "etcdutl"), "snapshot", "restore", folder / "manual.db"]
+        subprocess.run(
+            [*etcdutl, *(f"--{name}={value}" for name, value in flags.items())], check=True, capture_output=True
+        )
+        for path in (folder / "data", *(folder / "data").rglob("*")):
+            shutil.chown(path, RUN_AS_USER, RUN_AS_USER)
+
+    for pod in pods:
+        cluster.request("DELETE", cluster.path("v1", "Pod", etcd.namespace, pod), {"gracePeriodSeconds": 1})
+    scale(0)
+    until(lambda: not etcd.pods(), "the end of the pods")
+    with ThreadPoolExecutor(len(pods)) as threads:
+        list(threads.map(restore, pods))
+    scale(len(pods))
+
+
+def _remote(bucket, key):
+    access, secret = bucket.keys
+    options = f"endpoint='{bucket.endpoint}',access_key_id={access},secret_access_key={secret}"
+    return f":s3,provider=Other,{options}:{bucket.name}/{key}"

@@ -352,7 +352,7 @@ histories: venv ## Play random sequences of users' actions under client load (HI
 	@$(BIN)/python -m tests.chaos histories $(HISTORIES) $(if $(PARALLEL),--parallel $(PARALLEL)) $(if $(REPLAY),--replay '$(REPLAY)') $(ARGS)
 
 .PHONY: bench
-bench: venv ## Run the benchmarks on new local clusters, and print JSON with each goal as met or missed
+bench: venv ## Run the benchmarks on new local clusters, and print the ratios, worst first
 	@$(BIN)/python -m tests.bench $(ARGS)
 
 .PHONY: lock

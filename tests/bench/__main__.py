@@ -1,5 +1,6 @@
-"""`python -m tests.bench`: benchmark the operators and print one JSON object, with each goal as met or missed.
+"""`python -m tests.bench`: benchmark the operators, and print the ratios to the same work done otherwise, worst first.
 
+All figures are in .out/bench/results.json, with each other goal as met or missed.
 Each measurement starts a new local control plane, unless KUBECONFIG is set.
 """
 
@@ -26,10 +27,12 @@ from tests.bench import (
     command,
     continuous,
     copies,
+    doctor,
     keys,
     lifecycle,
     outage,
     plan,
+    ratios,
     recovery,
     report,
     resize,
@@ -53,6 +56,7 @@ from tests.bench.statefulsets import StatefulSets
 from tests.bench.upstream import PrometheusOperator
 
 LOGS = Path(".out/bench")
+RESULTS = LOGS / "results.json"
 PROMETHEUS = "prom_operator"
 COMPARED = {
     "prometheus-compared": ("prometheus", "prometheus-operator"),
@@ -102,11 +106,15 @@ def main() -> int:
     results = asyncio.run(_measure_all(options))
     machine = {"cpus": os.cpu_count(), "python": platform.python_version()}
     measured = {name: result for name, result in results.items() if "error" not in result}
-    rows = {name: figures for name, figures in measured.items() if name in table.ROWS}
-    goals = {name: table.verdicts(name, figures) for name, figures in rows.items()}
-    print(json.dumps({"machine": machine, **results, "goals": goals}, indent=2, ensure_ascii=False))
+    goals = {name: table.verdicts(name, figures) for name, figures in measured.items() if name in table.ROWS}
+    LOGS.mkdir(parents=True, exist_ok=True)
+    RESULTS.write_text(json.dumps({"machine": machine, **results, "goals": goals}, indent=2, ensure_ascii=False))
+    print(*table.ranking(ratios.measured(measured)), sep="\n")
+    for name in results.keys() - measured.keys():
+        print(f"{name} failed: {results[name]['error']}", file=sys.stderr)
+    print(f"All figures are in {RESULTS}", file=sys.stderr)
     if options.write:
-        table.write(rows)
+        table.write(measured)
     return int(measured.keys() != results.keys())
 
 
@@ -146,6 +154,7 @@ async def _measure_all(options: argparse.Namespace) -> dict[str, Any]:
     runs["plan"] = partial(asyncio.to_thread, plan.measure, options.listed)
     runs["report"] = partial(report.measure, options.listed)
     runs["class-edit"] = partial(class_edit.measure, options.many, LOGS)
+    runs["doctor"] = doctor.measure
     runs["why"] = why.measure
     runs["unrelated"] = partial(unrelated.measure, options.unrelated, LOGS)
     runs["etcd-continuous"] = partial(asyncio.to_thread, continuous.measure)
@@ -173,7 +182,7 @@ async def _measure_all(options: argparse.Namespace) -> dict[str, Any]:
             results[name] = await runs[name]()
         except RuntimeError as problem:
             results[name] = {"error": str(problem)}
-    return results | _comparisons(results)
+    return results | _derived(results)
 
 
 async def _measure(
@@ -213,14 +222,15 @@ async def _compared_with_bare_client(run: Run | ManyRun, sample, figures: dict[s
     }
 
 
-def _comparisons(results: dict[str, Any]) -> dict[str, Any]:
-    """Return the ratios between benchmarks of this run."""
-    found = {}
+def _derived(results: dict[str, Any]) -> dict[str, Any]:
+    """Return the results that follow from others: the ratios between benchmarks, and the commands of a life cycle."""
+    lifecycles = (name for name in lifecycle.APPLICATIONS if f"lifecycle-{name}" in results)
+    found = {f"commands-{name}": results[f"lifecycle-{name}"] for name in lifecycles}
     for name, (first, second) in COMPARED.items():
         if all(part in results and "error" not in results[part] for part in (first, second)):
-            figures = (c.removesuffix("_ratio") for c in table.ROWS[name].columns if c.endswith("_ratio"))
-            ratios = {f"{f}_ratio": round(results[first][f] / results[second][f], 3) for f in figures}
-            found[name] = results[first] | ratios
+            figures = (one.figure.removesuffix("_ratio") for one in ratios.RATIOS if one.result == name)
+            quotients = {f"{f}_ratio": round(results[first][f] / results[second][f], 3) for f in figures}
+            found[name] = results[first] | quotients
     return found
 
 

@@ -48,13 +48,13 @@ APPLICATIONS = {application.clusters[0].names[0]: application for application in
 async def measure(clusters: int) -> dict[str, Any]:
     """Run the benchmark and return its results."""
     async with environment("status") as place:
-        await _populate(place.client, place.namespace, clusters)
+        await populate(place.client, place.namespace, clusters)
         with closing(Cluster(place.kubeconfig)) as cluster:
             await until_quiet(cluster)
         return await asyncio.to_thread(_compare, place.kubeconfig, clusters)
 
 
-async def _populate(client: Client, namespace: str, clusters: int) -> None:
+async def populate(client: Client, namespace: str, clusters: int) -> None:
     """Create resources with real statuses, and the StatefulSets that the operators plan, with pods marked as ready."""
     for operator in (application.operator() for application in applications()):
         await register(client, build_crds((*operator.kinds, *operator.dependents)), operator.name)

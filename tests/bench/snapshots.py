@@ -62,8 +62,8 @@ class Bench:
         fetch = self.job(
             config, "restore", "fetch", **{name: chosen[name] for name in ("key", "size", "sha256")}, **volume
         )
-        stopped = fetch + self.etcdutl(self.work / "restore-bench" / "snapshot.db")
-        return {"snapshot": snapshot, "restore": check + stopped, "stopped": stopped}
+        etcdutl = self.etcdutl(self.work / "restore-bench" / "snapshot.db")
+        return {"snapshot": snapshot, "restore": check + fetch + etcdutl, "check": check, "fetch": fetch}
 
     def manual(self, remote: str) -> dict[str, float]:
         rclone = (tool("rclone"), "--config=", "copy")
@@ -97,8 +97,7 @@ class Bench:
             "snapshot_s": round(plain["snapshot"], 1),
             "snapshot_ratio": round(plain["snapshot"] / manual["snapshot"], 2),
             "restore_ratio": round(plain["restore"] / manual["restore"], 2),
-            "stopped_ratio": round(plain["stopped"] / manual["restore"], 2),
-            **{f"encrypted_{k}_percent": round(100 * (encrypted[k] / plain[k] - 1)) for k in ("snapshot", "restore")},
+            **{f"encrypted_{k}_ratio": round(encrypted[k] / plain[k], 2) for k in ("snapshot", "restore")},
             "memory_mb": self.peak_mb,
         }
 

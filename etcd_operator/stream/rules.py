@@ -44,13 +44,15 @@ def validate_streams(observed: Observation) -> None:
 
 
 def is_due(observed: Observation, schedule: EtcdSchedule) -> bool:
-    """Whether a schedule's streamer should exist by now.
+    """Whether a schedule's streamer should be applied now.
 
     It starts once the members serve their data, after any import or initial restore. From then on it outlasts outages
     and restores, and so stores every write up to the last one before them. After hibernation it waits for the members
-    again, because it would report their start as a failure.
+    again, because it would report their start as a failure. A restore replaces it once, when the new cluster ID is known.
     """
     streamer = observed.streams.streamer(schedule.name)
+    if observed.recovery_state.restored_but_not_serving:
+        return False
     if streamer is not None:
         return streamer.report is not None or not is_resuming(observed)
     serving = not observed.importing and any(member.alive and member.pod for member in observed.voters)

@@ -22,7 +22,7 @@ TIMEOUT_SECONDS = 120.0
 
 def check_buckets(namespace: Namespace, images: set[str], *, jobs: bool) -> Iterator[Finding]:
     """Check the destinations of all clusters, and add the images of the Jobs that ran to `images`."""
-    api = namespace.survey.api
+    api = namespace.survey.per_cluster_api
     checked = 0
     for cluster in namespace.clusters:
         try:

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any
 from common.cli.applications import applications
 from common.cli.clusters import ClusterNotFound, find_cluster, list_clusters
 from common.cli.doctor.findings import Check, Finding
+from common.cli.doctor.shared_lists import with_shared_lists
 from common.cli.errors import CommandError
 from common.cli.features.application import Application
 from common.cli.features.cluster import Cluster
@@ -47,8 +48,10 @@ class Unreadable(Exception):
 class Reads:
     """Cached reads of the API server."""
 
-    def __init__(self, api: Api) -> None:
+    def __init__(self, api: Api, *, many_clusters: bool = False) -> None:
         self.api = api
+        self.per_cluster_api = with_shared_lists(api) if many_clusters else api
+        """For the reads that are made for each cluster."""
         self._lists: dict[tuple[Resource, str | None, str], dict[str, list[Object]] | str] = {}
         self._discovery: dict[str, set[str]] = {}
         self._verdicts: dict[str, Data] = {}
@@ -80,7 +83,7 @@ class Reads:
         uid = cluster.object["metadata"]["uid"]
         if uid not in self._verdicts:
             try:
-                self._verdicts[uid] = why.explain(self.api, cluster)
+                self._verdicts[uid] = why.explain(self.per_cluster_api, cluster)
             except ApiError as error:
                 raise Unreadable(explain(error, f"read the objects of {cluster}")) from None
         return self._verdicts[uid]
@@ -97,7 +100,7 @@ class Survey(Reads):
     """The clusters that a command is about, and cached reads of their surroundings."""
 
     def __init__(self, api: Api, scope: str | None, reference: str = "") -> None:
-        super().__init__(api)
+        super().__init__(api, many_clusters=not reference)
         self.scope = scope
         self.reference = reference
         self.unlisted: list[str] = []
@@ -179,7 +182,14 @@ class Namespace:
 
     def events_of(self, found: Object) -> list[Object]:
         """Return the events of an object, oldest first."""
-        return [event for event in self.events if event["involvedObject"].get("uid") == found["metadata"]["uid"]]
+        return self._events_by_uid.get(found["metadata"]["uid"], [])
+
+    @cached_property
+    def _events_by_uid(self) -> dict[str, list[Object]]:
+        grouped = defaultdict(list)
+        for event in self.events:
+            grouped[event["involvedObject"].get("uid")].append(event)
+        return dict(grouped)
 
 
 def guarded(check: Check, findings: Iterable[Finding]) -> Iterator[Finding]:

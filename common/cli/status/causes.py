@@ -56,12 +56,13 @@ class Events:
 
     def __init__(self, events: Iterable[Object]) -> None:
         self._by_uid: dict[str, list[Object]] = defaultdict(list)
-        for event in sorted(events, key=lambda event: seconds(event_time(event)), reverse=True):
+        for event in events:
             self._by_uid[value(event, str, "involvedObject", "uid")].append(event)
 
     def about(self, subject: Object) -> list[Object]:
         """Return the events of an object, newest first. Those of a former object with its name do not count."""
-        return self._by_uid.get(subject["metadata"]["uid"], [])
+        found = self._by_uid.get(subject["metadata"]["uid"], ())
+        return sorted(found, key=lambda event: seconds(event_time(event)), reverse=True)
 
 
 def event_time(event: Object) -> str:

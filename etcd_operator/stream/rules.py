@@ -44,15 +44,13 @@ def validate_streams(observed: Observation) -> None:
 
 
 def is_due(observed: Observation, schedule: EtcdSchedule) -> bool:
-    """Whether a schedule's streamer should be applied now.
+    """Whether a schedule's streamer should exist by now.
 
     It starts once the members serve their data, after any import or initial restore. From then on it outlasts outages
     and restores, and so stores every write up to the last one before them. After hibernation it waits for the members
-    again, because it would report their start as a failure. A restore replaces it once, when the new cluster ID is known.
+    again, because it would report their start as a failure.
     """
     streamer = observed.streams.streamer(schedule.name)
-    if observed.recovery_state.restored_but_not_serving:
-        return False
     if streamer is not None:
         return streamer.report is not None or not is_resuming(observed)
     serving = not observed.importing and any(member.alive and member.pod for member in observed.voters)
@@ -62,12 +60,13 @@ def is_due(observed: Observation, schedule: EtcdSchedule) -> bool:
 def stream_steps(observed: Observation) -> Iterator[Step]:
     """Apply the Deployment of each continuous backup, and delete those of the others.
 
-    Deletions come last, so that a renamed schedule keeps its streamer if the new one is rejected.
+    Deletions come last, so that a renamed schedule keeps its streamer if the new one is rejected. A restore replaces
+    a streamer only once, when the new cluster ID is known.
     """
     active = {schedule.name: schedule for schedule in streaming_schedules(observed.spec.snapshots)}
     for name, schedule in active.items():
         why = f"Applying the continuous backup of schedule {name}"
-        if is_due(observed, schedule):
+        if is_due(observed, schedule) and not observed.recovery_state.restored_but_not_serving:
             yield Step(Apply(stream_deployment(observed, schedule)), why)
         if observed.monitored and (streamer := observed.streams.streamer(name)) is not None:
             yield Step(Apply(stream_pod_monitor(observed, schedule, streamer)), why)

@@ -105,8 +105,8 @@ class Lifecycle:
         seconds = {"creation": timed(partial(self._start, self._program.install))}
         for step in (self._commands, self._restart, self._hibernation, self._jobs, self._recovery):
             self._await_rest()
-            seconds |= step()
-            print({name: round(value, 2) for name, value in seconds.items()}, file=sys.stderr)
+            seconds |= (found := step())
+            print({name: round(value, 2) for name, value in found.items()}, file=sys.stderr)
         return {f"{name}_s": round(value, 2) for name, value in seconds.items()}
 
     def _manifests(self):

@@ -21,6 +21,7 @@ from tests.e2e.etcd.test_restore import ask, leftovers_deleted
 from tests.support.servers import program
 
 SPEC = {"size": 3, "version": "3.6.16", "tls": {"mode": "Off"}, "storage": {"size": "8Gi", "whenDeleted": "Delete"}}
+STALL_SECONDS = 1.0
 WITHOUT_CHECKS = {"corruptionCheck": False}
 """etcd's own default. With the check, members that are started manually would wait 14 s for each other."""
 
@@ -34,9 +35,9 @@ def measure(etcd, megabytes):
         restore = restore_in_place(etcd)
         etcd.edit(paused=True)
         until(lambda: etcd.read()["status"]["phase"] == "Paused", "the pause")
-        with _longest_gap(etcd) as manual:
+        with _write_gaps(etcd) as manual:
             _restore_manually(etcd, bucket, key)
-    return {"database_mb": size // 10**6, **restore, "manual_s": round(manual["seconds"], 2)}
+    return {"database_mb": size // 10**6, **restore, "manual_s": round(max(manual), 2)}
 
 
 def writes(etcd):
@@ -47,24 +48,27 @@ def writes(etcd):
 
 
 def restore_in_place(etcd):
-    """Return the duration, the longest time between two writes, and how many restored pods are then replaced."""
+    """Return the duration, the longest time between two writes, the other stalls, and the restarts afterwards."""
     restored = set()
 
     def restore():
         ask(etcd, "EtcdRestore", "back", clusterName=etcd.name)
         restored.update(pod["metadata"]["uid"] for pod in etcd.pods().values())
 
-    with _longest_gap(etcd) as gap:
+    with _write_gaps(etcd) as gaps:
         seconds = timed(restore)
     etcd.settle(3, lambda: leftovers_deleted(etcd))
     restarts = len(restored - {pod["metadata"]["uid"] for pod in etcd.pods().values()})
-    return {"restore_s": round(seconds, 1), "outage_s": round(gap["seconds"], 2), "restarts": restarts}
+    *others, outage = sorted(gaps)
+    stalls = sum(gap for gap in others if gap > STALL_SECONDS)
+    times = {"restore_s": seconds, "outage_s": outage, "stalls_s": stalls}
+    return {name: round(value, 2) for name, value in times.items()} | {"restarts": restarts}
 
 
 @contextmanager
-def _longest_gap(etcd):
+def _write_gaps(etcd):
     """Write during the block and until a write succeeds after it. Print what the pods do, as a profile."""
-    gap = {"seconds": 0.0}
+    gaps = []
     done = threading.Event()
 
     def write():
@@ -73,7 +77,7 @@ def _longest_gap(etcd):
         while True:
             is_last = done.is_set()
             if has_written := writes(etcd):
-                gap["seconds"] = max(gap["seconds"], time.monotonic() - last_write)
+                gaps.append(time.monotonic() - last_write)
                 last_write = time.monotonic()
             state = (has_written, etcd.condition("Progressing").get("reason"), *map(_activity, etcd.pods().values()))
             if state != shown:
@@ -84,7 +88,7 @@ def _longest_gap(etcd):
 
     writer = threading.Thread(target=write, daemon=True)
     writer.start()
-    yield gap
+    yield gaps
     done.set()
     until(lambda: not writer.is_alive(), "a write after the restore")
 
@@ -111,7 +115,7 @@ def _restore_manually(etcd, bucket, key):
     def restore(pod):
         claim = cluster.get("v1", "PersistentVolumeClaim", etcd.namespace, f"data-{pod}")
         volume = cluster.get("v1", "PersistentVolume", None, claim["spec"]["volumeName"])
-        folder = Path(volume["spec"]["hostPath"]["path"])
+        folder = Path(volume["spec"]["local"]["path"])
         subprocess.run([tool("rclone"), "--config=", "copyto", _remote(bucket, key), folder / "manual.db"], check=True)
         (folder / "data").rename(folder / "old")
         flags = {

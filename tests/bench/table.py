@@ -32,7 +32,7 @@ BLOCKS = ("blocks_mb", "first_s", "second_s", "memory_mb", "tenfold_memory_mb")
 STANDBY = ("database_mb", "writes_per_s", "lag_p50_s", "lag_max_s", "promotion_s", "restore_s")
 KEYS = ("database_mb", "keys_s", "preview_s", "manual_s", "rss_mb", "tenfold_s", "tenfold_rss_mb")
 RECOVERY = ("creation_s", "restore_s", "outage_s", "restarts", "few_s", "many_s")
-OUTAGE = ("database_mb", "restore_s", "outage_s", "restarts", "manual_s")
+OUTAGE = ("database_mb", "restore_s", "outage_s", "stalls_s", "restarts", "manual_s")
 LIFECYCLE = (
     "creation_s", "recovery_s", "restart_s", "manual_restart_s", "hibernation_s", "manual_hibernation_s", "backup_s",
     "backups_s", "empty_job_s",

@@ -13,6 +13,7 @@ from etcd_operator.stream.rules import stream_steps
 from tests.support.etcd.observations import applied, new
 from tests.support.etcd.operations import hibernated, hibernating
 from tests.support.etcd.streams import schedule, streaming
+from tests.unit.etcd_operator.restore.test_stages import under_way
 
 APPLIED = "Applied Deployment/db-stream-hourly"
 DELETED = "Deleted Deployment/db-stream-hourly"
@@ -34,6 +35,12 @@ def test_the_streamer_waits_until_the_members_serve_their_data():
     observed = streaming(running=())
     restoring = replace(observed, record=replace(observed.record, recovery=RecoveryState(awaits=True)))
     assert list(stream_steps(restoring)) == []
+
+
+def test_a_restore_replaces_the_streamer_only_when_the_members_serve():
+    observed = streaming(known=False)
+    assert list(stream_steps(under_way(observed, "Restoring"))) == []
+    assert list(stream_steps(under_way(observed, "Restoring", served_since=1.0)))
 
 
 def test_the_streamer_outlasts_an_outage():

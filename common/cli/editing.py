@@ -12,6 +12,7 @@ from common.cli.clusters import is_ready, member_pods
 from common.cli.errors import CommandError
 from common.cli.features.cluster import Cluster
 from common.cli.features.values import value
+from common.cli.polling import poll_delay
 from common.cli.status.state import State, cluster_state, conditions_by_type
 from common.cli.terminal import note
 from common.control.verdict import HIBERNATED, HIBERNATION_REFUSED, MAINTENANCE_PENDING
@@ -166,12 +167,12 @@ def wait_for_state(api: Api, cluster: Cluster, reached: Callable[[State], bool],
 
 def _poll(api: Api, cluster: Cluster, timeout: float) -> Iterator[tuple[Cluster, Sequence[Object], State]]:
     """Yield the live resource with its pods and state, until the timeout raises CommandError."""
-    deadline = time.monotonic() + timeout
+    started = time.monotonic()
     while True:
         live = replace(cluster, object=_reread(api, cluster))
         pods = member_pods(api, cluster)
         state = cluster_state(live, sum(map(is_ready, pods)))
         yield live, pods, state
-        if timeout and time.monotonic() >= deadline:
+        if timeout and time.monotonic() >= started + timeout:
             raise CommandError(f"Timed out; the operator continues. {state}. See `triad why {cluster.argument}`.")
-        time.sleep(POLL_SECONDS)
+        time.sleep(poll_delay(time.monotonic() - started, POLL_SECONDS))

@@ -16,10 +16,10 @@ from common.cli.api import Api, Object
 from common.cli.backup.image import job_defaults
 from common.cli.backup.outages import OUTAGE_SECONDS, despite_outage
 from common.cli.backup.places import require_references, url_of
-from common.cli.backup.polling import poll_delay
 from common.cli.clusters import member_pods
 from common.cli.errors import CommandError
 from common.cli.features.backup import Place, Subject
+from common.cli.polling import poll_delay
 from common.control.metadata.sources import own_entries
 from common.features.backups.api import Destination
 from common.features.backups.copies.objects import with_target_access

@@ -1,4 +1,4 @@
-"""Converts age's X25519 identities to and from their bytes, which pyrage cannot, and derives one from another.
+"""Converts age's X25519 keys to and from their bytes, which pyrage cannot, and derives an identity from another.
 
 Source: the age specification (c2sp.org/age), "The X25519 recipient type", and BIP 173 for the checksum.
 """
@@ -21,12 +21,12 @@ def derive_identity(root: str, purpose: str) -> str:
 
     Stored backups depend on the result, so it must never change.
     """
-    return _encode(HKDF(SHA256(), _KEY_BYTES, salt=None, info=purpose.encode()).derive(identity_bytes(root)))
+    return _encode(HKDF(SHA256(), _KEY_BYTES, salt=None, info=purpose.encode()).derive(key_bytes(root)))
 
 
-def identity_bytes(identity: str) -> bytes:
-    """Return the private key of an identity whose checksum pyrage has verified."""
-    characters = identity.rpartition("1")[2][:-_CHECKSUM_LENGTH]
+def key_bytes(key: str) -> bytes:
+    """Return the bytes of an identity or a recipient whose checksum pyrage has verified."""
+    characters = key.upper().rpartition("1")[2][:-_CHECKSUM_LENGTH]
     bits = "".join(f"{_ALPHABET.index(character):05b}" for character in characters)
     return int(bits[: 8 * _KEY_BYTES], 2).to_bytes(_KEY_BYTES)
 

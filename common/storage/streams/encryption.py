@@ -1,18 +1,19 @@
 """Client-side encryption in the age format, with the keys of a mounted Secret.
 
-An object is encrypted if its key ends with `.age`. pyrage is imported lazily, because most destinations have no keys.
+An object is encrypted if its key ends with `.age`. The libraries are imported lazily, because most destinations have
+no keys.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
-from typing import IO, TYPE_CHECKING
+from typing import TYPE_CHECKING
 
 from common.storage.failure import CHECKSUM_MISMATCH, KEY_INVALID, KEY_MISSING, Failure
 from common.storage.runtime.mounted_secret import MountedSecret
 from common.storage.secret_keys import CURRENT_KEY, IDENTITY_PREFIX, MORE_RECIPIENTS
-from common.storage.streams.pipe import piped, read_ahead
+lazy from common.storage.streams import age_format
 
 if TYPE_CHECKING:
     from pyrage import x25519
@@ -55,50 +56,35 @@ class Keyring:
 
     def decrypt_bytes(self, key: str, body: bytes) -> bytes:
         """Like `decrypt`, for a small object."""
-        if not key.endswith(ENCRYPTED_SUFFIX):
-            return body
-        import pyrage
-
-        with self._decrypting(key) as identities:
-            return bytes(pyrage.decrypt(body, identities))
+        return b"".join(self.decrypt(key, [body]))
 
     def decrypt_ranges(self, key: str, read: ReadRange) -> ReadRange:
-        """Return a function that reads parts of an object's plaintext."""
+        """Return a function that reads parts of an object's plaintext. Both raise Failure."""
         if not key.endswith(ENCRYPTED_SUFFIX):
             return read
-        from common.storage.streams.age_ranges import RangeReader
-
         with self._decrypting(key) as identities:
-            return RangeReader(key, read, [str(identity) for identity in identities]).read
+            return _reporting_damage(key)(age_format.read_ranges(read, identities))
 
     def _decrypt(self, key: str, chunks: Iterable[bytes]) -> Iterator[bytes]:
-        import pyrage
-
-        def run(source: IO[bytes], sink: IO[bytes]) -> None:
-            with self._decrypting(key) as identities:
-                pyrage.decrypt_io(source, sink, identities)
-
-        return read_ahead(piped(run, chunks))
+        with self._decrypting(key) as identities:
+            yield from age_format.decrypt(chunks, identities)
 
     @contextmanager
-    def _decrypting(self, key: str) -> Iterator[list[x25519.Identity]]:
-        from pyrage import DecryptError
-
+    def _decrypting(self, key: str) -> Iterator[list[str]]:
         if not self._secret.directory:
             remedy = "set the destination's clientEncryption.secretName to the Secret with its key"
             raise Failure(KEY_MISSING, f"{key} is encrypted; {remedy}")
         identities, invalid = self._identities(self._secret.names())
         try:
-            yield identities
-        except (DecryptError, OSError, LookupError) as error:
-            if isinstance(error, LookupError) or "No matching keys" in str(error):
-                tried = ", ".join(str(identity.to_public()) for identity in identities[:5]) or "none"
-                problem = f"No key in the Secret in clientEncryption decrypts {key} (it has {tried})"
-                message = f"{problem}; add the key that was current when it was written"
-                if invalid:
-                    message += f". {_describe_invalid(invalid)}"
-                raise Failure(KEY_INVALID if CURRENT_KEY in invalid else KEY_MISSING, message) from None
-            raise Failure(CHECKSUM_MISMATCH, f"{key} is truncated or altered, and cannot be decrypted") from None
+            with _reporting_damage(key):
+                yield list(map(str, identities))
+        except age_format.NoMatchingKey:
+            tried = ", ".join(str(identity.to_public()) for identity in identities[:5]) or "none"
+            problem = f"No key in the Secret in clientEncryption decrypts {key} (it has {tried})"
+            message = f"{problem}; add the key that was current when it was written"
+            if invalid:
+                message += f". {_describe_invalid(invalid)}"
+            raise Failure(KEY_INVALID if CURRENT_KEY in invalid else KEY_MISSING, message) from None
 
     def _identities(self, names: Iterable[str]) -> tuple[list[x25519.Identity], list[str]]:
         """Return the usable keys in these files, and the file of each unusable one."""
@@ -120,6 +106,14 @@ class Keyring:
         return [line.strip() for line in self._secret.text(name).splitlines()]
 
 
+@contextmanager
+def _reporting_damage(key: str) -> Iterator[None]:
+    try:
+        yield
+    except age_format.Damaged:
+        raise Failure(CHECKSUM_MISMATCH, f"{key} is truncated or altered, and cannot be decrypted") from None
+
+
 def _describe_invalid(names: Sequence[str]) -> str:
     problem = f"{names[0]} in the Secret in clientEncryption has a key that is damaged or not of type X25519"
     return f"{problem}; use the output of age-keygen, without -pq"
@@ -132,9 +126,4 @@ def key_suffix(recipients: Sequence[str]) -> str:
 
 def encrypt(chunks: Iterable[bytes], recipients: Sequence[str]) -> Iterable[bytes]:
     """Encrypt a stream, unless there are no recipients. An error of the stream is raised before the last chunk."""
-    if not recipients:
-        return chunks
-    import pyrage
-
-    parsed = [pyrage.x25519.Recipient.from_str(recipient) for recipient in recipients]
-    return piped(lambda source, sink: pyrage.encrypt_io(source, sink, parsed), chunks)
+    return age_format.encrypt(chunks, recipients) if recipients else chunks

@@ -6,7 +6,7 @@ import pyrage
 import pytest
 from pyrage import x25519
 
-from common.storage.streams.age_keys import derive_identity, identity_bytes
+from common.storage.streams.age_keys import derive_identity, key_bytes
 
 ROOT = "AGE-SECRET-KEY-10TP4H3NXMGTKFQN7UF55ZXGUEYDNJ8WW9FW5R2YFK579LXJWXWEQTASZHP"
 
@@ -20,8 +20,8 @@ def test_a_derived_identity_decrypts_only_what_was_encrypted_for_it():
 
 
 def test_the_derivation_is_hkdf_sha256_without_a_salt():
-    extracted = hmac.digest(bytes(32), identity_bytes(ROOT), "sha256")
-    assert identity_bytes(derive_identity(ROOT, "team-a")) == hmac.digest(extracted, b"team-a\1", "sha256")
+    extracted = hmac.digest(bytes(32), key_bytes(ROOT), "sha256")
+    assert key_bytes(derive_identity(ROOT, "team-a")) == hmac.digest(extracted, b"team-a\1", "sha256")
 
 
 def test_age_accepts_the_checksum_of_every_identity():

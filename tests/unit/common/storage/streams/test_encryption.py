@@ -1,8 +1,4 @@
-"""Unusable keys in the Secret, and the exit of a process that abandons an encrypted stream."""
-
-import subprocess
-import sys
-from pathlib import Path
+"""Unusable keys in the Secret."""
 
 import pytest
 from pyrage.x25519 import Identity
@@ -10,14 +6,6 @@ from pyrage.x25519 import Identity
 from common.storage.failure import Failure
 from common.storage.streams.encryption import Keyring, encrypt
 from tests.support.storages import secret_folder
-
-ABANDONED = """
-import sys
-from common.storage.streams.encryption import encrypt
-stream = iter(encrypt([bytes(8 << 20)], [sys.argv[1]]))
-next(stream)
-sys.exit(2)
-"""
 
 
 @pytest.mark.parametrize("damage", [lambda key: key[:-1], lambda key: key.replace("KEY-1", "KEY-PQ-1")])
@@ -35,8 +23,3 @@ def test_a_secret_without_the_current_key_does_not_turn_encryption_off(tmp_path)
     keyring = Keyring(secret_folder(tmp_path, old__txt=str(Identity.generate())))
     with pytest.raises(Failure, match=r"^EncryptionKeyMissing: .* no age key in key\.txt"):
         keyring.recipients()
-
-
-def test_an_abandoned_stream_does_not_change_the_exit_code():
-    command = [sys.executable, "-c", ABANDONED, str(Identity.generate().to_public())]
-    assert subprocess.run(command, cwd=Path(__file__).parents[5], timeout=60).returncode == 2

@@ -44,6 +44,8 @@ COMMANDS = {
     "completion": ("completion", "Print the completion script for a shell."),
 }
 """The module in `commands` that has a function of the command's name, and its summary. Help needs no import."""
+GC_THRESHOLD = 200_000
+"""Imports and decoded objects are no garbage, so the default would waste a tenth of the time on them."""
 
 
 class _Commands(click.Group):
@@ -76,6 +78,7 @@ def triad() -> None:
 def main(arguments: Sequence[str] | None = None) -> int:
     """Run one command and return its exit code."""
     atexit.register(gc.freeze)  # or the interpreter first collects every imported module
+    gc.set_threshold(GC_THRESHOLD)
     defer_unused_imports()
     program = "kubectl triad" if os.path.basename(sys.argv[0]).startswith("kubectl-") else "triad"
     for stream in (sys.stdout, sys.stderr):

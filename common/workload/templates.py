@@ -12,7 +12,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Hashable
-from functools import lru_cache
+from functools import cache, lru_cache
 from importlib.resources import files
 from typing import Any, NamedTuple
 
@@ -45,7 +45,7 @@ class TemplateError(Exception):
 
 
 class Templates:
-    """The compiled templates from the `templates` folder of a package."""
+    """The templates in the `templates` folder of a package. Each is compiled on first use."""
 
     def __init__(self, package: str) -> None:
         self._package = package
@@ -60,7 +60,8 @@ class Templates:
             lstrip_blocks=True,
             auto_reload=False,
         )
-        self._compiled = {name: environment.get_template(name) for name in sources}
+        self._names = frozenset(sources)
+        self._compile = cache(environment.get_template)
 
     def render(self, name: str, /, **values: object) -> JsonDict:
         """Render the single object of `<name>.yaml.j2`."""
@@ -71,11 +72,11 @@ class Templates:
 
     def render_all(self, name: str, /, **values: object) -> list[JsonDict]:
         """Render the objects of a multi-document template, skipping empty documents."""
-        template = self._compiled.get(name if name.endswith(".j2") else name + SUFFIX)
-        if template is None:
+        file = name if name.endswith(".j2") else name + SUFFIX
+        if file not in self._names:
             raise TemplateError(f"{self._package} has no template {name}")
         given: list[object] = []
-        text = template.render({**values, _VALUES: given})
+        text = self._compile(file).render({**values, _VALUES: given})
         try:
             return [_substitute(document, given) for document in _skeletons(text)]
         except (yaml.YAMLError, TypeError) as error:

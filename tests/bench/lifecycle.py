@@ -17,7 +17,7 @@ from tests.bench.timing import medians, own_bucket, timed, until
 from tests.e2e.es.conftest import NODE
 from tests.e2e.es.test_opensearch import NODES
 from tests.e2e.etcd.members import SHELL_IMAGE
-from tests.e2e.examples.conftest import API_VERSION
+from tests.e2e.examples.conftest import API_VERSION, EXAMPLE
 from tests.e2e.examples.conftest import INSTALLATION as POSTGRES_OPERATOR
 from tests.e2e.prom.conftest import GROUP
 from tests.e2e.prom.test_prom import STORAGE
@@ -41,6 +41,8 @@ class Application(NamedTuple):
     api_version: str
     kind: str
     spec: dict
+    package: Path | None = None
+    """What has to be installed for the `triad` command to know it."""
 
 
 APPLICATIONS = {
@@ -75,6 +77,7 @@ APPLICATIONS = {
         API_VERSION,
         "PostgresCluster",
         {"size": 2, "version": "17.9", "storage": {"size": "1Gi"}},
+        EXAMPLE,
     ),
 }
 
@@ -98,9 +101,13 @@ class Lifecycle:
         self._program = application.program(cluster, namespace, folder)
         self._numbers = itertools.count()
         self._file = folder / "manifests.json"
+        self._libraries = folder / "libraries"
         self._plural = cluster.path(application.api_version, application.kind, namespace).rpartition("/")[2]
 
     def measure(self):
+        if (package := self._application.package) is not None:
+            install = [sys.executable, "-m", "pip", "install", "--quiet", "--no-deps", "--no-build-isolation"]
+            subprocess.run([*install, "--target", self._libraries, package], check=True)
         self._file.write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": self._manifests()}))
         seconds = {"creation": timed(partial(self._start, self._program.install))}
         for step in (self._commands, self._restart, self._hibernation, self._jobs, self._recovery):
@@ -233,7 +240,8 @@ class Lifecycle:
         return {pod["metadata"]["name"]: pod for pod in found}
 
     def _triad(self, *arguments, **options):
-        Triad(str(self.cluster.kubeconfig))("-n", self.namespace, *arguments, timeout=900, **options)
+        triad = Triad(str(self.cluster.kubeconfig), environment={"PYTHONPATH": str(self._libraries)})
+        triad("-n", self.namespace, *arguments, timeout=900, **options)
 
     def _kubectl(self, *arguments):
         command = [tool("kubectl"), f"--kubeconfig={self.cluster.kubeconfig}", "-n", self.namespace, *arguments]

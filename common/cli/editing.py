@@ -12,12 +12,12 @@ from common.cli.clusters import is_ready, member_pods
 from common.cli.errors import CommandError
 from common.cli.features.cluster import Cluster
 from common.cli.features.values import value
-from common.cli.polling import poll_delay
 from common.cli.status.state import State, cluster_state, conditions_by_type
 from common.cli.terminal import note
 from common.control.verdict import HIBERNATED, HIBERNATION_REFUSED, MAINTENANCE_PENDING
 from common.kube.errors import Conflict
 from common.operations.api import HIBERNATED_ANNOTATION, WINDOWS_ANNOTATION
+from common.polling import poll_delay
 
 if TYPE_CHECKING:
     from common.cli.api import Api, Object

@@ -91,3 +91,4 @@ lazy from common.features.backups.programs.verification import Contents as Conte
 lazy from common.features.backups.pruning.survey import Item as Item
 lazy from common.features.backups.pruning.survey import ItemKind as ItemKind
 lazy from common.features.backups.pruning.survey import SharedFiles as SharedFiles
+lazy from common.polling import poll_delay as poll_delay

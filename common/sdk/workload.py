@@ -7,6 +7,7 @@ lazy from common.workload.assigned_uids import without_fixed_ids as without_fixe
 lazy from common.workload.client_service import with_service_settings as with_service_settings
 lazy from common.workload.common_metadata import entries_of as entries_of
 lazy from common.workload.common_metadata import with_pod_metadata as with_pod_metadata
+lazy from common.workload.job_completion import with_early_success as with_early_success
 lazy from common.workload.manifests import DIGEST_LENGTH as DIGEST_LENGTH
 lazy from common.workload.manifests import container_security as container_security
 lazy from common.workload.manifests import decode_or as decode_or

@@ -24,7 +24,7 @@ from common.sdk.backups import (
 )
 from common.sdk.control import RECONCILE_FAILED, built_hash, may_run
 from common.sdk.resources import epoch
-from common.sdk.workload import has_previous_owner
+from common.sdk.workload import has_previous_owner, with_early_success
 from etcd_operator.api import coreos_v1beta2_restore, v1_restore, v1_snapshot
 from etcd_operator.api.hub import spec_of
 from etcd_operator.api.v1 import EtcdClusterSpec
@@ -286,6 +286,8 @@ def observe_restore_jobs(key: Key, world: World) -> tuple[ObservedRestoreJob, ..
 
 def _observe_job(job: Job, pods: Sequence[Pod], now: float) -> ObservedRestoreJob:
     labels = job.metadata.labels
+    if labels.get(RESTORE_PART_LABEL) in ("choose", "stage"):  # the latter is never retried
+        job = with_early_success(job, pods)
     end = job.end
     outcome = read_result(pods, RestoreResult)
     ending = job.metadata.deletion_timestamp is not None

@@ -19,7 +19,6 @@ from common.cli.backup.places import require_references, url_of
 from common.cli.clusters import member_pods
 from common.cli.errors import CommandError
 from common.cli.features.backup import Place, Subject
-from common.cli.polling import poll_delay
 from common.control.metadata.sources import own_entries
 from common.features.backups.api import Destination
 from common.features.backups.copies.objects import with_target_access
@@ -32,6 +31,7 @@ from common.features.backups.workloads.jobs import build_job, job_name
 from common.kube.errors import ApiError, Forbidden
 from common.kube.objects import Job, ObjectMeta, Pod
 from common.kube.resource import CORE_EVENT, JOB, POD
+from common.polling import poll_delay
 from common.workload.assigned_uids import uses_assigned_uids
 from common.workload.common_metadata import with_defaults
 from common.workload.job_defaults import JobDefaults

@@ -12,10 +12,10 @@ from common.cli import terminal, units
 from common.cli.api import Api, Object
 from common.cli.backup.outages import despite_outage
 from common.cli.errors import INTERRUPTED, CommandError
-from common.cli.polling import poll_delay
 from common.features.backups.one_time.on_demand import FINAL_PHASES
 from common.kube.errors import ApiError
 from common.kube.resource import Resource
+from common.polling import poll_delay
 
 POLL_SECONDS = 1.0
 SILENT_OPERATOR_SECONDS = 20.0

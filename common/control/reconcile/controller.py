@@ -27,6 +27,7 @@ from common.control.reconcile.executor import (
     restarts_pod,
     step_batches,
 )
+from common.control.reconcile.pending_runs import wake_pending_runs
 from common.control.reconcile.planner import compute_plan
 from common.control.reconcile.pod_admission import PodAdmission
 from common.control.reconcile.queue import WorkQueue
@@ -80,6 +81,7 @@ class Controller:
         self._world = world
         world.enqueue = self.queue.add
         operator.classes.watch(world)
+        wake_pending_runs(operator, world)
         self._client = client
         self._applier = applier
         self._recorder = recorder

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import asyncio
+import time
 from collections.abc import Sequence
 
 import msgspec
 from msgspec import Struct
 
 from common.sdk import Failure
+from common.sdk.jobs import poll_delay
 from common.sdk.resources import epoch
 from es_operator.client.restore_target import read_inventory
 from es_operator.client.snapshots import SnapshotClient
@@ -91,8 +93,9 @@ async def restored_indices(snapshots: SnapshotClient, repository: str, cluster_c
 
 async def await_running_restores(snapshots: SnapshotClient, repository: str = "") -> None:
     """Wait for the restores from one repository, or from all. Elasticsearch sends no notification, so this polls."""
+    started = time.monotonic()
     while await retry_while_unreachable(lambda: _is_in_progress(snapshots, repository)):  # noqa: ASYNC110
-        await asyncio.sleep(POLL_SECONDS)
+        await asyncio.sleep(poll_delay(time.monotonic() - started, POLL_SECONDS))
 
 
 async def await_restore(snapshots: SnapshotClient, repository: str, safety_snapshot: str = "") -> list[str]:

@@ -31,6 +31,7 @@ from common.kube.resource import JOB, POD, PVC, STATEFUL_SET
 from common.resources.kind import CustomResource
 from common.text import epoch
 from common.workload import names
+from common.workload.job_completion import with_early_success
 from common.workload.manifests import has_previous_owner, owner_reference
 
 RECENT_SECONDS = 3600.0
@@ -113,8 +114,8 @@ def _observe_job(job: Job, location: Location | None, world: World) -> SearchJob
 
 def _observe_outcome(job: Job, location: Location | None, world: World) -> SearchJob:
     meta = job.metadata
-    end = job.end
     pods = _pods(job, location, world) if location is not None else []
+    end = with_early_success(job, pods).end
     if end is None:
         late = world.now - epoch(meta.creation_timestamp) > GRACE_SECONDS
         return SearchJob(uid=meta.uid, problem=_start_problem(job, location, pods) if late else "")

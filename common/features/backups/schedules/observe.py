@@ -40,6 +40,7 @@ from common.operations.gate import Gate
 from common.resources.kind import CustomResource, Kind
 from common.text import epoch
 from common.workload import names
+from common.workload.job_completion import with_early_success
 from common.workload.payload import decode_spec
 from common.workload.pod import start_error
 from common.workload.registry import DEFAULT_OPERATOR_IMAGE, IMAGE_VARIABLE
@@ -230,6 +231,7 @@ def _observe_run[T: SnapshotEntry](job: Job, pods: Sequence[Pod], job_format: Sn
     labels = job.metadata.labels
     schedule = labels.get(SCHEDULE_LABEL, "")
     outcome = termination_result(pods, lambda message: job_format.read(message, schedule))
+    job = job if schedule else with_early_success(job, pods)
     end = job.end
     run: ObservedRun[T] = ObservedRun(
         name=job.metadata.name,

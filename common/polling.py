@@ -1,4 +1,4 @@
-"""How often a command asks whether a Job or a resource has finished."""
+"""How often a command or a Job asks whether some work has finished."""
 
 from __future__ import annotations
 

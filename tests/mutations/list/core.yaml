@@ -102,8 +102,8 @@
 - name: A deletion hits a newer object of the same name
   edits:
   - file: common/control/reconcile/executor.py
-    before: uid=delete.uid, resource_version=version
-    after: uid=None, resource_version=version
+    before: uid=delete.uid,
+    after: uid=None,
   caught_by: tests/unit/common/control/reconcile/test_executor.py::test_a_newer_object_of_the_same_name_is_not_deleted
 
 - name: A foreign object of the same name is overwritten

@@ -304,3 +304,24 @@
     before: ' if not restores_keys(resource)]'
     after: ']'
   caught_by: tests/unit/etcd_operator/keys/test_rules.py::test_cluster_never_stops_for_it_but_does_not_hibernate_meanwhile
+
+- name: A member starts on staged data that is incomplete
+  edits:
+  - file: etcd_operator/restore/jobs/restore.py
+    before: staging.require_staged(volume)
+    after: volume.real.touch()
+  caught_by: tests/unit/etcd_operator/restore/jobs/test_staging.py::test_incomplete_data_is_never_put_in_place
+
+- name: Staging fills the volume of a running member
+  edits:
+  - file: etcd_operator/restore/jobs/staging.py
+    before: snapshot.needed_bytes + _database_bytes(volume) + SPARE_BYTES
+    after: snapshot.needed_bytes
+  caught_by: tests/unit/etcd_operator/restore/jobs/test_staging.py::test_staging_leaves_the_running_member_room_to_grow_and_deletes_nothing_for_it
+
+- name: A restore starts the members on data that was staged for another selection
+  edits:
+  - file: etcd_operator/restore/staging.py
+    before: staging.digest == _digest(observed, active)
+    after: 'True'
+  caught_by: tests/unit/etcd_operator/restore/test_staging.py::test_staged_data_is_used_only_for_what_it_was_staged_from[snapshot]

@@ -16,8 +16,7 @@ COPY_OPTIONS = (
 def container(observed: Observation) -> Manifest:
     """Return what the core cannot know. It adds the image, the volumes, the port and the security context."""
     upstream = (
-        f"host={observed.key.name}.{observed.key.namespace}.svc user=postgres sslmode=verify-full "
-        "connect_timeout=5 tcp_user_timeout=5000 "  # the WAL receiver ignores the former
+        f"host={observed.key.name}.{observed.key.namespace}.svc user=postgres connect_timeout=5 sslmode=verify-full "
         f"sslrootcert={TLS_DIRECTORY}/ca.crt sslcert={TLS_DIRECTORY}/tls.crt sslkey={TLS_DIRECTORY}/tls.key"
     )
     variables = {"PGDATA": DATA_DIRECTORY, "PGHOST": "/tmp", "TLS": TLS_DIRECTORY, "UPSTREAM": upstream}

@@ -130,7 +130,7 @@ class Lifecycle:
 
     def _start(self, first_request):
         self._kubectl("apply", "-f", self._file)
-        until(lambda: first_request() or True, "the first request")
+        self._await_success(first_request)
         self._await_write()
 
     def _commands(self):
@@ -212,7 +212,12 @@ class Lifecycle:
         return seconds
 
     def _await_write(self):
-        until(lambda: self._program.write(next(self._numbers)) or True, "a write")
+        self._await_success(lambda: self._program.write(next(self._numbers)))
+
+    def _await_success(self, request):
+        """A connection to a Service without a ready pod can hang for seconds, even after one has become ready."""
+        until(lambda: any(map(pod_is_ready, self._pods().values())), "a ready pod")
+        until(lambda: request() or True, "a request")
 
     def _await_rest(self):
         def rests():

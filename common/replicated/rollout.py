@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from common.control.admission import Exemption, Operation, OperationType
-from common.control.outcome import proceed, wait
+from common.control.outcome import REQUEUE_SOON_SECONDS, proceed, wait
 from common.control.plan import Plan
 from common.control.reporting.operation_status import is_reported_running
 from common.features.certificates import overlap
@@ -180,7 +180,7 @@ def _restart_next(app: ReplicatedApplication, observed: ClusterObservation, outd
     if observed.blocker:
         unhealthy = next((m for m in outdated if m.problem and m.ready and m.pvc and not m.losing_volume), None)
         remedy = f". If the edit repairs {unhealthy.name}, delete that pod" if unhealthy else ""
-        return wait("Restarting", f"{waiting}: {observed.blocker}{remedy}")
+        return wait("Restarting", f"{waiting}: {observed.blocker}{remedy}", REQUEUE_SOON_SECONDS)
     if not _is_deployed(app, observed):
         return wait("Restarting", f"{waiting}: the StatefulSet is being updated")
     return restart(member, "Restarting", f"Restarting {member.name} with the current pod template")

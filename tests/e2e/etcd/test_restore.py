@@ -80,6 +80,8 @@ def test_snapshot_is_restored_in_place_while_clients_are_connected(etcd: Etcd, b
     assert recovery(etcd)["source"] == taken["key"]
     assert set(before.values()).isdisjoint(etcd.member_ids().values())
     eventually(lambda: State(leftovers_deleted(etcd), "old data is left"), WITHIN)
+    init_containers = [[one["name"] for one in pod["spec"]["initContainers"]] for pod in etcd.pods().values()]
+    assert init_containers == [["restore-swap"]] * 3, "the restore was not staged, or its pods were replaced"
     print(f"longest gap between acknowledged writes: {busy.longest_gap():.1f} s")
 
 

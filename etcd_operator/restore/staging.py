@@ -22,8 +22,8 @@ from etcd_operator.restore.recovery import ActiveRestore, Staging
 from etcd_operator.workload.names import peer_url
 
 STAGING = "Staging"
-JOB_CREATION_SECONDS = 15.0
-"""A Job that is missing after this long was refused, for example by a quota."""
+JOB_CREATION_SECONDS = 30.0
+"""A Job that is missing after this long was refused, for example by a quota. It outlasts a change of the leader."""
 
 
 def stage(observed: Observation, active: ActiveRestore, source: Destination, *, may_start: bool) -> Plan | None:

@@ -30,7 +30,7 @@ from tests.support.faults.rules import Rule
 from tests.support.faults.state import State
 from tests.support.servers import S3
 
-SHORT_LIVED = f"{NAME}-tidy-"
+SHORT_LIVED = (f"{NAME}-tidy-", f"{NAME}-stage-")
 """The prefix of Jobs that Kubernetes deletes, with their pods, 30 seconds after they finish."""
 
 HarnessFactory = Callable[[], EtcdHarness]
@@ -50,7 +50,7 @@ class RestoreOutcome:
         self.snapshot = snapshot
         self.restore = restore
         self.keys = keys
-        self.state = {at: value for at, value in state.items() if SHORT_LIVED not in at}
+        self.state = {at: value for at, value in state.items() if not at.partition("/")[2].startswith(SHORT_LIVED)}
         for outcome in (snapshot, restore):
             outcome.count = {
                 (what, kind, name): n

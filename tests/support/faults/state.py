@@ -10,6 +10,7 @@ from typing import Any
 import msgspec
 from msgspec import field
 
+from common.keys.core_keys import START_SECONDS
 from common.kube.client import Client
 from common.kube.compare import APPLIED_HASH
 from common.kube.objects import Object
@@ -23,7 +24,7 @@ _VOLATILE_FIELDS = frozenset(
         "uid", "resourceVersion", "generation", "observedGeneration", "creationTimestamp", "managedFields",
         "lastTransitionTime", "lastUpdateTime", "startTime", "clusterIP", "clusterIPs", "hostIP", "hostIPs", "podIP",
         "podIPs", "nodeName", "restartCount", "lastState", "imageID", "controller-revision-hash", "currentRevision",
-        "updateRevision", "collisionCount", "dbSize", "dbSizeInUse", APPLIED_HASH,
+        "updateRevision", "collisionCount", "dbSize", "dbSizeInUse", APPLIED_HASH, START_SECONDS,
     }
 )  # fmt: skip
 _REPLACEMENTS = (

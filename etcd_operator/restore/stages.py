@@ -6,6 +6,7 @@ the same snapshot (etcd, "Disaster recovery") and a restarted operator resumes t
 
 from __future__ import annotations
 
+from functools import partial
 from typing import NamedTuple
 
 from msgspec.structs import replace
@@ -27,6 +28,7 @@ from etcd_operator.restore.checks import (
     stop_obstacle,
     unfinished_requests,
 )
+from etcd_operator.restore.cleanup import run_cleanup_jobs
 from etcd_operator.restore.containers import cleans_up_at_start
 from etcd_operator.restore.first_data import awaits_restore
 from etcd_operator.restore.lineage import history_with_restore
@@ -34,7 +36,6 @@ from etcd_operator.restore.objects import (
     RESELECTING,
     cleanup_job,
     discard_selection,
-    ensure_job,
     job_context,
     member_version,
     selection_steps,
@@ -311,12 +312,5 @@ def clean_up_old_data(observed: Observation) -> Plan | None:
     if not left or cleans_up_at_start(observed, observed.recovery_state) or unsettled:
         return None
     runs = {pod: observed.restores.run(observed.recovery_state.last_id, "tidy", pod) for pod in left}
-    failed = [f"{pod}: {run.why}" for pod, run in runs.items() if run is not None and run.ended and not run.succeeded]
     message = f"Deleting the pre-restore data from the volumes of {join_names(left)}"
-    if failed:
-        return wait("TidyingFailed", f"{message}; {'; '.join(failed)}", 60.0)
-    steps = tuple(step for pod, run in runs.items() for step in ensure_job(cleanup_job(observed, pod), run, message))
-    problems = "".join(
-        f"; {pod}: {run.stall_reason}" for pod, run in runs.items() if run is not None and run.stall_reason
-    )
-    return Plan(steps=steps, reasons=(Reason("TidyingUp", message + problems),), requeue_after=REQUEUE_WAIT_SECONDS)
+    return run_cleanup_jobs(runs, partial(cleanup_job, observed), message)

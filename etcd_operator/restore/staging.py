@@ -6,6 +6,7 @@ Staging is optional: whatever goes wrong with it, the pods restore the snapshot 
 from __future__ import annotations
 
 from collections.abc import Iterator
+from functools import partial
 
 import msgspec
 from msgspec.structs import replace
@@ -15,6 +16,7 @@ from common.sdk.control import REQUEUE_WAIT_SECONDS, join_names
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.cluster.record import save_recovery_state
 from etcd_operator.restore.checks import unfinished_requests
+from etcd_operator.restore.cleanup import run_cleanup_jobs
 from etcd_operator.restore.containers import has_exclusive_volumes
 from etcd_operator.restore.objects import ensure_job, member_image, staging_job, unstaging_job
 from etcd_operator.restore.observation import make_restore_id
@@ -79,11 +81,7 @@ def remove_staged_data(observed: Observation) -> Plan | None:
     if left != staging.volumes:
         state = replace(observed.recovery_state, staging=replace(staging, volumes=left) if left else None)
         return save_recovery_state(observed, state, Reason("TidyingUp", message))
-    if failed := [f"{pod}: {run.why}" for pod, run in runs.items() if run is not None and run.ended]:
-        return wait("TidyingFailed", f"{message}; {'; '.join(failed)}", 60.0)
-    jobs = (ensure_job(unstaging_job(observed, staging.id, pod), run, message) for pod, run in runs.items())
-    steps = tuple(step for job in jobs for step in job)
-    return Plan(steps, reasons=(Reason("TidyingUp", message),), requeue_after=REQUEUE_WAIT_SECONDS)
+    return run_cleanup_jobs(runs, partial(unstaging_job, observed, staging.id), message)
 
 
 def _is_wanted(observed: Observation, staging: Staging) -> bool:

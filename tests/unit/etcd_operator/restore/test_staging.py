@@ -5,6 +5,8 @@ from msgspec.structs import replace
 
 from common.features.backups.schedules.observation import ObservedSnapshots
 from etcd_operator.analyze import analyze
+from etcd_operator.restore.observation import ObservedRestoreJob, RestoreObservation
+from etcd_operator.restore.recovery import Staging
 from etcd_operator.restore.result import RestoreResult
 from tests.support.etcd.observations import cluster
 from tests.support.etcd.operations import recovering
@@ -47,3 +49,10 @@ def test_staged_data_is_used_only_for_what_it_was_staged_from(change, is_used):
     staging = written_by(analyze(verified(cluster("abc")))).staging
     finished = recovering(asked(cluster("abc"), chosen()), staging=replace(staging, pending=()))
     assert written_by(analyze(change(finished))).restoring.staged == is_used
+
+
+def test_blocked_cleanup_of_a_cancelled_restore_is_reported():
+    blocked = ObservedRestoreJob(name="u", id="r1", part="unstage", pod="db-0", stall_reason="Unschedulable")
+    observed = recovering(cluster("abc"), staging=Staging(id="r1", volumes=("db-0",)))
+    plan = analyze(replace(observed, restores=RestoreObservation(runs=(blocked,), image="ours")))
+    assert plan.reasons[0].message.endswith("; db-0: Unschedulable")

@@ -23,12 +23,15 @@ from tests.bench import (
     applications,
     blocks,
     catch_up,
+    changes,
     class_edit,
     command,
     continuous,
     copies,
     doctor,
+    growth,
     keys,
+    large,
     lifecycle,
     outage,
     plan,
@@ -47,6 +50,7 @@ from tests.bench.baseline import bare_creator, moved, sample_objects
 from tests.bench.burst import seconds_until_created
 from tests.bench.clusters import ELASTICSEARCH, ETCD, Run, many_at_once, one_by_one
 from tests.bench.environment import environment
+from tests.bench.managed import APPLICATIONS, on_application
 from tests.bench.many import ManyRun
 from tests.bench.monitors import MonitorsRun
 from tests.bench.process import OperatorProcess
@@ -96,7 +100,7 @@ def main() -> int:
     )
     parser.add_argument("--unrelated", type=int, default=10_000, help="number of unrelated Secrets and ConfigMaps")
     parser.add_argument(
-        "--database-mb", type=int, default=1000, help="database size for etcd-snapshots-*, -standby and -keys"
+        "--database-mb", type=int, default=1000, help="database size for large-*, etcd-snapshots-*, -standby and -keys"
     )
     parser.add_argument("--blocks-mb", type=int, default=2000, help="size of the blocks for prometheus-snapshots")
     parser.add_argument("--files", type=int, default=3000, help="number of files for copy")
@@ -172,8 +176,15 @@ async def _measure_all(options: argparse.Namespace) -> dict[str, Any]:
     runs["etcd-keys"] = partial(applications.on_cluster, partial(keys.measure, megabytes=options.database_mb))
     runs["etcd-recovery"] = partial(applications.on_cluster, recovery.measure)
     runs["etcd-outage"] = partial(applications.on_cluster, partial(outage.measure, megabytes=options.database_mb))
-    for name, application in lifecycle.APPLICATIONS.items():
-        runs[f"lifecycle-{name}"] = partial(lifecycle.measure, application)
+    for name, application in APPLICATIONS.items():
+        runs[f"lifecycle-{name}"] = partial(on_application, application, lifecycle.measure)
+        runs[f"changes-{name}"] = partial(on_application, application, partial(changes.measure, changes.EDITS[name]))
+    for name, application in large.APPLICATIONS.items():
+        measure = partial(large.measure, large.FILLS[name], options.database_mb)
+        runs[f"large-{name}"] = partial(on_application, application, measure)
+    for name in ratios.WITH_USERS:
+        runs[f"users-{name}"] = partial(on_application, APPLICATIONS[name], growth.users)
+    runs["indices"] = partial(on_application, growth.WITH_INDICES, growth.indices)
     runs["elasticsearch-resize"] = resize.measure
     results: dict[str, Any] = {}
     for name in options.operators or [name for name in runs if name != "etcd-tenfold"]:
@@ -224,7 +235,7 @@ async def _compared_with_bare_client(run: Run | ManyRun, sample, figures: dict[s
 
 def _derived(results: dict[str, Any]) -> dict[str, Any]:
     """Return the results that follow from others: the ratios between benchmarks, and the commands of a life cycle."""
-    lifecycles = (name for name in lifecycle.APPLICATIONS if f"lifecycle-{name}" in results)
+    lifecycles = (name for name in APPLICATIONS if f"lifecycle-{name}" in results)
     found = {f"commands-{name}": results[f"lifecycle-{name}"] for name in lifecycles}
     for name, (first, second) in COMPARED.items():
         if all(part in results and "error" not in results[part] for part in (first, second)):

@@ -47,21 +47,12 @@ class Bench:
         self.blocks = 0
         self.peak_mb = 0
 
-    def template(self, megabytes: float) -> Path:
-        directory = self.folder / f"template-{megabytes}"
-        series = range(max(1, round(megabytes * SERIES_PER_MB)))
-        value = random.Random(0).random
-        create_blocks(directory, (f"m{n} {value()} {START + second}" for second in range(7200) for n in series))
-        return next(directory.glob("*/meta.json")).parent
-
     def add_blocks(self, template: Path, count: int) -> int:
         """Restart the server with more blocks, and return the bytes of all."""
         self.server.stop()
         for _ in range(count):
             self.blocks += 1
-            block = self.server.data / f"{self.blocks:026d}"
-            shutil.copytree(template, block, ignore=shutil.ignore_patterns("meta.json"), copy_function=os.link)
-            (block / "meta.json").write_text((template / "meta.json").read_text().replace(template.name, block.name))
+            clone(template, self.server.data, self.blocks, os.link)
         self.server.start(*NO_COMPACTION)
         retry_failures(PrometheusClient(self.server.url).version, 120)
         return size_of(self.server.data)
@@ -89,6 +80,21 @@ class Bench:
                 raise RuntimeError("The restored blocks differ from those of the server")
 
 
+def random_block(folder: Path, megabytes: float) -> Path:
+    directory = folder / f"template-{megabytes}"
+    series = range(max(1, round(megabytes * SERIES_PER_MB)))
+    value = random.Random(0).random
+    create_blocks(directory, (f"m{n} {value()} {START + second}" for second in range(7200) for n in series))
+    return next(directory.glob("*/meta.json")).parent
+
+
+def clone(template: Path, data: Path, number: int, copy) -> Path:
+    block = data / f"{number:026d}"
+    shutil.copytree(template, block, ignore=shutil.ignore_patterns("meta.json"), copy_function=copy)
+    (block / "meta.json").write_text((template / "meta.json").read_text().replace(template.name, block.name))
+    return block
+
+
 def size_of(data: Path) -> int:
     return sum(path.stat().st_size for path in block_files(data))
 
@@ -104,7 +110,7 @@ def measure(megabytes: int) -> dict[str, Any]:
         s3.start()
         keys = storages.secret_folder(bench.folder / "age", key__txt=storages.age_key())
         config = storages.encrypted(storages.s3_destination(s3), keys)
-        template = bench.template(megabytes / BLOCKS)
+        template = random_block(bench.folder, megabytes / BLOCKS)
         first_bytes = bench.add_blocks(template, BLOCKS)
         figures = {"blocks_mb": round(first_bytes / 1e6), "first_s": bench.snapshot(config, "a")}
 
@@ -116,7 +122,7 @@ def measure(megabytes: int) -> dict[str, Any]:
         figures["memory_mb"] = bench.peak_mb
 
         bench.peak_mb = 0
-        bench.add_blocks(bench.template(megabytes / BLOCKS / 10), 9 * bench.blocks)
+        bench.add_blocks(random_block(bench.folder, megabytes / BLOCKS / 10), 9 * bench.blocks)
         bench.snapshot(config, "b")
         bench.snapshot(config, "b")
         bench.restore(config, "b")

@@ -2,7 +2,6 @@
 
 import shutil
 import subprocess
-import sys
 import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -14,8 +13,8 @@ from aetcd import rpc
 
 from deploy.local.tools import tool
 from etcd_operator.workload.names import RUN_AS_USER
-from tests.bench.standby import fill
-from tests.bench.timing import POLL_SECONDS, own_bucket, timed, until
+from tests.bench.standby import fill, profiled_members
+from tests.bench.timing import POLL_SECONDS, own_bucket, remote, timed, until
 from tests.e2e.etcd.conftest import CLIENT_PORT
 from tests.e2e.etcd.test_restore import ask, leftovers_deleted
 from tests.support.servers import program
@@ -67,40 +66,27 @@ def restore_in_place(etcd):
 
 @contextmanager
 def _write_gaps(etcd):
-    """Write during the block and until a write succeeds after it. Print what the pods do, as a profile."""
+    """Write during the block and until a write succeeds after it."""
     gaps = []
     done = threading.Event()
 
     def write():
-        began = last_write = time.monotonic()
-        shown = None
+        last_write = time.monotonic()
         while True:
             is_last = done.is_set()
             if has_written := writes(etcd):
                 gaps.append(time.monotonic() - last_write)
                 last_write = time.monotonic()
-            state = (has_written, etcd.condition("Progressing").get("reason"), *map(_activity, etcd.pods().values()))
-            if state != shown:
-                print(f"{time.monotonic() - began:5.1f} s", *(shown := state), file=sys.stderr)
             if is_last and has_written:
                 return
             time.sleep(POLL_SECONDS)
 
     writer = threading.Thread(target=write, daemon=True)
     writer.start()
-    yield gaps
-    done.set()
-    until(lambda: not writer.is_alive(), "a write after the restore")
-
-
-def _activity(pod):
-    if "deletionTimestamp" in pod["metadata"]:
-        return "terminating"
-    statuses = (*pod["status"].get("initContainerStatuses", ()), *pod["status"].get("containerStatuses", ()))
-    current = next((one for one in statuses if "terminated" not in one["state"]), None)
-    if current is None:
-        return "pending"
-    return "ready" if current["ready"] else f"{current['name']}:{next(iter(current['state']))}"
+    with profiled_members("restore", etcd):
+        yield gaps
+        done.set()
+        until(lambda: not writer.is_alive(), "a write after the restore")
 
 
 def _restore_manually(etcd, bucket, key):
@@ -116,7 +102,7 @@ def _restore_manually(etcd, bucket, key):
         claim = cluster.get("v1", "PersistentVolumeClaim", etcd.namespace, f"data-{pod}")
         volume = cluster.get("v1", "PersistentVolume", None, claim["spec"]["volumeName"])
         folder = Path(volume["spec"]["local"]["path"])
-        subprocess.run([tool("rclone"), "--config=", "copyto", _remote(bucket, key), folder / "manual.db"], check=True)
+        subprocess.run([tool("rclone"), "--config=", "copyto", remote(bucket, key), folder / "manual.db"], check=True)
         (folder / "data").rename(folder / "old")
         flags = {
             "data-dir": folder / "data",
@@ -138,9 +124,3 @@ def _restore_manually(etcd, bucket, key):
     with ThreadPoolExecutor(len(pods)) as threads:
         list(threads.map(restore, pods))
     scale(len(pods))
-
-
-def _remote(bucket, key):
-    access, secret = bucket.keys
-    options = f"endpoint='{bucket.endpoint}',access_key_id={access},secret_access_key={secret}"
-    return f":s3,provider=Other,{options}:{bucket.name}/{key}"

@@ -10,6 +10,8 @@ HEADER = ("| Work | Divided by | Ratio | Goal |", "|---|---|---|---|")
 MANUAL_GOAL = 1.2
 TENFOLD_GOAL = 10
 APPLICATIONS = {"etcd": "etcd", "elasticsearch": "Elasticsearch", "prometheus": "Prometheus", "postgres": "SDK example"}
+LARGE = ("elasticsearch", "prometheus", "postgres")
+WITH_USERS = ("etcd", "elasticsearch")
 STORAGES = {"s3": "S3", "azure": "Azure", "volume": "a volume"}
 _ROW = re.compile(r"\| \[(.+)\]\(#[^)]+\) \| .+ \| ([0-9.]+)(?: \(missed\))? \| [0-9.]+ \|")
 
@@ -41,6 +43,29 @@ def _of_application(name: str, title: str) -> Iterator[Ratio]:
     yield Ratio(commands, "doctor_s/survey_s", f"{title}: `triad doctor NAME`", "`kubectl get`", 3)
 
 
+def _of_changes(name: str, title: str) -> Iterator[Ratio]:
+    result = f"changes-{name}"
+    yield Ratio(result, "scaling_s/one_pod_s", f"{title}: add and remove a member", "replacing one pod")
+    yield Ratio(result, "move_s/all_pods_s", f"{title}: move to another StorageClass", "replacing the pods")
+    yield Ratio(result, "rehearsal_s/manual_rehearsal_s", f"{title}: `triad rehearse`", "editing a copy")
+
+
+def _of_large(name: str) -> Iterator[Ratio]:
+    result, title = f"large-{name}", APPLICATIONS[name]
+    yield Ratio(result, "backup_s/upload_s", f"{title}: backup of 1 GB", "an empty Job and rclone")
+    yield Ratio(result, "recovery_s/download_s", f"{title}: recovery of 1 GB", "its creation and rclone")
+
+
+def _of_users(name: str) -> Iterator[Ratio]:
+    result, title = f"users-{name}", APPLICATIONS[name]
+    yield Ratio(result, "many_s/few_s", f"{title}: 200 users", "20", TENFOLD_GOAL)
+    yield Ratio(result, "many_mb/few_mb", f"{title}: memory for 200 users", "20", TENFOLD_GOAL)
+
+
+def _of_indices(figure: str, work: str) -> Ratio:
+    return Ratio("indices", f"many_{figure}/few_{figure}", f"Elasticsearch: {work} 500 indices", "50", TENFOLD_GOAL)
+
+
 def _of_operator(name: str, title: str) -> Iterator[Ratio]:
     yield Ratio("unrelated", f"{name}_ratio", f"{title}: memory beside 10,000 unrelated objects", "that without", 1.15)
     yield Ratio("plan", f"{name}_ratio", f"{title}: offline plan of 1,000 resources", "that of one", 5)
@@ -64,6 +89,13 @@ def _of_storage(name: str, title: str) -> Iterator[Ratio]:
 _PEER = "prometheus-operator"
 RATIOS = (
     *(ratio for entry in APPLICATIONS.items() for ratio in _of_application(*entry)),
+    *(ratio for entry in APPLICATIONS.items() for ratio in _of_changes(*entry)),
+    *(ratio for name in LARGE for ratio in _of_large(name)),
+    *(ratio for name in WITH_USERS for ratio in _of_users(name)),
+    _of_indices("status_s", "`triad status` with"),
+    _of_indices("backup_s", "backup of"),
+    _of_indices("recovery_s", "recovery of"),
+    _of_indices("mb", "memory for"),
     *(ratio for name in list(APPLICATIONS)[:3] for ratio in _of_operator(name, APPLICATIONS[name])),
     *(ratio for entry in STORAGES.items() for ratio in _of_storage(*entry)),
     *_of_creation("etcd", "1,000"),
@@ -74,6 +106,7 @@ RATIOS = (
     Ratio("etcd-startup", "times", "etcd: first start", "a plain StatefulSet", 1.15),
     Ratio("etcd-recovery", "outage_s/creation_s", "etcd: outage in a small restore", "its creation", 1),
     Ratio("etcd-recovery", "many_s/few_s", "etcd: recovery beside 2,000 snapshots", "that beside 20"),
+    Ratio("etcd-recovery", "list_many_s/list_some_s", "etcd: `triad backups` of 2,000 snapshots", "200", TENFOLD_GOAL),
     Ratio("etcd-outage", "outage_s/manual_s", "etcd: outage in a restore of 1 GB", "the manual procedure", 0.5),
     Ratio("etcd-standby", "ratio", "etcd: promotion of a standby of 1 GB", "a restore", 0.2),
     Ratio("etcd-keys", "ratio", "etcd: preview and restore of 10,000 keys", "a copy and etcdctl", 0.5),
@@ -83,6 +116,7 @@ RATIOS = (
     Ratio("elasticsearch-shrink", "times", "Elasticsearch: drain of 1 GB", "a manual drain", 1.1),
     Ratio("copy", "ratio", "Elasticsearch: second copy of 3,000 files", "rclone"),
     Ratio("prometheus-compared", "all_configured_s_ratio", "Prometheus: configuring 100 servers", _PEER, 0.25),
+    Ratio("prometheus-compared", "ready_s_ratio", "Prometheus: start of the operator", _PEER, 0.5),
     Ratio("prometheus-compared", "burst_cpu_s_ratio", "Prometheus: CPU for 100 servers", _PEER, 1),
     Ratio("prometheus-compared", "rss_end_mb_ratio", "Prometheus: memory for 100 servers", _PEER, 1),
     Ratio("prometheus-compared", "touch_p50_ms_ratio", "Prometheus: edit of a monitor", _PEER, 0.1),

@@ -5,13 +5,15 @@ import statistics
 
 from common.text import epoch, timestamp
 from tests.bench import outage
-from tests.bench.timing import own_bucket, timed, until
+from tests.bench.timing import medians, own_bucket, timed, until
 from tests.e2e.etcd.test_restore import ask
 from tests.e2e.recreation.test_lost_namespace import lose_namespace
+from tests.support.cli import Triad
 
 SPEC = outage.SPEC | {"storage": {"size": "1Gi", "whenDeleted": "Delete"}}
-FEW_SNAPSHOTS, MANY_SNAPSHOTS = 20, 2000
+FEW_SNAPSHOTS, SOME_SNAPSHOTS, MANY_SNAPSHOTS = 20, 200, 2000
 CREATIONS = 3
+LISTINGS = 3
 
 
 def measure(etcd):
@@ -33,16 +35,25 @@ def _measure(etcd, bucket):
         etcd.settle(3)
         return round(seconds, 2)
 
+    def seconds_to_recover():
+        ask(etcd, "EtcdSnapshot", "last", clusterName=etcd.name)
+        seconds = seconds_to_start(restoreFrom={"optional": True})
+        if not etcd.read()["status"].get("recovery"):
+            raise RuntimeError("The cluster has started empty")
+        return seconds
+
+    def list_backups():
+        Triad(str(etcd.cluster.kubeconfig))("-n", etcd.namespace, "backups", etcd.name)
+
     figures = {"creation_s": statistics.median(seconds_to_start() for _ in range(CREATIONS))}
     taken = ask(etcd, "EtcdSnapshot", "first", clusterName=etcd.name)
     figures |= outage.restore_in_place(etcd)
-    for name, count in (("few_s", FEW_SNAPSHOTS), ("many_s", MANY_SNAPSHOTS)):
+    _add_older_snapshots(bucket, taken["key"], FEW_SNAPSHOTS)
+    figures["few_s"] = seconds_to_recover()
+    for name, count in (("list_some_s", SOME_SNAPSHOTS), ("list_many_s", MANY_SNAPSHOTS)):
         _add_older_snapshots(bucket, taken["key"], count)
-        ask(etcd, "EtcdSnapshot", "last", clusterName=etcd.name)
-        figures[name] = seconds_to_start(restoreFrom={"optional": True})
-        if not etcd.read()["status"].get("recovery"):
-            raise RuntimeError("The cluster has started empty")
-    return figures
+        figures[name] = round(medians(LISTINGS, listing=list_backups)["listing"], 2)
+    return figures | {"many_s": seconds_to_recover()}
 
 
 def _add_older_snapshots(bucket, key, count):

@@ -13,7 +13,7 @@ import grpc
 from aetcd import rpc
 
 from deploy.install.waiting import State, eventually
-from tests.bench.timing import own_bucket
+from tests.bench.timing import own_bucket, pod_activities, profiled
 from tests.bench.writers import Writers
 from tests.e2e.etcd.conftest import CLIENT_PORT, Etcd
 
@@ -41,13 +41,21 @@ def _measure(primary, destination, megabytes):
     primary.edit(hibernated=True)
     _wait_for(primary, "Hibernated")
 
-    promotion = _seconds_until_writable(standby, lambda: standby.edit(standby={"promote": True}), last)
+    with profiled_members("promotion", standby):
+        promotion = _seconds_until_writable(standby, lambda: standby.edit(standby={"promote": True}), last)
     _delete(standby)
     restored = _named(primary, "restored")
     source = {"destination": destination, "toLatest": True}
     restore = _seconds_until_writable(restored, lambda: _create(primary, restored.name, restoreFrom=source), last)
     times = {"promotion_s": round(promotion, 1), "restore_s": round(restore, 1), "ratio": round(promotion / restore, 2)}
     return {"database_mb": size // 10**6, **figures, **times}
+
+
+def profiled_members(title, etcd):
+    def activity():
+        return etcd.condition("Progressing").get("reason"), *pod_activities(etcd.pods().values())
+
+    return profiled(title, activity)
 
 
 def _named(primary, name):

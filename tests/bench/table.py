@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import Any
 
 from tests.bench import ratios
-from tests.bench.ratios import APPLICATIONS
+from tests.bench.ratios import APPLICATIONS, LARGE, WITH_USERS
 
 ROOT = Path(__file__).resolve().parents[2]
 PAGE = ROOT / "docs" / "benchmarks.md"
@@ -31,14 +31,26 @@ GROWTH = ("all_objects_s", "burst_cpu_s", "rss_peak_mb")
 BLOCKS = ("blocks_mb", "first_s", "second_s", "memory_mb", "tenfold_memory_mb")
 STANDBY = ("database_mb", "writes_per_s", "lag_p50_s", "lag_max_s", "promotion_s", "restore_s")
 KEYS = ("database_mb", "keys_s", "preview_s", "manual_s", "rss_mb", "tenfold_s", "tenfold_rss_mb")
-RECOVERY = ("creation_s", "restore_s", "outage_s", "restarts", "few_s", "many_s")
+RECOVERY = ("creation_s", "restore_s", "outage_s", "restarts", "few_s", "many_s", "list_some_s", "list_many_s")
 OUTAGE = ("database_mb", "restore_s", "outage_s", "stalls_s", "restarts", "manual_s")
 LIFECYCLE = (
     "creation_s", "recovery_s", "restart_s", "manual_restart_s", "hibernation_s", "manual_hibernation_s", "backup_s",
     "backups_s", "empty_job_s",
 )  # fmt: skip
 COMMANDS = ("status_s", "why_s", "get_s", "plan_s", "diff_s", "doctor_s", "survey_s")
-MONITORS = ("all_configured_s", "burst_cpu_s", "touch_p50_ms", "touch_max_ms", "rss_end_mb", "idle_cpu_percent")
+CHANGES = ("scaling_s", "one_pod_s", "move_s", "all_pods_s", "rehearsal_s", "manual_rehearsal_s")
+TRANSFERS = ("stored_mb", "backup_s", "upload_s", "recovery_s", "download_s")
+USERS = ("few_s", "many_s", "few_mb", "many_mb")
+INDICES = tuple(f"{size}_{name}" for name in ("status_s", "backup_s", "recovery_s", "mb") for size in ("few", "many"))
+MONITORS = (
+    "ready_s",
+    "all_configured_s",
+    "burst_cpu_s",
+    "touch_p50_ms",
+    "touch_max_ms",
+    "rss_end_mb",
+    "idle_cpu_percent",
+)
 MANY = ("bare_s", "all_objects_s", "burst_cpu_s", "rss_peak_mb", "rss_end_mb", "idle_cpu_percent", "idle_writes")
 RULES = ("rules", "all_configured_s", "start_s", "start_cpu_s", "rss_mb")
 STALL = ("expression_kb", "rules_configured_s", "quiet_p50_ms", "busy_p50_ms", "busy_max_ms")
@@ -84,6 +96,10 @@ class Row:
 ROWS = {
     **{f"lifecycle-{name}": Row("## Life cycle", f"**{title}**", LIFECYCLE) for name, title in APPLICATIONS.items()},
     **{f"commands-{name}": Row("## Commands", f"**{title}**", COMMANDS) for name, title in APPLICATIONS.items()},
+    **{f"changes-{name}": Row("## Changes", f"**{title}**", CHANGES) for name, title in APPLICATIONS.items()},
+    **{f"large-{name}": Row("## Large databases", f"**{APPLICATIONS[name]}**", TRANSFERS) for name in LARGE},
+    **{f"users-{name}": Row("## Many users", f"**{APPLICATIONS[name]}**", USERS) for name in WITH_USERS},
+    "indices": Row("## Many indices", "**50 and 500 indices**", INDICES),
     "etcd": Row("## etcd and Elasticsearch", "**triad: etcd**", CLUSTERS),
     "elasticsearch": Row("## etcd and Elasticsearch", "**triad: Elasticsearch**", CLUSTERS),
     "etcd-many": Row("## Many clusters", "**triad: 1,000 etcd clusters**", MANY),

@@ -67,25 +67,25 @@ class EtcdProgram(Program):
     ORDERS = b"/shop/orders/"
 
     def install(self):
-        with self._connected() as kv:
+        with self.connected() as kv:
             kv.Put(rpc.PutRequest(key=self.SCHEMA, value=b"1"), timeout=REQUEST_SECONDS)
 
     def write(self, number):
         has_schema = rpc.Compare(key=self.SCHEMA, target=rpc.Compare.VALUE, result=rpc.Compare.EQUAL, value=b"1")
         put = rpc.PutRequest(key=self.ORDERS + b"%d" % number, value=b"%d" % number)
         request = rpc.TxnRequest(compare=[has_schema], success=[rpc.RequestOp(request_put=put)])
-        with self._connected() as kv:
+        with self.connected() as kv:
             response = kv.Txn(request, timeout=REQUEST_SECONDS)
         assert response.succeeded, "the schema is missing"
         self.revision = response.header.revision
 
     def read(self):
         request = rpc.RangeRequest(key=self.ORDERS, range_end=prefix_end(self.ORDERS))
-        with self._connected() as kv:
+        with self.connected() as kv:
             return {int(one.value) for one in kv.Range(request, timeout=REQUEST_SECONDS).kvs}
 
     @contextmanager
-    def _connected(self):
+    def connected(self):
         tls = self.secret(f"{self.name}-client-tls")
         credentials = grpc.ssl_channel_credentials(tls["ca.crt"], tls["tls.key"], tls["tls.crt"])
         options = (*OPTIONS, ("grpc.ssl_target_name_override", f"{self.name}-client.{self.namespace}.svc"))
@@ -128,12 +128,13 @@ class SearchProgram(Program):
         found = self._ask("GET", "/orders/_search?size=10000&allow_partial_search_results=false")
         return {hit["_source"]["number"] for hit in found["hits"]["hits"]}
 
-    def _ask(self, method, path, body=None):
+    def client(self):
         user = login(self.cluster, V1, self.namespace, self.name)  # None without TLS
+        return RestClient(self.address(f"{self.name}-es"), user)
+
+    def _ask(self, method, path, body=None):
         try:
-            return RestClient(self.address(f"{self.name}-es"), user).ask(
-                method, path, body, timeout=3 * REQUEST_SECONDS
-            )
+            return self.client().ask(method, path, body, timeout=3 * REQUEST_SECONDS)
         except HTTPException as error:
             raise ConnectionError(repr(error)) from error
         except RequestError as error:
@@ -180,19 +181,19 @@ class PrometheusProgram(Program):
 
 class PostgresProgram(Program):
     def install(self):
-        with self._connected() as session:
+        with self.connected() as session:
             session.execute("CREATE TABLE orders (number bigint PRIMARY KEY)")
 
     def write(self, number):
-        with self._connected() as session:
+        with self.connected() as session:
             session.execute("INSERT INTO orders VALUES (%s)", [number])
 
     def read(self):
-        with self._connected() as session:
+        with self.connected() as session:
             return {number for (number,) in session.execute("SELECT number FROM orders")}
 
     @contextmanager
-    def _connected(self):
+    def connected(self):
         options = {
             "host": f"{self.name}.{self.namespace}.svc",
             "hostaddr": self.address(self.name),

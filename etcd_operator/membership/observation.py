@@ -130,6 +130,8 @@ class MemberPod(ObservedPod, frozen=True, kw_only=True):
     """Identifies the CAs that the pod was started with."""
     follows: bool = False
     """True if it runs a standby's follower instead of etcd."""
+    has_sidecars: bool = False
+    """True if it has other containers than the member's, from the user's pod template or from a webhook."""
     guard: LearnerGuard | None = None
     predates_guard: bool = False
     """True if the guard against learners is all that it lacks of the current template."""

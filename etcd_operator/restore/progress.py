@@ -10,8 +10,9 @@ from collections.abc import Collection, Sequence
 
 from msgspec.structs import replace
 
-from common.sdk import Delete, Step
+from common.sdk import Delete, JsonMapping, Step
 from common.sdk.recovery import Action
+from common.sdk.workload import as_mapping, find_container
 from etcd_operator.api.versions import Version
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.cluster.state import ClusterRecord
@@ -19,6 +20,7 @@ from etcd_operator.membership.evidence import deletion_releases_data
 from etcd_operator.restore.first_data import awaits_restore
 from etcd_operator.restore.recovery import ActiveRestore, RecoveryState
 from etcd_operator.restore.result import SelectedSnapshot
+from etcd_operator.workload.names import CONTAINER
 
 WAL_RESERVE_BYTES = 192 << 20
 """etcd preallocates a 64 MB WAL file for the restored data, and the old data has up to two more."""
@@ -71,16 +73,25 @@ def prompt_stop_steps(observed: Observation) -> list[Step]:
     """Delete the pods with a short grace period, which the scale-down that follows cannot set.
 
     A leader would wait 7 s for a successor that has stopped too, and any member as long for its clients' open watches.
-    An emptyDir must last until that scale-down is accepted.
+    An emptyDir must last until that scale-down is accepted, and only the user knows how long a sidecar needs.
     """
     active = observed.recovery_state.restoring
     if active is None or recovery_replicas(observed) != 0 or observed.ephemeral:
         return []
-    pods = (pod for pod in observed.pods if not pod.terminating)
+    if _configures_termination(observed.spec.pod_template):
+        return []
+    pods = (pod for pod in observed.pods if not (pod.terminating or pod.has_sidecars))
     deletions = (
         Delete("v1", "Pod", observed.key.namespace, pod.name, pod.uid, grace_seconds=STOP_SECONDS) for pod in pods
     )
     return [Step(delete, "Stopping all members", quiet=True) for delete in deletions]
+
+
+def _configures_termination(template: JsonMapping) -> bool:
+    """Whether the user has set a grace period, or a hook that needs one."""
+    grace_seconds = as_mapping(template.get("spec")).get("terminationGracePeriodSeconds")
+    hooks = as_mapping(find_container(template, CONTAINER).get("lifecycle"))
+    return grace_seconds is not None or hooks.get("preStop") is not None
 
 
 def next_recovery_state(observed: Observation, *, quorum_lost: bool) -> RecoveryState:

@@ -115,7 +115,14 @@ def observe_member_pod(pod: Pod, stateful_set: ObservedStatefulSet | None, now: 
         needs=required_minor(pod),
         trust=pod.metadata.annotations.get(TRUST_ANNOTATION, ""),
         follows=_runs_follower(container.name for container in pod.spec.containers),
+        has_sidecars=_has_sidecars(pod),
     )
+
+
+def _has_sidecars(pod: Pod) -> bool:
+    """A native sidecar is an init container that keeps running."""
+    init_states = (status.state for status in pod.status.init_container_statuses)
+    return len(pod.spec.containers) > 1 or any(state.running is not None for state in init_states)
 
 
 def _predates_guard(pod: Pod, stateful_set: ObservedStatefulSet) -> bool:

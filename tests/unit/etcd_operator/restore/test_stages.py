@@ -9,10 +9,11 @@ import msgspec
 import pytest
 
 from common.control.objects.closed_service import ServiceState
-from common.control.plan import Apply, Plan
+from common.control.plan import Apply, Delete, Plan
 from common.features.backups.api import Destination, StoredLocation
 from common.features.backups.schedules.observation import ObservedRun as SnapshotRun
 from common.features.backups.schedules.observation import ObservedSnapshots, SnapshotOutcome
+from common.kube.objects import Pod
 from common.resources.fields import PasswordSource
 from etcd_operator.analyze import analyze
 from etcd_operator.api.v1 import SnapshotTaken
@@ -47,6 +48,7 @@ from etcd_operator.restore.recovery import (
     encode_recovery_state,
 )
 from etcd_operator.restore.result import RestoreResult, SelectedSnapshot
+from etcd_operator.workload.observe import observe_member_pod
 from tests.support.etcd.observations import applied, cluster, new, next_actions, reasons
 from tests.support.etcd.operations import recovering
 from tests.unit.etcd_operator.restore.test_stages_new_cluster import FROM
@@ -421,3 +423,35 @@ def test_pods_get_a_short_grace_period_once_between_closing_the_service_and_the_
     assert 1 not in writes(msgspec.structs.replace(stopping, client_service=ServiceState.CLOSED))
     ephemeral = under_way(cluster("abc", ephemeral=True), "Stopping")
     assert 1 not in writes(msgspec.structs.replace(ephemeral, client_service=ServiceState.OPEN))
+
+
+def grace_periods(observed):
+    stopping = msgspec.structs.replace(under_way(observed, "Stopping"), client_service=ServiceState.OPEN)
+    return [step.action.grace_seconds for step in analyze(stopping).steps if isinstance(step.action, Delete)]
+
+
+@pytest.mark.parametrize(
+    ("pod_spec", "periods"),
+    [
+        ({"terminationGracePeriodSeconds": 30}, []),
+        ({"containers": [{"name": "etcd", "lifecycle": {"preStop": {"sleep": {"seconds": 5}}}}]}, []),
+        ({"priorityClassName": "high"}, [1, 1, 1]),
+    ],
+)
+def test_pods_keep_the_grace_period_if_the_user_has_configured_how_they_stop(pod_spec, periods):
+    assert grace_periods(cluster("abc", podTemplate={"spec": pod_spec})) == periods
+
+
+@pytest.mark.parametrize(
+    ("containers", "init_state", "periods"),
+    [(["etcd", "proxy"], "terminated", []), (["etcd"], "running", []), (["etcd"], "terminated", [1])],
+    ids=["sidecar", "native sidecar", "init container"],
+)
+def test_pod_with_a_sidecar_keeps_its_grace_period(containers, init_state, periods):
+    manifest = {
+        "metadata": {"name": "db-0"},
+        "spec": {"containers": [{"name": name} for name in containers]},
+        "status": {"initContainerStatuses": [{"name": "own", "state": {init_state: {}}}]},
+    }
+    pod = observe_member_pod(msgspec.convert(manifest, Pod), None, 0)
+    assert grace_periods(msgspec.structs.replace(cluster("a"), pods=(pod,))) == periods

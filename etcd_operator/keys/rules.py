@@ -46,15 +46,12 @@ def analyze_key_restore(observed: KeyRestoreObservation) -> Plan:
     operation = key_restore_operation(request.id, observed.key.name, started=run is not None)
     if run is None and (waiting := waiting_reason(observed.gate, operation, cluster.key.name)) is not None:
         return _unfinished(observed, "Pending", waiting.message)
-    journal = ""
-    if not (observed.keys.preview or request.skip_safety_snapshot):
-        journal = str(observed.status.get("undoKey") or journal_key(cluster.key, request, request.source.destination))
-    job = key_restore_job(cluster, request, request.source, observed.keys, journal)
+    job = key_restore_job(cluster, request, request.source, observed.keys, _journal(observed))
     message = "Comparing the keys with the backup" if observed.keys.preview else "Restoring the keys"
     admission = Admission(cluster.key, operation)
     steps = tuple(msgspec.structs.replace(step, admission=admission) for step in ensure_job(job, run, message))
     phase = "Verifying" if observed.keys.preview else "Restoring"
-    return _unfinished(observed, phase, (run and run.stall_reason) or message, steps, journal)
+    return _unfinished(observed, phase, (run and run.stall_reason) or message, steps)
 
 
 def _stop_for_pause(observed: KeyRestoreObservation) -> Plan | None:
@@ -74,11 +71,9 @@ def _stop_for_pause(observed: KeyRestoreObservation) -> Plan | None:
     return _unfinished(observed, "Stopping", message, () if run.terminating else (Step(delete, message),))
 
 
-def _unfinished(
-    observed: KeyRestoreObservation, phase: str, message: str, steps: tuple[Step, ...] = (), journal: str = ""
-) -> Plan:
+def _unfinished(observed: KeyRestoreObservation, phase: str, message: str, steps: tuple[Step, ...] = ()) -> Plan:
     status = status_with_start_time(observed.status, observed.now, phase, message) | _undo_key(observed)
-    return in_progress_plan(phase, status | ({"undoKey": journal} if journal else {}), steps, REQUEUE_WAIT_SECONDS)
+    return in_progress_plan(phase, status, steps, REQUEUE_WAIT_SECONDS)
 
 
 def _report(observed: KeyRestoreObservation, run: ObservedRestoreJob) -> Plan:
@@ -119,8 +114,19 @@ def _result_fields(result: KeysResult) -> dict[str, object]:
 
 
 def _undo_key(observed: KeyRestoreObservation) -> dict[str, object]:
-    """It is in the status from the start, because a restore that fails may have written some keys."""
-    return {"undoKey": key} if (key := observed.status.get("undoKey")) else {}
+    """It is in the status once a Job has existed, because some keys may have been written from then on."""
+    key = observed.status.get("undoKey") if observed.run is None else _journal(observed)
+    return {"undoKey": key} if key else {}
+
+
+def _journal(observed: KeyRestoreObservation) -> str:
+    """Return the key of the journal, or an empty string if the restore has none."""
+    request = observed.request
+    if recorded := observed.status.get("undoKey"):
+        return str(recorded)
+    if observed.keys.preview or request.skip_safety_snapshot or observed.cluster is None or request.source is None:
+        return ""
+    return journal_key(observed.cluster.key, request, request.source.destination)
 
 
 def _failed(observed: KeyRestoreObservation, failure: Reason) -> Plan:

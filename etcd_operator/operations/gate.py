@@ -171,9 +171,13 @@ def _describe_restore(observed: Observation, id_: str, asked_by: str) -> str:
 
 
 def _key_restores(observed: Observation) -> Iterator[Operation]:
+    """A pause deletes the Job, but the keys stay half restored until the next one has finished."""
     for run in observed.restores.runs:
         if run.part == "keys" and not run.ended:
             yield key_restore_operation(run.id, run.resource_name, started=True)
+    for id_, name in observed.restores.started_key_restores.items():
+        if observed.restores.run(id_, "keys") is None:
+            yield key_restore_operation(id_, name, started=True)
 
 
 def _requested_restores(observed: Observation) -> Iterator[Operation]:

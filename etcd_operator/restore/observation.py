@@ -150,6 +150,8 @@ class RestoreObservation(Struct, frozen=True, kw_only=True):
 
     requests: tuple[RestoreRequest, ...] = ()
     """The unfinished EtcdRestores, oldest first."""
+    started_key_restores: Mapping[str, str] = {}
+    """The names of the unfinished EtcdRestores that may have written some of their keys, by ID."""
     runs: tuple[ObservedRestoreJob, ...] = ()
     survivors: tuple[Survivor, ...] = ()
     learners: Mapping[str, int] = {}

@@ -81,6 +81,11 @@ def observe_restores(
     on_demand = newest_on_demand(key, world, schedules)
     return RestoreObservation(
         requests=tuple(pending_requests(key, resource, world, schedules, taken)),
+        started_key_restores={
+            make_restore_id(restore.metadata.uid): restore.metadata.name
+            for restore in _unfinished_restores(key, resource, world)
+            if restore.status.get("undoKey")
+        },
         runs=runs,
         image=job_image(),
         registry=world.registry,

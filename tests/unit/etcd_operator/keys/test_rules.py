@@ -25,6 +25,7 @@ from tests.support.etcd.resources import CLUSTER, Cluster, kinds, made
 
 SOURCE = {"destination": {"bucket": "backups"}, "toRevision": 41}
 KEYS = {"clusterName": "db", "prefixes": ["/orders/$(HOME)"]}
+HIBERNATION = Operation(OperationType.HIBERNATE, "hibernation")
 RECREATED = KeyGroup(outcome="Recreate", count=3, first="/orders/1", last="/orders/3")
 
 
@@ -47,18 +48,19 @@ def options_of(job):
 async def finish(there, result, over="Complete"):
     key = request(there)
     job = made(await there.plan(key), "Job")
-    await there.report(key)
     there.ran(job, msgspec.json.encode(result).decode(), over=over)
     return await there.report(key)
 
 
 async def test_job_gets_the_keys_as_text_and_the_journal_that_the_status_names(there):
-    plan = await there.plan(request(there))
+    key = request(there)
+    plan = await there.plan(key)
+    there.ran(made(plan, "Job"), over="")
 
     options = options_of(made(plan, "Job"))
     assert (options.keys.prefixes, options.to_revision) == (KEYS["prefixes"], 41)
     assert "$" not in json.dumps(made(plan, "Job"))
-    assert options.journal == plan.status["undoKey"]
+    assert options.journal == (await there.report(key))["undoKey"]
     assert options.journal.startswith("default/db/before-restore-")
 
 
@@ -69,13 +71,12 @@ async def test_preview_has_no_journal(there):
 
 
 async def test_cluster_never_stops_for_it_but_does_not_hibernate_meanwhile(there):
-    hibernation = Operation(OperationType.HIBERNATE, "hibernation")
     plan = await there.plan(request(there))
     assert pending_requests(there.db, there.world.resource(there.db), there.world, (), {}) == []
 
     there.ran(made(plan, "Job"), over="")
 
-    assert cached_gate(there.db, there.world).blocker(hibernation).description == "restore back"
+    assert cached_gate(there.db, there.world).blocker(HIBERNATION).description == "restore back"
 
 
 async def test_it_waits_for_a_paused_cluster(there):
@@ -90,7 +91,6 @@ async def test_it_waits_for_a_paused_cluster(there):
 async def pause_during(there, key):
     """Return the status after the Job has been deleted, and the Job."""
     job = made(await there.plan(key), "Job")
-    await there.report(key)
     there.ran(job, over="")
     there.add(v1.KIND, "db", CLUSTER | {"paused": True})
 
@@ -111,6 +111,22 @@ async def test_pause_stops_the_job_and_another_continues_afterwards(there, previ
     assert "spec.paused" in status["message"]
     there.add(v1.KIND, "db", CLUSTER)
     assert made(await there.plan(key), "Job") == job
+
+
+@pytest.mark.parametrize("preview", [False, True])
+async def test_hibernation_does_not_overtake_a_restore_that_a_pause_has_interrupted(there, preview):
+    await pause_during(there, request(there, preview=preview))
+    there.add(v1.KIND, "db", CLUSTER)
+
+    blocker = cached_gate(there.db, there.world).blocker(HIBERNATION)
+
+    assert (blocker and blocker.description) == (None if preview else "restore back")
+
+
+async def test_restore_whose_job_was_refused_delays_no_hibernation(there):
+    status = await there.report(request(there))
+
+    assert (status.get("undoKey"), cached_gate(there.db, there.world).blocker(HIBERNATION)) == (None, None)
 
 
 async def test_restore_without_a_journal_never_starts_over(there):

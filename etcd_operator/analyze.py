@@ -124,7 +124,7 @@ RULES = (
     health.await_members,
     move.await_move_record,
     clean_up_old_data,
-    staging.remove_staged_data,
+    staging.await_staged_data_removal,
     rebalance,
     health.steady_state,
 )
@@ -218,7 +218,7 @@ class Etcd(Application):
         return Plan((*_apply_steps(observed, objects, release.why), *records))
 
     @override
-    def independent_rules(self, state: State) -> Iterator[Plan]:
+    def independent_rules(self, state: State) -> Iterator[Plan | None]:
         observed = self.observed
         concurrent = self._concurrent(state)
         calls = tuple(step for step in concurrent.steps if isinstance(step.action, Call))
@@ -226,6 +226,8 @@ class Etcd(Application):
         yield Plan(tuple(promotion.notification_steps(observed)))
         yield _with_idle_delay(observed, replace(concurrent, steps=calls))
         yield Plan(tuple(user_certificate_steps(observed)))
+        if state is State.RUNNING:
+            yield staging.remove_staged_data(observed)
         if state is State.RUNNING and self._release.blocked_by is not None:
             yield Plan(reasons=(self._release.blocked_by,))
 

@@ -18,7 +18,7 @@ from etcd_operator.cluster.observation import Observation
 from etcd_operator.cluster.state import ClusterRecord
 from etcd_operator.membership.evidence import deletion_releases_data
 from etcd_operator.restore.first_data import awaits_restore
-from etcd_operator.restore.recovery import ActiveRestore, RecoveryState
+from etcd_operator.restore.recovery import ActiveRestore, RecoveryState, Staging
 from etcd_operator.restore.result import SelectedSnapshot
 from etcd_operator.workload.names import CONTAINER
 
@@ -111,6 +111,7 @@ def next_recovery_state(observed: Observation, *, quorum_lost: bool) -> Recovery
         history=history,
         awaits=awaits_restore(observed),
         restoring=_without_unusable_staging(observed, _with_restored_members(observed, state.restoring)),
+        staging=_without_cleaned_volumes(observed, state.staging),
         lasting=None if outgrown else state.lasting,
         doubted_since=state.doubted_since if quorum_lost and not observed.has_quorum else 0.0,
         unnotified="" if notified else state.unnotified,
@@ -149,6 +150,20 @@ def _without_unusable_staging(observed: Observation, active: ActiveRestore | Non
         return active
     has_failed = any(pod.failure_reason for pod in observed.pods if pod.name in active.pending and not pod.terminating)
     return replace(active, staged=False) if has_failed else active
+
+
+def _without_cleaned_volumes(observed: Observation, staging: Staging | None) -> Staging | None:
+    if staging is None:
+        return None
+    volumes = tuple(pod for pod in staging.volumes if not _is_unstaged(observed, staging, pod))
+    return replace(staging, volumes=volumes) if volumes else None
+
+
+def _is_unstaged(observed: Observation, staging: Staging, pod: str) -> bool:
+    """Whether the pod's staged data was deleted, or its volume is no longer that of a member."""
+    run = observed.restores.run(staging.id, "unstage", pod)
+    was_removed = observed.has_quorum and observed.member_of(pod) is None
+    return (run is not None and run.succeeded) or was_removed or observed.pvc_of(pod) is None
 
 
 def _is_cleaned_up(observed: Observation, state: RecoveryState, pod: str) -> bool:

@@ -11,7 +11,7 @@ from functools import partial
 import msgspec
 from msgspec.structs import replace
 
-from common.sdk import Delete, Destination, Plan, Reason, Step, wait
+from common.sdk import Delete, Destination, Plan, Reason, Step
 from common.sdk.control import REQUEUE_WAIT_SECONDS, join_names
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.cluster.record import save_recovery_state
@@ -69,18 +69,29 @@ def stop_obsolete_staging(observed: Observation) -> Plan | None:
 
 
 def remove_staged_data(observed: Observation) -> Plan | None:
-    """Free the space that a cancelled or failed restore has taken on the volumes."""
+    """Free the space that a cancelled or failed restore has taken on the volumes.
+
+    This waits for no member to be healthy, because the space may be what it lacks.
+    """
+    cleanup = _cleanup(observed)
+    return None if cleanup is None else Plan(cleanup.steps)
+
+
+def await_staged_data_removal(observed: Observation) -> Plan | None:
+    """Report that cleanup, once the cluster has nothing more important to report."""
+    cleanup = _cleanup(observed)
+    return None if cleanup is None else replace(cleanup, steps=())
+
+
+def _cleanup(observed: Observation) -> Plan | None:
     staging = observed.recovery_state.staging
-    if staging is None or _is_wanted(observed, staging):
+    # Once the members stop for it, a restore needs its staged data even if its EtcdRestore is deleted.
+    if staging is None or _is_wanted(observed, staging) or observed.recovery_state.in_progress:
         return None
+    writing = {run.pod for run in observed.restores.runs if run.part == "stage" and not run.ended}
+    pods = (pod.name for pod in observed.pods if pod.name in staging.volumes and pod.name not in writing)
+    runs = {pod: observed.restores.run(staging.id, "unstage", pod) for pod in pods}
     message = f"Deleting the data of a cancelled restore from the volumes of {join_names(staging.volumes)}"
-    if any(run.part == "stage" and not run.ended for run in observed.restores.runs):
-        return wait("TidyingUp", message)
-    runs = {pod: observed.restores.run(staging.id, "unstage", pod) for pod in staging.volumes}
-    left = tuple(pod for pod, run in runs.items() if observed.member_of(pod) and (run is None or not run.succeeded))
-    if left != staging.volumes:
-        state = replace(observed.recovery_state, staging=replace(staging, volumes=left) if left else None)
-        return save_recovery_state(observed, state, Reason("TidyingUp", message))
     return run_cleanup_jobs(runs, partial(unstaging_job, observed, staging.id), message)
 
 

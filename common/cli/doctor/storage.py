@@ -51,7 +51,7 @@ def check_storage(namespace: Namespace) -> Iterator[Finding]:
             used = sorted({*used, default} - {""})
             yield _judge_default(default)
         yield from (judge_class(name, classes, claims) for name in used)
-    yield from judge_claims([(c, namespace.events_of(c)) for c in claims], namespace.survey.api.now())
+    yield from judge_claims([(c, namespace.events_by_object.about(c)) for c in claims], namespace.survey.api.now())
 
 
 def default_class(classes: Sequence[Object]) -> str:
@@ -115,7 +115,7 @@ def _probe_class(namespace: Namespace, name: str, claims: Sequence[Object], reas
 
 
 def judge_claims(claims: Sequence[tuple[Object, Sequence[Object]]], now: float) -> Iterator[Finding]:
-    """Judge PVCs by their status and events. Those with the same problem share a finding."""
+    """Judge PVCs by their status and their events, newest first. Those with the same problem share a finding."""
     problems = defaultdict(list)
     bound = 0
     for claim, events in claims:
@@ -132,7 +132,7 @@ def judge_claims(claims: Sequence[tuple[Object, Sequence[Object]]], now: float) 
 def _problem(claim: Object, events: Sequence[Object], now: float) -> tuple[bool, str, str] | None:
     """Return whether it is a failure, the message and the remedy."""
     errors = [event for event in events if event.get("type") == "Warning" or event.get("reason") == "FailedBinding"]
-    detail = "".join(f": {event.get('message', '')}" for event in (errors or events)[-1:])
+    detail = "".join(f": {event.get('message', '')}" for event in (errors or events)[:1])
     namespace = claim["metadata"]["namespace"]
     driver = "Ask an administrator to check the storage driver."
     if _phase(claim) == "Lost":
@@ -140,7 +140,7 @@ def _problem(claim: Object, events: Sequence[Object], now: float) -> tuple[bool,
     if _phase(claim) == "Bound":
         capacity = to_bytes(claim["status"].get("capacity", {}).get("storage", 0))
         return (False, f"expansion has not finished{detail}", driver) if capacity < _requested(claim) else None
-    if not errors and events and events[-1].get("reason") in ("WaitForFirstConsumer", "WaitForPodScheduled"):
+    if not errors and events and events[0].get("reason") in ("WaitForFirstConsumer", "WaitForPodScheduled"):
         remedy = f"If this lasts, run `kubectl -n {namespace} describe pod` for the reason."
         return False, "Pending until a pod is scheduled", remedy
     if not errors and now - epoch(claim["metadata"]["creationTimestamp"]) < PROVISIONING_SECONDS:
@@ -178,7 +178,8 @@ def check_quotas(namespace: Namespace) -> Iterator[Finding]:
     short = [s for s in namespace.owned(STATEFUL_SET) if s["status"].get("replicas", 0) < s["spec"]["replicas"]]
     idle = [job for job in namespace.owned(JOB) if not is_finished(job) and not job["status"].get("active")]
     for workload in (*short, *idle) if quotas else ():
-        refusals = [e["message"] for e in namespace.events_of(workload) if e.get("reason") == "FailedCreate"]
-        if refusals and "quota" in refusals[-1]:
-            findings.append(QUOTAS.failed(f"{workload['kind']} {name_of(workload)}: {refusals[-1]}", remedy))
+        events = namespace.events_by_object.about(workload)
+        refusals = [e["message"] for e in events if e.get("reason") == "FailedCreate"]
+        if refusals and "quota" in refusals[0]:
+            findings.append(QUOTAS.failed(f"{workload['kind']} {name_of(workload)}: {refusals[0]}", remedy))
     yield from findings or [QUOTAS.ok("No ResourceQuota is used up" if quotas else "There is no ResourceQuota")]

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass
@@ -12,11 +11,12 @@ from typing import TYPE_CHECKING, Any
 from common.cli.applications import applications
 from common.cli.clusters import ClusterNotFound, find_cluster, list_clusters
 from common.cli.doctor.findings import Check, Finding
-from common.cli.doctor.shared_lists import with_shared_lists
+from common.cli.doctor.shared_lists import SharedLists
 from common.cli.errors import CommandError
 from common.cli.features.application import Application
 from common.cli.features.cluster import Cluster
 from common.cli.status import explain as why
+from common.cli.status.causes import Events, oldest_first
 from common.cli.status.overview import Data
 from common.kube.errors import ApiError, Forbidden, Unauthorized, Unreachable
 from common.kube.resource import (
@@ -50,9 +50,9 @@ class Reads:
 
     def __init__(self, api: Api, *, many_clusters: bool = False) -> None:
         self.api = api
-        self.per_cluster_api = with_shared_lists(api) if many_clusters else api
+        self._lists = SharedLists(api)
+        self.per_cluster_api = self._lists.as_api() if many_clusters else api
         """For the reads that are made for each cluster."""
-        self._lists: dict[tuple[Resource, str | None, str], dict[str, list[Object]] | str] = {}
         self._discovery: dict[str, set[str]] = {}
         self._verdicts: dict[str, Data] = {}
 
@@ -64,19 +64,10 @@ class Reads:
 
     def by_namespace(self, resource: Resource, scope: str | None, labels: str = "") -> dict[str, list[Object]]:
         """List a kind in one namespace or in all. Raises Unreadable."""
-        key = (resource, scope, labels)
-        if key not in self._lists:
-            try:
-                grouped = defaultdict(list)
-                for item in self.api.list_(resource, scope, labels):
-                    typed = {"apiVersion": resource.api_version, "kind": resource.kind, **item}
-                    grouped[item["metadata"].get("namespace", "")].append(typed)
-                self._lists[key] = dict(grouped)
-            except ApiError as error:
-                self._lists[key] = explain(error, f"list {resource.qualified_name}")
-        if isinstance(found := self._lists[key], str):
-            raise Unreadable(found)
-        return found
+        try:
+            return self._lists.listing(resource, scope, labels).by_namespace
+        except ApiError as error:
+            raise Unreadable(explain(error, f"list {resource.qualified_name}")) from None
 
     def verdict(self, cluster: Cluster) -> Data:
         """Return the data of `triad why`. Raises Unreadable."""
@@ -176,20 +167,14 @@ class Namespace:
     def events(self) -> list[Object]:
         """All events, oldest first. They are only further evidence, so there are none if they cannot be read."""
         try:
-            return sorted(self.all(CORE_EVENT), key=event_time)
+            return oldest_first(self.all(CORE_EVENT))
         except Unreadable:
             return []
 
-    def events_of(self, found: Object) -> list[Object]:
-        """Return the events of an object, oldest first."""
-        return self._events_by_uid.get(found["metadata"]["uid"], [])
-
     @cached_property
-    def _events_by_uid(self) -> dict[str, list[Object]]:
-        grouped = defaultdict(list)
-        for event in self.events:
-            grouped[event["involvedObject"].get("uid")].append(event)
-        return dict(grouped)
+    def events_by_object(self) -> Events:
+        """The same events, for finding those of one object."""
+        return Events(self.events)
 
 
 def guarded(check: Check, findings: Iterable[Finding]) -> Iterator[Finding]:
@@ -243,12 +228,6 @@ def container_statuses(pod: Object) -> dict[str, Object]:
     """Return the status of each container that has one, by name."""
     status = pod.get("status", {})
     return {c["name"]: c for c in (*status.get("initContainerStatuses", ()), *status.get("containerStatuses", ()))}
-
-
-def event_time(event: Object) -> str:
-    """Return when an event last occurred. The two event APIs store that in different fields."""
-    last = (event.get("series") or {}).get("lastObservedTime") or event.get("lastTimestamp") or event.get("eventTime")
-    return str(last or event["metadata"]["creationTimestamp"])
 
 
 def all_fields(value: object) -> Iterator[tuple[str, Any]]:

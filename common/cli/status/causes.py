@@ -61,13 +61,18 @@ class Events:
 
     def about(self, subject: Object) -> list[Object]:
         """Return the events of an object, newest first. Those of a former object with its name do not count."""
-        found = self._by_uid.get(subject["metadata"]["uid"], ())
-        return sorted(found, key=lambda event: seconds(event_time(event)), reverse=True)
+        return oldest_first(self._by_uid.get(subject["metadata"]["uid"], ()))[::-1]
+
+
+def oldest_first(events: Iterable[Object]) -> list[Object]:
+    """Sort events. Those of one second keep the order of the list, in which an object's first event comes first."""
+    return sorted(events, key=lambda event: seconds(event_time(event)))
 
 
 def event_time(event: Object) -> str:
-    """Return when an event last occurred."""
-    return value(event, str, "series", "lastObservedTime") or event.get("lastTimestamp") or event.get("eventTime") or ""
+    """Return when an event last occurred. The two event APIs store that in different fields."""
+    last = value(event, str, "series", "lastObservedTime") or event.get("lastTimestamp") or event.get("eventTime")
+    return last or value(event, str, "metadata", "creationTimestamp")
 
 
 def edit_time(resource: Object) -> str:

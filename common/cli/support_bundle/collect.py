@@ -12,9 +12,10 @@ from common.cli.doctor.findings import as_data
 from common.cli.doctor.operators import deployment_name, installations, installed
 from common.cli.doctor.profile import profile_of
 from common.cli.doctor.run import run_checks
-from common.cli.doctor.survey import Namespace, Survey, Unreadable, all_fields, event_time, name_of
+from common.cli.doctor.survey import Namespace, Survey, Unreadable, all_fields, name_of
 from common.cli.errors import CommandError
 from common.cli.features.cluster import Cluster
+from common.cli.status.causes import event_time, oldest_first
 from common.cli.status.detail import describe
 from common.cli.status.explain import explain
 from common.cli.support_bundle import logs
@@ -110,7 +111,7 @@ class Bundle:
                     if resource == kinds.POD and with_logs:
                         self._logs |= dict.fromkeys(logs.logs_of(found), False)
         with self._optional("events"):
-            events = sorted(namespace.all(CORE_EVENT), key=event_time)
+            events = oldest_first(namespace.all(CORE_EVENT))
             self._documents["namespaces", namespace.name, "events"] = list(_event_rows(events, names))
         for cluster in namespace.clusters:
             self._summarize(cluster)

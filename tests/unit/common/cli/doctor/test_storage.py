@@ -48,3 +48,9 @@ def test_the_newest_default_class_wins():
 def test_suggested_command_has_the_namespace():
     (finding,) = judge_claims([(claim("Pending"), [{"type": "Normal", "reason": "WaitForFirstConsumer"}])], epoch(NOON))
     assert "`kubectl -n shop describe pod`" in finding.remedy
+
+
+def test_the_newest_event_explains_a_pending_pvc():
+    newest_first = [{"type": "Warning", "message": "quota"}, {"type": "Warning", "message": "timeout"}]
+    (finding,) = judge_claims([(claim("Pending"), newest_first)], epoch(NOON))
+    assert finding.message.endswith(": quota")

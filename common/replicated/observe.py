@@ -30,7 +30,6 @@ from common.features.volumes.observe import observe_classes
 from common.kube.errors import Forbidden
 from common.kube.objects import Object, PersistentVolumeClaim, Pod, StatefulSet
 from common.kube.ownership import may_delete
-from common.kube.pod_timeout import pod_timeout
 from common.kube.resource import CONFIG_MAP, POD, PVC, SERVICE, STATEFUL_SET
 from common.limits.errors import ResponseTooLarge
 from common.operations.observe import observe_operations
@@ -158,7 +157,7 @@ async def observe(
     observed = await _with_live_pvcs(app, observe_objects(app, key, resource, world), world)
     try:
         async with connections(app, key, resource.spec, world) as reachable:
-            members = await asyncio.gather(*(_probe(app, member, reachable, world) for member in observed.members))
+            members = await asyncio.gather(*(_probe(app, member, reachable) for member in observed.members))
     except CredentialMissing as error:
         members = [_with_probe_error(member, f"was not probed: {error}") for member in observed.members]
     classes = await observe_classes(groups(observed), resource.metadata, world.lookup)
@@ -233,14 +232,11 @@ def with_problems[SpecT: ClusterSpec](
     return replace(observed, members=tuple(members))
 
 
-async def _probe(
-    app: ReplicatedApplication, member: Member, reachable: Mapping[str, Connection], world: World
-) -> Member:
+async def _probe(app: ReplicatedApplication, member: Member, reachable: Mapping[str, Connection]) -> Member:
     if member.name not in reachable:
         return replace(member, problem=member.problem or "was not probed")
     try:
-        async with pod_timeout(world.store(POD), member.pod.uid if member.pod else "", PROBE_TIMEOUT_SECONDS):
-            return replace(member, facts=await app.probe(reachable[member.name]))
+        return replace(member, facts=await asyncio.wait_for(app.probe(reachable[member.name]), PROBE_TIMEOUT_SECONDS))
     except ResponseTooLarge:
         raise  # the member is up, so nothing may fail over
     except Exception as error:  # each client library has its own

@@ -30,6 +30,7 @@ from common.control.plan import (
     refused_plan,
     with_rejection,
 )
+from common.control.reconcile.deleted_pods import observe_despite_deletions
 from common.control.reconcile.selinux import with_shared_level
 from common.control.reporting import one_shot
 from common.control.reporting.copy_status import report_copy
@@ -154,7 +155,7 @@ async def _observe_and_analyze(
             return refused_plan(Reason(resource.problem.code, resource.problem.message, resource.problem.field))
         implausible.refuse_new_mistakes(key, resource, world)
         refuse_missed_restore(key, resource, world)
-        observed = await operator.observe(key, resource, world)
+        observed = await observe_despite_deletions(partial(operator.observe, key, resource, world), key, world)
         await acquire_slot()
         plan = _with_registry(with_plain_status(operator.analyze(observed)), world.registry)
         await refuse_new_missing_mounts(key, resource, plan, world)

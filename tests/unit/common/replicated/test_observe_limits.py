@@ -4,7 +4,6 @@ from types import SimpleNamespace
 
 import pytest
 
-from common.kube.store import Store
 from common.replicated.observe import _probe
 from common.sdk import ResponseTooLarge
 
@@ -13,6 +12,5 @@ async def test_oversized_probe_fails_the_observation():
     async def probe(connection):
         raise ResponseTooLarge.over("db-0", 1 << 20)
 
-    world = SimpleNamespace(store=lambda resource: Store())
     with pytest.raises(ResponseTooLarge):
-        await _probe(SimpleNamespace(probe=probe), SimpleNamespace(name="db-0", pod=None), {"db-0": None}, world)
+        await _probe(SimpleNamespace(probe=probe), SimpleNamespace(name="db-0"), {"db-0": None})

@@ -51,12 +51,13 @@ def _add_users(managed, kind, teams, count):
         manifest = {"apiVersion": V1, "kind": kind, "metadata": {"name": name}, "spec": spec}
         managed.cluster.apply(manifest, teams[number % TEAMS])
 
-    def are_ready(team):
-        statuses = (user.get("status", {}) for user in managed.cluster.list_(V1, kind, team))
-        conditions = ({one["type"]: one["status"] for one in status.get("conditions", ())} for status in statuses)
-        return all(found.get("Ready") == "True" for found in conditions)
+    def is_ready(number):
+        user = managed.cluster.get(V1, kind, teams[number % TEAMS], f"u{number}")
+        conditions = user.get("status", {}).get("conditions", ())
+        return any(one["type"] == "Ready" and one["status"] == "True" for one in conditions)
 
-    until(lambda: all(map(are_ready, teams)), f"{count} users")
+    for number in range(count):
+        until(partial(is_ready, number), f"user {number}")
 
 
 def indices(managed):

@@ -73,6 +73,8 @@ class UserObservation(Struct, frozen=True, kw_only=True):
     lost_certificate: bool = False
     """Whether the certificate's Secret was deleted, and the status has yet to record the identity that replaces it."""
     cluster_found: bool = True
+    waiting_users: int = 0
+    """How many users of the same cluster cannot log in yet."""
     awaits_resume: bool = False
     """Whether the Secret is up to date, and the login was not checked because the cluster is hibernated."""
     rejection: Reason | None = None

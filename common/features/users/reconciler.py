@@ -16,6 +16,7 @@ from common.features.certificates.parse import InvalidCertificate
 from common.features.certificates.secret_keys import CERTIFICATE, PRIVATE_KEY
 from common.features.users import identity
 from common.features.users.accounts import current_secret, observe_account
+from common.features.users.api import SYNCED
 from common.features.users.application import IssuedCertificate, UserApplication
 from common.features.users.binding import Binding, certificate_validity
 from common.features.users.index import users_of
@@ -43,6 +44,8 @@ async def _observe(app: _Application, key: Key, user: CustomResource, world: Wor
     name = app.policy.secret_name(user)
     meta = current_secret(app.policy, user, world)
     secret = None if meta is None else await world.secret(key.namespace, name)
+    siblings = _siblings(app, user, world)
+    surplus = set() if cluster is None else app.policy.surplus(siblings, cluster)
     observed = UserObservation(
         key=key,
         resource=user,
@@ -52,7 +55,8 @@ async def _observe(app: _Application, key: Key, user: CustomResource, world: Wor
         certificate_validity=certificate_validity(secret),
         lost_certificate=await _has_lost_certificate(app, user, meta, world),
         cluster_found=cluster is not None,
-        rejection=app.policy.rejection(user, cluster, _surplus(app, user, cluster, world)),
+        waiting_users=sum(one.condition(SYNCED).get("reason", PROVISIONING) == PROVISIONING for one in siblings),
+        rejection=app.policy.rejection(user, cluster, surplus),
     )
     if observed.rejection is not None:
         return observed
@@ -139,7 +143,7 @@ async def _act(app: _Application, call: Call, key: Key, world: World, client: Cl
     submitted = world.custom[key.kind].get(key.namespace, key.name)
     if submitted is None or (cluster := _find_cluster(app, submitted, world)) is None:
         raise changed
-    user = app.policy.admitted(submitted, cluster, _surplus(app, submitted, cluster, world))
+    user = app.policy.admitted(submitted, cluster, app.policy.surplus(_siblings(app, submitted, world), cluster))
     if user is None or (live is not None and not identity.belongs_to(live.metadata, user)):
         raise changed
     current = live if live is not None and identity.is_current(live.metadata, user) else None
@@ -162,11 +166,10 @@ def _find_cluster(app: _Application, user: CustomResource, world: World) -> Cust
     return None if found is None or found[1].spec is None else found[1]
 
 
-def _surplus(app: _Application, user: CustomResource, cluster: CustomResource | None, world: World) -> set[str]:
+def _siblings(app: _Application, user: CustomResource, world: World) -> list[CustomResource]:
     """The index is also read without a cluster, because it requeues the user when the cluster appears."""
     reference = cluster_of(user)
-    users = () if reference is None else users_of(app.policy, world, *reference)
-    return set() if cluster is None else app.policy.surplus(users, cluster)
+    return [] if reference is None else users_of(app.policy, world, *reference)
 
 
 def _missing_cluster(app: _Application, user: CustomResource, world: World) -> Reason:

@@ -20,6 +20,8 @@ CLUSTER_STOPPED = "ClusterStopped"
 CHECK_SECONDS = 60.0
 MIN_RETRY_SECONDS = 1.0
 MAX_RETRY_SECONDS = 15.0
+RETRIES_PER_SECOND = 10
+"""Of all users of one cluster. Each takes a TLS handshake, which slows the creation of the accounts that they await."""
 
 
 def analyze(observed: UserObservation) -> Plan:
@@ -75,11 +77,12 @@ def _wait(observed: UserObservation, reason: Reason) -> Plan:
     """No watch reports that a login works, so it is retried, and less often the longer it fails."""
     synced = observed.resource.condition(SYNCED)
     since = epoch(synced.get("lastTransitionTime")) if synced.get("status") == "False" else observed.now
+    delay = max(MIN_RETRY_SECONDS, (observed.now - since) / 4, observed.waiting_users / RETRIES_PER_SECOND)
     return Plan(
         conditions=(Condition(SYNCED, "False", reason.code, reason.message), *_warnings(observed)),
         status=to_unstructured(_status(observed)),
         reasons=(reason,),
-        requeue_after=min(MAX_RETRY_SECONDS, max(MIN_RETRY_SECONDS, (observed.now - since) / 4)),
+        requeue_after=min(MAX_RETRY_SECONDS, delay),
         provisional=not observed.cluster_found,
     )
 

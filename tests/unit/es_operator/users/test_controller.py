@@ -23,6 +23,13 @@ async def test_secret_is_complete_but_not_synced_before_a_node_accepts_it():
         assert "ClusterNotReady" in reasons(await reconcile_user(play))
 
 
+async def test_many_new_users_retry_their_logins_less_often():
+    async with shared_cluster() as play:
+        delays = [(await reconcile_user(play, f"app-{number}")).requeue_after for number in range(30)]
+    assert delays[0] == 1
+    assert delays[-1] == 3
+
+
 async def test_plain_http_needs_no_ca():
     async with shared_cluster(tls={"plainHTTP": True}) as play:
         await reconcile_user(play)

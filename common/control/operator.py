@@ -222,7 +222,7 @@ class World:
 
 def _store_for(kind: Kind) -> Store[CustomResource]:
     if kind.one_shot:
-        return Store(_namespace, _cluster_of_run, _if_pending)
+        return Store(_namespace, cluster_of_run, _if_pending)
     return Store(_namespace)
 
 
@@ -230,7 +230,8 @@ def _namespace(resource: CustomResource) -> str:
     return resource.metadata.namespace
 
 
-def _cluster_of_run(run: CustomResource) -> tuple[str, str] | None:
+def cluster_of_run(run: CustomResource) -> tuple[str, str] | None:
+    """Return the namespace and name of the cluster that a snapshot or restore is for."""
     if run.spec is None or run.kind.one_shot is None:
         return None
     target = run.kind.one_shot.overwrites

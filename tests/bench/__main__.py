@@ -184,7 +184,7 @@ async def _measure_all(options: argparse.Namespace) -> dict[str, Any]:
         runs[f"large-{name}"] = partial(on_application, application, measure)
     for name in ratios.WITH_USERS:
         runs[f"users-{name}"] = partial(on_application, APPLICATIONS[name], growth.users)
-    runs["indices"] = partial(on_application, growth.WITH_INDICES, growth.indices)
+    runs["indices"] = partial(on_application, large.APPLICATIONS["elasticsearch"], growth.indices)
     runs["elasticsearch-resize"] = resize.measure
     results: dict[str, Any] = {}
     for name in options.operators or [name for name in runs if name != "etcd-tenfold"]:

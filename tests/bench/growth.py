@@ -6,7 +6,6 @@ from functools import partial
 
 from common.limits.metrics import parse_samples
 from deploy.install.operators import operators
-from tests.bench.managed import APPLICATIONS, SEARCH_NODES
 from tests.bench.timing import medians, until
 from tests.e2e.recreation.application import V1
 from tests.e2e.recreation.backup import delete_namespace
@@ -22,8 +21,6 @@ PERMISSIONS = {
     "EtcdUser": lambda name: {"permissions": [{"key": f"/{name}", "prefix": True}]},
     "ElasticsearchUser": lambda name: {"indices": [{"names": [f"{name}*"], "privileges": ["read", "write"]}]},
 }
-_MEMORY = {"resources": {"requests": {"memory": "2Gi"}, "limits": {"memory": "2Gi"}}, "heap": "1g"}
-WITH_INDICES = APPLICATIONS["elasticsearch"].with_spec(nodeSets=[SEARCH_NODES | _MEMORY | {"storage": {"size": "8Gi"}}])
 
 
 def users(managed):

@@ -16,13 +16,14 @@ from tests.bench.timing import remote, timed
 from tests.e2e.recreation.programs import NAME
 
 VOLUME = {"size": "8Gi"}
+LARGE_NODES = {"heap": "1g", "resources": {"limits": {"memory": "2Gi"}, "requests": {"cpu": "50m"}}, "storage": VOLUME}
 VALUE_BYTES = 4000
 VALUES_PER_WRITE = 250
 """One megabyte."""
 BLOCK_MB = 20
 APPLICATIONS = {
     "postgres": SMALL["postgres"].with_spec(storage=VOLUME),
-    "elasticsearch": SMALL["elasticsearch"].with_spec(nodeSets=[SEARCH_NODES | {"storage": VOLUME}]),
+    "elasticsearch": SMALL["elasticsearch"].with_spec(nodeSets=[SEARCH_NODES | LARGE_NODES]),
     "prometheus": SMALL["prometheus"].with_spec(
         storage={"volumeClaimTemplate": {"spec": {"resources": {"requests": {"storage": VOLUME["size"]}}}}},
         additionalArgs=[
@@ -67,7 +68,9 @@ def _values():
 def _fill_elasticsearch(managed, megabytes):
     client = managed.program.client()
     mappings = {"properties": {"value": {"type": "binary"}}}
-    client.ask("PUT", "/large", {"settings": {"number_of_replicas": 0}, "mappings": mappings})
+    # The local image's S3 plugin holds each file in memory.
+    settings = {"number_of_replicas": 0, "merge.policy.max_merged_segment": "32mb", "refresh_interval": "1s"}
+    client.ask("PUT", "/large", {"settings": settings, "mappings": mappings})
     headers = {"content-type": "application/x-ndjson", **client.headers}
     for _ in range(megabytes):
         lines = b"".join(b'{"index":{}}\n{"value":"%s"}\n' % base64.b64encode(value) for value in _values())
@@ -98,6 +101,7 @@ def _fill_postgres(managed, megabytes):
             with session.cursor().copy("COPY large FROM STDIN (FORMAT binary)") as copy:
                 for value in _values():
                     copy.write_row([value])
+        session.execute("VACUUM ANALYZE large")  # or else autovacuum writes more WAL than a snapshot can take
         session.execute("CHECKPOINT")
     managed.await_rest()
 

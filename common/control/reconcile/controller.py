@@ -27,10 +27,10 @@ from common.control.reconcile.executor import (
     restarts_pod,
     step_batches,
 )
-from common.control.reconcile.pending_runs import wake_pending_runs
 from common.control.reconcile.planner import compute_plan
 from common.control.reconcile.pod_admission import PodAdmission
 from common.control.reconcile.queue import WorkQueue
+from common.control.reconcile.runs import watch_runs
 from common.control.reconcile.status_writer import StatusWriter
 from common.control.reporting.events import EventRecorder, record_plan_events, record_steps
 from common.control.reporting.failure_log import RECONCILE, RECORD, STEP, FailureLog, Subject, subject_of
@@ -81,7 +81,7 @@ class Controller:
         self._world = world
         world.enqueue = self.queue.add
         operator.classes.watch(world)
-        wake_pending_runs(operator, world)
+        watch_runs(operator, world)
         self._client = client
         self._applier = applier
         self._recorder = recorder

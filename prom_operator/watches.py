@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from common.sdk import JOB, SERVICE, STATEFUL_SET, Key, Object, ObjectMeta, RawObject, Resource, World
+from common.sdk import JOB, POD, SERVICE, STATEFUL_SET, Key, Object, ObjectMeta, RawObject, Resource, World
 from common.sdk.control import owner_key
 from common.sdk.kube import CRON_JOB, DISRUPTION_BUDGET, NAMESPACE
 from common.sdk.rehearsal import is_copy
@@ -38,7 +38,7 @@ def affected_keys(resource: Resource, old: Any, new: Any, world: World, cache: R
         return list(dict.fromkeys((*_keys_selecting(resource, old, new, world), *based)))
     if resource == NAMESPACE and (old is None or new is None or old.metadata.labels != new.metadata.labels):
         return [key for key, spec in _specs(world, *ALL_SERVERS) if selects_namespaces(spec)]
-    if resource == JOB or (resource == CRON_JOB and old is None):  # a new schedule is searched for earlier backups
+    if resource in (JOB, POD) or (resource == CRON_JOB and old is None):  # a new schedule is searched for backups
         return list(_server_of_snapshot(owner_key(new or old), world))
     if resource == STATEFUL_SET:
         return list(_schedules_of_server(workload_owner(new or old), world))

@@ -4,7 +4,10 @@ from collections.abc import Iterable
 from typing import Any
 
 from common.control.key import Key
-from common.kube.resource import DISRUPTION_BUDGET, NAMESPACE, SERVICE, SERVICE_MONITOR
+from common.kube.objects import Object, ObjectMeta
+from common.kube.resource import DISRUPTION_BUDGET, NAMESPACE, POD, SERVICE, SERVICE_MONITOR
+from common.workload.names import standard_labels
+from prom_operator.api import v1_snapshot
 from prom_operator.api.v1 import KIND
 from prom_operator.server.observe_views import REFERENCED_SECRET
 from tests.support.prom.observations import Cluster, Manifest, prometheus, service_monitor
@@ -43,6 +46,16 @@ def test_a_budget_requeues_the_servers_that_ask_for_one_unless_only_its_status_c
     (found,) = cluster.world.store(DISRUPTION_BUDGET).all()
     assert names(cluster.operator.affected(DISRUPTION_BUDGET, found, None, cluster.world)) == ["a"]
     assert names(cluster.operator.affected(DISRUPTION_BUDGET, found, found, cluster.world)) == []
+
+
+def test_pod_that_searches_for_backups_requeues_the_server() -> None:
+    metadata = {"name": "daily", "namespace": "default"}
+    spec = {"prometheusName": "a", "schedule": "@daily", "destination": {"bucket": "backups"}}
+    schedule = {"apiVersion": "data.triad.dev/v1", "kind": "PrometheusSnapshot", "metadata": metadata, "spec": spec}
+    cluster = Cluster(prometheus("a"), prometheus("b"), schedule)
+    labels = standard_labels("prometheus-operator", "search", v1_snapshot.KIND.key, "daily")
+    pod = Object(metadata=ObjectMeta(name="search", namespace="default", labels=labels))
+    assert names(cluster.operator.affected(POD, pod, pod, cluster.world)) == ["a"]
 
 
 def test_deselected_monitor_requeues_its_previous_server() -> None:

@@ -26,6 +26,7 @@ from prom_operator.server.selection.selectors import (
     selects,
     selects_namespaces,
 )
+from prom_operator.server.volumes.observe_jobs import server_of_job_pod
 
 _KIND_BY_APPLICATION = {names.application: names.kind.key for names in (*ALL_SERVERS.values(), COPY, RESTORED_COPY)}
 
@@ -39,7 +40,8 @@ def affected_keys(resource: Resource, old: Any, new: Any, world: World, cache: R
     if resource == NAMESPACE and (old is None or new is None or old.metadata.labels != new.metadata.labels):
         return [key for key, spec in _specs(world, *ALL_SERVERS) if selects_namespaces(spec)]
     if resource in (JOB, POD) or (resource == CRON_JOB and old is None):  # a new schedule is searched for backups
-        return list(_server_of_snapshot(owner_key(new or old), world))
+        server = server_of_job_pod(meta)
+        return [server] if server else list(_server_of_snapshot(owner_key(new or old), world))
     if resource == STATEFUL_SET:
         return list(_schedules_of_server(workload_owner(new or old), world))
     if resource == SERVICE:  # all resources that share a deleted governing Service, or one if it only changed

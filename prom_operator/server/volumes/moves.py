@@ -374,5 +374,4 @@ def _delete_jobs(observed: Workload, *then: Step) -> Plan:
 
 
 def _moving(message: str, *actions: Action) -> Plan:
-    """No watch reports the pods of the Jobs to the server, so a wait is polled."""
     return proceed(MOVING_VOLUMES, message, *actions) if actions else wait(MOVING_VOLUMES, message)

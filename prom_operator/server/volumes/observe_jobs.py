@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 
-from common.sdk import JOB, POD, BaseResult, Key, Pod, World
+from common.sdk import JOB, POD, BaseResult, Key, ObjectMeta, Pod, World
 from common.sdk.backups import JOB_NAME, job_image, observe_job
 from common.sdk.control import stranded_pod_problem
 from common.sdk.resources import epoch
@@ -12,13 +12,18 @@ from common.sdk.workload import APPLICATION_LABEL, INSTANCE_LABEL
 from prom_operator.server.volumes.job_observation import SERVER_KIND_LABEL, VolumeJob, VolumeJobs
 
 
+def server_of_job_pod(pod: ObjectMeta) -> Key | None:
+    """Return the server whose volumes this pod of a Job mounts, or None for any other pod."""
+    kind = pod.labels.get(SERVER_KIND_LABEL)
+    return None if kind is None else Key(kind, pod.namespace, pod.labels.get(INSTANCE_LABEL, ""))
+
+
 def observe_jobs(key: Key, world: World, application: str, *, with_pods: bool) -> VolumeJobs:
     """Observe the Jobs of a server that have this application label. Finding their pods takes a scan of all pods."""
     pods: dict[str, list[Pod]] = defaultdict(list)
     for pod in world.store(POD).all() if with_pods else ():
         labels = pod.metadata.labels
-        owner = Key(labels.get(SERVER_KIND_LABEL, ""), pod.metadata.namespace, labels.get(INSTANCE_LABEL, ""))
-        if owner == key and labels.get(APPLICATION_LABEL) == application:
+        if server_of_job_pod(pod.metadata) == key and labels.get(APPLICATION_LABEL) == application:
             pods[labels.get(JOB_NAME, "")].append(pod)
     jobs = (
         VolumeJob(

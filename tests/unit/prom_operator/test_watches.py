@@ -6,10 +6,11 @@ from typing import Any
 from common.control.key import Key
 from common.kube.objects import Object, ObjectMeta
 from common.kube.resource import DISRUPTION_BUDGET, NAMESPACE, POD, SERVICE, SERVICE_MONITOR
-from common.workload.names import standard_labels
+from common.workload.names import INSTANCE_LABEL, standard_labels
 from prom_operator.api import v1_snapshot
 from prom_operator.api.v1 import KIND
 from prom_operator.server.observe_views import REFERENCED_SECRET
+from prom_operator.server.volumes.job_observation import SERVER_KIND_LABEL
 from tests.support.prom.observations import Cluster, Manifest, prometheus, service_monitor
 
 TEAMS: dict[str, Any] = {"serviceMonitorSelector": {"matchLabels": {"team": "a"}}}
@@ -56,6 +57,13 @@ def test_pod_that_searches_for_backups_requeues_the_server() -> None:
     labels = standard_labels("prometheus-operator", "search", v1_snapshot.KIND.key, "daily")
     pod = Object(metadata=ObjectMeta(name="search", namespace="default", labels=labels))
     assert names(cluster.operator.affected(POD, pod, pod, cluster.world)) == ["a"]
+
+
+def test_deleted_pod_of_a_volume_job_requeues_the_server() -> None:
+    cluster = Cluster(prometheus("a"), prometheus("b"))
+    labels = {SERVER_KIND_LABEL: KIND.key, INSTANCE_LABEL: "a"}
+    pod = Object(metadata=ObjectMeta(name="copy", namespace="default", labels=labels))
+    assert names(cluster.operator.affected(POD, pod, None, cluster.world)) == ["a"]
 
 
 def test_deselected_monitor_requeues_its_previous_server() -> None:

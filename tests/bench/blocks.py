@@ -21,6 +21,7 @@ from common.features.backups.programs.entrypoint import retry_failures
 from common.features.backups.workloads.arguments import format_args
 from prom_operator.backup.jobs.tsdb import block_files
 from prom_operator.client.replica import PrometheusClient
+from tests.bench.process import PRINT_PEAK_KIB
 from tests.integration.prom.loopback import Prometheus
 from tests.support import storages
 from tests.support.prom.promtool import create_blocks
@@ -32,12 +33,6 @@ BLOCKS = 50
 SERIES_PER_MB = 20
 """With one random sample a second for two hours."""
 NO_COMPACTION = ("--storage.tsdb.max-block-duration=2h", "--no-storage.tsdb.allow-overlapping-compaction")
-PRINT_PEAK_KIB = """
-import resource, subprocess, sys
-subprocess.run(sys.argv[1:], check=True, stdout=sys.stderr)
-print(resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss)
-"""
-"""A process inherits the peak memory of its parent, so a small one starts the Job."""
 
 
 class Bench:

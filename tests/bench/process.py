@@ -19,6 +19,12 @@ from tests.support.ports import free_port
 READY_TIMEOUT_SECONDS = 60
 WARMUP_SECONDS = 5  # keeps startup out of the measurement
 TICKS = os.sysconf("SC_CLK_TCK")
+PRINT_PEAK_KIB = """
+import resource, subprocess, sys
+subprocess.run(sys.argv[1:], check=True, stdout=sys.stderr)
+print(resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss)
+"""
+"""A process inherits the peak memory of its parent, so a small one starts a Job."""
 
 
 class OperatorProcess:

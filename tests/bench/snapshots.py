@@ -18,6 +18,7 @@ from common.features.backups.workloads.arguments import format_args
 from common.storage.backends import open_storage
 from common.storage.transfer.storage import BucketConfig
 from deploy.local.tools import tool
+from tests.bench.process import PRINT_PEAK_KIB
 from tests.support import storages
 from tests.support.servers import ACCESS, S3, SECRET, Etcd, program
 
@@ -34,16 +35,13 @@ class Bench:
 
     def timed(self, *command: object, measured: bool = False) -> float:
         """Run a program and return its seconds, starting with a disk that has nothing left to write."""
+        words = [sys.executable, "-c", PRINT_PEAK_KIB, *map(str, command)]
         os.sync()
         began = time.perf_counter()
-        with (
-            (self.folder / "log").open("wb") as log,
-            subprocess.Popen(list(map(str, command)), stdout=log, stderr=log) as child,
-        ):
-            _, status, usage = os.wait4(child.pid, 0)
-        if status:
-            raise RuntimeError(f"{command[:4]} failed: {(self.folder / 'log').read_text()[-1000:]}")
-        self.peak_mb = max(self.peak_mb, round(usage.ru_maxrss / 1024) if measured else 0)
+        done = subprocess.run(words, capture_output=True, text=True, check=False)
+        if done.returncode:
+            raise RuntimeError(f"{command[:4]} failed: {done.stderr[-2000:]}")
+        self.peak_mb = max(self.peak_mb, round(int(done.stdout) / 1024) if measured else 0)
         return time.perf_counter() - began
 
     def job(self, config: BucketConfig, *command: str, **options: object) -> float:

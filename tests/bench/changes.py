@@ -22,6 +22,8 @@ class Edits(NamedTuple):
     smaller: dict
     moved: dict
     restarting: dict
+    switchover: dict | None = None
+    """For an application whose leader only the user changes."""
 
 
 def _of_members(size, container):
@@ -40,7 +42,7 @@ def _of_nodes(**fields):
 _MOVED_CLAIM = STORAGE["volumeClaimTemplate"]["spec"] | {"storageClassName": OTHER_CLASS}
 EDITS = {
     "etcd": _of_members(3, "etcd"),
-    "postgres": _of_members(2, "postgres"),
+    "postgres": _of_members(2, "postgres")._replace(switchover={"primary": 1}),
     "elasticsearch": Edits(
         larger=_of_nodes(count=2),
         smaller=_of_nodes(),
@@ -119,6 +121,9 @@ def _move(managed, edits):
         return len(pods) == size and all(claim["claimName"] in moved for claim in volumes if claim)
 
     managed.edit(edits.moved)
+    if edits.switchover is not None:
+        until(lambda: managed.progress() == "LeaderMustChange", "the turn of the leader")
+        managed.edit(edits.switchover)
     until(has_moved, "the new volumes")
     _await_size(managed, size)
 

@@ -151,10 +151,7 @@ class Managed:
         """Return the seconds that the work takes, and print what the operator and the pods do meanwhile."""
 
         def activity():
-            resource = self.resource() or {}
-            conditions = {one["type"]: one for one in resource.get("status", {}).get("conditions", ())}
-            reason = conditions.get("Progressing", {}).get("reason")
-            return reason, *pod_activities(self.cluster.pods(self.namespace, ""))
+            return self.progress(), *pod_activities(self.cluster.pods(self.namespace, ""))
 
         with profiled(title, activity):
             return timed(work)
@@ -200,8 +197,11 @@ class Managed:
 
         until(rests, "a ready cluster")
 
+    def progress(self):
+        return next((one["reason"] for one in self._conditions(NAME) if one["type"] == "Progressing"), "")
+
     def _conditions(self, name):
-        return self.resource(name).get("status", {}).get("conditions", ())
+        return (self.resource(name) or {}).get("status", {}).get("conditions", ())
 
     def _is_observed(self, name):
         generation = self.resource(name)["metadata"]["generation"]

@@ -46,7 +46,7 @@ EDITS = {
     "elasticsearch": Edits(
         larger=_of_nodes(count=2),
         smaller=_of_nodes(),
-        moved=_of_nodes(storage=SEARCH_NODES["storage"] | {"storageClassName": OTHER_CLASS}),
+        moved=_of_nodes(storage={"size": "4Gi", "storageClassName": OTHER_CLASS}),
         restarting=_of_nodes(heap="288m"),
     ),
     "prometheus": Edits(

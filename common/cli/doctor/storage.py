@@ -51,7 +51,7 @@ def check_storage(namespace: Namespace) -> Iterator[Finding]:
             used = sorted({*used, default} - {""})
             yield _judge_default(default)
         yield from (judge_class(name, classes, claims) for name in used)
-    yield from judge_claims([(c, namespace.events_by_object.about(c)) for c in claims], namespace.survey.api.now())
+    yield from judge_claims([(c, namespace.events_of(c)) for c in claims], namespace.survey.api.now())
 
 
 def default_class(classes: Sequence[Object]) -> str:
@@ -178,7 +178,7 @@ def check_quotas(namespace: Namespace) -> Iterator[Finding]:
     short = [s for s in namespace.owned(STATEFUL_SET) if s["status"].get("replicas", 0) < s["spec"]["replicas"]]
     idle = [job for job in namespace.owned(JOB) if not is_finished(job) and not job["status"].get("active")]
     for workload in (*short, *idle) if quotas else ():
-        events = namespace.events_by_object.about(workload)
+        events = namespace.events_of(workload)
         refusals = [e["message"] for e in events if e.get("reason") == "FailedCreate"]
         if refusals and "quota" in refusals[0]:
             findings.append(QUOTAS.failed(f"{workload['kind']} {name_of(workload)}: {refusals[0]}", remedy))

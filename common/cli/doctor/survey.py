@@ -171,9 +171,12 @@ class Namespace:
         except Unreadable:
             return []
 
+    def events_of(self, found: Object) -> list[Object]:
+        """Return the events of an object, newest first."""
+        return self._events_by_object.about(found)
+
     @cached_property
-    def events_by_object(self) -> Events:
-        """The same events, for finding those of one object."""
+    def _events_by_object(self) -> Events:
         return Events(self.events)
 
 

@@ -57,5 +57,5 @@ def test_checks_and_clusters_share_one_request_and_its_denial():
 def test_events_of_an_object_are_newest_first_even_within_a_second():
     reads = Reads(CountingApi())
     reads.scope = "shop"
-    events = Namespace(reads, "shop", []).events_by_object.about({"metadata": {"uid": "u"}})
+    events = Namespace(reads, "shop", []).events_of({"metadata": {"uid": "u"}})
     assert [event["metadata"]["name"] for event in events] == ["c", "b", "a"]

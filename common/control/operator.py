@@ -195,6 +195,12 @@ class World:
         if self.enqueue is not None:
             self.enqueue(key)
 
+    def requeue_named(self, kinds: Iterable[Kind], namespace: str, name: str) -> None:
+        """Request a reconcile of the resources of these kinds that have this name."""
+        for kind in kinds:
+            if self.custom[kind.key].get(namespace, name) is not None:
+                self.requeue(Key(kind.key, namespace, name))
+
     def is_disposable(self, key: Key) -> bool:
         """Whether a resource is the copy of a rehearsal, or belongs to one. It has no metrics, so it pages nobody."""
         if (found := self.custom[key.kind].get(key.namespace, key.name)) is None:

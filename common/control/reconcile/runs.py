@@ -32,7 +32,5 @@ def _wake_pending_runs(kinds: list[Kind], world: World, old: CustomResource | No
 def _wake_cluster(kinds: list[Kind], world: World, old: CustomResource | None, new: CustomResource | None) -> None:
     if old is None or new is None or old.status.get("phase") == new.status.get("phase"):
         return
-    cluster = cluster_of_run(new)
-    for kind in kinds:
-        if cluster is not None and world.custom[kind.key].get(*cluster) is not None:
-            world.requeue(Key(kind.key, *cluster))
+    if (cluster := cluster_of_run(new)) is not None:
+        world.requeue_named(kinds, *cluster)

@@ -80,9 +80,7 @@ def _on_secret(policy: _Policy, world: World, old: Object | None, new: Object | 
 
 def _requeue_cluster(policy: _Policy, world: World, user: CustomResource | None) -> None:
     if user is not None and (cluster := cluster_of(user)):
-        for kind in policy.cluster_kinds:
-            if world.custom[kind.key].get(*cluster) is not None:
-                world.requeue(Key(kind.key, *cluster))
+        world.requeue_named(policy.cluster_kinds, *cluster)
 
 
 def _requeue_users(policy: _Policy, world: World, cluster: Key) -> None:

@@ -298,6 +298,8 @@
       names the safety snapshot, if there is one.
     SafetySnapshotFailed: Nothing was restored because the safety snapshot failed. | Fix the cause, or set
       `spec.skipSafetySnapshot` in a new restore.
+    KibanaKeyMissing: The Kibana of a restored cluster got new encryption keys, and cannot decrypt the restored alerting
+      rules and connectors. | Copy the original key into the Secret that the event names, and restart Kibana.
     FeatureStatesUnsupported: Feature states need Elasticsearch 7.12 or later. | Use `spec.indices` instead.
 - title: Elasticsearch steps
   column: Step

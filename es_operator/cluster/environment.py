@@ -49,6 +49,8 @@ class Environment(Struct, frozen=True, kw_only=True):
     service_closed: bool = False
     """Whether the existing client Service has the selector that matches no pod."""
     has_kibana_keys: bool = False
+    has_source_kibana_keys: bool = False
+    """Whether the Kibana keys of the cluster whose snapshot this one was created for are in the namespace."""
     eck_pvcs: tuple[str, ...] = ()
     """The PVCs of an ECK cluster with the same name. Read only while the cluster forms, or reports them."""
 

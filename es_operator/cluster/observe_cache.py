@@ -64,6 +64,7 @@ from es_operator.backup.observe import (
     observe_backup_search,
     observe_drills,
     observe_restore_report,
+    source_cluster_name,
     was_restored,
     with_scheduled_copies,
 )
@@ -86,7 +87,7 @@ from es_operator.volumes.move_observation import decode_progress, with_extra_nod
 from es_operator.workload import names
 from es_operator.workload.layout import Layout
 from es_operator.workload.memory import DEFAULT_MEMORY_ANNOTATION, with_default_memory
-from es_operator.workload.names import OPERATOR
+from es_operator.workload.names import OPERATOR, kibana_keys_secret
 from es_operator.workload.observation import Pvc
 from es_operator.workload.observe import parse_companion, parse_deployment, parse_pod, parse_stateful_set
 from es_operator.workload.secrets import has_wrong_owner
@@ -268,6 +269,7 @@ def _observe_environment(
     if world.offline:
         return Environment(offline=True, registry=world.registry)
     secrets, nodes, drivers, classes = map(world.store, (SECRET, NODE, CSI_DRIVER, STORAGE_CLASS))
+    source_kibana_keys = kibana_keys_secret(source_cluster_name(resource, world))
     return Environment(
         registry=world.registry,
         operator_namespace=operator_namespace("") if hub.network_policy is not None else "",
@@ -279,6 +281,7 @@ def _observe_environment(
         previous_objects=_previous_cluster_objects(key, resource, layout, world),
         service_closed=_is_service_closed(key, layout, world),
         has_kibana_keys=secrets.get(key.namespace, layout.secrets.kibana_keys) is not None,
+        has_source_kibana_keys=secrets.get(key.namespace, source_kibana_keys) is not None,
         has_retained_volumes=any(
             c.metadata.creation_timestamp < resource.metadata.creation_timestamp for c in world.owned(key, PVC)
         ),

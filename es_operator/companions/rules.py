@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.sdk import Condition, Step
+from common.sdk import Condition, Event, Plan, Step
 from es_operator.cluster.calls import CreateKibanaKeys
 from es_operator.cluster.observation import Observation
 from es_operator.companions import exporter, kibana
+from es_operator.restore.initial_observation import initial_restore
+from es_operator.settings.observation import flatten_settings
 
 
 def key_steps(observed: Observation) -> tuple[Step, ...]:
@@ -16,6 +18,24 @@ def key_steps(observed: Observation) -> tuple[Step, ...]:
     if not secret or observed.environment.has_kibana_keys:
         return ()
     return (Step(CreateKibanaKeys(secret), "Generating Kibana's encryption keys"),)
+
+
+def report_missing_key(observed: Observation, work: Plan) -> Plan | None:
+    """Warn when the Kibana of a restored cluster gets a new key, which cannot decrypt what the snapshot holds."""
+    spec = observed.hub.kibana
+    if spec is None or not any(isinstance(step.action, CreateKibanaKeys) for step in work.steps):
+        return None
+    record = initial_restore(observed)
+    starts_empty = record is None or record.phase == "Skipped"
+    has_key = observed.environment.has_source_kibana_keys or kibana.SAVED_OBJECTS_KEY in flatten_settings(spec.config)
+    if starts_empty or has_key:
+        return None
+    note = (
+        "Kibana gets new encryption keys, and cannot decrypt any alerting rules and connectors in the snapshot. "
+        f"To keep them, copy {kibana.SAVED_OBJECTS_KEY} of the snapshot's cluster into Secret "
+        f"{observed.layout.secrets.kibana_keys}, and restart Kibana if it is running."
+    )
+    return Plan(events=(Event("Warning", "KibanaKeyMissing", note),))
 
 
 def companion_conditions(observed: Observation) -> Iterator[Condition]:

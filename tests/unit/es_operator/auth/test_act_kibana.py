@@ -4,6 +4,7 @@ import pytest
 
 from common.features.backups.one_time.restore import CREATED_BY_RESTORE
 from common.resources.decode import decode
+from es_operator.analyze import analyze
 from es_operator.api import v1_restore, v1_snapshot
 from es_operator.cluster.act import _act_on_security
 from es_operator.companions.kibana import KEY_SETTINGS, SAVED_OBJECTS_KEY
@@ -50,3 +51,27 @@ async def test_key_comes_from_the_cluster_of_the_snapshot_however_that_is_select
         await _act_on_security(step.action, play.key, play.resource, play.world, play.client)
         keys = (await play.secret("c-es-kibana-keys")).data
         assert {setting for setting, key in keys.items() if key == OLD_KEY} == {SAVED_OBJECTS_KEY}
+
+
+SOURCE = {"destination": {"bucket": "backups", "prefix": "ns/old/1"}}
+
+
+@pytest.mark.parametrize(
+    ("spec", "secret", "warns"),
+    [
+        ({"kibana": {}, "restoreFrom": SOURCE}, "old-es-kibana-keys", True),
+        ({"kibana": {}, "restoreFrom": SOURCE | {"clusterName": "old"}}, "unrelated", True),
+        ({"kibana": {}, "restoreFrom": SOURCE | {"clusterName": "old"}}, "old-es-kibana-keys", False),
+        ({"kibana": {}, "restoreFrom": SOURCE}, "c-es-kibana-keys", False),
+        ({"kibana": {"config": {SAVED_OBJECTS_KEY: "${KEY}"}}, "restoreFrom": SOURCE}, "unrelated", False),
+        ({"kibana": {}}, "unrelated", False),
+        ({"restoreFrom": SOURCE}, "unrelated", False),
+    ],
+)
+async def test_restored_cluster_warns_if_kibana_gets_a_new_key(spec, secret, warns):
+    async with stage(spec_of(**spec)) as play:
+        await play.put(secret, dict.fromkeys(KEY_SETTINGS, OLD_KEY))
+        plan = analyze(await play.see())
+    assert plan.steps
+    warnings = [event for event in plan.events if event.reason == "KibanaKeyMissing"]
+    assert [(event.level, "c-es-kibana-keys" in event.note) for event in warnings] == [("Warning", True)] * warns

@@ -130,5 +130,6 @@ class Deletion:
         await kube.delete(NAMESPACE, other.namespace)
         with pytest.raises(Forbidden, match="being terminated"):
             await other.create(CONFIG_MAP, "y")
-        await other.until_gone(CONFIG_MAP, "x")
+        # The namespace controller first empties those of all earlier tests, so only the test's own timeout applies.
+        await other.until_gone(CONFIG_MAP, "x", timeout=None)
         assert await kube.get(CONFIG_MAP, "x") == kept

@@ -7,7 +7,7 @@ import msgspec
 import pytest
 
 from common.kube.codec import Bookmark, codec_for
-from common.kube.errors import Gone
+from common.kube.errors import Gone, TooManyRequests
 from common.kube.objects import ObjectMeta
 from common.kube.resource import NAMESPACE, POD, SECRET
 from tests.support.kube.contract.session import HOLD, POD_SPEC, WIDGET, version_of
@@ -25,6 +25,15 @@ class View(msgspec.Struct):
 
 def names(items):
     return [found.metadata.name for found in items]
+
+
+async def first_event(kube, resource, since):
+    """The API server starts the watch cache of a CRD at the first request, and refuses watches until it is filled."""
+    while True:
+        try:
+            return await anext(kube.client.watch(resource, kube.namespace, View, since))
+        except TooManyRequests:
+            await kube.pause()
 
 
 async def events(kube, since, count, **options):
@@ -137,4 +146,4 @@ class Streams:
 
     async def test_watch_from_a_compacted_version_is_gone(self, kube):
         with pytest.raises(Gone):
-            await anext(kube.client.watch(WIDGET, kube.namespace, View, "1"))
+            await first_event(kube, WIDGET, since="1")

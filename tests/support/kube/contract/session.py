@@ -65,15 +65,15 @@ class Session:
     async def delete(self, resource, name, **options):
         return await self.client.delete(resource, self.namespace, name, **options)
 
-    async def until(self, resource, name, condition=bool):
+    async def until(self, resource, name, condition=bool, timeout=30):
         """Wait until a condition holds for an object, which is None while it is absent, and return the object."""
-        async with asyncio.timeout(30):
+        async with asyncio.timeout(timeout):
             while not condition(found := await self.get(resource, name)):
                 await self.pause()
         return found
 
-    async def until_gone(self, resource, name):
-        await self.until(resource, name, lambda found: found is None)
+    async def until_gone(self, resource, name, **options):
+        await self.until(resource, name, lambda found: found is None, **options)
 
     async def until_terminating(self, resource, name):
         return await self.until(resource, name, is_terminating)

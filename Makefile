@@ -37,7 +37,7 @@ ARGS ?=
 # The port of `make site-serve`.
 PORT ?= 8000
 # The released commits that `make upgrade-test` starts from (tests/upgrade/release.py).
-FROM := 41a4e2e 76570d8 53ca8b5c e8eea342
+FROM := 41a4e2e 76570d8 53ca8b5c e8eea342 299cecc9
 DURATION ?= 600
 # Number of end-to-end tests that run in parallel. On two cores, three etcd clusters under load miss their heartbeats.
 E2E_WORKERS ?= 2

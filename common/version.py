@@ -3,4 +3,4 @@
 After changing it, run `make version` to update the manifests and pages that repeat it.
 """
 
-VERSION = "0.3.0"
+VERSION = "0.5.0"

@@ -9,7 +9,7 @@ fail() {
 }
 
 [[ ${IMAGE:-} =~ ^[a-zA-Z0-9][^[:space:]@]*/[^[:space:]@/]+$ && $IMAGE != *://* ]] ||
-    fail "Set IMAGE to a repository that you can push to, for example: make push IMAGE=registry.example.com/triad:0.3.0"
+    fail "Set IMAGE to a repository that you can push to, for example: make push IMAGE=registry.example.com/triad:0.5.0"
 
 if [ -z "${BUILDER:-}" ]; then
     if docker info >/dev/null 2>&1; then

@@ -286,7 +286,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: ghcr.io/triad-dev/triad:0.3.0
+          image: ghcr.io/triad-dev/triad:0.5.0
           imagePullPolicy: IfNotPresent
           args: [es_operator, run, --all-namespaces, --leader-elect]
           env:
@@ -296,7 +296,7 @@ spec:
                   fieldPath: metadata.namespace
             # The image of snapshot and restore Jobs. Keep it equal to the operator's image.
             - name: TRIAD_IMAGE
-              value: ghcr.io/triad-dev/triad:0.3.0
+              value: ghcr.io/triad-dev/triad:0.5.0
           ports:
             - name: metrics
               containerPort: 8080

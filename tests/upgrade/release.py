@@ -48,6 +48,13 @@ RELEASES = {
         operations=True,
         starts_empty_beside_backups=True,
     ),
+    "299cecc9": Release(
+        "v3.14.0",
+        ("prometheus", "alertmanager", "config-reloader"),
+        continuous_backup=True,
+        retains_credentials=True,
+        operations=True,
+    ),
 }
 
 

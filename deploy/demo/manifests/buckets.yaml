@@ -15,7 +15,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: create-buckets
-          image: ghcr.io/triad-dev/triad:0.3.0
+          image: ghcr.io/triad-dev/triad:0.5.0
           imagePullPolicy: IfNotPresent
           command:
             - python3

@@ -2,6 +2,6 @@ apiVersion: v2
 name: triad
 description: Kubernetes operators for etcd, Elasticsearch and Prometheus
 type: application
-version: 0.3.0
-appVersion: "0.3.0"
+version: 0.5.0
+appVersion: "0.5.0"
 keywords: [operator, etcd, elasticsearch, prometheus]

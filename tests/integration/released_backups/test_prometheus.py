@@ -13,7 +13,7 @@ from tests.upgrade.release import RELEASES
 
 CASES = [
     *(pytest.param(commit, None, id=commit) for commit in RELEASES),
-    pytest.param("e8eea342", "Incremental", id="e8eea342-incremental"),
+    *(pytest.param(commit, "Incremental", id=f"{commit}-incremental") for commit in ("e8eea342", "299cecc9")),
 ]
 
 

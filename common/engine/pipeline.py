@@ -12,7 +12,7 @@ from common.control.combine import combine
 from common.control.plan import Plan, Refused
 from common.engine.application import Application, Outcome, State
 from common.engine.status import report
-from common.features.backups.steps import resume_schedules, schedule_steps
+from common.features.backups.steps import first_snapshot_steps, resume_schedules, schedule_steps
 from common.features.certificates import lifecycle
 from common.features.hibernation.operations import hibernates
 from common.features.hibernation.steps import stopped_steps
@@ -85,6 +85,8 @@ def _hibernate(app: Application) -> Outcome:
 def _run(app: Application) -> Outcome:
     decision, deferred = _first_plan(app.rules())
     work, gate = _carry_out(app, State.RUNNING, decision)
+    if not any(step.admission for step in work.steps):  # a snapshot would fail if its member stops
+        work = combine(work, Plan(first_snapshot_steps(app.cluster.backups, gate)))
     work = combine(work, update_pvcs(app.volumes()))  # last, because a storage quota can deny it for months
     if (driver := app.cluster.resize_driver) is not None:
         resize = resize_pods(driver, app.cluster.resizes, gate)

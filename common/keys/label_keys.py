@@ -6,6 +6,9 @@ KIND = label("kind", [On.GENERATED], ValueType.TEXT, "The kind and API group of 
 NAMESPACE = label("namespace", [On.GENERATED], ValueType.TEXT, "The namespace of the owner of a cluster-scoped object.")
 SERVES_CLIENTS = label("serves-clients", ["Pod"], BOOLEAN, "Whether the client Service selects the pod.")
 SCHEDULE = label("schedule", ["CronJob", "Job"], ValueType.TEXT, "The schedule that takes the snapshot.")
+LOCATION = label(
+    "location", ["CronJob", "Job"], ValueType.TEXT, "A digest of the destination that a schedule writes to."
+)
 SNAPSHOT = label("snapshot", ["Job"], ValueType.TEXT, "The resource that requested the snapshot.")
 COPY = label("copy", ["CronJob", "Job"], ValueType.TEXT, "The schedule whose backups are copied.")
 RESTORE = label("restore", ["Job"], ValueType.TEXT, "The resource that requested the restore.")

@@ -61,6 +61,12 @@ lazy from common.features.backups.retention import expired_snapshots as expired_
 lazy from common.features.backups.schedules.backup_volumes import volume_problem as volume_problem
 lazy from common.features.backups.schedules.copy_names import COPY_LABEL as COPY_LABEL
 lazy from common.features.backups.schedules.drill_isolation import drill_step as drill_step
+lazy from common.features.backups.schedules.first_snapshot import (
+    delete_spent_first_snapshots as delete_spent_first_snapshots,
+)
+lazy from common.features.backups.schedules.first_snapshot import due_first_snapshot as due_first_snapshot
+lazy from common.features.backups.schedules.first_snapshot import first_snapshot_step as first_snapshot_step
+lazy from common.features.backups.schedules.first_snapshot import located as located
 lazy from common.features.backups.schedules.limits import backup_limits as backup_limits
 lazy from common.features.backups.schedules.limits import schedule_limits as schedule_limits
 lazy from common.features.backups.schedules.observation import ON_DEMAND_LABEL as ON_DEMAND_LABEL

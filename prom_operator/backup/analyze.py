@@ -38,8 +38,12 @@ from common.sdk.backups import (
     copy_steps,
     cron_job_name,
     delete_obsolete_cron_jobs,
+    delete_spent_first_snapshots,
+    due_first_snapshot,
     final_condition,
+    first_snapshot_step,
     in_progress_plan,
+    located,
     malformed_schedule,
     missing_secret_message,
     name_too_long,
@@ -90,6 +94,8 @@ PROMETHEUS_MISSING = "PrometheusMissing"
 POLL_SECONDS = 3.0  # pod events reconcile only the Prometheus, so readiness is polled
 HANDOVER_SECONDS = 15.0
 """How long after a run the next one gives way to an edit that has waited for it."""
+FIRST_SCRAPE_SECONDS = 60.0
+"""A snapshot fails until a new server has samples."""
 _WAITING_EDIT = Operation(OperationType.RESTART, "an edit of the Prometheus")
 
 
@@ -254,8 +260,28 @@ def _schedule_steps(observed: SnapshotObservation) -> Iterator[Step]:
     yield from delete_spent_jobs(observed)
     for source in observed.sources:
         if (name := due_follow_up(observed, source)) and _awaited(observed, source) is None:
-            job = build_job(name, snapshot_task(observed, source, role=FOLLOW_UP))
-            yield Step(Apply(job), f"Taking the snapshot of {source.replica.pod} instead")
+            task = located(snapshot_task(observed, source, role=FOLLOW_UP), _schedule(observed, source.replica.shard))
+            yield Step(Apply(build_job(name, task)), f"Taking the snapshot of {source.replica.pod} instead")
+    yield from delete_spent_first_snapshots(observed.snapshots, observed.key.namespace)
+    for source in observed.sources:
+        yield from _first_snapshot_steps(observed, source)
+
+
+def _first_snapshot_steps(observed: SnapshotObservation, source: SnapshotSource) -> tuple[Step, ...]:
+    if observed.not_ready or _awaited(observed, source) is not None or due_follow_up(observed, source):
+        return ()
+    if observed.now < (source.volume_created or 0.0) + FIRST_SCRAPE_SECONDS:
+        return ()
+    schedule = _schedule(observed, source.replica.shard)
+    restored = epoch(observed.ancestry.time) if observed.ancestry is not None else 0.0
+    data_since = max(epoch(source.meta.creation_timestamp), restored)
+    cron_job = cron_job_name(observed.key.name, schedule.name)
+    name = due_first_snapshot(observed.snapshots, schedule, cron_job, data_since, observed.now)
+    if not name:
+        return ()
+    step = first_snapshot_step(name, _on_demand_task(observed, name, source), schedule)
+    server = Key(PROMETHEUS.key, observed.key.namespace, observed.spec.prometheus_name)
+    return admitted_steps([step], server, run_operation(OperationType.SNAPSHOT, observed.meta))
 
 
 def _cron_jobs(observed: SnapshotObservation, source: SnapshotSource) -> Iterator[Manifest]:
@@ -266,10 +292,11 @@ def _cron_jobs(observed: SnapshotObservation, source: SnapshotSource) -> Iterato
     others = fallbacks(observed, source)
     peers = [source, *(other for other in others.values() if other.mountable and other is not source)]
     name = cron_job_name(observed.key.name, shard_name(source.replica.shard))
-    yield build(name, snapshot_task(observed, source, peers), suspend=suspend)
+    schedule = _schedule(observed, source.replica.shard)
+    yield build(name, located(snapshot_task(observed, source, peers), schedule), suspend=suspend)
     for name, other in others.items():
         task = snapshot_task(observed, other, peers if other.mountable else [*peers, other], FALLBACK)
-        yield build(name, task, suspend=suspend or not other.mountable)
+        yield build(name, located(task, schedule), suspend=suspend or not other.mountable)
 
 
 def _schedule(observed: SnapshotObservation, shard: int) -> SnapshotSchedule:

@@ -105,7 +105,7 @@ def test_only_the_first_start_is_timed(scenario):
 @pytest.mark.parametrize("adapter", [Rehearsed])
 def test_a_rehearsal_proves_the_restore_of_an_application_without_drills(scenario):
     scenario.user.edit({"spec": {"recoveryObjectives": {"maxProofAge": "1h", "maxRestoreTime": "10m"}}})
-    assert scenario.wait(2 * SCHEDULE_SECONDS, lambda: reported(scenario).loss)
+    assert scenario.wait(2 * SCHEDULE_SECONDS, lambda: reported(scenario).loss and condition(scenario)["status"])
     assert condition(scenario)["reason"] == "NotVerified"
     scenario.request("rehearse")  # the first copy has one member
     scenario.settle()

@@ -327,12 +327,13 @@ class TimeSpan(Struct, frozen=True, order=True):
 
 
 class ScheduleStatus(Struct, rename="camel", frozen=True, kw_only=True, omit_defaults=True):
-    """What a schedule has stored. The settings are those of its newest snapshot."""
+    """What a schedule has stored in its current destination."""
 
     name: Annotated[str, doc("Name of the schedule.")]
     shard: Annotated[int, doc("For Prometheus, the index of the shard.")] = 0
     suspended: Annotated[bool, doc("Whether the spec suspends the schedule.")] = False
     destination: Annotated[str, doc("URL of the bucket, container or PVC.")] = ""
+    location: Annotated[str, doc("Digest of the destination, including its prefix and how it is accessed.")] = ""
     encryption: Annotated[str, doc("Client or Server. Absent if the default of the storage applies.")] = ""
     oldest_time: Annotated[str, doc("Time of the oldest snapshot that is known (RFC 3339).")] = ""
     newest_time: Annotated[str, doc("Time of the newest snapshot (RFC 3339).")] = ""

@@ -11,10 +11,17 @@ from common.control.admission import Operation, OperationType
 from common.control.plan import Apply, Step
 from common.features.backups.copies.rules import copy_steps
 from common.features.backups.driver import Backups
+from common.features.backups.schedules.first_snapshot import (
+    delete_spent_first_snapshots,
+    due_first_snapshot,
+    first_snapshot_step,
+    located,
+)
 from common.features.backups.schedules.rules import delete_cron_job, delete_obsolete_cron_jobs, schedules_with_drills
 from common.features.backups.workloads.jobs import build_cron_job, drill_name
 from common.kube.resource import CRON_JOB
-from common.operations.gate import Gate
+from common.operations.gate import Gate, admitted_steps
+from common.text import epoch
 from common.workload.schedule import schedule_error
 
 SCHEDULED_SNAPSHOT = Operation(OperationType.SNAPSHOT, "a scheduled snapshot")
@@ -50,12 +57,32 @@ def _snapshot_steps(backups: Backups[Any, Any], *, suspend: bool) -> Iterator[St
             continue
         cron_job = build_cron_job(
             backups.cron_job_name(backups.name_prefix, schedule.name),
-            job,
+            located(job, schedule),
             schedule.schedule,
             suspend=schedule.suspend or backups.suspends(schedule),
             time_zone=schedule.time_zone,
         )
         yield Step(Apply(cron_job), f"Applying snapshot schedule {schedule.name}")
+
+
+def first_snapshot_steps(backups: Backups[Any, Any] | None, gate: Gate) -> tuple[Step, ...]:
+    """Take the first snapshot of one schedule at a time, and delete the Jobs that have served."""
+    if backups is None or not backups.accepts_jobs():
+        return ()
+    cleanup = tuple(delete_spent_first_snapshots(backups.snapshots, backups.key.namespace))
+    if not backups.schedules or backups.is_interrupted or any(run.running for run in backups.snapshots.runs):
+        return cleanup
+    ancestry = backups.search(backups.origin()).ancestry
+    data_since = epoch(ancestry.time) if ancestry is not None else 0.0
+    for schedule in backups.schedules:
+        cron_job = backups.cron_job_name(backups.name_prefix, schedule.name)
+        name = due_first_snapshot(backups.snapshots, schedule, cron_job, data_since, backups.now)
+        if not name or _suspends_schedules(gate) or backups.suspends(schedule):
+            continue
+        if (job := backups.snapshot_job(schedule)) is not None:
+            step = first_snapshot_step(name, job, schedule)
+            return (*cleanup, *admitted_steps([step], backups.key, SCHEDULED_SNAPSHOT))
+    return cleanup
 
 
 def _drill_steps(backups: Backups[Any, Any], gate: Gate) -> Iterator[Step]:

@@ -73,6 +73,8 @@ class ObservedRun[T: SnapshotEntry](Struct, frozen=True, kw_only=True):
     uid: str = ""
     schedule: str = ""
     """Empty for an on-demand snapshot."""
+    location: str = ""
+    """The digest of the schedule's destination when the Job was created. Release 0.4.0 did not record it."""
     by_hand: str = ""
     """The name of the on-demand resource that it belongs to."""
     started: float = 0.0

@@ -33,6 +33,7 @@ from common.features.backups.schedules.observation import (
 from common.features.backups.schedules.observe_volumes import claim_states, reclaim_risks
 from common.features.backups.workloads.jobs import on_demand_job_name
 from common.json_types import JsonDict
+from common.keys import label_keys
 from common.kube.lookup import Lookup
 from common.kube.objects import CronJob, Job, Pod
 from common.kube.resource import CRON_JOB, JOB, POD, PVC, SECRET
@@ -237,6 +238,7 @@ def _observe_run[T: SnapshotEntry](job: Job, pods: Sequence[Pod], job_format: Sn
         name=job.metadata.name,
         uid=job.metadata.uid,
         schedule=schedule,
+        location=labels.get(label_keys.LOCATION, ""),
         by_hand=labels.get(ON_DEMAND_LABEL, ""),
         started=epoch(job.status.start_time or job.metadata.creation_timestamp),
         complaint="" if end is not None else job_start_error(job, pods),

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import hashlib
 from collections.abc import Sequence
 from itertools import pairwise
 
+import msgspec
 from msgspec.structs import replace
 
 from common.features.backups.api import Destination, Retention, ScheduleStatus, SnapshotSchedule, TimeSpan
@@ -25,25 +27,56 @@ def schedule_status[T: SnapshotEntry](
     snapshots: ObservedSnapshots[T], schedule: SnapshotSchedule, *, omits: str = ""
 ) -> ScheduleStatus:
     """Return an entry of `status.backupSchedules`. `omits` describes the data that the schedule does not ask for."""
-    previous = next((status for status in snapshots.reported_schedules if status.name == schedule.name), None)
     status = ScheduleStatus(
         name=schedule.name,
         suspended=schedule.suspend,
         destination=schedule.destination.url(),
+        location=location_id(schedule.destination),
         encryption=_encryption(schedule.destination),
         omits=omits,
+        risk=_risk(snapshots, schedule),
     )
-    listing = _last_listing(snapshots, schedule.name)
-    listed = listing.newest if listing else [taken for taken in snapshots.catalogue if taken.schedule == schedule.name]
-    has_news = bool(listed) and (previous is None or listed[0].time > previous.newest_time)
-    if has_news:
+    reported = next((one for one in snapshots.reported_schedules if one.name == schedule.name), None)
+    previous = reported if reported is not None and _is_same_location(reported, status) else None
+    listing, listed = _stored_snapshots(snapshots, status, reported)
+    if listed and (previous is None or listed[0].time > previous.newest_time):
         status = _with_snapshots(status, schedule, listed, listing, previous)
-        status = replace(status, lacks=_lacking_data(snapshots, schedule.name))
-    elif previous is not None and previous.newest_time:
-        # An edit changes nothing that is stored, so the entry follows it only with the next snapshot.
-        status = replace(previous, suspended=schedule.suspend)
-    earlier_risk = status.risk if status.destination != schedule.destination.url() else ""
-    return replace(status, risk=earlier_risk or _risk(snapshots, schedule))
+        return replace(status, lacks=_lacking_data(snapshots, schedule.name))
+    if previous is not None and previous.newest_time:
+        # Any other edit changes nothing that is stored, so the entry follows it only with the next snapshot.
+        return replace(previous, suspended=schedule.suspend, location=status.location, risk=status.risk)
+    return status
+
+
+def location_id(destination: Destination) -> str:
+    """Return a digest that changes with anything that decides whether a recovery finds and reads the backups."""
+    return hashlib.sha256(msgspec.json.encode(destination.digest_fields(), order="sorted")).hexdigest()[:12]
+
+
+def _is_same_location(reported: ScheduleStatus, status: ScheduleStatus) -> bool:
+    """Release 0.4.0 reported only the URL."""
+    return reported.location == status.location if reported.location else reported.destination == status.destination
+
+
+def _stored_snapshots[T: SnapshotEntry](
+    snapshots: ObservedSnapshots[T], status: ScheduleStatus, reported: ScheduleStatus | None
+) -> tuple[SnapshotOutcome[T] | None, Sequence[T]]:
+    """Return the last listing of the schedule's current location, and the snapshots that are known to be there.
+
+    The list in the status and the Jobs of 0.4.0 name no location. They count unless the destination may have changed.
+    """
+    if reported is None:
+        is_unchanged = any(cron_job.schedule == status.name for cron_job in snapshots.schedules)
+    else:
+        is_unchanged = bool(reported.newest_time) and _is_same_location(reported, status)
+    finished = (run for run in snapshots.runs if run.schedule == status.name and not run.running)
+    listings = [(run.location, run.outcome) for run in finished if run.outcome is not None and run.outcome.newest]
+    for location, listing in listings:
+        if location == status.location or (is_unchanged and not location):
+            return listing, listing.newest
+    if is_unchanged and not listings:
+        return None, [taken for taken in snapshots.catalogue if taken.schedule == status.name]
+    return None, ()
 
 
 def _encryption(destination: Destination) -> str:
@@ -51,11 +84,6 @@ def _encryption(destination: Destination) -> str:
     if destination.client_encryption is not None:
         return "Client"
     return "Server" if destination.encryption is not None or destination.provider in ("azure", "gcs") else ""
-
-
-def _last_listing[T: SnapshotEntry](snapshots: ObservedSnapshots[T], schedule: str) -> SnapshotOutcome[T] | None:
-    outcomes = (run.outcome for run in snapshots.runs if run.schedule == schedule and not run.running)
-    return next((outcome for outcome in outcomes if outcome is not None and outcome.newest), None)
 
 
 def _with_snapshots[T: SnapshotEntry](
@@ -68,7 +96,7 @@ def _with_snapshots[T: SnapshotEntry](
     newest = listed[0]
     oldest_time = (listing and listing.oldest_time) or listed[-1].time
     known_gaps: Sequence[TimeSpan] = ()
-    if previous is not None and previous.oldest_time and previous.destination == status.destination:
+    if previous is not None and previous.oldest_time:
         known_gaps = previous.gaps
         if schedule.retention == Retention():  # a Job that deletes nothing lists only the newest snapshots
             oldest_time = min(oldest_time, previous.oldest_time)

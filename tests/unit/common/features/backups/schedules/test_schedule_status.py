@@ -1,11 +1,12 @@
 """What a schedule has stored, from the termination message of its Job to the status."""
 
 import msgspec
+import pytest
 
 from common.features.backups.api import SnapshotSchedule, TimeSpan
 from common.features.backups.formats.result import encode_with_newest
 from common.features.backups.schedules.observation import ObservedDrill, ObservedDrills, ObservedRun, ObservedSnapshots
-from common.features.backups.schedules.schedule_status import schedule_status
+from common.features.backups.schedules.schedule_status import location_id, schedule_status
 from common.text import epoch, timestamp
 from etcd_operator.backup.observe import SNAPSHOT_FORMAT
 from etcd_operator.backup.result import SnapshotResult, SnapshotSummary
@@ -17,17 +18,20 @@ def at(hour):
     return timestamp(MONDAY + 3600 * hour)
 
 
-def status(hours=(), previous=None, warning="", data_pvcs=(), **fields):
+def status(hours=(), previous=None, warning="", data_pvcs=(), location=None, **fields):
     """`hours` are the times of the stored snapshots, as the last Job lists them."""
     spec = {"name": "h", "schedule": "@hourly", "destination": {"bucket": "backups"}, "retention": {"count": 500}}
     stored = [SnapshotSummary(f"db/{hour}.db", at(hour), 1, 7, "3.6.16", "0" * 64) for hour in sorted(hours)[::-1]]
     outcome = SNAPSHOT_FORMAT.read(encode_with_newest(SnapshotResult(warning=warning), stored).decode(), "h")
+    schedule = msgspec.convert(spec | fields, SnapshotSchedule)
+    location = location_id(schedule.destination) if location is None else location
+    run = ObservedRun(name="db-h-1", schedule="h", location=location, ended=1.0, succeeded=True, outcome=outcome)
     snapshots = ObservedSnapshots(
-        runs=(ObservedRun(name="db-h-1", schedule="h", ended=1.0, succeeded=True, outcome=outcome),) if hours else (),
+        runs=(run,) if hours else (),
         reported_schedules=(previous,) if previous else (),
         data_pvcs=frozenset(data_pvcs),
     )
-    return schedule_status(snapshots, msgspec.convert(spec | fields, SnapshotSchedule))
+    return schedule_status(snapshots, schedule)
 
 
 def test_the_range_and_the_gaps_include_snapshots_that_do_not_fit_in_the_message():
@@ -59,9 +63,27 @@ def test_an_edit_of_the_destination_counts_from_the_next_snapshot():
     at_risk = status([0], destination={"volume": {"claimName": "data"}}, data_pvcs=["data"])
     safe = {"bucket": "backups", "encryption": {"algorithm": "AES256"}}
     assert at_risk.risk == "VolumeHoldsData"
-    assert status([0], at_risk, destination=safe) == at_risk
     moved = status([1], at_risk, destination=safe, retention={})
     assert (moved.risk, moved.encryption, moved.oldest_time) == ("", "Server", at(1))
+
+
+@pytest.mark.parametrize(
+    "edit",
+    [{"bucket": "other"}, {"prefix": "other"}, {"secretName": "other"}, {"clientEncryption": {"secretName": "k"}}],
+)
+def test_the_snapshots_of_a_former_destination_do_not_count(edit):
+    before = status([0])
+    edited = {"bucket": "backups"} | edit
+    after = status([0], before, location=before.location, destination=edited)
+    assert after.newest_time == ""
+    assert status([0, 1], after, location=before.location, destination=edited) == after
+    assert status([0, 1], after, location="", destination=edited) == after
+
+
+def test_the_entry_and_the_jobs_of_an_earlier_release_still_count():
+    earlier = msgspec.structs.replace(status([0]), location="")
+    assert status(previous=earlier) == status([0])
+    assert status([0, 1], earlier, location="").newest_time == at(1)
 
 
 def test_only_a_warning_about_missing_data_marks_the_snapshot():

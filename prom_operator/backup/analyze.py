@@ -270,7 +270,7 @@ def _schedule_steps(observed: SnapshotObservation) -> Iterator[Step]:
 def _first_snapshot_steps(observed: SnapshotObservation, source: SnapshotSource) -> tuple[Step, ...]:
     if observed.not_ready or _awaited(observed, source) is not None or due_follow_up(observed, source):
         return ()
-    if observed.now < (source.volume_created or 0.0) + FIRST_SCRAPE_SECONDS:
+    if source.volume_created is None or observed.now < source.volume_created + FIRST_SCRAPE_SECONDS:
         return ()
     schedule = _schedule(observed, source.replica.shard)
     restored = epoch(observed.ancestry.time) if observed.ancestry is not None else 0.0

@@ -60,7 +60,7 @@ def spellings(kind: ClusterKind) -> set[str]:
     return names | {f"{name}.{resource.group}" for name in names}
 
 
-def list_clusters(api: Api, namespace: str | None, reference: str = "") -> Listing:
+def list_clusters(api: Api, namespace: str | None, reference: str = "", selector: str = "") -> Listing:
     """List the clusters of a namespace or of all, sorted. Raises Forbidden if no kind may be listed."""
     kinds, name = parse_reference(reference) if reference else (all_kinds(), "")
 
@@ -68,7 +68,7 @@ def list_clusters(api: Api, namespace: str | None, reference: str = "") -> Listi
         try:
             if name and namespace is not None:
                 return list(filter(None, [api.get(kind.resource, namespace, name)]))
-            return api.list_(kind.resource, namespace, fields=name and f"metadata.name={name}")
+            return api.list_(kind.resource, namespace, selector, fields=name and f"metadata.name={name}")
         except Forbidden as error:
             return error
 

@@ -10,7 +10,7 @@ import asyncio
 import logging
 import math
 import random
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from contextlib import suppress
 from datetime import UTC, datetime
 
@@ -61,6 +61,7 @@ class LeaderElection:
         name: str,
         identity: str,
         *,
+        annotations: Mapping[str, str] | None = None,
         lease_seconds: int = LEASE_SECONDS,
         renew_seconds: float = RENEW_SECONDS,
         retry_seconds: float = RETRY_SECONDS,
@@ -71,6 +72,7 @@ class LeaderElection:
         self._namespace = namespace
         self._name = name
         self._identity = identity
+        self._metadata = {"annotations": dict(annotations)} if annotations else {}
         self._lease_seconds = lease_seconds
         self._renew_seconds = renew_seconds
         self._retry_seconds = retry_seconds
@@ -161,7 +163,7 @@ class LeaderElection:
     async def _create(self) -> None:
         now = _micro_time()
         spec = LeaseSpec(self._identity, self._lease_seconds, now, now, 0)
-        metadata = {"namespace": self._namespace, "name": self._name}
+        metadata = {"namespace": self._namespace, "name": self._name, **self._metadata}
         manifest = {"apiVersion": LEASE.api_version, "kind": LEASE.kind, "metadata": metadata}
         response = await self._client.create({**manifest, "spec": msgspec.to_builtins(spec)})
         self._observe(msgspec.json.decode(response, type=Lease))
@@ -174,7 +176,7 @@ class LeaderElection:
 
     async def _put(self, live: Lease, spec: LeaseSpec) -> None:
         patch = {
-            "metadata": {"resourceVersion": live.metadata.resource_version},
+            "metadata": {"resourceVersion": live.metadata.resource_version, **self._metadata},
             "spec": msgspec.to_builtins(spec),
         }
         response = await self._client.merge_patch(LEASE, self._namespace, self._name, patch)

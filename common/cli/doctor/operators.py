@@ -14,9 +14,11 @@ from common.cli.doctor.survey import Survey, Unreadable, clusters_of, name_of
 from common.cli.features.application import Application
 from common.cli.features.cluster import Cluster
 from common.cli.status.causes import Cause, Events, edit_time, pod_causes
+from common.cli.status.liveness import is_held
 from common.cli.units import format_duration
 from common.kube.resource import CORE_EVENT, DEPLOYMENT, LEASE, POD
 from common.text import epoch
+from common.workload.installation import lease_name
 from common.workload.names import APPLICATION_LABEL
 from common.workload.pod_template import as_mappings
 
@@ -179,7 +181,7 @@ def _check_installations(survey: Survey, application: Application) -> Iterator[F
 
 def read_lease(survey: Survey, installation: Installation) -> Object | None:
     """Return the leader Lease of an operator, if it has one. Raises Unreadable."""
-    name = f"{installation.application.operator_name}.triad.dev"
+    name = lease_name(installation.application.operator_name)
     return survey.get(LEASE, installation.namespace, name) if installation.elects_leader else None
 
 
@@ -211,11 +213,8 @@ def judge_installation(
     detail, remedy = _diagnosis(installation, causes)
     if not available:
         return OPERATORS.failed(f"{installation} has no available pod{detail}", remedy if desired else "Scale it up.")
-    if installation.elects_leader:
-        record = (lease or {}).get("spec", {})
-        expires = epoch(record["renewTime"]) + record.get("leaseDurationSeconds", 0) if record.get("renewTime") else 0
-        if not record.get("holderIdentity") or expires < now:
-            return OPERATORS.failed(f"No pod of {installation} holds the leader Lease", logs)
+    if installation.elects_leader and not is_held(lease, now):
+        return OPERATORS.failed(f"No pod of {installation} holds the leader Lease", logs)
     message = f"{installation} runs {installation.container['image']}"
     if available < desired:
         return OPERATORS.warning(f"{message}, but only {available} of {desired} pods are available{detail}", remedy)

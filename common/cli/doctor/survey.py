@@ -90,10 +90,11 @@ class Reads:
 class Survey(Reads):
     """The clusters that a command is about, and cached reads of their surroundings."""
 
-    def __init__(self, api: Api, scope: str | None, reference: str = "") -> None:
+    def __init__(self, api: Api, scope: str | None, reference: str = "", selector: str = "") -> None:
         super().__init__(api, many_clusters=not reference)
         self.scope = scope
         self.reference = reference
+        self.selector = selector
         self.unlisted: list[str] = []
         """The kinds of clusters that the user may not list."""
         self.clusters = self._find_clusters()
@@ -107,7 +108,7 @@ class Survey(Reads):
         if self.reference and self.scope:
             return [find_cluster(self.api, self.scope, self.reference)]
         try:
-            listing = list_clusters(self.api, self.scope, self.reference)
+            listing = list_clusters(self.api, self.scope, self.reference, self.selector)
         except Forbidden:
             if self.scope is None:
                 raise

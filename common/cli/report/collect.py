@@ -12,7 +12,7 @@ from common.cli.features.application import Application
 from common.cli.features.cluster import Cluster
 from common.cli.features.status import status_module
 from common.cli.features.values import value
-from common.cli.report.entries import Report, build_entry, worst_first
+from common.cli.report.entries import Report, build_entry, class_of, worst_first
 from common.cli.report.freshness import Operators
 from common.cli.status.rehearsals import copy_data
 from common.features.recoverability.evidence import Evidence, SnapshotResource, read_evidence
@@ -25,9 +25,10 @@ if TYPE_CHECKING:
 _ByCluster = dict[tuple[str, str], list["Object"]]
 
 
-def collect(survey: Survey) -> Report:
-    """Return the report of the surveyed clusters."""
-    clusters = [cluster for cluster in survey.clusters if _holds_data(cluster)]
+def collect(survey: Survey, class_name: str | None = None) -> Report:
+    """Return the report of the surveyed clusters, or of those with a class. An empty name means without any."""
+    selected = (cluster for cluster in survey.clusters if class_name is None or class_of(cluster) == class_name)
+    clusters = [cluster for cluster in selected if _holds_data(cluster)]
     applications = list(dict.fromkeys(cluster.application for cluster in clusters))
     runs = {application: _Runs(survey, application) for application in applications}
     operators = Operators(survey)
@@ -40,6 +41,8 @@ def collect(survey: Survey) -> Report:
     return Report(
         time=timestamp(now),
         namespace=survey.scope,
+        selector=survey.selector,
+        class_name=class_name,
         clusters=worst_first(entries),
         unlisted_kinds=survey.unlisted,
         not_checked=[*unread, *operators.not_checked],

@@ -3,26 +3,26 @@
 from __future__ import annotations
 
 import math
+from collections import Counter
 from collections.abc import Iterable
-from typing import TYPE_CHECKING, Literal, get_args
+from typing import Literal, get_args
 
-from msgspec import Struct
+from msgspec import Struct, field
 from msgspec.structs import asdict, replace
 
 from common.cli.features.cluster import Cluster
+from common.cli.features.values import value
 from common.cli.report.objectives import stated_objectives
+from common.cli.status.liveness import OPERATOR_DOWN, OperatorState
 from common.cli.status.state import cluster_state
 from common.features.recoverability.assessment import WITHOUT_OWN_DATA, Assessment, assess
 from common.features.recoverability.evidence import Evidence
-from common.features.recoverability.objectives import NOT_VERIFIED, Verdict, judge
-
-if TYPE_CHECKING:
-    from common.cli.report.freshness import OperatorState
+from common.features.recoverability.objectives import NOT_VERIFIED, Verdict, judge, needs_backup
+from common.resources.class_record import stored_record
 
 Result = Literal["Unprotected", "Missed", "Unknown", "Warning", "BackedUp", "Met", "NotApplicable"]
 RESULTS: tuple[Result, ...] = get_args(Result)
 """Worst first."""
-OPERATOR_DOWN = "No running operator watches the cluster, so its status may be out of date"
 _OUTDATED_STATES = ("Stale", "Unknown", "Deleting")
 
 
@@ -33,26 +33,44 @@ class Entry(Assessment, frozen=True, kw_only=True):
     name: str
     kind: str
     reference: str
+    labels: dict[str, str]
+    class_name: str = field(name="class")
+    group: str | None = None
+    """Its group, if the report has groups. It is empty for a cluster without the class or the label."""
     state: str
     """As in `triad status`."""
     result: Result
     objectives: list[Verdict]
+    needs_backup: bool
+    passes: bool
+    """False if it makes the command fail."""
+
+
+class Group(Struct, frozen=True):
+    """The clusters with the same namespace, class or value of a label."""
+
+    name: str
+    totals: dict[str, int]
 
 
 class Report(Struct, rename="camel", frozen=True, kw_only=True):
-    """All clusters of a namespace, or of all namespaces."""
+    """The selected clusters of a namespace, or of all namespaces."""
 
     time: str
     namespace: str | None
+    selector: str = ""
+    class_name: str | None = field(default=None, name="class")
+    group_by: str = ""
+    groups: list[Group] = []
     clusters: list[Entry]
     unlisted_kinds: list[str]
     """The user may not list these, so their clusters are missing."""
     not_checked: list[str]
 
     @property
-    def meets_objectives(self) -> bool:
-        """Whether every objective is confirmed."""
-        return all(verdict.result == "Met" for entry in self.clusters for verdict in entry.objectives)
+    def passes(self) -> bool:
+        """Whether every objective is confirmed, and every cluster that needs a backup is known to have one."""
+        return all(entry.passes for entry in self.clusters)
 
 
 def build_entry(cluster: Cluster, evidence: Evidence, operator: OperatorState, now: float) -> Entry:
@@ -60,22 +78,40 @@ def build_entry(cluster: Cluster, evidence: Evidence, operator: OperatorState, n
     state = cluster_state(cluster)
     is_outdated = state.name in _OUTDATED_STATES
     assessment = assess(evidence, now, is_current=operator == "Running" and not is_outdated)
-    verdicts = judge(stated_objectives(cluster), evidence, assessment, now)
+    objectives = stated_objectives(cluster)
+    verdicts = judge(objectives, evidence, assessment, now)
     notes = [str(state)] if is_outdated else []
     if operator == "Down":
         notes.append(OPERATOR_DOWN)
         verdicts = [_unconfirmed(verdict) for verdict in verdicts]
     assessment = replace(assessment, problems=(*notes, *assessment.problems))
+    result = _result(assessment, verdicts, operator)
+    if not (needs_backup(objectives) or evidence.schedules):
+        result = "NotApplicable"
+        assessment = replace(assessment, problems=())
+    # A legacy kind can neither report its schedules nor declare that it needs none.
+    is_legacy = cluster.kind != cluster.application.clusters[0] and assessment.protection == "Unknown"
+    lacks_backup = needs_backup(objectives) and result in ("Unprotected", "Unknown") and not is_legacy
     return Entry(
         namespace=cluster.namespace,
         name=cluster.name,
         kind=cluster.kind.key,
         reference=str(cluster),
+        labels=value(cluster.object, dict, "metadata", "labels"),
+        class_name=class_of(cluster),
         state=state.name,
-        result=_result(assessment, verdicts, operator),
+        result=result,
         objectives=verdicts,
+        needs_backup=needs_backup(objectives),
+        passes=not lacks_backup and all(verdict.result == "Met" for verdict in verdicts),
         **asdict(assessment),
     )
+
+
+def class_of(cluster: Cluster) -> str:
+    """Return the name of the class that is in effect, or an empty string."""
+    record = stored_record(cluster.status)
+    return "" if record is None else record.name
 
 
 def _unconfirmed(verdict: Verdict) -> Verdict:
@@ -97,6 +133,12 @@ def _result(assessment: Assessment, verdicts: Iterable[Verdict], operator: Opera
     if assessment.problems or assessment.failed_drill:
         return "Warning"
     return "Met" if results else "BackedUp"
+
+
+def totals(entries: Iterable[Entry]) -> dict[str, int]:
+    """Count the clusters of each result that occurs, worst first."""
+    counts = Counter(entry.result for entry in entries)
+    return {result: counts[result] for result in RESULTS if counts[result]}
 
 
 def worst_first(entries: Iterable[Entry]) -> list[Entry]:

@@ -1,15 +1,12 @@
-"""Whether an operator keeps a status up to date. A status is written only when it changes, so it cannot say that."""
+"""Whether the operator of a cluster runs, by its Lease or else by the Deployments, which a team may not read."""
 
 from __future__ import annotations
-
-from typing import Literal
 
 from common.cli.doctor.operators import Installation, deployment_name, installations, judge_installation, read_lease
 from common.cli.doctor.survey import Survey, Unreadable
 from common.cli.features.application import Application
 from common.cli.features.cluster import Cluster
-
-OperatorState = Literal["Running", "Down", "NotChecked"]
+from common.cli.status.liveness import Leases, OperatorState
 
 
 class Operators:
@@ -17,12 +14,15 @@ class Operators:
 
     def __init__(self, survey: Survey) -> None:
         self._survey = survey
+        self._leases = Leases(survey.api)
         self._installations: dict[Application, list[tuple[Installation, bool]]] = {}
         self._states: dict[tuple[Application, str], OperatorState] = {}
         self.not_checked: list[str] = []
 
     def state(self, cluster: Cluster) -> OperatorState:
         """Return the state of the operators that watch a cluster. If none of those found does, it is `Down`."""
+        if (state := self._leases.state(cluster)) != "NotChecked":
+            return state
         application = cluster.application
         if application not in self._installations:
             self._installations[application] = self._read(application)

@@ -9,7 +9,7 @@ import jinja2
 
 from common.cli.features.values import seconds
 from common.cli.report import wording
-from common.cli.report.entries import Entry, Report
+from common.cli.report.entries import Entry, Report, totals
 from common.cli.terminal import printable
 from common.features.backups.api import TimeSpan
 from common.features.recoverability.timeline import Timeline
@@ -54,7 +54,9 @@ def render_page(report: Report) -> str:
     )
     environment.filters["time"] = lambda time: f"{time[:10]} {time[11:16]}"
     template = environment.from_string(files(__package__).joinpath("page.html").read_text(encoding="utf-8"))
-    return template.render(report=report, now=seconds(report.time), wording=wording, chart_of=build_chart)
+    return template.render(
+        report=report, totals=totals(report.clusters), now=seconds(report.time), wording=wording, chart_of=build_chart
+    )
 
 
 def build_chart(entry: Entry, now: float) -> Chart | None:

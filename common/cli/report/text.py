@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 
 from common.cli.features.values import seconds
 from common.cli.report import wording
-from common.cli.report.entries import Entry, Report
+from common.cli.report.entries import Entry, Report, totals
 from common.cli.terminal import Line, Part, Styled, table
 
 _HEADER = ("NAME", "RESULT", "BACKUP", "LOSS", "BACK TO", "GAPS", "PROVEN", "RESTORE", "SIZE", "COPY", "ENCRYPTION")
@@ -16,17 +16,28 @@ _STYLES = {"Unprotected": "bold red", "Missed": "bold red", "Unknown": "yellow",
 
 def report_lines(report: Report) -> Iterator[Line]:
     """Yield the lines of a report that has clusters."""
+    for section in wording.sections(report):
+        if section.title:
+            yield (Styled(section.title, "bold"), f" ({_counts(section.totals)})")
+        yield from _section_lines(report, section)
+        yield ()
+    yield (_counts(totals(report.clusters)),)
+
+
+def _counts(counts: Mapping[str, int]) -> str:
+    return ", ".join(f"{wording.RESULT_LABELS[result]}: {count}" for result, count in counts.items())
+
+
+def _section_lines(report: Report, section: wording.Section) -> Iterator[Line]:
     now = seconds(report.time)
-    first = 0 if report.namespace is None else 1
-    rows = ((entry.namespace, *_row(entry, now))[first:] for entry in report.clusters)
+    first = 0 if report.namespace is None and report.group_by != "namespace" else 1
+    rows = ((entry.namespace, *_row(entry, now))[first:] for entry in section.clusters)
     yield from table(("NAMESPACE", *_HEADER)[first:], rows, optional=_FIRST_TO_DROP)
-    for entry in report.clusters:
+    for entry in section.clusters:
         if found := wording.findings(entry):
             yield ()
             yield (Styled(f"{entry.reference} in namespace {entry.namespace}", "bold"),)
             yield from (("  ", text) for text in found)
-    yield ()
-    yield (", ".join(f"{wording.RESULT_LABELS[result]}: {count}" for result, count in wording.totals(report).items()),)
 
 
 def _row(entry: Entry, now: float) -> tuple[Part, ...]:

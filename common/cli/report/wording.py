@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 import math
-from collections import Counter
+from itertools import groupby
 from typing import NamedTuple
 
 from common.cli.features.values import seconds
-from common.cli.report.entries import RESULTS, Entry, Report
+from common.cli.report.entries import RESULTS, Entry, Group, Report, totals
+from common.cli.report.groups import LABEL_PREFIX
 from common.cli.units import format_duration, format_size
 from common.features.backups.api import TimeSpan
+from common.features.recoverability.assessment import NO_SCHEDULE
 from common.features.recoverability.evidence import Proof
 
 RESULT_LABELS = {result: result for result in RESULTS} | {"NotApplicable": "n/a"}
@@ -26,6 +28,14 @@ class Figures(NamedTuple):
     size: str
     second_copy: str
     encryption: str
+
+
+class Section(NamedTuple):
+    """The clusters below one heading."""
+
+    title: str
+    totals: dict[str, int]
+    clusters: list[Entry]
 
 
 def figures(entry: Entry, now: float) -> Figures:
@@ -95,13 +105,35 @@ def findings(entry: Entry) -> list[str]:
     """Return the objectives that are not met, and then the problems."""
     unmet = [str(verdict) for verdict in entry.objectives if verdict.result != "Met"]
     is_mentioned = any(entry.failed_drill in text for text in unmet)
-    return list(filter(None, (*unmet, "" if is_mentioned else entry.failed_drill, *entry.problems)))
+    found = [*unmet, "" if is_mentioned else entry.failed_drill, *entry.problems]
+    if entry.needs_backup and NO_SCHEDULE in entry.problems:
+        found.append("Add a schedule, or declare that it needs no backup with the objective `maxDataLoss: unlimited`")
+    return list(filter(None, found))
 
 
-def totals(report: Report) -> dict[str, int]:
-    """Count the clusters of each result that occurs, worst first."""
-    counts = Counter(entry.result for entry in report.clusters)
-    return {result: counts[result] for result in RESULTS if counts[result]}
+def sections(report: Report) -> list[Section]:
+    """Return a section for each group. A report without groups has one without a title."""
+    if not report.groups:
+        return [Section("", totals(report.clusters), report.clusters)]
+    members = {name: list(entries) for name, entries in groupby(report.clusters, key=lambda entry: entry.group)}
+    return [Section(_title(group, report.group_by), group.totals, members[group.name]) for group in report.groups]
+
+
+def _title(group: Group, group_by: str) -> str:
+    if group_by.startswith(LABEL_PREFIX):
+        key = group_by.removeprefix(LABEL_PREFIX)
+        return f"Label {key}={group.name}" if group.name else f"No label {key}"
+    return f"{group_by.title()} {group.name}" if group.name else f"No {group_by}"
+
+
+def selection(report: Report) -> str:
+    """Say which clusters the report is about."""
+    parts = [f"Namespace {report.namespace}" if report.namespace else "All namespaces"]
+    if report.selector:
+        parts.append(f"labels {report.selector}")
+    if report.class_name is not None:
+        parts.append(f"class {report.class_name}" if report.class_name else "no class")
+    return ", ".join(parts)
 
 
 def omissions(report: Report) -> list[str]:

@@ -16,6 +16,7 @@ from common.cli.features.values import mappings, value
 from common.cli.status.auxiliary import read_configurations, read_users
 from common.cli.status.causes import claim_names, pod_status
 from common.cli.status.crashes import find_crashes
+from common.cli.status.liveness import Leases
 from common.cli.status.overview import Data, Reader, Workload, summarize
 from common.cli.status.rehearsals import current_rehearsals, is_unfinished
 from common.kube.errors import ApiError
@@ -87,11 +88,13 @@ def describe(api: Api, cluster: Cluster, ask: Callable[[Api, Cluster, Sequence[O
         **live.facts.cluster,
         "liveDataProblem": live.problem,
     }
+    leases = Leases(api)
+    crashes = find_crashes(pods, api.now())
     return {
-        **summarize(cluster, None if listed is None else workload, snapshots.result(), find_crashes(pods, api.now())),
+        **summarize(cluster, None if listed is None else workload, snapshots.result(), crashes, leases.state(cluster)),
         **known_facts(details),
         "members": list(map(known_facts, members)),
-        "forbidden": [*sorted(reader.forbidden), *unlisted_users, *unlisted_configurations],
+        "forbidden": [*sorted(reader.forbidden), *unlisted_users, *unlisted_configurations, *leases.forbidden],
     }
 
 

@@ -18,6 +18,7 @@ from common.cli.status import causes
 from common.cli.status.auxiliary import read_configurations
 from common.cli.status.causes import Cause, Events, event_time, is_member
 from common.cli.status.crashes import find_crashes
+from common.cli.status.liveness import Leases, with_liveness
 from common.cli.status.overview import Data, Reader
 from common.cli.status.rehearsals import copy_data
 from common.cli.status.rollouts import explain_rollout
@@ -86,14 +87,18 @@ def explain(api: Api, resource: Cluster) -> Data:
         rollout = explain_rollout(api, resource)
         verdict = _verdict(resource, rollout.state, Events(()))
         return verdict | {"causes": _grouped(rollout.causes), "forbidden": rollout.forbidden}
+    leases = Leases(api)
     if resource.kind in resource.application.auxiliary:
-        return _verdict(resource, auxiliary_state(resource), Events(()))
+        state = with_liveness(auxiliary_state(resource), leases.state(resource))
+        return _verdict(resource, state, Events(())) | {"forbidden": leases.forbidden}
     reader = Reader(api, resource.namespace)
     is_run = _is_run(resource)
     members = reader.members(resource)
     ready_pods = None if members is None else sum(map(is_ready, members))
     crashes = find_crashes(members or (), api.now())
     state = run_state(resource) if is_run else crashes.applied_to(cluster_state(resource, ready_pods))
+    if state.name not in ("Succeeded", "Failed"):
+        state = with_liveness(state, leases.state(resource))
     events = Events(reader.list_(CORE_EVENT) or () if state.blockers else ())
     verdict = _verdict(resource, state, events)
     found: list[Cause] = []
@@ -108,7 +113,7 @@ def explain(api: Api, resource: Cluster) -> Data:
         **known_facts({"configurations": [item for item in configurations if item["state"] in BROKEN_STATES]}),
         "causes": _grouped(found),
         "warnings": [*(_explained(resource, finding) for finding in crashes.warnings), *verdict["warnings"]],
-        "forbidden": [*sorted(set(reader.forbidden)), *unlisted],
+        "forbidden": [*sorted(set(reader.forbidden)), *unlisted, *leases.forbidden],
     }
 
 

@@ -13,6 +13,7 @@ from common.cli.features.cluster import Cluster
 from common.cli.features.status import status_module
 from common.cli.features.values import mappings, seconds, value
 from common.cli.status.crashes import Crashes, find_crashes
+from common.cli.status.liveness import Leases, OperatorState, with_liveness
 from common.cli.status.rehearsals import copy_data
 from common.cli.status.state import ReportedCondition, cluster_state, conditions_by_type, warnings
 from common.control.verdict import OPERATIONS_IN_PROGRESS
@@ -79,17 +80,19 @@ def overview(api: Api, namespace: str | None, reference: str = "") -> Data:
     by_instance: dict[tuple[str, str], list[Object]] = defaultdict(list)
     for pod in pods.result() or ():
         by_instance[pod["metadata"]["namespace"], pod["metadata"]["labels"][INSTANCE_LABEL]].append(pod)
+    leases = Leases(api)
     items = [
         summarize(
             cluster,
             None if stateful_sets.result() is None else workloads[cluster.object["metadata"]["uid"]],
             by_cluster.get((cluster.application.package, cluster.namespace, cluster.name), ()),
             find_crashes(members_among(by_instance[cluster.namespace, cluster.name], cluster), api.now()),
+            leases.state(cluster),
         )
         for cluster in listing.clusters
     ]
     forbidden = [*(kind.resource.qualified_name for kind, _ in listing.forbidden), *sorted(reader.forbidden)]
-    return {"items": items, "forbidden": forbidden}
+    return {"items": items, "forbidden": [*forbidden, *leases.forbidden]}
 
 
 def _workloads_by_owner(stateful_sets: Iterable[Object]) -> dict[str, Workload]:
@@ -102,11 +105,16 @@ def _workloads_by_owner(stateful_sets: Iterable[Object]) -> dict[str, Workload]:
 
 
 def summarize(
-    cluster: Cluster, workload: Workload | None, snapshots: Sequence[Object], crashes: Crashes = _NO_CRASHES
+    cluster: Cluster,
+    workload: Workload | None,
+    snapshots: Sequence[Object],
+    crashes: Crashes = _NO_CRASHES,
+    operator: OperatorState = "NotChecked",
 ) -> Data:
     """Return the line of a cluster as data. `snapshots` are the snapshot resources that name it."""
     module = status_module(cluster)
     state = crashes.applied_to(cluster_state(cluster, None if workload is None else workload.ready))
+    state = with_liveness(state, operator)
     summary = module.summary(cluster)
     backed_up = cluster.kind.resource.kind in module.BACKUP_KINDS and not copy_data(cluster)
     own = snapshots if backed_up else ()

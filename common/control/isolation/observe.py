@@ -26,6 +26,7 @@ from common.workload.payload import decode_spec
 RBAC_REMEDY = (
     "The operator needs get, list, create, patch and delete on networkpolicies, as in the RBAC rules of this release"
 )
+_RBAC_DENIAL = re.compile(r"cannot (\w+ resource |set blockOwnerDeletion |set an ownerRef )")
 _QUALIFIED_SERVICE = re.compile(r"(?:[^.]+\.)?(?P<name>[^.]+)\.(?P<namespace>[^.]+)\.svc(?:\..*)?")
 _SHORT_SERVICE = re.compile(r"(?P<name>[a-z][^.:]*)(?:\.(?P<namespace>[^.]+))?")
 
@@ -51,14 +52,18 @@ def _parse(found: RawObject) -> Policy:
     return replace(policy, uid=meta.uid, owner_uid=owner_uid, is_generated=may_delete(meta))
 
 
-async def why_denied(lookup: Lookup, policy: Manifest, operator: str) -> str:
-    """Return why the API server would reject a NetworkPolicy, or an empty string."""
+async def why_denied(lookup: Lookup, policy: Manifest, operator: str, *, is_preview: bool) -> str:
+    """Return why the API server would reject a NetworkPolicy, or an empty string.
+
+    A preview has the rights of its user, so a lack of them says nothing about the operator. An admission policy does.
+    """
 
     async def dry_run() -> str:
         try:
             await lookup.dry_run(policy, operator)
         except (Forbidden, Invalid) as error:
-            return error.message
+            lacks_rights = isinstance(error, Forbidden) and _RBAC_DENIAL.search(error.message) is not None
+            return "" if is_preview and lacks_rights else error.message
         return ""
 
     key = f"dry run {json_digest(policy)}"

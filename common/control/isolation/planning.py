@@ -13,7 +13,7 @@ from common.control.combine import combine
 from common.control.isolation.copies import copy_protections, is_copy_policy
 from common.control.isolation.drills import DrillStep, drill_protection, is_drill_policy
 from common.control.isolation.observe import RBAC_REMEDY, live_policies, recent_policies, service_openings, why_denied
-from common.control.isolation.protection import CONDITION, Protection, denied, unverified
+from common.control.isolation.protection import CONDITION, Protection, denied, not_previewed, unverified
 from common.control.key import Key
 from common.control.metadata.manifests import Labeler
 from common.control.operator import World
@@ -40,6 +40,8 @@ async def with_network_policies(operator: str, key: Key, resource: CustomResourc
     policies = await (live_policies if is_last_chance else recent_policies)(world.lookup, key.namespace)
     if policies is None:
         condition = denied(subject, "networkpolicies cannot be listed", RBAC_REMEDY)
+        if world.is_preview:
+            condition = not_previewed(subject)
         return _reporting(plan, condition) if is_copy or has_drills else plan
     protections = await _drill_protections(operator, resource, plan, policies, world.lookup)
     if is_copy:
@@ -49,7 +51,7 @@ async def with_network_policies(operator: str, key: Key, resource: CustomResourc
     causes = []
     for protection in protections:
         is_current = _is_current(protection, policies, resource)
-        cause = "" if is_current else await _why_not(operator, protection, policies, world.lookup)
+        cause = "" if is_current else await _why_not(operator, protection, policies, world.lookup, world.is_preview)
         causes.append(cause)
         if not cause or (protection.kind == STATEFUL_SET.kind and not _has_members(key, world)):
             plan = _with_policy(plan, protection, is_current=is_current)  # a denial then keeps a new copy from starting
@@ -115,11 +117,13 @@ def _is_current(protection: Protection, policies: Sequence[Policy], owner: Custo
     return any(found.selector == desired.selector and found.rules == desired.rules for found in own)
 
 
-async def _why_not(operator: str, protection: Protection, policies: Sequence[Policy], lookup: Lookup) -> str:
+async def _why_not(
+    operator: str, protection: Protection, policies: Sequence[Policy], lookup: Lookup, is_preview: bool
+) -> str:
     name = protection.policy["metadata"]["name"]
     if any(found.name == name and not found.is_generated for found in policies):
         return f"another NetworkPolicy has the name {name}; rename that one"
-    return await why_denied(lookup, protection.policy, operator)
+    return await why_denied(lookup, protection.policy, operator, is_preview=is_preview)
 
 
 def _with_policy(plan: Plan, protection: Protection, *, is_current: bool) -> Plan:

@@ -29,6 +29,12 @@ def unverified(protections: Sequence[Protection]) -> Condition:
     return Condition(CONDITION, "Unknown", "EnforcementNotVerified", ". ".join(sentences)[:MAX_MESSAGE_LENGTH])
 
 
+def not_previewed(subject: str) -> Condition:
+    """Return the condition for `triad plan`, if its user may not list the policies that the operator would see."""
+    message = f"The isolation of {subject} was not checked, because you may not list networkpolicies"
+    return Condition(CONDITION, "Unknown", "EnforcementNotVerified", message)
+
+
 def denied(subject: str, cause: str, remedy: str) -> Condition:
     """Return the condition for pods that lack their policy."""
     message = f"No NetworkPolicy of the operator isolates {subject}: {cause.rstrip('.')}. {remedy}"

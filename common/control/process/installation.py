@@ -26,6 +26,7 @@ from common.kube.errors import ApiError, Conflict, Forbidden, NotFound, TooManyR
 from common.resources.decode import decode
 from common.resources.kind import CustomResource
 from common.text import timestamp
+from common.workload.installation import installation_namespace
 
 log = logging.getLogger(__name__)
 
@@ -45,8 +46,7 @@ _SUBJECT = Subject("installation")
 
 def holder_of(resource: CustomResource) -> str:
     """Return the namespace of the installation that acts on a resource, or an empty string if none is recorded."""
-    namespace, _, uid = resource.metadata.annotations.get(HOLDER, "").partition("/")
-    return namespace if uid == resource.metadata.uid else ""
+    return installation_namespace(resource.metadata.annotations, resource.metadata.uid)
 
 
 @dataclass

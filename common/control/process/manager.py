@@ -40,6 +40,7 @@ from common.resources.crd import build_crds
 from common.resources.kind import Kind
 from common.resources.register import RegistrationError, register
 from common.resources.reregister import CrdRestorer
+from common.workload.installation import lease_annotations, lease_name
 from common.workload.job_defaults import publish
 
 log = logging.getLogger(__name__)
@@ -88,8 +89,11 @@ async def _run(operator: Operator, options: argparse.Namespace) -> int:
         health = HealthServer(options.metrics_bind_address, lambda: manager.ready and bool(manager.watched.accessible))
         await health.start()
         stack.push_async_callback(health.close)
-        lease = f"{operator.name}.triad.dev"
-        election = LeaderElection(client, own_namespace, lease, lease_identity()) if options.leader_elect else None
+        election = None
+        if options.leader_elect:
+            lease = lease_name(operator.name)
+            annotations = lease_annotations(namespaces)
+            election = LeaderElection(client, own_namespace, lease, lease_identity(), annotations=annotations)
         # These two are idempotent, so every replica runs them.
         manager.start(CrdRestorer(client, crds, operator.name).run(), "CRD restorer")
         if config_map := os.environ.get(CONFIG_MAP_VARIABLE):

@@ -17,6 +17,7 @@ from common.text import epoch, format_names
 
 Protection = Literal["Continuous", "Scheduled", "Unscheduled", "Pending", "None", "Unknown", "Standby", "Copy"]
 WITHOUT_OWN_DATA = ("Standby", "Copy")
+NO_SCHEDULE = "No schedule takes snapshots"
 MAX_CLOCK_SKEW_SECONDS = 300
 _BACKUP_CONDITIONS = frozenset(
     {"SnapshotsSucceed", STREAM_CONDITION, "DrillFailed", "CopiesSucceed", "Possible", "Superseded"}
@@ -124,7 +125,7 @@ def _problems(evidence: Evidence, shards: Sequence[Sources], protection: Protect
     elif protection == "Pending":
         yield "The cluster has no backup of its own yet"
     elif not evidence.schedules:
-        yield "No schedule takes snapshots"
+        yield NO_SCHEDULE
     yield from filter(None, (sources.omitted for sources in shards))
     for schedule in evidence.schedules:
         if schedule.risk:

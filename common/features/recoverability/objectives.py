@@ -15,7 +15,7 @@ from common.features.recoverability.evidence import Evidence
 from common.features.recoverability.proof import last_timing
 from common.resources.fields import duration_seconds, go_duration
 from common.text import epoch
-from common.workload.objectives import OBJECTIVES_FIELD, RecoveryObjectives
+from common.workload.objectives import OBJECTIVES_FIELD, UNLIMITED, RecoveryObjectives
 
 Result = Literal["Met", "Missed", "Unknown"]
 NONE_YET = "NoneYet"
@@ -62,9 +62,10 @@ def judge(
 ) -> list[Verdict]:
     """Return a verdict for each objective. Instead of the objectives, it takes the problem that hides them.
 
-    A copy or a standby has the objectives of its original, but no data of its own to lose.
+    A copy or a standby has the objectives of its original, but no data of its own to lose. A cluster that needs no
+    backup and takes none has no restore to prove, although its class may ask for that.
     """
-    if assessment.protection in WITHOUT_OWN_DATA:
+    if assessment.protection in WITHOUT_OWN_DATA or not (needs_backup(objectives) or evidence.schedules):
         return []
     if isinstance(objectives, str):
         return [Verdict(objective=OBJECTIVES_FIELD, result="Unknown", reason=NOT_VERIFIED, message=objectives)]
@@ -77,8 +78,13 @@ def judge(
     return [
         Verdict(objective=name, limit=limit, **check(facts, duration_seconds(go_duration(limit)) or 0)._asdict())
         for name, limit, check in checks
-        if limit is not None
+        if limit is not None and limit != UNLIMITED
     ]
+
+
+def needs_backup(objectives: RecoveryObjectives | str) -> bool:
+    """A cluster does, unless its manifest or its class declares that all data may be lost."""
+    return isinstance(objectives, str) or objectives.max_data_loss != UNLIMITED
 
 
 def _data_loss(facts: _Facts, limit: float) -> _Outcome:

@@ -50,7 +50,7 @@ async def with_access(
         trust=Trust(backup_needs_identity=access.needs_identity, containers=trusted_containers(cluster.metadata)),
         reach=replace(access.reach, endpoints=endpoints),
         services=await service_openings(lookup, namespace, endpoints),
-        policies=await _policies(app, rehearsal, Labeler(cluster, world), lookup),
+        policies=await _policies(app, rehearsal, Labeler(cluster, world), lookup, is_preview=world.is_preview),
         operator_peers=_operator_peers(app),
     )
 
@@ -62,17 +62,17 @@ def _operator_peers(app: RehearsalApplication) -> tuple[JsonDict, ...]:
 
 
 async def _policies(
-    app: RehearsalApplication, rehearsal: CustomResource, labeler: Labeler, lookup: Lookup
+    app: RehearsalApplication, rehearsal: CustomResource, labeler: Labeler, lookup: Lookup, *, is_preview: bool
 ) -> tuple[Policy, ...]:
     """No copy is started that the operator could not isolate."""
     name = copy_name(rehearsal.metadata.uid)
     trial = policy_manifest(app.operator, rehearsal, name, {"matchLabels": {ISOLATED: name}}, {INGRESS: []})
-    cause = await why_denied(lookup, labeler.manifest(trial), app.operator)
+    cause = await why_denied(lookup, labeler.manifest(trial), app.operator, is_preview=is_preview)
     policies = await live_policies(lookup, rehearsal.metadata.namespace)
-    if cause or policies is None:
+    if cause or (policies is None and not is_preview):
         cause = cause.rstrip(".") or "networkpolicies cannot be listed"
         raise Refused("CopyNotIsolated", f"The copy cannot get its NetworkPolicy: {cause}. {RBAC_REMEDY}.")
-    return tuple(policies)
+    return tuple(policies or ())
 
 
 async def _pull_secrets(cluster: CustomResource, world: World, lookup: Lookup) -> tuple[JsonDict, ...]:

@@ -75,10 +75,10 @@ def test_backups_of_the_coreos_operator_are_listed_without_manifests(s3, listing
     assert {s.revision for s in listing("etcd_operator", "old")} == {255, 7}
 
 
-@versitygw_only
-def test_a_probe_reports_a_missing_bucket(listing):
-    assert listing("prom_operator", "a/db", probe=True) == ()
-    assert listing("prom_operator", "a/db", probe=True, bucket="absent") == "BucketMissing"
+@pytest.mark.parametrize("prefix", ["a/db", ""])
+def test_a_probe_passes_a_working_bucket_and_reports_a_missing_one(listing, prefix):
+    assert listing("prom_operator", prefix, probe=True) == ()
+    assert listing("prom_operator", prefix, probe=True, bucket="absent") == "BucketMissing"
 
 
 @versitygw_only

@@ -82,7 +82,7 @@ def run_list_program(
 
     def report(bucket: Storage) -> Listing:
         if options.probe:
-            bucket.list_(f"{options.prefix}/.".lstrip("/"))
+            bucket.list_(f"{options.prefix}/{OWNER_MARKER}".lstrip("/"))  # at most one key
             return Listing()
         listing = list_(bucket, options.select)
         if listing.target is not None:

@@ -40,16 +40,16 @@ def test_the_table_has_the_worst_cluster_first_and_then_the_findings():
     text = "\n".join(map(plain, report_lines(report)))
     assert text.startswith(TABLE)
     assert "es/catalog in namespace search\n  maxDataLoss of 25h is missed. No backup has the writes since" in text
-    assert not report.meets_objectives
+    assert not report.passes
 
 
 @pytest.mark.parametrize("down", [{"available": 0}, {"renewed": "1m"}, {"namespaces": "another"}])
 def test_nothing_is_met_while_the_operator_is_down(down):
     found = idle_etcd(objectives={"maxDataLoss": "1d"})
-    assert report_of([found, *operator("etcd")]).meets_objectives
+    assert report_of([found, *operator("etcd")]).passes
     report = report_of([found, *operator("etcd", **down)])
     (entry,) = report.clusters
-    assert (entry.result, entry.problems, report.meets_objectives) == ("Unknown", (OPERATOR_DOWN,), False)
+    assert (entry.result, entry.problems, report.passes) == ("Unknown", (OPERATOR_DOWN,), False)
 
 
 @pytest.mark.parametrize("hidden", ["deployments", "leases"])
@@ -78,7 +78,7 @@ def test_a_copy_comes_last_and_fails_no_objective():
     copy = cluster("etcd", "a/copy", objectives={"maxDataLoss": "1m"}, backupSchedules=[])
     copy["metadata"]["annotations"] = {COPY_OF: "db"}
     report = report_of([copy, idle_etcd(), *operator("etcd")])
-    assert ([entry.result for entry in report.clusters], report.meets_objectives) == (["Met", "NotApplicable"], True)
+    assert ([entry.result for entry in report.clusters], report.passes) == (["Met", "NotApplicable"], True)
 
 
 def test_the_objectives_of_a_class_apply_under_the_clusters_own():

@@ -154,3 +154,15 @@ def test_a_class_states_objectives_through_its_defaults(application):
         team.start()
         (verdict,) = reported(team.scenario).objectives
         assert (verdict.result, condition(team.scenario)["message"]) == ("Missed", str(verdict))
+
+
+@pytest.mark.parametrize("application", ["etcd", "prometheus"])
+def test_a_class_declares_that_its_clusters_need_no_backup(application):
+    defaults = {"recoveryObjectives": {"maxDataLoss": "unlimited"}}
+    if application == "prometheus":
+        defaults = {"metadata": {"annotations": {RECOVERY_OBJECTIVES: "maxDataLoss: unlimited"}}}
+    with open_team(application) as team:
+        team.apply_class(defaults=defaults)
+        team.start()
+        entry = reported(team.scenario)
+        assert (entry.needs_backup, entry.passes, condition(team.scenario)["status"]) == (False, True, None)

@@ -36,6 +36,13 @@ def drill(time="5h", now=NOW, **fields):
     return {"time": ago(time, now), "key": "shop/db/1.db", "succeeded": True, "durationSeconds": 40, **fields}
 
 
+def on_demand(time, destination=None, **fields):
+    """The arguments of `evidence` for a snapshot and its resource."""
+    status = {"key": "shop/db/3.db", "bucket": "backups", "startTime": ago(time)}
+    taken = {"key": status["key"], "time": ago(time), **fields}
+    return {"snapshots": [taken], "requests": [SnapshotResource(False, status, destination)]}
+
+
 def condition(text, since="1h", now=NOW):
     """A condition such as `Hibernated=True Reason message`."""
     head, reason, message = [*text.split(" ", 2), "", ""][:3]
@@ -60,17 +67,19 @@ def rehearsal(time="1h", **fields):
     return {"clusterUID": UID, **restored, "steps": [step], **fields}
 
 
-def evidence(*schedules, age="30d", is_copy=False, rehearsals=(), start="0", annotations=None, **status):
+def evidence(*schedules, age="30d", is_copy=False, rehearsals=(), start="0", annotations=None, requests=(), **status):
     """A cluster that reports its backups itself."""
     status = {"backupSchedules": list(schedules), **status}
     if annotations is None:
         annotations = {LAYOUT: "size=3"} if start is None else started(start)
     metadata = {"uid": UID, "created": ago(age), "annotations": annotations}
-    return read_evidence(status, **metadata, is_copy=is_copy, rehearsals=rehearsals)
+    return read_evidence(status, **metadata, is_copy=is_copy, rehearsals=rehearsals, snapshot_resources=requests)
 
 
 def sharded(shards, *statuses, age="30d"):
     """A Prometheus, with the statuses of its snapshot resources."""
     resources = [SnapshotResource(status.get("phase") != "Succeeded", status) for status in statuses]
     metadata = {"uid": UID, "created": ago(age), "annotations": started("0")}
-    return read_evidence({"shards": shards}, **metadata, is_copy=False, snapshot_resources=resources)
+    return read_evidence(
+        {"shards": shards}, **metadata, is_copy=False, snapshot_resources=resources, has_separate_schedules=True
+    )

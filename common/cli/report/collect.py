@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from typing import TYPE_CHECKING
 
+import msgspec
 from msgspec.structs import replace
 
 from common.cli.doctor.survey import Survey, Unreadable
@@ -14,7 +15,10 @@ from common.cli.features.status import status_module
 from common.cli.features.values import value
 from common.cli.report.entries import Report, build_entry, class_of, worst_first
 from common.cli.report.freshness import Operators
+from common.cli.report.objectives import stated_restore_from
 from common.cli.status.rehearsals import copy_data
+from common.cli.status.state import observed_generation
+from common.features.backups.api import Destination
 from common.features.recoverability.evidence import Evidence, SnapshotResource, read_evidence
 from common.kube.resource import Resource
 from common.text import timestamp
@@ -61,7 +65,7 @@ class _Runs:
         self._survey = survey
         self._application = application
         self.unread: list[str] = []
-        self._snapshots = self._list(application.snapshot) if application.snapshots_have_schedules else {}
+        self._snapshots = self._list(application.snapshot) if application.has_backups else {}
         self._rehearsals = self._list(application.rehearsal.resource) if application.rehearsal else {}
 
     def _list(self, resource: Resource) -> _ByCluster | None:
@@ -79,19 +83,30 @@ class _Runs:
     def evidence(self, cluster: Cluster) -> Evidence:
         key = (cluster.namespace, cluster.name)
         metadata = cluster.object["metadata"]
-        snapshots = [
-            SnapshotResource(bool(value(run, str, "spec", "schedule")), value(run, dict, "status"))
-            for run in (self._snapshots or {}).get(key, ())
-        ]
+        has_separate_schedules = self._application.snapshots_have_schedules
         evidence = read_evidence(
             cluster.status,
             uid=metadata["uid"],
             created=metadata["creationTimestamp"],
             annotations=value(metadata, dict, "annotations"),
             is_copy=bool(copy_data(cluster)),
-            snapshot_resources=snapshots if self._application.snapshots_have_schedules else None,
+            restore_from=stated_restore_from(cluster),
+            has_pending_edit=observed_generation(cluster) != metadata["generation"],
+            snapshot_resources=list(filter(None, map(_snapshot_resource, (self._snapshots or {}).get(key, ())))),
+            has_separate_schedules=has_separate_schedules,
             rehearsals=[value(run, dict, "status") for run in (self._rehearsals or {}).get(key, ())],
         )
         if not self._application.has_backups:
             return replace(evidence, knows_schedules=True)
-        return replace(evidence, knows_schedules=False) if self._snapshots is None else evidence
+        is_hidden = has_separate_schedules and self._snapshots is None
+        return replace(evidence, knows_schedules=False) if is_hidden else evidence
+
+
+def _snapshot_resource(run: Object) -> SnapshotResource | None:
+    """The operator ignores an invalid resource, too."""
+    try:
+        destination = msgspec.convert(value(run, dict, "spec").get("destination"), Destination | None)
+    except msgspec.ValidationError:
+        return None
+    is_scheduled = bool(value(run, str, "spec", "schedule"))
+    return SnapshotResource(is_scheduled, value(run, dict, "status"), destination, run["metadata"]["generation"])

@@ -128,9 +128,9 @@ def _result(assessment: Assessment, verdicts: Iterable[Verdict], operator: Opera
         return "Unprotected"
     if "Missed" in results:
         return "Missed"
-    if "Unknown" in results or assessment.protection == "Unknown" or operator == "Down":
+    if "Unknown" in results or assessment.protection == "Unknown" or assessment.doubt or operator == "Down":
         return "Unknown"
-    if assessment.problems or assessment.failed_drill:
+    if assessment.problems:
         return "Warning"
     return "Met" if results else "BackedUp"
 

@@ -1,4 +1,4 @@
-"""Finds the objectives in effect for a cluster, without loading its operator's types. Pure."""
+"""Finds the objectives and the `restoreFrom` in effect for a cluster, without loading its operator's types. Pure."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from common.control.annotations.values import parse_objectives
 from common.control.spec import accepted_spec
 from common.json_types import JsonDict
 from common.keys import DECLARED
-from common.keys.user_keys import RECOVERY_OBJECTIVES
+from common.keys.user_keys import RECOVERY_OBJECTIVES, RESTORE_FROM
 from common.resources.class_record import ClassRecord, stored_record
 from common.workload.objectives import OBJECTIVES_FIELD, RecoveryObjectives
 
@@ -26,13 +26,24 @@ def stated_objectives(cluster: Cluster) -> RecoveryObjectives | str:
     """Return the cluster's own objectives over those of its class, or why they cannot be read."""
     record = stored_record(cluster.status) or _NO_CLASS
     if cluster.kind.resource.kind in DECLARED[RECOVERY_OBJECTIVES].on:
-        annotations = {**record.annotations, **value(cluster.object, dict, "metadata", "annotations")}
-        return parse_objectives(annotations.get(RECOVERY_OBJECTIVES, ""))
+        return parse_objectives(_annotation(cluster, record, RECOVERY_OBJECTIVES) or "")
     fields = {**value(record.defaults, dict, OBJECTIVES_FIELD), **value(_spec(cluster), dict, OBJECTIVES_FIELD)}
     try:
         return msgspec.convert(fields, RecoveryObjectives)
     except msgspec.ValidationError as error:
         return str(error)
+
+
+def stated_restore_from(cluster: Cluster) -> object:
+    """Return the cluster's own `restoreFrom`, or else that of its class. An annotation is returned as text."""
+    record = stored_record(cluster.status) or _NO_CLASS
+    if cluster.kind.resource.kind in DECLARED[RESTORE_FROM].on:
+        return _annotation(cluster, record, RESTORE_FROM)
+    return _spec(cluster).get("restoreFrom", record.defaults.get("restoreFrom"))
+
+
+def _annotation(cluster: Cluster, record: ClassRecord, key: str) -> str | None:
+    return value(cluster.object, dict, "metadata", "annotations").get(key, record.annotations.get(key))
 
 
 def _spec(cluster: Cluster) -> JsonDict:

@@ -104,8 +104,8 @@ def gaps(entry: Entry) -> list[TimeSpan]:
 def findings(entry: Entry) -> list[str]:
     """Return the objectives that are not met, and then the problems."""
     unmet = [str(verdict) for verdict in entry.objectives if verdict.result != "Met"]
-    is_mentioned = any(entry.failed_drill in text for text in unmet)
-    found = [*unmet, "" if is_mentioned else entry.failed_drill, *entry.problems]
+    doubts = dict.fromkeys((entry.doubt, entry.failed_drill))
+    found = [*unmet, *(doubt for doubt in doubts if not any(doubt in text for text in unmet)), *entry.problems]
     if entry.needs_backup and NO_SCHEDULE in entry.problems:
         found.append("Add a schedule, or declare that it needs no backup with the objective `maxDataLoss: unlimited`")
     return list(filter(None, found))

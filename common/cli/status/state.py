@@ -155,6 +155,12 @@ def _finding(condition: JsonDict) -> ReportedCondition:
     return ReportedCondition._make([field if isinstance(field, str) else "" for field in fields])
 
 
+def observed_generation(resource: Cluster) -> int:
+    """Return the generation that the status describes, or 0. prometheus-operator records it only in conditions."""
+    places = [value(resource.object, dict, "status"), *mappings(resource.object, "status", "conditions")]
+    return next((value(p, int, "observedGeneration") for p in places if "observedGeneration" in p), 0)
+
+
 def _not_current(resource: Cluster, by_type: dict[str, ReportedCondition]) -> State | None:
     metadata = resource.object["metadata"]
     if "deletionTimestamp" in metadata:
@@ -162,9 +168,7 @@ def _not_current(resource: Cluster, by_type: dict[str, ReportedCondition]) -> St
         return State(
             "Deleting", (ReportedCondition("BeingDeleted", f"The deletion waits for finalizers: {finalizers}"),)
         )
-    # prometheus-operator records the generation only in conditions.
-    places = [value(resource.object, dict, "status"), *mappings(resource.object, "status", "conditions")]
-    observed = next((value(p, int, "observedGeneration") for p in places if "observedGeneration" in p), 0)
+    observed = observed_generation(resource)
     if observed != metadata["generation"] and _FAILED in by_type:
         return State("Degraded", (by_type[_FAILED],))
     if not by_type or not observed:

@@ -8,10 +8,11 @@ from typing import Literal
 from msgspec import Struct
 
 from common.control.verdict import STANDBY, reports_problem
+from common.features.recoverability.doubts import first_doubt
 from common.features.recoverability.evidence import STREAM_CONDITION, Evidence, Proof
 from common.features.recoverability.loss import Loss, possible_loss
 from common.features.recoverability.proof import failed_drill, last_proof
-from common.features.recoverability.sources import Sources, usable_sources
+from common.features.recoverability.sources import Sources, usable_sources, why_not_counted
 from common.features.recoverability.timeline import Timeline, build_timeline
 from common.text import epoch, format_names
 
@@ -42,6 +43,8 @@ class Assessment(Struct, rename="camel", frozen=True, kw_only=True):
     timelines: tuple[Timeline, ...] = ()
     proof: Proof | None = None
     failed_drill: str = ""
+    doubt: str = ""
+    """Why a recovery may not get the backups that the figures describe."""
     size_bytes: int | None = None
     """That of the newest snapshot."""
     second_copy: SecondCopy | None = None
@@ -55,9 +58,10 @@ def assess(evidence: Evidence, now: float, *, is_current: bool) -> Assessment:
         return Assessment(protection="Copy")
     if evidence.condition(STANDBY).status == "True":
         return Assessment(protection="Standby")
-    shards = [usable_sources(evidence, shard) for shard in range(evidence.shards)]
     try:
+        shards = [usable_sources(evidence, shard) for shard in range(evidence.shards)]
         loss = possible_loss(evidence, shards, now, is_current=is_current)
+        proof = last_proof(evidence)
     except ValueError, OverflowError:
         return Assessment(protection="Unknown", problems=("The status has a time that cannot be read",))
     if loss is not None and epoch(loss.recovery_point) > now + MAX_CLOCK_SKEW_SECONDS:
@@ -72,8 +76,9 @@ def assess(evidence: Evidence, now: float, *, is_current: bool) -> Assessment:
         loss=loss,
         oldest_time=None if loss is None else max(timeline.oldest_time for timeline in timelines),
         timelines=timelines,
-        proof=last_proof(evidence),
+        proof=proof,
         failed_drill=failed_drill(evidence),
+        doubt="" if loss is None else first_doubt(evidence, shards),
         size_bytes=None if loss is None else sum(map(_newest_size, shards)) or None,
         second_copy=None if loss is None else _second_copy(evidence, shards),
         encryption=_encryption(shards),
@@ -82,7 +87,7 @@ def assess(evidence: Evidence, now: float, *, is_current: bool) -> Assessment:
 
 
 def _protection(evidence: Evidence, loss: Loss | None) -> Protection:
-    active = [schedule for schedule in evidence.schedules if not (schedule.suspended or schedule.risk)]
+    active = [schedule for schedule in evidence.schedules if not (schedule.suspended or why_not_counted(schedule))]
     if loss is not None and loss.source == "ContinuousBackup" and active:
         return "Continuous"
     if loss is not None and active:
@@ -123,13 +128,13 @@ def _problems(evidence: Evidence, shards: Sequence[Sources], protection: Protect
     elif empty and len(empty) < len(shards):
         yield f"These shards have no backup: {format_names(empty)}"
     elif protection == "Pending":
-        yield "The cluster has no backup of its own yet"
+        yield "The cluster has no backup of its own in its current destination yet"
     elif not evidence.schedules:
         yield NO_SCHEDULE
     yield from filter(None, (sources.omitted for sources in shards))
     for schedule in evidence.schedules:
-        if schedule.risk:
-            yield f"The backups of schedule {schedule.name} do not count ({schedule.risk})"
+        if reason := why_not_counted(schedule):
+            yield f"The backups of schedule {schedule.name} do not count ({reason})"
         elif schedule.suspended:
             yield f"Schedule {schedule.name} is suspended"
     for condition in evidence.conditions:

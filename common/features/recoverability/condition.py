@@ -15,12 +15,13 @@ from common.control.reconcile.start_time import layout_of
 from common.control.verdict import HIBERNATED, MAX_MESSAGE_LENGTH
 from common.features.backups.api import SCHEDULES_FIELD
 from common.features.recoverability.assessment import assess
-from common.features.recoverability.evidence import Evidence, SnapshotResource, read_evidence
+from common.features.recoverability.evidence import BACKUP_ACCESS, Evidence, SnapshotResource, read_evidence
 from common.features.recoverability.objectives import NONE_YET, Verdict, judge
 from common.keys import DECLARED
-from common.keys.user_keys import RECOVERY_OBJECTIVES
+from common.keys.user_keys import RECOVERY_OBJECTIVES, RESTORE_FROM
 from common.resources.kind import CustomResource, Kind
 from common.workload.copies import is_copy
+from common.workload.manifests import to_unstructured
 from common.workload.objectives import RecoveryObjectives
 
 OBJECTIVES_MET = "ObjectivesMet"
@@ -69,23 +70,36 @@ def _evidence(operator: Operator, resource: CustomResource, plan: Plan, world: W
     meta = resource.metadata
     kinds = operator.kinds
     conditions = merge_conditions(resource.status.get("conditions") or (), plan.conditions, world.now, meta.generation)
+    conditions += filter(None, [resource.condition(BACKUP_ACCESS)])  # it joins the plan later
     status = resource.status if plan.refused else {**plan.status, "conditions": conditions}
-    schedule_kinds = [kind for kind in kinds if kind.family == "snapshot" and _reports_schedules(kind)]
+    snapshot_kinds = [kind for kind in kinds if kind.family == "snapshot"]
 
     def runs(of_kinds: Sequence[Kind]) -> list[CustomResource]:
         return [run for kind in of_kinds for run in world.runs(kind, meta.namespace, meta.name)]
 
-    snapshots = [SnapshotResource(run.spec.schedule is not None, run.status) for run in runs(schedule_kinds)]
     return read_evidence(
         status,
         uid=meta.uid,
         created=meta.creation_timestamp,
         annotations=meta.annotations,
         is_copy=is_copy(meta),
-        snapshot_resources=snapshots if schedule_kinds else None,
+        restore_from=_restore_from(resource),
+        snapshot_resources=[_snapshot_resource(run) for run in runs(snapshot_kinds)],
+        has_separate_schedules=any(map(_reports_schedules, snapshot_kinds)),
         rehearsals=[run.status for run in runs([kind for kind in kinds if kind.family == "rehearsal"])],
         layout=layout_of(operator, resource),
     )
+
+
+def _restore_from(resource: CustomResource) -> object:
+    if resource.kind.resource.kind in DECLARED[RESTORE_FROM].on:
+        return resource.metadata.annotations.get(RESTORE_FROM)
+    return to_unstructured(getattr(resource.spec, "restore_from", None))
+
+
+def _snapshot_resource(run: CustomResource) -> SnapshotResource:
+    is_scheduled = _reports_schedules(run.kind) and run.spec.schedule is not None
+    return SnapshotResource(is_scheduled, run.status, getattr(run.spec, "destination", None), run.metadata.generation)
 
 
 def _reports_schedules(kind: Kind) -> bool:

@@ -11,13 +11,16 @@ from typing import Literal
 import msgspec
 from msgspec import Struct, field
 
+from common.control.annotations.values import parse_yaml
 from common.control.errors.failures import INCOMPLETE
-from common.features.backups.api import CopyStatus, DrillStatus, ScheduleStatus, TimeSpan
+from common.features.backups.api import CopyStatus, Destination, DrillStatus, ScheduleStatus, TimeSpan
+from common.features.backups.schedules.schedule_status import location_id
 from common.json_types import JsonMapping
 from common.keys import core_keys
 from common.workload.start import Seconds, Start, recorded_start
 
 STREAM_CONDITION = "ContinuousBackupHealthy"
+BACKUP_ACCESS = "BackupAccessGranted"
 
 
 class StoredCondition(Struct, rename="camel", frozen=True):
@@ -34,6 +37,7 @@ class Snapshot(Struct, rename="camel", frozen=True):
     """An entry of `status.snapshots`."""
 
     time: str
+    key: str = ""
     schedule: str = ""
     shard: int = 0
     size: int = 0
@@ -115,6 +119,10 @@ class Evidence(Struct, frozen=True, kw_only=True):
     """The members and storage that a recovery has to create. It is empty if it is not known."""
     start: Start | None = None
     is_copy: bool = False
+    has_pending_edit: bool = False
+    """Whether a status describes an earlier generation of the cluster, or of a resource with a schedule."""
+    starts_empty: bool = False
+    """Whether the manifest tells every new cluster to ignore the backups."""
     shards: int = 1
     conditions: tuple[StoredCondition, ...] = ()
     """Those of the cluster, followed by those of its schedules."""
@@ -123,7 +131,7 @@ class Evidence(Struct, frozen=True, kw_only=True):
     schedules: tuple[ScheduleStatus, ...] = ()
     snapshots: tuple[Snapshot, ...] = ()
     on_demand: tuple[Snapshot, ...] = ()
-    """The subset of the snapshots that no schedule describes."""
+    """The on-demand snapshots that are in the location of a schedule. A recovery searches nowhere else."""
     streams: tuple[Stream, ...] = ()
     copies: tuple[CopyStatus, ...] = ()
     drills: tuple[Drill, ...] = ()
@@ -133,12 +141,26 @@ class Evidence(Struct, frozen=True, kw_only=True):
         """Return the condition of this type, or an empty one."""
         return next((found for found in self.conditions if found.type == type_), StoredCondition())
 
+    def location_times(self, shard: int) -> list[str]:
+        """Return since when each schedule of a shard has had its location. A time is empty if it is not known."""
+        return [schedule.since for schedule in self.schedules if schedule.shard == shard] or [""]
+
 
 class SnapshotResource(Struct, frozen=True):
-    """A resource that backs up a cluster whose own spec has no schedules."""
+    """A resource that requests one snapshot of the cluster, or that has a schedule."""
 
     is_scheduled: bool
     status: JsonMapping
+    destination: Destination | None = None
+    """None for that of the cluster's first schedule."""
+    generation: int = 0
+
+
+class _OnDemandStatus(Struct, rename="camel", frozen=True):
+    key: str = ""
+    bucket: str = ""
+    start_time: str = ""
+    snapshots: tuple[Snapshot, ...] = ()
 
 
 def read_evidence(
@@ -148,34 +170,42 @@ def read_evidence(
     created: str,
     annotations: Mapping[str, str],
     is_copy: bool,
-    snapshot_resources: Sequence[SnapshotResource] | None = None,
+    has_pending_edit: bool = False,
+    restore_from: object = None,
+    snapshot_resources: Sequence[SnapshotResource] = (),
+    has_separate_schedules: bool = False,
     rehearsals: Iterable[JsonMapping] = (),
     layout: str | None = None,
 ) -> Evidence:
-    """Combine the statuses. `snapshot_resources` is None for a kind that reports its backups itself.
+    """Combine the statuses. A kind that `has_separate_schedules` leaves its backups to the `snapshot_resources`.
 
+    `restore_from` is that field as plain data, or the text of the annotation that takes its place.
     The operator passes the `layout` that it is about to record.
     """
     own = _read(status, BackupStatus)
     parts = [own]
     shards = 1
     knows_schedules = own.backup_schedules is not None
-    if snapshot_resources is not None:
+    if has_separate_schedules:
         parts = [_since(_read(resource.status, BackupStatus), created) for resource in snapshot_resources]
         shards = _shard_count(status, parts)
         scheduled = (part for part, resource in zip(parts, snapshot_resources, strict=True) if resource.is_scheduled)
         knows_schedules = all(part.backup_schedules is not None for part in scheduled)
+    schedules = tuple(schedule for part in parts for schedule in part.backup_schedules or ())
+    snapshots = tuple(taken for part in parts for taken in part.snapshots)
     return Evidence(
         created=created,
         layout=_recorded_layout(annotations, own) if layout is None else layout,
         start=recorded_start(annotations),
         is_copy=is_copy,
+        has_pending_edit=has_pending_edit or any(map(_has_pending_edit, snapshot_resources)),
+        starts_empty=_always_starts_empty(restore_from),
         shards=shards,
         conditions=(*own.conditions, *(c for part in parts if part is not own for c in _of_schedule(part))),
         knows_schedules=knows_schedules,
-        schedules=tuple(schedule for part in parts for schedule in part.backup_schedules or ()),
-        snapshots=tuple(taken for part in parts for taken in part.snapshots),
-        on_demand=tuple(taken for part in parts for taken in _unscheduled(part)),
+        schedules=schedules,
+        snapshots=snapshots,
+        on_demand=tuple(taken for one in snapshot_resources for taken in _on_demand(one, schedules, snapshots)),
         streams=own.continuous_backup,
         copies=tuple(copy for part in parts for copy in part.copies),
         drills=tuple(drill for part in parts for drill in part.shard_drills or filter(None, [part.drill])),
@@ -224,10 +254,30 @@ def _of_schedule(status: BackupStatus) -> tuple[StoredCondition, ...]:
     return () if status.backup_schedules is None else status.conditions
 
 
-def _unscheduled(status: BackupStatus) -> Iterable[Snapshot]:
-    """A snapshot of samples has no `schedule`, because its whole resource is one."""
-    names = {schedule.name for schedule in status.backup_schedules or ()}
-    return (taken for taken in status.snapshots if not (names if taken.samples_until else taken.schedule in names))
+def _always_starts_empty(restore_from: object) -> bool:
+    fields = parse_yaml(restore_from, dict) if isinstance(restore_from, str) else restore_from
+    return isinstance(fields, dict) and fields.get("empty") == "Always"
+
+
+def _has_pending_edit(resource: SnapshotResource) -> bool:
+    return resource.is_scheduled and resource.status.get("observedGeneration", 0) != resource.generation
+
+
+def _on_demand(
+    resource: SnapshotResource, schedules: Sequence[ScheduleStatus], snapshots: Sequence[Snapshot]
+) -> list[Snapshot]:
+    """Return the snapshots of a resource if a recovery would find them. Only the resource says where they are."""
+    if resource.is_scheduled or not schedules:
+        return []
+    status = _read(resource.status, _OnDemandStatus)
+    if resource.destination is None:
+        first = schedules[0]
+        is_searched = first.destination.endswith(f"/{status.bucket}") and status.start_time >= first.since
+    else:
+        is_searched = location_id(resource.destination) in {schedule.location for schedule in schedules}
+    if not is_searched:
+        return []
+    return [taken for taken in snapshots if taken in status.snapshots or (status.key and taken.key == status.key)]
 
 
 def _rehearsal(status: _RehearsalStatus, uid: str) -> Rehearsal | None:

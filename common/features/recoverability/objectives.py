@@ -24,7 +24,7 @@ DATA_LOSS_TOO_HIGH = "DataLossTooHigh"
 RESTORE_TOO_SLOW = "RestoreTooSlow"
 RESTORE_NOT_PROVEN = "RestoreNotProven"
 _REHEARSE = "run `triad rehearse` without --members"
-_NO_PROOF = "No drill or rehearsal has restored a backup"
+_NO_PROOF = "No drill or rehearsal has restored a backup from the current destination"
 
 
 class Verdict(Struct, rename="camel", frozen=True, kw_only=True):
@@ -56,6 +56,9 @@ class _Facts(NamedTuple):
     def is_younger_than(self, seconds: float) -> bool:
         return not self.evidence.created or self.now - epoch(self.evidence.created) <= seconds
 
+    def has_location_younger_than(self, seconds: float) -> bool:
+        return any(self.now - epoch(schedule.since) <= seconds for schedule in self.evidence.schedules)
+
 
 def judge(
     objectives: RecoveryObjectives | str, evidence: Evidence, assessment: Assessment, now: float
@@ -75,11 +78,15 @@ def judge(
         ("maxProofAge", objectives.max_proof_age, _proof_age),
     )
     facts = _Facts(evidence, assessment, now)
-    return [
-        Verdict(objective=name, limit=limit, **check(facts, duration_seconds(go_duration(limit)) or 0)._asdict())
-        for name, limit, check in checks
-        if limit is not None and limit != UNLIMITED
-    ]
+    verdicts = []
+    for name, limit, check in checks:
+        if limit is None or limit == UNLIMITED:
+            continue
+        outcome = check(facts, duration_seconds(go_duration(limit)) or 0)
+        if outcome.result == "Met" and assessment.doubt:
+            outcome = _Outcome("Unknown", NOT_VERIFIED, assessment.doubt)
+        verdicts.append(Verdict(objective=name, limit=limit, **outcome._asdict()))
+    return verdicts
 
 
 def needs_backup(objectives: RecoveryObjectives | str) -> bool:
@@ -138,7 +145,8 @@ def _proof_age(facts: _Facts, limit: float) -> _Outcome:
     proof = facts.assessment.proof
     if facts.assessment.failed_drill:
         return _Outcome("Missed", RESTORE_NOT_PROVEN, facts.assessment.failed_drill)
-    if proof is None and (facts.is_younger_than(limit) or facts.assessment.protection == "Unknown"):
+    is_new = facts.is_younger_than(limit) or facts.has_location_younger_than(limit)
+    if proof is None and (is_new or facts.assessment.protection == "Unknown"):
         return _awaiting_proof(facts)
     if proof is None:
         return _Outcome("Missed", RESTORE_NOT_PROVEN, _NO_PROOF)

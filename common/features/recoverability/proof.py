@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from common.features.recoverability.evidence import Evidence, Proof
+from common.text import epoch
 from common.workload.start import Start
 
 
@@ -50,19 +51,39 @@ def _longest(durations: Sequence[int | None]) -> int | None:
 
 
 def failed_drill(evidence: Evidence) -> str:
-    """Describe a drill that has failed since its shard was last restored completely, if there is one."""
+    """Describe a drill that has failed since its shard was last restored completely, if there is one.
+
+    A drill does not name its schedule, so a failure stands as long as any schedule has the location that it had then.
+    """
     for drill in evidence.drills:
-        if drill.succeeded or drill.shard >= evidence.shards:
+        if drill.succeeded or drill.shard >= evidence.shards or drill.time < min(evidence.location_times(drill.shard)):
             continue
         proof = _of_shard(evidence, drill.shard)
         if proof is None or proof.unchecked or proof.time <= drill.time:
             return f"The drill of {drill.time} failed: {drill.message}"
+    return _hidden_failure(evidence)
+
+
+def _hidden_failure(evidence: Evidence) -> str:
+    """Only the condition has a failure whose Job has expired, or that the drill of another schedule has followed."""
+    if not all(drill.succeeded for drill in evidence.drills):
+        return ""
+    rehearsed = (one.proof.time for one in evidence.rehearsals if not one.proof.unchecked)
+    since = max((min(evidence.location_times(0)), *rehearsed))
+    for found in evidence.conditions:
+        if (found.type, found.status) == ("DrillFailed", "True") and found.last_transition_time >= since:
+            return f"A drill failed: {found.message}"
     return ""
 
 
 def _of_shard(evidence: Evidence, shard: int) -> Proof | None:
-    """A rehearsal may skip data on purpose. It then counts only if there is nothing else."""
-    proofs = (*_drills(evidence, shard), *(rehearsal.proof for rehearsal in evidence.rehearsals))
+    """A rehearsal may skip data on purpose. It then counts only if there is nothing else.
+
+    A restore that started before the last edit of a destination proves nothing about what a recovery would read now.
+    """
+    since = epoch(max(evidence.location_times(shard)))
+    restores = (*_drills(evidence, shard), *(rehearsal.proof for rehearsal in evidence.rehearsals))
+    proofs = (proof for proof in restores if epoch(proof.time) - (proof.duration_seconds or 0) >= since)
     return max(proofs, key=lambda proof: (proof.method == "Drill" or not proof.unchecked, proof.time), default=None)
 
 

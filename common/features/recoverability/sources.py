@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from msgspec import Struct
 
 from common.features.backups.api import ScheduleStatus
+from common.features.backups.schedules.readability import CERTAINLY_UNREADABLE
 from common.features.recoverability.evidence import Evidence, Snapshot, Stream
+from common.text import epoch
 
 
 class Sources(Struct, frozen=True, kw_only=True):
@@ -29,13 +33,14 @@ class Sources(Struct, frozen=True, kw_only=True):
 
 
 def usable_sources(evidence: Evidence, shard: int) -> Sources:
-    """Select the backups that count. Those that would be lost together with the cluster do not."""
+    """Select the backups that count. Those that cannot be read, or would be lost with the cluster, do not."""
     own = [schedule for schedule in evidence.schedules if schedule.shard == shard]
-    at_risk = {schedule.name for schedule in own if schedule.risk}
-    stored = [schedule for schedule in own if schedule.newest_time and not schedule.risk]
-    # The status does not say where an on-demand snapshot is. By default, it is in the destination of a schedule.
+    at_risk = {schedule.name for schedule in own if why_not_counted(schedule)}
+    stored = [schedule for schedule in own if schedule.newest_time and schedule.name not in at_risk]
     on_demand = [] if at_risk else [taken for taken in evidence.on_demand if taken.shard == shard]
-    streams = tuple(stream for stream in evidence.streams if stream.last_time and stream.schedule not in at_risk)
+    streams = tuple(
+        stream for stream in evidence.streams if stream.schedule not in at_risk and _is_in_location(stream, own)
+    )
     schedules = [schedule for schedule in stored if not (schedule.omits or schedule.lacks)]
     whole = [taken for taken in on_demand if not taken.partial]
     omitted = ""
@@ -58,6 +63,21 @@ def usable_sources(evidence: Evidence, shard: int) -> Sources:
         listed=tuple(dict.fromkeys((*whole, *scheduled))),
         omitted=omitted,
     )
+
+
+def why_not_counted(schedule: ScheduleStatus) -> str:
+    """Return the reason for which no recovery could use the backups of a schedule, or an empty string."""
+    return schedule.unreadable if schedule.unreadable in CERTAINLY_UNREADABLE else schedule.risk
+
+
+def _is_in_location(stream: Stream, schedules: Sequence[ScheduleStatus]) -> bool:
+    """After an edit of the destination, the status has the window of the former one until the new streamer reports."""
+    schedule = next((schedule for schedule in schedules if schedule.name == stream.schedule), None)
+    if schedule is None or not stream.last_time:
+        return False
+    if not schedule.newest_time:
+        return epoch(stream.first_time) >= epoch(schedule.since)
+    return stream.lag_seconds is not None or epoch(stream.last_time) >= epoch(schedule.since)
 
 
 def _omitted(schedules: list[ScheduleStatus]) -> str:

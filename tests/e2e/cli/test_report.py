@@ -42,7 +42,7 @@ def write_for(etcd, seconds):
 
 @pytest.mark.parametrize("continuous", [False, True], ids=["snapshots", "continuous"])
 def test_a_loss_costs_what_was_reported(cluster, namespace, kubeconfig, bucket, continuous):
-    triad = Triad(kubeconfig)  # an administrator can see that the operator runs
+    triad = Triad(kubeconfig)
 
     def report(code=None):
         (entry,) = triad.json("report", "-n", namespace, code=code)["clusters"]

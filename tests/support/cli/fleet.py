@@ -3,8 +3,10 @@
 from common.cli.clusters import parse_reference
 from common.cli.doctor.survey import Survey
 from common.cli.report.collect import collect
+from common.keys.core_keys import INSTALLATION
 from common.kube.errors import Forbidden
 from common.kube.resource import NAMESPACE
+from common.workload.installation import lease_annotations
 from tests.support.cli import samples
 from tests.support.recoverability import NOW, ago, drill, schedule, span, started, stream
 
@@ -54,16 +56,23 @@ def cluster(kind, reference, *conditions, objectives=None, **status):
     return found
 
 
+def managed(found):
+    """Return the resource as the installation of `operator` has acquired it."""
+    found["metadata"]["annotations"][INSTALLATION] = f"triad-system/{found['metadata']['uid']}"
+    return found
+
+
 def prometheus_snapshot(reference, **status):
     spec = {"prometheusName": reference.split("/")[1], "schedule": "@daily", "destination": {"bucket": "backups"}}
     head = {"apiVersion": "data.triad.dev/v1", "kind": "PrometheusSnapshot"}
-    return {**head, "metadata": _metadata(reference), "spec": spec, "status": status}
+    return {**head, "metadata": _metadata(reference), "spec": spec, "status": {"observedGeneration": 1, **status}}
 
 
 def operator(kind, *, available=1, renewed="1s", namespaces="$(WATCHED)"):
     """Return the Deployment and the Lease of an application's operator."""
     application = parse_reference(f"{kind}/db")[0][0][0]
     arguments = [application.package, "run", "--leader-elect", f"--namespace={namespaces}"]
+    watched = lease_annotations([None] if "$" in namespaces else namespaces.split(","))
     pod = {"spec": {"containers": [{"image": "triad", "args": arguments}]}}
     return [
         {
@@ -76,7 +85,7 @@ def operator(kind, *, available=1, renewed="1s", namespaces="$(WATCHED)"):
         {
             "apiVersion": "coordination.k8s.io/v1",
             "kind": "Lease",
-            "metadata": _metadata(f"triad-system/{application.operator_name}.triad.dev"),
+            "metadata": _metadata(f"triad-system/{application.operator_name}.triad.dev") | {"annotations": watched},
             "spec": {"holderIdentity": "pod", "renewTime": ago(renewed), "leaseDurationSeconds": 15},
         },
     ]

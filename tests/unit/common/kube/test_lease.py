@@ -59,6 +59,16 @@ async def test_leader_renews_with_one_request() -> None:
             assert {m for m, _ in api.requests} == {"PATCH"}
 
 
+async def test_each_leader_writes_its_own_annotations() -> None:
+    api = ApiServer("home")
+    async with api.client() as client:
+        for name in ("one", "two"):
+            replica = Replica(client, name, annotations={"example.com/leader": name})
+            async with running(replica):
+                await until(lambda replica=replica: replica.leads)
+                assert api.objects["leases"]["home", "op"]["metadata"]["annotations"] == {"example.com/leader": name}
+
+
 async def test_standby_takes_over_immediately_when_the_leader_exits() -> None:
     api = ApiServer("home")
     async with api.client() as client:

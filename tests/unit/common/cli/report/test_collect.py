@@ -6,12 +6,12 @@ import zlib
 
 import pytest
 
-from common.cli.report.entries import OPERATOR_DOWN
 from common.cli.report.text import report_lines
+from common.cli.status.liveness import OPERATOR_DOWN
 from common.cli.terminal import plain
-from common.keys.user_keys import COPY_OF, RECOVERY_OBJECTIVES
+from common.keys.user_keys import COPY_OF, RECOVERY_OBJECTIVES, RESTORE_FROM
 from common.resources.class_record import ClassRecord, encode_record
-from tests.support.cli.fleet import STREAMING, cluster, fleet, operator, report_of
+from tests.support.cli.fleet import STREAMING, cluster, fleet, managed, operator, report_of
 from tests.support.recoverability import schedule, stream
 
 TABLE = """\
@@ -58,6 +58,51 @@ def test_only_stored_times_count_if_the_operator_cannot_be_seen(hidden, limit, r
     report = report_of([idle_etcd(objectives={"maxDataLoss": limit}), *operator("etcd")], forbidden=[hidden])
     assert (report.clusters[0].result, report.clusters[0].loss.seconds) == (result, 1200)
     assert report.not_checked[0].startswith("Whether etcd-operator runs: ")
+
+
+@pytest.mark.parametrize(
+    ("state", "result"),
+    [({}, "Met"), ({"namespaces": "a,shop"}, "Met"), ({"renewed": "1m"}, "Unknown"), ({"namespaces": "a"}, "Unknown")],
+)
+def test_a_team_that_may_read_only_the_lease_gets_the_report_of_an_administrator(state, result):
+    objects = [managed(idle_etcd()), *operator("etcd", **state)]
+    report = report_of(objects, forbidden=["deployments"])
+    assert (report, report.clusters[0].result) == (report_of(objects), result)
+
+
+def test_an_edit_that_the_operator_has_not_seen_may_have_moved_the_backups():
+    objects = fleet()
+    for edited in objects[0], objects[4]:
+        edited["metadata"]["generation"] = 2
+    objects[0]["spec"]["recoveryObjectives"] = {"maxDataLoss": "1d"}
+    entries = {entry.name: (entry.result, entry.passes) for entry in report_of(objects).clusters}
+    assert entries["ledger"] == entries["main"] == ("Unknown", False)
+
+
+@pytest.mark.parametrize("kind", ["etcd", "es", "prometheus"])
+def test_an_unprotected_cluster_fails_unless_it_needs_no_backup(kind):
+    found = cluster(kind, "shop/db", backupSchedules=[])
+    report = report_of([found])
+    assert (report.clusters[0].result, report.passes) == ("Unprotected", False)
+    assert "`maxDataLoss: unlimited`" in "".join(map(plain, report_lines(report)))
+
+    found["spec"]["recoveryObjectives"] = {"maxDataLoss": "unlimited", "maxProofAge": "8d"}
+    found["metadata"]["annotations"][RECOVERY_OBJECTIVES] = "{maxDataLoss: unlimited, maxProofAge: 8d}"
+    report = report_of([found])
+    assert (report.clusters[0].result, report.passes) == ("NotApplicable", True)
+
+
+def test_a_cluster_that_needs_no_backup_but_takes_them_keeps_its_other_objectives():
+    assert limits(idle_etcd(objectives={"maxDataLoss": "unlimited", "maxProofAge": "8d"})) == {"maxProofAge": "8d"}
+
+
+@pytest.mark.parametrize(("empty", "results"), [("Once", ("Met", "BackedUp")), ("Always", ("Unknown", "Unknown"))])
+def test_backups_do_not_help_a_manifest_that_always_starts_empty(empty, results):
+    objects = fleet()
+    objects[0]["spec"]["restoreFrom"] = {"empty": empty}
+    objects[3]["metadata"]["annotations"][RESTORE_FROM] = f"{{empty: {empty}}}"
+    entries = {entry.name: entry.result for entry in report_of(objects).clusters}
+    assert (entries["ledger"], entries["main"]) == results
 
 
 def test_the_lag_in_the_status_of_an_earlier_generation_does_not_count():

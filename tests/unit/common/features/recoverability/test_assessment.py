@@ -10,6 +10,7 @@ from tests.support.recoverability import (
     condition,
     drill,
     evidence,
+    on_demand,
     rehearsal,
     schedule,
     sharded,
@@ -68,7 +69,7 @@ def test_a_hibernated_cluster_loses_only_the_writes_before_it_stopped(snapshot, 
 def test_backups_that_would_be_lost_with_the_cluster_do_not_count():
     found = evidence(
         schedule(risk="VolumeNotRetained"),
-        snapshots=[{"time": ago("1m")}],
+        **on_demand("1m"),
         continuousBackup=[stream(lagSeconds=0)],
         conditions=[STREAMING],
     )
@@ -78,8 +79,8 @@ def test_backups_that_would_be_lost_with_the_cluster_do_not_count():
 
 @pytest.mark.parametrize("lack", [{"omits": "the other indices"}, {"lacks": "CoverageShrank"}])
 def test_a_newer_snapshot_of_a_part_does_not_replace_a_whole_one(lack):
-    partial = {"time": ago("1m"), "partial": True}
-    loss = assessed(evidence(schedule("5m", **lack), schedule("9h", name="all"), snapshots=[partial])).loss
+    partial = on_demand("1m", partial=True)
+    loss = assessed(evidence(schedule("5m", **lack), schedule("9h", name="all"), **partial)).loss
     assert (loss.seconds, loss.omitted) == (9 * 3600, "")
 
 
@@ -95,16 +96,16 @@ def test_schedules_that_each_hold_a_part_are_as_good_as_the_oldest():
         (evidence(schedule(None)), "Pending"),
         (evidence(schedule(None), conditions=[condition("SnapshotsSucceed=False SecretMissing")]), "None"),
         (evidence(schedule(suspended=True)), "Unscheduled"),
-        (evidence(snapshots=[{"time": ago("1h")}]), "Unscheduled"),
+        (evidence(snapshots=[{"time": ago("1h")}]), "None"),
         (evidence(backupSchedules=None), "Unknown"),
         (evidence(backupSchedules="text"), "Unknown"),
-        (evidence(snapshots=[{"time": "yesterday"}]), "Unknown"),
+        (evidence(schedule(recoveryPoint="yesterday")), "Unknown"),
         (evidence(schedule(None), conditions=[condition("Standby=True Following")]), "Standby"),
-        (evidence(snapshots=[{"time": "2027-01-01T00:00:00Z"}]), "Unknown"),
+        (evidence(schedule(recoveryPoint="2027-01-01T00:00:00Z")), "Unknown"),
         (evidence(is_copy=True), "Copy"),
         (sharded(1), "None"),
         (sharded(1, {}), "Unknown"),
-        (sharded(1, {"phase": "Succeeded", "snapshots": [samples(0, "1d", "1h")]}), "Unscheduled"),
+        (sharded(1, {"phase": "Succeeded", "snapshots": [samples(0, "1d", "1h")]}), "None"),
     ],
 )
 def test_protection(found, protection):

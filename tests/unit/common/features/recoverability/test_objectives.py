@@ -37,7 +37,7 @@ def results(found, **options):
         pytest.param(evidence(schedule(None), age="1m"), "Unknown Unknown Unknown", id="new"),
         pytest.param(evidence(schedule(None), age="2h"), "Missed Unknown Unknown", id="first snapshot overdue"),
         pytest.param(evidence(backupSchedules=None), "Unknown Unknown Unknown", id="older operator"),
-        pytest.param(evidence(schedule(), drill=drill(succeeded=False)), "Met Unknown Missed", id="failed drill"),
+        pytest.param(evidence(schedule(), drill=drill(succeeded=False)), "Unknown Unknown Missed", id="failed drill"),
         pytest.param(evidence(schedule(), drill=drill(unchecked="logs")), "Met Unknown Unknown", id="partial drill"),
         pytest.param(evidence(schedule(), drill=drill(durationSeconds=None)), "Met Unknown Met", id="older drill"),
         pytest.param(evidence(schedule(omits="logs"), drill=drill()), "Unknown Unknown Unknown", id="partial backup"),

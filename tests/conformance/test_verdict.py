@@ -138,3 +138,22 @@ def test_only_an_on_demand_snapshot_that_a_recovery_finds_lowers_the_loss(met):
     assert verdict(met) == ("Missed", "False")
     met.adapter.request_snapshot(met.user)
     becomes(met, "Met", "True")
+
+
+@pytest.mark.parametrize("application", [Etcd, ElasticsearchAdapter, Cache])
+def test_a_destination_that_is_edited_during_a_pause_is_not_met(met):
+    met.request("pause")
+    edit_schedule(met, destination={"prefix": "elsewhere"})
+    met.wait(10)
+    run_schedule(met, "former")
+    met.wait(120)
+    assert (reported(met).result, condition(met)["status"]) == ("Unprotected", "Unknown")
+
+
+@pytest.mark.parametrize("application", APPLICATIONS)
+def test_a_manifest_that_is_rejected_is_not_met(met):
+    api = met.kubernetes.api
+    size = "replicas" if isinstance(met.adapter, Prometheus) else "version"
+    api.patch(met.user.resource, "db", {"spec": {size: "no such thing"}})
+    becomes(met, "Unknown", "Unknown", seconds=60)
+    assert "Accepted is False" in condition(met)["message"]

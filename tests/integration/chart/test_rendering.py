@@ -276,7 +276,8 @@ def test_kustomize_overlay_sets_every_namespace_and_image(applications, tmp_path
     (tmp_path / "kustomization.yaml").write_text(json.dumps(overlay))
     rendered = parse(run(tool("kubectl"), "kustomize", tmp_path))
     assert {found["metadata"].get("namespace") for found in rendered} == {"operators", None}
-    assert {subject["namespace"] for found in rendered for subject in found.get("subjects", [])} == {"operators"}
+    subjects = [subject for found in rendered for subject in found.get("subjects", [])]
+    assert {subject["namespace"] for subject in subjects if subject["kind"] != "Group"} == {"operators"}
     for application in applications:
         pod = pod_of(rendered, OPERATORS[application])
         assert pod["containers"][0]["image"] == environment_of(pod)["TRIAD_IMAGE"] == "own.example:5000/triad:v2"

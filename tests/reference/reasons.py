@@ -56,7 +56,7 @@ def in_source(package: str) -> set[str]:
 
 def findings() -> set[str]:
     """The names that `triad status` may report as a reason of its own."""
-    files = (ROOT / "common/cli/status" / name for name in ("state.py", "crashes.py"))
+    files = (ROOT / "common/cli/status" / name for name in ("state.py", "crashes.py", "liveness.py"))
     return {name for file in files for name in literals(ast.parse(file.read_bytes()))}
 
 

@@ -8,7 +8,7 @@ Kubernetes: [
   ConfigMap, CronJob, Deployment, Job, List, Node, PersistentVolumeClaim, Pod, Secret, StatefulSet, All, Always, Background,
   ContainerCannotRun, Equal, Foreground, IfNotPresent, In, Never, Opaque, Orphan, Parallel, StartError,
   PodDisruptionBudget, PodScheduled, ContainersReady, Service, ServiceAccount, DaemonSet, NetworkPolicy, Namespace, Recursive,
-  Endpoints, EndpointSlice, Role, ClusterRole,
+  Endpoints, EndpointSlice, Lease, Role, ClusterRole,
 ]
 waiting containers: [
   CreateContainerConfigError, CreateContainerError, ErrImageNeverPull, ErrImagePull, ImagePullBackOff, InvalidImageName,

@@ -238,7 +238,8 @@
       faster storage, or raise the objective.
     RestoreNotProven: The last drill has failed, or no restore has succeeded within `maxProofAge`. | Fix the drill, or
       add one to a schedule. A rehearsal counts too.
-    NotVerified: The statuses do not show whether a recovery objective is met. | The message says what is missing.
+    NotVerified: The statuses do not show whether a recovery objective is met, or a recovery from the current manifests
+      may fail. | The message says what is missing.
 - title: Snapshots and restores
   text: >-
     These reasons appear on `Succeeded`, `SnapshotsSucceed` and `DrillFailed`, and in events. A one-time snapshot or a
@@ -481,6 +482,9 @@
       the operator runs and watches this namespace and resource.
     EditNotReconciled: The operator has not finished processing the last edit, so the status describes an earlier spec.
       | If it lasts and no request was rejected, ask an administrator to check that the operator runs.
+    OperatorDown: The operator that manages the resource has stopped renewing its Lease, or no longer watches the namespace.
+      Pods and scheduled backups keep running, but nothing is repaired or reported. | Ask an administrator to run
+      `triad doctor`.
     PodsContradictStatus: The status says that all is well, but some pods are not ready. | If it lasts, ask an
       administrator to check that the operator runs.
     OutOfMemoryLoop: A container that has restarted at least twice ran out of memory within the last 15 minutes. It may

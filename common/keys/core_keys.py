@@ -10,6 +10,12 @@ INSTALLATION = record("installation", [On.RESOURCES], ValueType.TEXT, "The insta
 INSTALLATION_PROBE = record(
     "installation-probe", [On.RESOURCES], ValueType.TEXT, "Another installation's check that the first one still runs."
 )
+WATCHED_NAMESPACES = record(
+    "watched-namespaces",
+    ["Lease"],
+    ValueType.TEXT,
+    "Digests of the watched namespaces, or `*` for all.",
+)
 INVENTORY = record("inventory", [On.RESOURCES], ValueType.JSON, "The objects that an imported resource waits for.")
 START_SECONDS = record(
     "start-seconds", [On.RESOURCES], ValueType.NUMBER, "How long a new cluster took to become available."

@@ -232,6 +232,36 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
+  name: etcd-operator-lease-reader
+  namespace: triad-system
+  labels:
+    app.kubernetes.io/name: etcd-operator
+rules:
+  # Lets `triad status` and `triad report` tell every user whether the operator runs.
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
+    resourceNames: [etcd-operator.triad.dev]
+    verbs: [get, list, watch]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: etcd-operator-lease-reader
+  namespace: triad-system
+  labels:
+    app.kubernetes.io/name: etcd-operator
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: etcd-operator-lease-reader
+subjects:
+  - apiGroup: rbac.authorization.k8s.io
+    kind: Group
+    name: system:authenticated
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
   name: etcd-operator
   namespace: triad-system
   labels:

@@ -250,6 +250,36 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
+  name: prom-operator-lease-reader
+  namespace: triad-system
+  labels:
+    app.kubernetes.io/name: prom-operator
+rules:
+  # Lets `triad status` and `triad report` tell every user whether the operator runs.
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
+    resourceNames: [prometheus-operator.triad.dev]
+    verbs: [get, list, watch]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: prom-operator-lease-reader
+  namespace: triad-system
+  labels:
+    app.kubernetes.io/name: prom-operator
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: prom-operator-lease-reader
+subjects:
+  - apiGroup: rbac.authorization.k8s.io
+    kind: Group
+    name: system:authenticated
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
   name: prom-operator
   namespace: triad-system
   labels:

@@ -57,7 +57,7 @@ from prom_operator.server.workload.observe import observe_shards
 async def observe(key: Key, resource: CustomResource, world: World) -> SnapshotObservation:
     """Return the observed state of a PrometheusSnapshot."""
     spec: PrometheusSnapshotSpec = resource.spec
-    snapshots = observe_snapshot_jobs(key, resource, world, (), RESULT_FORMAT)
+    snapshots = observe_snapshot_jobs(key, resource, world, spec.destination.secret_names, RESULT_FORMAT)
     snapshots = with_copy(snapshots, key, resource, world)
     jobs = observe_job_sources(key, world)
     server = Key(PROMETHEUS.key, key.namespace, spec.prometheus_name)

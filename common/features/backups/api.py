@@ -344,6 +344,11 @@ class ScheduleStatus(Struct, rename="camel", frozen=True, kw_only=True, omit_def
     omits: Annotated[str, doc("The data that the schedule does not ask for.")] = ""
     lacks: Annotated[str, doc("Why the newest snapshot lacks data, such as CoverageShrank.")] = ""
     risk: Annotated[str, doc("Why the backups would be lost with the cluster, such as VolumeNotRetained.")] = ""
+    unreadable: Annotated[str, doc("Why a recovery may be unable to read the backups, such as BucketMissing.")] = ""
+    key_id: Annotated[str, doc("Digest of the key that encrypts the newest snapshot.")] = ""
+    since: Annotated[
+        str, doc("Since when the schedule uses this location (RFC 3339). Earlier drills do not count.")
+    ] = ""
 
 
 SCHEDULES_FIELD = "backupSchedules"

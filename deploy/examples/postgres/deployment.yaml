@@ -70,6 +70,19 @@ subjects: [{kind: ServiceAccount, name: postgres-operator, namespace: postgres-s
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
+metadata: {name: postgres-operator-lease-reader, namespace: postgres-system}
+rules:
+  # Lets `triad status` and `triad report` tell every user whether the operator runs.
+  - {apiGroups: [coordination.k8s.io], resources: [leases], resourceNames: [postgres-operator.triad.dev], verbs: [get, list, watch]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: postgres-operator-lease-reader, namespace: postgres-system}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: postgres-operator-lease-reader}
+subjects: [{apiGroup: rbac.authorization.k8s.io, kind: Group, name: "system:authenticated"}]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
 metadata: {name: postgres-operator, namespace: postgres-system}
 rules: [{apiGroups: [coordination.k8s.io], resources: [leases], verbs: [get, create, patch]}]
 ---

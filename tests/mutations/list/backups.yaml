@@ -225,7 +225,7 @@
 - name: Backups that would be lost with the cluster limit its reported loss
   edits:
   - file: common/features/recoverability/sources.py
-    before: 'if schedule.newest_time and not schedule.risk]'
+    before: 'if schedule.newest_time and schedule.name not in at_risk]'
     after: 'if schedule.newest_time]'
   caught_by: tests/unit/common/features/recoverability/test_assessment.py::test_backups_that_would_be_lost_with_the_cluster_do_not_count
 
@@ -256,6 +256,34 @@
     before: 'unchecked or loss.omitted:'
     after: 'loss.omitted:'
   caught_by: tests/unit/common/features/recoverability/test_objectives.py::test_loss_restore_time_and_proof_age
+
+- name: An objective is met although a recovery may fail
+  edits:
+  - file: common/features/recoverability/objectives.py
+    before: 'if outcome.result == "Met" and assessment.doubt:'
+    after: 'if False:'
+  caught_by: tests/unit/common/features/recoverability/test_doubts.py::test_a_recovery_waits_for_every_destination
+
+- name: A drill of a former destination proves the new one
+  edits:
+  - file: common/features/recoverability/proof.py
+    before: 'since = epoch(max(evidence.location_times(shard)))'
+    after: 'since = 0.0'
+  caught_by: tests/unit/common/features/recoverability/test_doubts.py::test_a_restore_that_started_before_the_destination_was_edited_proves_nothing
+
+- name: An unprotected cluster passes the report
+  edits:
+  - file: common/cli/report/entries.py
+    before: 'passes=not lacks_backup and all('
+    after: 'passes=all('
+  caught_by: tests/unit/common/cli/report/test_collect.py::test_an_unprotected_cluster_fails_unless_it_needs_no_backup
+
+- name: Only an administrator sees whether the operator runs
+  edits:
+  - file: common/cli/report/freshness.py
+    before: 'if (state := self._leases.state(cluster)) != "NotChecked":'
+    after: 'if (state := self._leases.state(cluster)) is None:'
+  caught_by: tests/unit/common/cli/report/test_collect.py::test_a_team_that_may_read_only_the_lease_gets_the_report_of_an_administrator
 
 - name: An objective is met while the operator is down
   edits:

@@ -118,6 +118,13 @@ class ObservedCronJob(Struct, frozen=True):
     times: CronTimes = CronTimes()
 
 
+class EncryptionKeys(Struct, frozen=True):
+    """The digests of the keys in a Secret."""
+
+    current: str
+    decrypting: frozenset[str]
+
+
 class ObservedSnapshots[T: SnapshotEntry](Struct, frozen=True, kw_only=True):
     """The snapshots, snapshot Jobs and CronJobs of one cluster."""
 
@@ -134,6 +141,8 @@ class ObservedSnapshots[T: SnapshotEntry](Struct, frozen=True, kw_only=True):
     missing_secrets: tuple[str, ...] = ()
     secret_keys: Mapping[str, frozenset[str]] = {}
     """The keys of the destinations' Secrets, as far as they are known."""
+    encryption_keys: Mapping[str, EncryptionKeys] = {}
+    now: float = 0.0
     volumes: Mapping[str, ClaimState] = {}
     """The destinations' PVCs by name, as far as they are known."""
     reclaim_risks: Mapping[str, SpecFinding] = {}

@@ -30,6 +30,7 @@ from common.features.backups.schedules.observation import (
     SnapshotEntry,
     SnapshotOutcome,
 )
+from common.features.backups.schedules.observe_keys import observe_encryption_keys
 from common.features.backups.schedules.observe_volumes import claim_states, reclaim_risks
 from common.features.backups.workloads.jobs import on_demand_job_name
 from common.json_types import JsonDict
@@ -123,6 +124,7 @@ def observe_snapshot_jobs[T: SnapshotEntry](
         resumable=_resumable_cron_jobs(key, resource, world),
         accepted_risks=accepted_risks(resource.metadata),
         data_pvcs=data_pvcs(key, world),
+        now=world.now,
     )
 
 
@@ -160,7 +162,10 @@ async def with_destinations[T: SnapshotEntry](
         return snapshots
     lookup = lookup or world.lookup
     risks = {} if lookup is None else await reclaim_risks(namespace, destinations, lookup)
-    return msgspec.structs.replace(snapshots, secret_keys=found, volumes=volumes, reclaim_risks=risks)
+    key_ids = await observe_encryption_keys(namespace, destinations, world)
+    return msgspec.structs.replace(
+        snapshots, secret_keys=found, encryption_keys=key_ids, volumes=volumes, reclaim_risks=risks
+    )
 
 
 async def observe_volumes(

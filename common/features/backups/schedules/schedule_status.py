@@ -14,6 +14,7 @@ from common.features.backups.coverage import COVERAGE_SHRANK, LOG_DAMAGED
 from common.features.backups.schedules.cron_times import next_run
 from common.features.backups.schedules.missed_runs import GRACE_SECONDS
 from common.features.backups.schedules.observation import ObservedSnapshots, SnapshotEntry, SnapshotOutcome
+from common.features.backups.schedules.readability import with_readability
 from common.features.backups.schedules.reclaim import VOLUME_NOT_CHECKED
 from common.features.backups.schedules.risks import destination_risks, expiry_risks
 from common.features.backups.schedules.rules import retention_warning
@@ -41,11 +42,11 @@ def schedule_status[T: SnapshotEntry](
     listing, listed = _stored_snapshots(snapshots, status, reported)
     if listed and (previous is None or listed[0].time > previous.newest_time):
         status = _with_snapshots(status, schedule, listed, listing, previous)
-        return replace(status, lacks=_lacking_data(snapshots, schedule.name))
-    if previous is not None and previous.newest_time:
+        status = replace(status, lacks=_lacking_data(snapshots, schedule.name))
+    elif previous is not None and previous.newest_time:
         # Any other edit changes nothing that is stored, so the entry follows it only with the next snapshot.
-        return replace(previous, suspended=schedule.suspend, location=status.location, risk=status.risk)
-    return status
+        status = replace(previous, suspended=schedule.suspend, location=status.location, risk=status.risk)
+    return with_readability(status, previous, snapshots, schedule.destination)
 
 
 def location_id(destination: Destination) -> str:

@@ -27,7 +27,7 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- end }}
 {{- end }}
 
-{{/* A Role and its binding, or without a namespace a ClusterRole. Takes root, operator, name, namespace and rules. */}}
+{{/* A Role and its binding, or without a namespace a ClusterRole. Takes root, operator, name, namespace, rules, and a group to bind instead of the operator. */}}
 {{- define "triad.grant" -}}
 {{- if dig "create" true (.root.Values.rbac | default dict) }}
 {{- $kind := empty .namespace | ternary "ClusterRole" "Role" }}
@@ -50,9 +50,15 @@ roleRef:
   kind: {{ $kind }}
   name: {{ .name }}
 subjects:
+  {{- if .group }}
+  - apiGroup: rbac.authorization.k8s.io
+    kind: Group
+    name: {{ .group }}
+  {{- else }}
   - kind: ServiceAccount
     name: {{ .operator }}
     namespace: {{ .root.Release.Namespace | quote }}
+  {{- end }}
 {{- end }}
 {{- end }}
 

@@ -12,6 +12,11 @@ metadata:
 {{- $leases := dict "apiGroups" (list "coordination.k8s.io") "resources" (list "leases") "verbs" (list "get" "create" "patch") }}
 {{- include "triad.grant" (dict "root" $ "operator" $operator "name" $operator "namespace" $.Release.Namespace "rules" (list $leases)) }}
 
+{{- /* Lets `triad status` and `triad report` tell every user whether the operator runs. */}}
+{{- $lease := printf "%s.triad.dev" (replace "prom-" "prometheus-" $operator) }}
+{{- $read := dict "apiGroups" (list "coordination.k8s.io") "resources" (list "leases") "resourceNames" (list $lease) "verbs" (list "get" "list" "watch") }}
+{{- include "triad.grant" (dict "root" $ "operator" $operator "name" (printf "%s-lease-reader" $operator) "namespace" $.Release.Namespace "rules" (list $read) "group" "system:authenticated") }}
+
 {{- /* Names outside the release's namespace include it, so that releases do not collide. */}}
 {{- $name := printf "%s-%s" $operator $.Release.Namespace }}
 {{- $rbac := $.Files.Get (printf "files/rbac/%s.yaml" $key) | fromYaml }}

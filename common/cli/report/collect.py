@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from typing import TYPE_CHECKING
 
+import msgspec
 from msgspec.structs import replace
 
 from common.cli.doctor.survey import Survey, Unreadable
@@ -12,9 +13,12 @@ from common.cli.features.application import Application
 from common.cli.features.cluster import Cluster
 from common.cli.features.status import status_module
 from common.cli.features.values import value
-from common.cli.report.entries import Report, build_entry, worst_first
+from common.cli.report.entries import Report, build_entry, class_of, worst_first
 from common.cli.report.freshness import Operators
+from common.cli.report.objectives import stated_restore_from
 from common.cli.status.rehearsals import copy_data
+from common.cli.status.state import observed_generation
+from common.features.backups.api import Destination
 from common.features.recoverability.evidence import Evidence, SnapshotResource, read_evidence
 from common.kube.resource import Resource
 from common.text import timestamp
@@ -25,9 +29,10 @@ if TYPE_CHECKING:
 _ByCluster = dict[tuple[str, str], list["Object"]]
 
 
-def collect(survey: Survey) -> Report:
-    """Return the report of the surveyed clusters."""
-    clusters = [cluster for cluster in survey.clusters if _holds_data(cluster)]
+def collect(survey: Survey, class_name: str | None = None) -> Report:
+    """Return the report of the surveyed clusters, or of those with a class. An empty name means without any."""
+    selected = (cluster for cluster in survey.clusters if class_name is None or class_of(cluster) == class_name)
+    clusters = [cluster for cluster in selected if _holds_data(cluster)]
     applications = list(dict.fromkeys(cluster.application for cluster in clusters))
     runs = {application: _Runs(survey, application) for application in applications}
     operators = Operators(survey)
@@ -40,6 +45,8 @@ def collect(survey: Survey) -> Report:
     return Report(
         time=timestamp(now),
         namespace=survey.scope,
+        selector=survey.selector,
+        class_name=class_name,
         clusters=worst_first(entries),
         unlisted_kinds=survey.unlisted,
         not_checked=[*unread, *operators.not_checked],
@@ -58,7 +65,7 @@ class _Runs:
         self._survey = survey
         self._application = application
         self.unread: list[str] = []
-        self._snapshots = self._list(application.snapshot) if application.snapshots_have_schedules else {}
+        self._snapshots = self._list(application.snapshot) if application.has_backups else {}
         self._rehearsals = self._list(application.rehearsal.resource) if application.rehearsal else {}
 
     def _list(self, resource: Resource) -> _ByCluster | None:
@@ -76,19 +83,30 @@ class _Runs:
     def evidence(self, cluster: Cluster) -> Evidence:
         key = (cluster.namespace, cluster.name)
         metadata = cluster.object["metadata"]
-        snapshots = [
-            SnapshotResource(bool(value(run, str, "spec", "schedule")), value(run, dict, "status"))
-            for run in (self._snapshots or {}).get(key, ())
-        ]
+        has_separate_schedules = self._application.snapshots_have_schedules
         evidence = read_evidence(
             cluster.status,
             uid=metadata["uid"],
             created=metadata["creationTimestamp"],
             annotations=value(metadata, dict, "annotations"),
             is_copy=bool(copy_data(cluster)),
-            snapshot_resources=snapshots if self._application.snapshots_have_schedules else None,
+            restore_from=stated_restore_from(cluster),
+            has_pending_edit=observed_generation(cluster) != metadata["generation"],
+            snapshot_resources=list(filter(None, map(_snapshot_resource, (self._snapshots or {}).get(key, ())))),
+            has_separate_schedules=has_separate_schedules,
             rehearsals=[value(run, dict, "status") for run in (self._rehearsals or {}).get(key, ())],
         )
         if not self._application.has_backups:
             return replace(evidence, knows_schedules=True)
-        return replace(evidence, knows_schedules=False) if self._snapshots is None else evidence
+        is_hidden = has_separate_schedules and self._snapshots is None
+        return replace(evidence, knows_schedules=False) if is_hidden else evidence
+
+
+def _snapshot_resource(run: Object) -> SnapshotResource | None:
+    """The operator ignores an invalid resource, too."""
+    try:
+        destination = msgspec.convert(value(run, dict, "spec").get("destination"), Destination | None)
+    except msgspec.ValidationError:
+        return None
+    is_scheduled = bool(value(run, str, "spec", "schedule"))
+    return SnapshotResource(is_scheduled, value(run, dict, "status"), destination, run["metadata"]["generation"])

@@ -18,6 +18,7 @@ from common.control.operator import World
 from common.control.plan import Refused
 from common.features.backups.copies.observe import with_copies
 from common.features.backups.formats.result import decode_result
+from common.features.backups.locations.observe import with_locations
 from common.features.backups.recovery.observe import observe_search, schedule_locations
 from common.features.backups.schedules import observe as snapshots
 from common.features.backups.schedules.observation import SnapshotOutcome
@@ -165,6 +166,7 @@ async def observe(
     inherited = objects.job_inheritance(app, resource.spec.pod_template)
     pod = CopyPod(app.package, objects.labels(app, key, "snapshot"), inherited, resource.spec.jobs)
     stored = with_copies(observed.snapshots, resource, world, resource.spec.snapshots, pod)
+    stored = with_locations(stored, resource, world, pod)
     stored = await snapshots.with_destinations(stored, key.namespace, destinations, world)
     unpublished = await is_unpublished(publication(key), resource, world)
     observed = replace(

@@ -102,6 +102,7 @@ def _status(app: ReplicatedApplication, observed: ClusterObservation) -> Cluster
         snapshots=list(observed.snapshots.catalogue),
         last_snapshot_time=last.time if last else "",
         backup_schedules=[schedule_status(observed.snapshots, schedule) for schedule in observed.spec.snapshots],
+        backup_locations=list(observed.snapshots.locations.statuses),
         copies=copy_statuses(observed.snapshots) or own.copies,  # an application may have a field of this name
         certificates_expire=timestamp(expires) if expires else "",
     )

@@ -6,6 +6,8 @@ import hashlib
 import json
 from collections.abc import Mapping
 
+from msgspec.structs import replace
+
 from common.sdk import Destination, Key
 from common.sdk.backups import (
     ON_DEMAND_LABEL,
@@ -130,6 +132,23 @@ def snapshot_task(target: JobTarget, job_spec: SnapshotJobSpec) -> JobTemplate:
 def scheduled_task(observed: Observation, schedule: IndexSchedule, client: str) -> JobTemplate:
     """Return the Job of a snapshot schedule."""
     return snapshot_task(job_target(observed), _scheduled_job_spec(observed, schedule, client))
+
+
+def location_task(observed: Observation, destination: Destination, client: str, job: JobTemplate) -> JobTemplate:
+    """Give the Job of a former location its access to the cluster; backup/jobs/expiry.py reads the options."""
+    target = job_target(observed)
+    connected = job_template(target, job.program, {}, {}, destination)
+    repository = repository_for(observed.key, observed.meta.uid, destination)
+    options = {"host": target.host, "repository": repository.name, "client": client or None}
+    pod = connected.pod_template
+    for schedule in observed.hub.snapshots:  # it also writes to the location of the successor
+        pod = with_node_user(pod, schedule.destination)
+    return replace(
+        job,
+        arguments=[*job.arguments, *format_args(options)],
+        secrets={**connected.secrets, **job.secrets},
+        pod_template=pod,
+    )
 
 
 def snapshot_cron_job_name(key: Key, schedule: str) -> str:

@@ -20,6 +20,7 @@ from common.sdk.backups import (
     observe_job,
     snapshot_outcome,
     with_copies,
+    with_locations,
 )
 from common.sdk.jobs import decode_result
 from common.sdk.recovery import BackupSearch, observe_search, schedule_locations
@@ -99,6 +100,17 @@ def with_scheduled_copies(
     for destination in destinations:
         pod = with_node_user(pod, destination)
     return with_copies(snapshots, resource, world, hub.snapshots, CopyPod("es_operator", labels, pod, hub.jobs))
+
+
+def with_former_locations(
+    snapshots: ObservedSnapshots[SnapshotSummary],
+    resource: CustomResource,
+    hub: v1.ElasticsearchClusterSpec,
+    world: World,
+) -> ObservedSnapshots[SnapshotSummary]:
+    """Add the locations. `location_task` gives their Jobs the settings of the nodes."""
+    labels = standard_labels(OPERATOR, SNAPSHOT_APPLICATION, resource.kind.key, resource.metadata.name)
+    return with_locations(snapshots, resource, world, CopyPod("es_operator", labels, {}, hub.jobs))
 
 
 def observe_backup_search(

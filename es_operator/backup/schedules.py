@@ -8,13 +8,20 @@ from typing import Literal
 
 from msgspec.structs import replace
 
-from common.sdk import Apply, Condition, Delete, SpecFinding, Step
-from common.sdk.backups import SNAPSHOT_RETRY_SECONDS, SNAPSHOTS_CONDITION, Backups, JobTemplate, schedule_finding
+from common.sdk import Apply, Condition, Delete, SnapshotSchedule, SpecFinding, Step
+from common.sdk.backups import (
+    SNAPSHOT_RETRY_SECONDS,
+    SNAPSHOTS_CONDITION,
+    Backups,
+    JobTemplate,
+    schedule_finding,
+)
 from common.sdk.control import failing_condition
 from common.sdk.operations import schedule_error
 from es_operator.api.snapshots import IndexSchedule, SnapshotSummary
 from es_operator.backup.objects import (
     cron_job_prefix,
+    location_task,
     scheduled_task,
     snapshot_cron_job_name,
     verification_job,
@@ -51,6 +58,7 @@ def elasticsearch_backups(observed: Observation) -> Backups[IndexSchedule, Snaps
         cron_job_name=lambda prefix, schedule: snapshot_cron_job_name(observed.key, schedule),
         snapshot_job=partial(_snapshot_job, observed),
         drill_step=partial(_drill_step, observed),
+        location_job=partial(_location_job, observed),
         accepts_jobs=partial(_accepts_jobs, observed),
         suspends=partial(_awaits_restart, observed),
         problem=partial(_problem, observed),
@@ -76,6 +84,11 @@ def _snapshot_job(observed: Observation, schedule: IndexSchedule) -> JobTemplate
     return None if client is None else scheduled_task(observed, schedule, client)
 
 
+def _location_job(observed: Observation, schedule: SnapshotSchedule, job: JobTemplate) -> JobTemplate | None:
+    client = _repository_client(observed, schedule)
+    return None if client is None else location_task(observed, schedule.destination, client, job)
+
+
 def _awaits_restart(observed: Observation, schedule: IndexSchedule) -> bool:
     awaited = awaited_restart(observed, schedule.destination)
     return awaited is not None and awaited.code == AWAITING_RESTART
@@ -95,7 +108,7 @@ def _accepts_jobs(observed: Observation) -> bool:
     return jobs_blocker(observed) is None and not is_closed(observed) and not awaits_optional_restore(observed)
 
 
-def _repository_client(observed: Observation, schedule: IndexSchedule) -> str | None:
+def _repository_client(observed: Observation, schedule: SnapshotSchedule) -> str | None:
     """Return the client that has the credentials of a usable schedule. `plan` uses the Secret's name."""
     destination = schedule.destination
     if schedule_error(schedule.schedule, schedule.time_zone):

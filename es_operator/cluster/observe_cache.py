@@ -66,6 +66,7 @@ from es_operator.backup.observe import (
     observe_restore_report,
     source_cluster_name,
     was_restored,
+    with_former_locations,
     with_scheduled_copies,
 )
 from es_operator.cluster import state
@@ -104,6 +105,9 @@ def observe_cached(key: Key, resource: CustomResource, world: World) -> Observat
     layout = with_extra_node(names.layout_of(key, resource, hub), decode_progress(resource.metadata.annotations))
     snapshots = observe_snapshot_jobs(key, resource, world, s3_secret_names(hub), SNAPSHOT_JOBS)
     snapshots = with_scheduled_copies(snapshots, resource, hub, world)
+    snapshots = with_former_locations(snapshots, resource, hub, world)
+    former = (one.schedule for one in snapshots.locations.former if one.status.state != "Recorded")
+    schedules = (*hub.snapshots, *former)
     record = _parse_record(world.store(CONFIG_MAP).get(key.namespace, layout.config_map))
     return Observation(
         key=key,
@@ -125,7 +129,7 @@ def observe_cached(key: Key, resource: CustomResource, world: World) -> Observat
         node_labels=observe_node_labels(hub, record, workloads, world),
         legacy_options=observe_legacy_options(resource, layout, world.store(STORAGE_CLASS)),
         keystore=_keystore_state(world.store(SECRET).get(key.namespace, layout.keystore)),
-        s3_secrets=key_source_versions(key, (schedule.destination for schedule in hub.snapshots), world),
+        s3_secrets=key_source_versions(key, (schedule.destination for schedule in schedules), world),
         keys_to_move=_outdated_s3_secret(resource, world),
         wrongly_owned=secrets_with_wrong_owner(key, resource, layout, world),
         snapshots=snapshots,

@@ -5,8 +5,8 @@ from __future__ import annotations
 import base64
 import shlex
 from collections.abc import Iterable, Iterator, Sequence
+from contextlib import ExitStack
 from itertools import batched
-from tempfile import TemporaryFile
 
 import msgspec
 
@@ -24,8 +24,8 @@ from common.sdk.cli import (
     table,
     write_data,
 )
+from etcd_operator.cli.history_sources import read_history
 from etcd_operator.keys.history_format import (
-    PROGRAM,
     Deletion,
     Difference,
     HistoryQuery,
@@ -40,7 +40,6 @@ from etcd_operator.keys.selection import KeySelection, to_text
 
 ROWS_PER_TABLE = 1000
 """A longer listing is printed in parts, so that it is never in memory."""
-_DECODER = msgspec.json.Decoder[Record](Record)
 
 
 def show_history(transfer: Transfer, flags: HistoryFlags) -> None:
@@ -53,11 +52,8 @@ def show_history(transfer: Transfer, flags: HistoryFlags) -> None:
         limit=flags.limit,
         values=flags.values,
     )
-    with TemporaryFile() as file:
-        options = {"query": msgspec.json.encode(query).decode()}
-        transfer.fetch(transfer.continuous_source(), PROGRAM, options, file, scratch=True)
-        file.seek(0)
-        records = map(_DECODER.decode, file)
+    with ExitStack() as files:
+        records = read_history(transfer, query, files)
         if transfer.output:
             write_data(_as_data(query, records), transfer.output)
         else:

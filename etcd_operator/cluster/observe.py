@@ -20,13 +20,14 @@ from common.sdk import (
     CustomResource,
     Key,
     ObjectMeta,
+    ObservedSnapshots,
     PersistentVolumeClaim,
     Pod,
     RawObject,
     StatefulSet,
     World,
 )
-from common.sdk.backups import observe_snapshot_jobs, with_copies, with_destinations
+from common.sdk.backups import observe_snapshot_jobs, with_copies, with_destinations, with_locations
 from common.sdk.control import find_unmanaged, missing_pod_secrets, resource_key, service_state, spec_before_edit
 from common.sdk.kube import CRD, POD_MONITOR, Lookup, pod_address
 from common.sdk.operations import observe_imbalance, observe_operations, reported_running
@@ -36,7 +37,7 @@ from common.sdk.volumes import observe_classes, was_shrinking_refused
 from common.sdk.workload import has_previous_owner, selector_labels, stored_data
 from etcd_operator.api import v1
 from etcd_operator.api.hub import hub_of
-from etcd_operator.api.v1 import EtcdClusterSpec
+from etcd_operator.api.v1 import EtcdClusterSpec, SnapshotTaken
 from etcd_operator.api.versions import AUTH_LOG_CHANGED_IN, parse_version
 from etcd_operator.auth.observe import observe_auth, observe_credentials, root_login
 from etcd_operator.auth.observe_client_certificates import with_certificate_checks
@@ -59,7 +60,7 @@ from etcd_operator.restore.observe import observe_restores, observe_survivors, r
 from etcd_operator.restore.observe_restored_pods import with_restored_pods
 from etcd_operator.rollout.observe_resize import with_resizes
 from etcd_operator.standby.observe import observe_followers
-from etcd_operator.stream.observe import observe_streams
+from etcd_operator.stream.observe import observe_streams, reported_windows
 from etcd_operator.tls.observation import TlsConfig
 from etcd_operator.tls.observe import observe_tls, peer_credentials, with_rejecting_peers, with_stale_members
 from etcd_operator.tls.observe_previous_ca import with_outdated_user_certificates
@@ -178,13 +179,7 @@ def observe_objects(key: Key, resource: CustomResource, world: World, objects: O
         maintenance_state=state.decode_maintenance_state(stored_data(objects.maintenance)),
         missing_secrets=missing_pod_secrets(resource, pod_template_secrets(hub.spec.pod_template), world),
         secrets=tuple(secret.metadata for secret in world.owned(key, SECRET)),
-        snapshots=with_copies(
-            observe_snapshot_jobs(key, resource, world, snapshot_secrets(hub.spec), SNAPSHOT_FORMAT),
-            resource,
-            world,
-            hub.spec.snapshots,
-            copy_pod(key, hub.spec),
-        ),
+        snapshots=_observe_snapshots(key, resource, hub.spec, world),
         restores=observe_restores(key, resource, world, hub.spec, objects.stateful_set, overdue),
         monitored=world.store(CRD).get("", POD_MONITOR_CRD) is not None,
         operations=observe_operations(resource, filter(None, [objects.stateful_set]), world),
@@ -399,3 +394,12 @@ def pod_for_peer_url(key: Key, url: str) -> str:
     pod, _, domain = re.sub(r"^https?://", "", url).partition(".")
     ours = domain.startswith(f"{key.name}.{key.namespace}.svc") and pod_ordinal(key.name, pod) >= 0
     return pod if ours else ""
+
+
+def _observe_snapshots(
+    key: Key, resource: CustomResource, spec: EtcdClusterSpec, world: World
+) -> ObservedSnapshots[SnapshotTaken]:
+    pod = copy_pod(key, spec)
+    snapshots = observe_snapshot_jobs(key, resource, world, snapshot_secrets(spec), SNAPSHOT_FORMAT)
+    snapshots = with_copies(snapshots, resource, world, spec.snapshots, pod)
+    return with_locations(snapshots, resource, world, pod, streams=reported_windows(resource.status))

@@ -30,9 +30,13 @@ NODE_FAILURE_SECONDS = 30
 """How long the pod stays on a failed node. A Job's pod stays for up to 300 seconds."""
 
 
-def stream_deployment(observed: Observation, schedule: EtcdSchedule) -> Manifest:
-    """Return the Deployment. Its pod is that of the schedule's snapshot Jobs, with another program."""
+def stream_deployment(observed: Observation, schedule: EtcdSchedule, alias: str = "") -> Manifest:
+    """Return the Deployment. Its pod is that of the schedule's snapshot Jobs, with another program.
+
+    That of an outgoing location has its `alias` in place of the schedule's name, except in the storage.
+    """
     task = snapshot_task(observed_source(observed), snapshot_options(observed.key, schedule.destination, schedule))
+    schedule = replace(schedule, name=alias or schedule.name)
     selector = _selector(observed.key, schedule)
     module, _, *options = task.arguments
     task = replace(

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 
 import msgspec
 
-from common.sdk import POD, JsonMapping, Key, Pod, ResponseTooLarge, World
+from common.sdk import POD, JsonMapping, Key, Pod, ResponseTooLarge, TimeSpan, World
 from common.sdk.backups import SCHEDULE_LABEL
 from common.sdk.kube import DEPLOYMENT, Deployment
 from common.sdk.resources import epoch
@@ -59,6 +59,11 @@ def _is_streamer_of(pod: Pod, schedule: str) -> bool:
     labels = pod.metadata.labels
     ended = pod.metadata.deletion_timestamp is not None or pod.status.phase in ("Succeeded", "Failed")
     return labels.get(APPLICATION_LABEL) == STREAM_APPLICATION and labels.get(SCHEDULE_LABEL) == schedule and not ended
+
+
+def reported_windows(status: JsonMapping) -> dict[str, TimeSpan]:
+    """Return the last known window of each continuous backup, by the name of its schedule."""
+    return {one.schedule: TimeSpan(one.first_time, one.last_time) for one in _previous_status(status) if one.timeline}
 
 
 def _previous_status(status: Mapping[str, object]) -> tuple[ContinuousBackupStatus, ...]:

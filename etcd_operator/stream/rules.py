@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from msgspec.structs import replace
+
 from common.sdk import Apply, Delete, Refused, Step
-from common.sdk.backups import key_prefix
+from common.sdk.backups import key_prefix, outgoing_schedule
 from common.sdk.kube import DEPLOYMENT
 from etcd_operator.api.v1_stream import EtcdSchedule, streaming_schedules
 from etcd_operator.api.versions import Version, parse_version
@@ -64,6 +66,11 @@ def stream_steps(observed: Observation) -> Iterator[Step]:
     a streamer only once, when the new cluster ID is known.
     """
     active = {schedule.name: schedule for schedule in streaming_schedules(observed.spec.snapshots)}
+    outgoing = _outgoing_streams(observed)
+    for alias, schedule in outgoing.items():
+        if is_due(observed, replace(schedule, name=alias)) and not observed.recovery_state.restored_but_not_serving:
+            why = f"Continuing the continuous backup of schedule {schedule.name} in its former location"
+            yield Step(Apply(stream_deployment(observed, schedule, alias)), why)
     for name, schedule in active.items():
         why = f"Applying the continuous backup of schedule {name}"
         if is_due(observed, schedule) and not observed.recovery_state.restored_but_not_serving:
@@ -71,6 +78,17 @@ def stream_steps(observed: Observation) -> Iterator[Step]:
         if observed.monitored and (streamer := observed.streams.streamer(name)) is not None:
             yield Step(Apply(stream_pod_monitor(observed, schedule, streamer)), why)
     for old in observed.streams.streamers:
-        if old.schedule not in active:
+        if old.schedule not in active and old.schedule not in outgoing:
             delete = Delete(DEPLOYMENT.api_version, DEPLOYMENT.kind, observed.key.namespace, old.name, old.uid)
             yield Step(delete, f"Stopping the continuous backup of schedule {old.schedule}")
+
+
+def _outgoing_streams(observed: Observation) -> dict[str, EtcdSchedule]:
+    """Return the streams that go on until their successors have a snapshot, unless the spec streams to that prefix."""
+    streams = {}
+    for location in observed.snapshots.locations.outgoing:
+        schedule = outgoing_schedule(location, EtcdSchedule)
+        is_taken = any(one in location.sharers for one in streaming_schedules(observed.spec.snapshots))
+        if schedule.continuous and not schedule.suspend and not is_taken:
+            streams[location.alias] = schedule
+    return streams

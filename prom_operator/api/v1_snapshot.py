@@ -23,6 +23,7 @@ from common.sdk import (
 from common.sdk.backups import (
     MESSAGE_COLUMN,
     PHASE_COLUMN,
+    BackupLocations,
     BaseRunStatus,
     CopyStatuses,
     DrillStatus,
@@ -67,6 +68,7 @@ class PrometheusSnapshotSpec(Struct, rename="camel", frozen=True, kw_only=True):
         schedule = SnapshotSchedule(
             name=name,
             schedule=self.schedule,
+            suspend=self.suspend,
             destination=self.destination,
             retention=self.retention,
             time_zone=self.time_zone,
@@ -123,6 +125,7 @@ class PrometheusSnapshotStatus(BaseRunStatus, rename="camel", frozen=True):
     snapshots: Annotated[list[SnapshotInfo], doc("Stored snapshots, newest first.")] = []  # noqa: RUF012
     last_snapshot_time: LastSnapshotTime = ""
     backup_schedules: ScheduleStatuses = []  # noqa: RUF012
+    backup_locations: BackupLocations = []  # noqa: RUF012
     drill: DrillStatus | None = None
     shard_drills: Annotated[list[ShardDrill], doc("The last restore drill of each shard.")] = []  # noqa: RUF012
     copies: CopyStatuses = []  # noqa: RUF012
@@ -140,7 +143,7 @@ KIND = run_kind(
         MESSAGE_COLUMN,
     ),
     doc="On-demand or scheduled snapshots of a Prometheus.",
-    revision=8,
+    revision=9,
     short_names=("promsnap",),
     target="prometheus",
     readiness=Readiness(

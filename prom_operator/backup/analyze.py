@@ -44,6 +44,8 @@ from common.sdk.backups import (
     first_snapshot_step,
     in_progress_plan,
     located,
+    location_job_steps,
+    locations_status,
     malformed_schedule,
     missing_secret_message,
     name_too_long,
@@ -68,6 +70,7 @@ from common.sdk.workload import to_unstructured
 from prom_operator.api.v1 import KIND as PROMETHEUS
 from prom_operator.api.v1_snapshot import SnapshotInfo, shard_name
 from prom_operator.backup.drill_rules import drill_steps, with_drill_status
+from prom_operator.backup.locations import outgoing_cron_jobs
 from prom_operator.backup.objects import snapshot_task
 from prom_operator.backup.observation import (
     FALLBACK,
@@ -117,7 +120,7 @@ def _stored(observed: SnapshotObservation) -> JsonDict:
         msgspec.structs.replace(schedule_status(observed.snapshots, _schedule(observed, shard)), shard=shard)
         for shard in shards or [status.shard for status in observed.snapshots.reported_schedules]
     )
-    return {SCHEDULES_FIELD: to_unstructured(list(statuses))}
+    return {SCHEDULES_FIELD: to_unstructured(list(statuses))} | locations_status(observed.snapshots.locations)
 
 
 def blocker(observed: SnapshotObservation) -> Reason | None:
@@ -265,6 +268,9 @@ def _schedule_steps(observed: SnapshotObservation) -> Iterator[Step]:
     yield from delete_spent_first_snapshots(observed.snapshots, observed.key.namespace)
     for source in observed.sources:
         yield from _first_snapshot_steps(observed, source)
+    yield from location_job_steps(
+        observed.snapshots, lambda: observed.ancestry, suspend=observed.hibernated or not observed.deployed
+    )
 
 
 def _first_snapshot_steps(observed: SnapshotObservation, source: SnapshotSource) -> tuple[Step, ...]:
@@ -289,6 +295,7 @@ def _cron_jobs(observed: SnapshotObservation, source: SnapshotSource) -> Iterato
     spec = observed.spec
     build = partial(build_cron_job, schedule=spec.schedule or "", time_zone=spec.time_zone)
     suspend = spec.suspend or _awaited(observed, source) is not None
+    yield from outgoing_cron_jobs(observed, source, suspend=suspend)
     others = fallbacks(observed, source)
     peers = [source, *(other for other in others.values() if other.mountable and other is not source)]
     name = cron_job_name(observed.key.name, shard_name(source.replica.shard))

@@ -36,7 +36,7 @@ from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec, SnapshotInfo
 from prom_operator.backup.job_results import SnapshotResult, SnapshotSummary
 from prom_operator.backup.observation import SnapshotObservation
-from prom_operator.backup.observe_copies import with_copy
+from prom_operator.backup.observe_copies import with_copy, with_former_locations
 from prom_operator.backup.observe_drills import observe_drills
 from prom_operator.backup.observe_jobs import observe_cron_job_sources, observe_job_sources
 from prom_operator.backup.observe_sources import (
@@ -56,6 +56,10 @@ from prom_operator.server.workload.observe import observe_shards
 
 async def observe(key: Key, resource: CustomResource, world: World) -> SnapshotObservation:
     """Return the observed state of a PrometheusSnapshot."""
+    return with_former_locations(await _observe_runs(key, resource, world), resource, world)
+
+
+async def _observe_runs(key: Key, resource: CustomResource, world: World) -> SnapshotObservation:
     spec: PrometheusSnapshotSpec = resource.spec
     snapshots = observe_snapshot_jobs(key, resource, world, spec.destination.secret_names, RESULT_FORMAT)
     snapshots = with_copy(snapshots, key, resource, world)

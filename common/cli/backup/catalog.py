@@ -7,13 +7,14 @@ from collections.abc import Callable, Sequence
 import msgspec
 
 from common.cli import terminal, units
-from common.cli.api import Api
+from common.cli.api import Api, Object
 from common.cli.backup.bucket import DEFAULT_TIMEOUT_SECONDS, read_bucket
 from common.cli.backup.flags import DestinationFlags
-from common.cli.backup.places import choose_place, find_places, url_of
+from common.cli.backup.places import choose_place, find_places, url_of, with_former_places
+from common.cli.errors import CommandError
 from common.cli.features.backup import Subject, destination_fields
 from common.cli.terminal import Line, Part, Styled
-from common.features.backups.formats.listing import COMPLETE, RecoverableWindow, RecoveredParts, StoredSnapshot
+from common.features.backups.formats.listing import COMPLETE, Listing, RecoverableWindow, RecoveredParts, StoredSnapshot
 from common.features.backups.workloads.arguments import without_empty
 from common.text import epoch, format_names
 
@@ -40,34 +41,62 @@ _DETAILS: dict[str, Callable[[StoredSnapshot], object]] = {
 def list_snapshots(
     api: Api, subject: Subject, flags: DestinationFlags, *, image: str, timeout: float, output: str | None
 ) -> None:
-    """Print the snapshots and recoverable windows, and name the cluster's other destinations."""
-    places = find_places(api, subject)
-    place = choose_place(subject, places, flags)
-    url = url_of(subject, place)
-    terminal.note(f"Reading {url} (from {place.origin})")
-    listing = read_bucket(api, subject, place, image=image, timeout=timeout or DEFAULT_TIMEOUT_SECONDS)
-    snapshots = listing.snapshots
-    windows = listing.windows
+    """Print the snapshots and recoverable windows, also of former locations, and name the other destinations.
+
+    Raises CommandError afterwards if the current destination cannot be read.
+    """
+    places = find_places(api, subject, former=True)
+    chosen = with_former_places(subject, choose_place(subject, places, flags), places, flags)
+    entries: list[Object] = []
+    failure = None
+    for place in chosen:
+        terminal.note(f"Reading {url_of(subject, place)} (from {place.origin})")
+        entry: Object = {"destination": destination_fields(place.destination)}
+        try:
+            listing = read_bucket(api, subject, place, image=image, timeout=timeout or DEFAULT_TIMEOUT_SECONDS)
+        except CommandError as error:
+            if len(chosen) == 1:
+                raise
+            entry["error"] = str(error)
+            if place is chosen[0]:
+                failure = error
+            else:
+                terminal.warn(str(error))
+        else:
+            entry |= _data(listing)
+            if not output:
+                _show(subject, listing, api.now(), is_current=place is chosen[0])
+        entries.append(entry)
     if output:
-        data = {"destination": destination_fields(place.destination), "snapshots": msgspec.to_builtins(snapshots)}
-        optional = {"windows": windows, "recovery": listing.recovery, "leftOut": listing.left_out}
-        terminal.write_data(data | msgspec.to_builtins(without_empty(optional)), output)
-    elif snapshots:
-        terminal.show(snapshot_table(snapshots, api.now()))
-        if windows:
-            terminal.show(
-                [[""], [f"Recoverable with `triad restore {subject.argument} --to`:"], *window_table(windows)]
-            )
-        if len(listing.recovery) > 1:
-            terminal.show([[""], ["A recovery takes:"], *recovery_table(listing.recovery)])
-        for left_out in listing.left_out:
-            terminal.note(f"A recovery leaves out {left_out}")
-    else:
-        terminal.note(f"No snapshots of {subject} found.")
+        terminal.write_data(entries[0] | without_empty({"formerLocations": entries[1:]}), output)
+    listed = {url_of(subject, place) for place in chosen}
     others = {url_of(subject, other): other.origin for other in reversed(places)}
     for other, origin in others.items():
-        if other != url:
+        if other not in listed:
             terminal.note(f"Not listed: {other} (from {origin})")
+    if failure is not None:
+        raise failure
+
+
+def _data(listing: Listing) -> Object:
+    optional = {"windows": listing.windows, "recovery": listing.recovery, "leftOut": listing.left_out}
+    data: Object = msgspec.to_builtins({"snapshots": listing.snapshots} | without_empty(optional))
+    return data
+
+
+def _show(subject: Subject, listing: Listing, now: float, *, is_current: bool) -> None:
+    """A recovery reads only the current destination."""
+    if not listing.snapshots:
+        terminal.note(f"No snapshots of {subject} found.")
+        return
+    terminal.show(snapshot_table(listing.snapshots, now))
+    if listing.windows:
+        heading = f"Recoverable with `triad restore {subject.argument} --to`:"
+        terminal.show([[""], [heading], *window_table(listing.windows)])
+    if is_current and len(listing.recovery) > 1:
+        terminal.show([[""], ["A recovery takes:"], *recovery_table(listing.recovery)])
+    for left_out in listing.left_out if is_current else ():
+        terminal.note(f"A recovery leaves out {left_out}")
 
 
 def snapshot_table(snapshots: Sequence[StoredSnapshot], now: float) -> list[Line]:

@@ -51,7 +51,7 @@ class Found:
 
 def find_most_recent(api: Api, subject: Subject, flags: DestinationFlags, image: str, *, snapshot_only: bool) -> Found:
     """Return the most recent data, with what it leaves out. Raises CommandError if an unread place may have newer."""
-    places = places_to_search(subject, find_places(api, subject), flags)
+    places = places_to_search(subject, find_places(api, subject, former=True), flags)
     replays = has_continuous_backups(subject) and not snapshot_only
     found: list[Found] = []
     unread: list[tuple[Place, CommandError]] = []
@@ -79,6 +79,8 @@ def find_most_recent(api: Api, subject: Subject, flags: DestinationFlags, image:
 
 def _may_be_newer(api: Api, subject: Subject, place: Place, best: Found) -> bool:
     """A destination that only an old snapshot resource names may have been given up, and must not block a restore."""
+    if place.end_time:
+        return best.place.former and epoch(place.end_time) > best.end.taken
     if place.schedule or not place.created:
         return True
     statuses = {one["metadata"]["name"]: one.get("status") or {} for one in snapshot_resources(api, subject)}

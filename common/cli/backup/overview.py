@@ -103,7 +103,7 @@ def _locations(api: Api, cluster: Cluster) -> list[_Location] | None:
     """Return None if the cluster's kind has no backups. Raises CommandError."""
     if (subject := subject_of(cluster)) is None:
         return None
-    places = find_places(api, subject)
+    places = find_places(api, subject, former=True)
     distinct = places_to_search(subject, places, DestinationFlags()) if places else []
     return [_Location(cluster, subject, place) for place in distinct]
 

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections import Counter
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 
@@ -14,10 +15,14 @@ from common.cli.errors import USAGE, CommandError
 from common.cli.features.backup import Place, Subject, destination_fields
 from common.features.backups.api import Destination
 from common.features.backups.job_settings import JobSettings
+from common.features.backups.locations.records import former_locations, schedule_of
 from common.features.backups.schedules.copy_names import COPY_SUFFIX
 from common.kube.errors import Forbidden
 from common.kube.resource import PVC, SECRET, Resource
 from common.resources.decode import decode_spec, parse_validation_error
+
+FORMER_SUFFIX = ".former"
+"""After the name of a schedule, it selects its former location."""
 
 
 class MissingReference(CommandError):
@@ -28,16 +33,46 @@ class MissingReference(CommandError):
         self.name = name
 
 
-def find_places(api: Api, subject: Subject) -> list[Place]:
-    """Return the cluster's schedules, and then the destinations of its snapshot resources, newest first."""
+def find_places(api: Api, subject: Subject, *, former: bool = False) -> list[Place]:
+    """Return the cluster's schedules, and then the destinations of its snapshot resources, newest first.
+
+    With `former`, its former locations come between them.
+    """
     places = subject.feature.own_places(api, subject)
-    for resource in snapshot_resources(api, subject):
+    resources = snapshot_resources(api, subject)
+    owners = [subject.live.object, *resources] if subject.live else resources
+    earlier = [place for owner in owners for place in _former_places(subject, owner)] if former else []
+    for resource in resources:
         # A destination that has never worked may be a typing error.
         worked = "uid" not in resource["metadata"] or (resource.get("status") or {}).get("phase") == "Succeeded"
         if (place := place_of(subject, resource)) is not None and (place.schedule or worked):
             places.append(place)
     single = sorted((place for place in places if not place.schedule), key=lambda place: place.created, reverse=True)
-    return [*(place for place in places if place.schedule), *single]
+    return [*(place for place in places if place.schedule), *earlier, *single]
+
+
+def _former_places(subject: Subject, resource: Object) -> Iterator[Place]:
+    """Yield those in the status of the cluster or of a snapshot resource, the most recent first."""
+    is_cluster = subject.live is not None and resource is subject.live.object
+    own = None if is_cluster else place_of(subject, resource)
+    counts = Counter[str]()
+    for location in former_locations(resource.get("status") or {}):
+        schedule = schedule_of(location)
+        counts[schedule.name] += 1
+        number = counts[schedule.name]
+        name = f"{schedule.name}{FORMER_SUFFIX}{number if number > 1 else ''}"
+        yield Place(
+            schedule.destination,
+            f"schedule {name}",
+            name,
+            resource_name=own.resource_name if own else "",
+            jobs=own.jobs if own else JobSettings(),
+            writable=False,
+            continuous=bool(location.schedule.get("continuous")),
+            former=True,
+            end_time=location.end_time,
+            needs_flag=location.state == "Recorded",
+        )
 
 
 def place_of(subject: Subject, resource: Object) -> Place | None:
@@ -100,8 +135,9 @@ def choose_place(subject: Subject, places: Sequence[Place], flags: DestinationFl
         if not places:
             advice = f" Use {names}." if names else ""
             raise CommandError(f"{subject} has no schedule {flags.schedule}.{advice}")
-    elif len({url_of(subject, place) for place in schedules}) > 1:
+    elif len({url_of(subject, place) for place in schedules if not place.former}) > 1:
         raise CommandError(f"The schedules of {subject} have different destinations. Add --schedule {names}.", USAGE)
+    places = [place for place in places if flags.schedule or not place.needs_flag]
     if not places:
         raise CommandError(
             f"{subject} has no schedule and no successful snapshot to take a destination from. "
@@ -112,11 +148,21 @@ def choose_place(subject: Subject, places: Sequence[Place], flags: DestinationFl
     return replace(places[0], destination=parse_destination(destination_fields(places[0].destination) | flags.fields))
 
 
-def continuous_place(api: Api, subject: Subject, flags: DestinationFlags) -> Place:
+def continuous_place(subject: Subject, places: Sequence[Place], flags: DestinationFlags) -> Place:
     """Return the destination of the flags, or else that of the continuous backup."""
-    places = find_places(api, subject)
-    continuous = [place for place in places if place.continuous and not flags.schedule]
+    continuous = [place for place in places if place.continuous and not (place.former or flags.schedule)]
     return choose_place(subject, continuous or places, flags)
+
+
+def with_former_places(
+    subject: Subject, chosen: Place, places: Sequence[Place], flags: DestinationFlags
+) -> list[Place]:
+    """Return the chosen place, and then the other former locations, unless the flags select exactly one place."""
+    distinct = {url_of(subject, chosen): chosen}
+    if not flags.fields and not (flags.schedule and not chosen.writable):
+        for place in (place for place in places if place.former and not place.needs_flag):
+            distinct.setdefault(url_of(subject, place), place)
+    return list(distinct.values())
 
 
 def places_to_search(subject: Subject, places: Sequence[Place], flags: DestinationFlags) -> list[Place]:
@@ -126,7 +172,8 @@ def places_to_search(subject: Subject, places: Sequence[Place], flags: Destinati
     schedules = [place for place in places if place.schedule]
     distinct: dict[str, Place] = {}
     for place in (*schedules, *copy_places(schedules), *places):
-        distinct.setdefault(url_of(subject, place), place)
+        if not place.needs_flag:
+            distinct.setdefault(url_of(subject, place), place)
     return list(distinct.values())
 
 

@@ -6,10 +6,16 @@ from dataclasses import dataclass, field
 
 from common.cli import terminal, units
 from common.cli.api import Api, Object
-from common.cli.backup.bucket import read_bucket
 from common.cli.backup.flags import DestinationFlags
+from common.cli.backup.former import continuous_places, find_point, find_snapshot
 from common.cli.backup.most_recent import Found, find_most_recent
-from common.cli.backup.places import choose_place, continuous_place, find_places, place_of, snapshot_resources, url_of
+from common.cli.backup.places import (
+    choose_place,
+    find_places,
+    place_of,
+    snapshot_resources,
+    with_former_places,
+)
 from common.cli.backup.point_in_time import has_continuous_backups, parse_target
 from common.cli.backup.run import RunOptions, one_shot, run, validate
 from common.cli.backup.subject import require_elasticsearch
@@ -106,7 +112,8 @@ def restore_keys(api: Api, subject: Subject, flags: RestoreFlags, options: RunOp
 def _key_source(api: Api, subject: Subject, flags: RestoreFlags, to: RecoveryTarget | None) -> Object:
     """Return a source that names the same data for the preview and for the restore."""
     if to is not None and to.revision is not None:
-        place = continuous_place(api, subject, flags.destination)
+        places = continuous_places(api, subject, flags.destination, to)
+        place = places[0] if len(places) == 1 else find_point(api, subject, places, to, flags.image).place
         prefix = subject.feature.prefix(subject, place.destination)
         point = without_empty({"toRevision": to.revision, "timeline": to.timeline})
         return {"destination": destination_fields(place.destination, prefix=prefix), **point}
@@ -152,9 +159,7 @@ def _recovery_target(api: Api, subject: Subject, flags: RestoreFlags) -> Recover
 
 def _resolve_point(api: Api, subject: Subject, flags: RestoreFlags, to: RecoveryTarget) -> Found:
     """Find the revision in the continuous backup, and the snapshot from which it is replayed."""
-    place = continuous_place(api, subject, flags.destination)
-    terminal.note(f"Reading {url_of(subject, place)} (from {place.origin})")
-    return Found(place, read_bucket(api, subject, place, target=to, image=flags.image))
+    return find_point(api, subject, continuous_places(api, subject, flags.destination, to), to, flags.image)
 
 
 def _resolve(api: Api, subject: Subject, flags: RestoreFlags) -> Found:
@@ -162,25 +167,21 @@ def _resolve(api: Api, subject: Subject, flags: RestoreFlags) -> Found:
     desired = flags.snapshot
     if desired is None or desired == LATEST:
         return find_most_recent(api, subject, flags.destination, flags.image, snapshot_only=desired == LATEST)
-    places = find_places(api, subject)
+    places = find_places(api, subject, former=True)
     named = next((r for r in snapshot_resources(api, subject) if r["metadata"]["name"] == desired), None)
     if named is not None:
         status = named.get("status") or {}
         desired = (status.get("snapshots") or [status])[0].get("key", "")
         if not desired:
             raise CommandError(f"{subject.application.snapshot.kind} {flags.snapshot} has not stored a snapshot.")
-        places = list(filter(None, [place_of(subject, named)])) or places[:1]
+        places = list(filter(None, [place_of(subject, named)])) or [*places[:1], *(one for one in places if one.former)]
     place = choose_place(subject, places, flags.destination)
-    url = url_of(subject, place)
-    terminal.note(f"Reading {url} (from {place.origin})")
-    listing = read_bucket(api, subject, place, select=desired, image=flags.image)
-    snapshots = listing.snapshots
-    if not snapshots:
-        advice = f"`triad backups {subject.argument}` lists the snapshots."
-        raise CommandError(f"There is no snapshot {desired} in {url}. {advice}")
-    if broken := [snapshot for snapshot in snapshots if snapshot.state not in (COMPLETE, PARTIAL)]:
+    found = find_snapshot(
+        api, subject, with_former_places(subject, place, places, flags.destination), desired, flags.image
+    )
+    if broken := [snapshot for snapshot in found.listing.snapshots if snapshot.state not in (COMPLETE, PARTIAL)]:
         raise CommandError(f"Snapshot {broken[0].name} is {broken[0].state}. Select another one with --from.")
-    return Found(place, listing)
+    return found
 
 
 def _describe_point(request: RestoreRequest) -> list[Row]:

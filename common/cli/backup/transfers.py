@@ -20,8 +20,15 @@ from common.cli import terminal, units
 from common.cli.api import Api
 from common.cli.backup.bucket import BucketJob, bucket_job
 from common.cli.backup.flags import DestinationFlags
+from common.cli.backup.former import continuous_places, find_snapshot
 from common.cli.backup.most_recent import find_most_recent
-from common.cli.backup.places import choose_place, continuous_place, find_places, parse_destination, url_of
+from common.cli.backup.places import (
+    choose_place,
+    find_places,
+    parse_destination,
+    url_of,
+    with_former_places,
+)
 from common.cli.errors import FAILED, USAGE, CommandError
 from common.cli.features.backup import Place, Subject, destination_fields
 from common.cli.terminal import Part, Styled
@@ -30,6 +37,7 @@ from common.features.backups.api import Destination
 from common.features.backups.copies.objects import copy_options, identity_conflict
 from common.features.backups.formats.listing import LATEST
 from common.features.backups.formats.report import DOWNLOAD_PORT, FRAME_HEADER_BYTES, PROGRAM, Report
+from common.features.backups.one_time.target import RecoveryTarget
 from common.kube.errors import ApiError
 from common.storage.backends.volume import publish_new
 
@@ -51,17 +59,20 @@ class Transfer:
 
     def source(self) -> Place:
         """Return the destination to read."""
-        return choose_place(self.subject, find_places(self.api, self.subject), self.flags)
+        return choose_place(self.subject, find_places(self.api, self.subject, former=True), self.flags)
 
-    def continuous_source(self) -> Place:
-        """Return the destination whose continuous backup to read."""
-        return continuous_place(self.api, self.subject, self.flags)
+    def continuous_sources(self, point: RecoveryTarget) -> list[Place]:
+        """Return the destination whose continuous backup to read, and the former ones that may have this point."""
+        return continuous_places(self.api, self.subject, self.flags, point)
 
     def download_source(self, snapshot: str) -> tuple[Place, dict[str, object]]:
         """Return the destination of a download, and the options that select its data there."""
         subject = self.subject
         if snapshot not in ("", LATEST):
-            return self.source(), {"select": snapshot}
+            known = find_places(self.api, subject, former=True)
+            places = with_former_places(subject, choose_place(subject, known, self.flags), known, self.flags)
+            place = find_snapshot(self.api, subject, places, snapshot, self.image).place if places[1:] else places[0]
+            return place, {"select": snapshot}
         found = find_most_recent(self.api, subject, self.flags, self.image, snapshot_only=snapshot == LATEST)
         for data in found.listing.left_out:
             terminal.note(f"The download leaves out {data}")

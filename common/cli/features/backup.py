@@ -79,6 +79,12 @@ class Place:
     continuous: bool = False
     """Whether its schedule also streams every revision."""
     copy: CopySchedule | None = None
+    former: bool = False
+    """Whether only the status names it, because its schedule has moved, was renamed or is gone."""
+    end_time: str = ""
+    """When such a location stopped getting backups; empty if it still does."""
+    needs_flag: bool = False
+    """Whether it is read only if --schedule names it, because only the storage has said which server it is on."""
 
 
 @dataclass(frozen=True)

@@ -16,6 +16,7 @@ from msgspec.structs import replace
 from common.cli.features.application import Application
 from common.cli.features.forecast import Edit
 from common.cli.preview.held_upgrade import after_rehearsal, with_rehearsal
+from common.cli.preview.locations import with_location_effects
 from common.cli.preview.new_pods import with_pod_admission
 from common.cli.preview.protection import assume_protection
 from common.cli.preview.rehearsals import rehearsal_notes, suggest_rehearsal
@@ -95,6 +96,7 @@ async def _predict(application: Application, edit: Edit, client: Client | None) 
     messages = () if client is None else await _validate_objects(client, plan, edit, resource)
     edit = dataclasses.replace(edit, plan=plan)
     forecast = await _across_windows(application.feature("forecast").forecast, edit)
+    forecast = with_location_effects(forecast, edit)
     if client is not None:
         forecast = await with_pod_admission(forecast, edit, resource, client)
     # That condition is about the template before the edit. The forecast has the verdict on the next one.

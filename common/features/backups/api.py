@@ -8,6 +8,7 @@ from typing import Annotated, Any, ClassVar, Literal
 import msgspec
 from msgspec import Meta, Struct
 
+from common.json_types import JsonDict
 from common.resources.fields import (
     LABEL_PATTERN,
     CronSchedule,
@@ -353,6 +354,31 @@ class ScheduleStatus(Struct, rename="camel", frozen=True, kw_only=True, omit_def
 
 SCHEDULES_FIELD = "backupSchedules"
 ScheduleStatuses = Annotated[list[ScheduleStatus], doc("What each schedule has stored.")]
+
+
+class BackupLocation(Struct, rename="camel", frozen=True, kw_only=True, omit_defaults=True):
+    """A place where one schedule stores or has stored backups."""
+
+    url: Annotated[str, doc("URL of the prefix.")]
+    state: Annotated[
+        Literal["Current", "Outgoing", "Former", "Recorded"],
+        doc(
+            "Current if the spec names it. Outgoing while it gets backups until its successor has one, and then "
+            "Former. Recorded if only the storage names it, and it is on a server that the spec does not name."
+        ),
+    ]
+    schedule: Annotated[JsonDict, doc("The schedule as the spec last had it, with its destination and retention.")]
+    oldest_time: Annotated[str, doc("Time of the oldest snapshot that is known (RFC 3339).")] = ""
+    newest_time: Annotated[str, doc("Time of the newest snapshot (RFC 3339).")] = ""
+    end_time: Annotated[str, doc("Time when it stopped getting backups (RFC 3339).")] = ""
+    newer_snapshots: Annotated[int, doc("Number of later snapshots elsewhere that count towards its retention.")] = 0
+    counted_time: Annotated[str, doc("Time of the last of those snapshots (RFC 3339).")] = ""
+    checked_time: Annotated[str, doc("Time when a Job last applied its retention or read its records (RFC 3339).")] = ""
+    message: Annotated[str, doc("Why that Job failed, or kept expired backups.")] = ""
+
+
+LOCATIONS_FIELD = "backupLocations"
+BackupLocations = Annotated[list[BackupLocation], doc("The current and former places that hold its backups.")]
 
 
 class PassedDrill(Struct, rename="camel", frozen=True, kw_only=True):

@@ -9,6 +9,7 @@ from msgspec import Struct
 from common.control.key import Key
 from common.control.plan import Condition, SpecFinding, Step
 from common.features.backups.api import ScheduleWithDrill, SnapshotSchedule
+from common.features.backups.locations.jobs import AdaptJob
 from common.features.backups.recovery.search import BackupSearch, Origin, SearchDriver
 from common.features.backups.schedules.observation import ObservedDrills, ObservedSnapshots, SnapshotEntry
 from common.features.backups.workloads.jobs import JobTemplate, cron_job_name
@@ -28,6 +29,8 @@ class Backups[S: SnapshotSchedule, T: SnapshotEntry](Struct, frozen=True, kw_onl
     snapshot_job: Callable[[S], JobTemplate | None]
     drill_step: Callable[[S, bool], Step | None] = lambda schedule, suspend: None
     """These two get only valid schedules. None leaves the CronJob as it is."""
+    location_job: AdaptJob = lambda schedule, job: job
+    """Completes a Job that reads the location of a schedule, or applies the retention of a former one."""
     accepts_jobs: Callable[[], bool] = lambda: True
     """Whether any CronJob may be written."""
     is_interrupted: bool = False

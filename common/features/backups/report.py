@@ -11,6 +11,7 @@ from common.control.plan import Condition, Plan, Reason
 from common.features.backups.api import SCHEDULES_FIELD
 from common.features.backups.copies.rules import copies_status, report_copies
 from common.features.backups.driver import Backups
+from common.features.backups.locations.records import locations_status
 from common.features.backups.recovery.rules import report_search
 from common.features.backups.schedules.risks import with_risks
 from common.features.backups.schedules.rules import (
@@ -45,6 +46,7 @@ def report_backups(
     status = {**snapshot_status(snapshots), **drill_status(backups.drills), **copies_status(snapshots)}
     stored = [schedule_status(snapshots, schedule, omits=backups.omits(schedule)) for schedule in backups.schedules]
     status[SCHEDULES_FIELD] = to_unstructured(stored)
+    status |= locations_status(snapshots.locations)
     schedules: Plan = Plan(
         conditions=tuple(filter(None, conditions)),
         status={} if backups.has_typed_status else status,

@@ -12,7 +12,7 @@ import msgspec
 from common.cli.registered.application import adapt
 from common.control.admission import OperationType
 from common.control.plan import Call
-from common.features.backups.formats import listing
+from common.features.backups.formats import listing, report
 from common.features.backups.lineage.graph import Lineage
 from common.features.backups.lineage.model import encode_ancestry
 from common.json_types import JsonDict
@@ -181,11 +181,17 @@ class ReplicatedAdapter(ConformanceAdapter):
         """Take or load a snapshot, or search for earlier ones."""
         if pod.container["name"] == listing.PROGRAM:
             return self._search(pod)
+        if pod.container["name"] == report.PROGRAM:
+            return self._keep_backups()
         return self._restore(pod) if pod.container["name"] == "restore" else self._snapshot(pod)
 
     def _search(self, pod: FakePod) -> Program:
         yield SEARCH_SECONDS
         return self._catalog.search(pod, list(self.bucket))
+
+    def _keep_backups(self) -> Program:
+        yield SEARCH_SECONDS
+        return "{}"
 
     def _snapshot_source(self, job: FakePod) -> FakePod | None:
         name = job.option("host").partition(".")[0]

@@ -12,6 +12,7 @@ from functools import partial
 from common.sdk import Failure
 from common.sdk.jobs import COMPLETE, BackupFormat, Check, Copier, ListRequest, StoredSnapshot, run_backups_program
 from common.sdk.storage import CHECKSUM_MISMATCH, Ignoring, Storage, TarEntry, tar_stream
+from es_operator.backup.jobs.expiry import EXPIRY
 from es_operator.backup.jobs.listing import read_snapshots
 from es_operator.backup.jobs.pruning import PRUNING
 from es_operator.repositories.jobs.blobs import part_name
@@ -71,5 +72,5 @@ def _entries(files: RepositoryFiles) -> Iterator[TarEntry]:
     files.require_unchanged()
 
 
-FORMAT = BackupFormat(read_snapshots, verify, _copy_until_unchanged, contents, pruning=PRUNING)
+FORMAT = BackupFormat(read_snapshots, verify, _copy_until_unchanged, contents, pruning=PRUNING, expiry=EXPIRY)
 main = partial(run_backups_program, "es-operator", FORMAT)

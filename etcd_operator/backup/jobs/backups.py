@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import argparse
 import time
 from collections.abc import Iterator, Sequence
 from functools import partial
@@ -15,11 +16,13 @@ from common.sdk.jobs import (
     BackupFormat,
     Check,
     Copier,
+    ExpiryFormat,
     ListRequest,
     StoredSnapshot,
     check_manifests,
     check_snapshots,
     checked_contents,
+    delete_snapshots,
     run_backups_program,
     transfer_archive,
 )
@@ -105,6 +108,18 @@ def collect(storage: Storage, prefix: str) -> str:
     return ""
 
 
+def _delete_expired(storage: Storage, expired: Sequence[StoredSnapshot], options: argparse.Namespace) -> str:
+    """The streamer of a renamed schedule goes on from the base that it found."""
+    store = StreamStore(storage, options.prefix)
+    in_use = _last_base(store) if options.continuous else []
+    warning = delete_snapshots(storage, [one for one in expired if one.key not in in_use], options)
+    if options.shared and not expired:
+        return warning
+    prune_segments(store, time.time())
+    has_only_segments = not options.shared and store.timeline_ids() and not _last_base(store)
+    return warning or ("The next run deletes the rest of the continuous backup" if has_only_segments else "")
+
+
 def contents(storage: Storage, snapshot: StoredSnapshot) -> Iterator[bytes]:
     """Return the file that `etcdutl snapshot restore` takes. A replay ends before the first chunk is asked for."""
     if not snapshot.timeline:
@@ -123,5 +138,6 @@ def _chunks(file: BinaryIO) -> Iterator[bytes]:
         yield from iter(partial(file.read, _CHUNK_BYTES), b"")
 
 
-FORMAT = BackupFormat(read_snapshots, verify, copy, contents, collect, PRUNING)
+_EXPIRY = ExpiryFormat(_delete_expired, lambda schedule: (schedule, stream_series(schedule)))
+FORMAT = BackupFormat(read_snapshots, verify, copy, contents, collect, PRUNING, _EXPIRY)
 main = partial(run_backups_program, "etcd-operator", FORMAT)

@@ -259,15 +259,16 @@ def _spec_messages(before: Observation, after: Observation) -> Iterator[str]:
     policy = after.spec.storage.when_deleted
     if policy != before.spec.storage.when_deleted and not after.ephemeral:
         yield f"Deleting the resource will {'delete' if policy == 'Delete' else 'keep'} its PVCs."
-    for name in sorted({s.name for s in before.spec.snapshots} - {s.name for s in after.spec.snapshots}):
-        yield f"Schedule {name} stops; its snapshots stay in the bucket."
+    if not after.snapshots.locations.statuses:  # otherwise the core says what becomes of them
+        for name in sorted({s.name for s in before.spec.snapshots} - {s.name for s in after.spec.snapshots}):
+            yield f"Schedule {name} stops; its snapshots stay in the bucket."
     streamed, streams = ({s.name for s in streaming_schedules(o.spec.snapshots)} for o in (before, after))
     for name in sorted(streams - streamed):
         yield f"A Deployment starts the continuous backup of schedule {name}; this restarts no member."
     if entries_of(before.spec) != entries_of(after.spec):
         for name in sorted(streamed & streams):
             yield f"The pod of the continuous backup of schedule {name} restarts with the new spec.commonMetadata."
-    for name in sorted(streamed - streams):
+    for name in sorted(streamed - streams) if streams <= streamed else ():
         yield f"The continuous backup of schedule {name} stops, so later writes are only in full snapshots."
     if after.spec.auth != before.spec.auth and after.auth.live is None:
         yield "Users and roles change without a restart; the current ones could not be read."

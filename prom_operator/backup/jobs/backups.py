@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import argparse
 import time
 from collections.abc import Iterable, Iterator, Sequence
 from functools import partial
@@ -12,12 +13,14 @@ from common.sdk.jobs import (
     BackupFormat,
     Check,
     Copier,
+    ExpiryFormat,
     ListRequest,
     Manifest,
     StoredSnapshot,
     check_manifests,
     check_snapshots,
     checked_contents,
+    delete_snapshots,
     run_backups_program,
     transfer_archive,
 )
@@ -70,5 +73,11 @@ def collect(storage: Storage, prefix: str) -> str:
     return next(filter(None, warnings), "")
 
 
-FORMAT = BackupFormat(read_snapshots, verify, copy, contents, collect, PRUNING)
+def _delete_expired(storage: Storage, expired: Sequence[StoredSnapshot], options: argparse.Namespace) -> str:
+    kept = delete_snapshots(storage, expired, options)
+    uncollected = PRUNING.delete_unused(storage, options.prefix)
+    return kept or uncollected
+
+
+FORMAT = BackupFormat(read_snapshots, verify, copy, contents, collect, PRUNING, ExpiryFormat(_delete_expired))
 main = partial(run_backups_program, "prom-operator", FORMAT)

@@ -6,6 +6,7 @@ from typing import Literal
 
 from msgspec import Struct
 
+from common.features.backups.api import BackupLocation
 from common.features.backups.formats.result import BaseResult
 
 PROGRAM = "backups"
@@ -44,3 +45,20 @@ class CopyResult(BaseResult, frozen=True, omit_defaults=True, rename="camel", kw
     """The time of the newest snapshot in the copy; empty if there is none yet."""
     warning: str = ""
     """What was skipped, or why retention kept an expired snapshot. It starts with a reason."""
+
+
+class LocationsResult(BaseResult, frozen=True, omit_defaults=True, rename="camel", kw_only=True):
+    """The termination message of a Job that applies the retention of a former location, or reads their records."""
+
+    locations: tuple[BackupLocation, ...] = ()
+
+    remaining: int | None = None
+    """The number of snapshots that are left."""
+    oldest_time: str = ""
+    warning: str = ""
+    """Why expired snapshots were kept."""
+
+    @property
+    def is_empty(self) -> bool:
+        """Whether the Job has found nothing to restore or to delete."""
+        return self.remaining == 0 and not self.warning

@@ -1,4 +1,4 @@
-"""The `backups` command, which scheduled copies and the subcommands of `triad backups` run in a Job."""
+"""The `backups` command, which scheduled copies, former locations and `triad backups` run in a Job."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ import argparse
 import os
 import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import partial
 from typing import NamedTuple
 
 import msgspec
@@ -30,7 +31,9 @@ from common.features.backups.programs.entrypoint import (
     request_from,
     run_restore_job,
 )
+from common.features.backups.programs.expiry import EXPIRE_ACTION, ExpiryFormat, Place, add_expiry_options, expire
 from common.features.backups.programs.list_program import ListRequest
+from common.features.backups.programs.location_records import read_locations
 from common.features.backups.programs.pruning import PRUNE_ACTIONS, PruneFormat, add_prune_options, prune_action
 from common.features.backups.programs.verification import check_manifests, check_snapshots, checked_contents
 from common.storage.backends import open_storage
@@ -67,14 +70,20 @@ class BackupFormat(NamedTuple):
     collect: Callable[[Storage, str], str] = lambda storage, prefix: ""
     """Deletes the shared objects that no snapshot of a copy needs after its retention, and returns a warning."""
     pruning: PruneFormat = PruneFormat()
+    expiry: ExpiryFormat = ExpiryFormat()
 
 
-def _parser(operator: str) -> argparse.ArgumentParser:
+def _parser(operator: str, backups: BackupFormat) -> argparse.ArgumentParser:
     """Return the parser for the options that common/cli/backup and copies/objects.py pass."""
-    description = "Verify, copy, download or prune backups."
+    description = "Verify, copy, download, expire or prune backups."
     command = argparse.ArgumentParser(prog=f"{operator} {PROGRAM}", description=description)
     add = command.add_argument
-    add("--action", required=True, choices=("verify", "copy", "download", *PRUNE_ACTIONS), help="what to do")
+    add(
+        "--action",
+        required=True,
+        choices=("verify", "copy", "download", "locations", EXPIRE_ACTION, *PRUNE_ACTIONS),
+        help="what to do",
+    )
     add_bucket_options(command)
     add("--prefix", default="", help="key prefix of the cluster")
     add("--select", default="", metavar="SNAPSHOT", help="verify or download only this snapshot, or the latest")
@@ -95,17 +104,23 @@ def _parser(operator: str) -> argparse.ArgumentParser:
     )
     add_download_options(command)
     add_prune_options(command)
+    add_expiry_options(command)
+    backups.expiry.add_options(command)
     add_termination_log_option(command)
     return command
 
 
 def run_backups_program(operator: str, backups: BackupFormat, arguments: Sequence[str]) -> int:
     """Write the report to stdout and a failure to the termination message, and return the exit code."""
-    options = _parser(operator).parse_args(arguments)
+    options = _parser(operator, backups).parse_args(arguments)
 
     def work() -> BaseResult:
         request = request_from(ListRequest, options)
         storage = open_apart(request.place)
+        if options.action == "locations":
+            return read_locations(storage, request.prefix)
+        if options.action == EXPIRE_ACTION:
+            return _expire(backups, storage, request, options)
         snapshots = backups.list_(storage, request)
         if options.action in PRUNE_ACTIONS:
             return write_report(prune_action(backups.pruning, storage, snapshots, options))
@@ -141,6 +156,14 @@ def open_apart(config: BucketConfig) -> Storage:
 def _target(options: argparse.Namespace) -> BucketConfig:
     config = msgspec.json.decode(options.target, type=BucketConfig)
     return msgspec.structs.replace(config, encryption_keys=options.encryption_keys)
+
+
+def _expire(backups: BackupFormat, storage: Storage, request: ListRequest, options: argparse.Namespace) -> BaseResult:
+    newer = ListRequest(place=_target(options), prefix=options.target_prefix)
+    target = open_apart(newer.place)
+    former = Place(storage, request.prefix, partial(backups.list_, storage, request))
+    current = Place(target, newer.prefix, partial(backups.list_, target, newer))
+    return expire(backups.expiry, former, current, options)
 
 
 def _copier(source: Storage, request: ListRequest, options: argparse.Namespace) -> Copier:

@@ -70,11 +70,23 @@ def snapshot_condition[T: SnapshotEntry](
         if not s.suspend:
             risks += destination_risks(snapshots, s.destination, f"{field}.destination")
             risks += expiry_risks(snapshots, s.name, f"{field}.destination")
+    problems += _outgoing_findings(snapshots, now)
     active = [s for s in schedules if not s.suspend]
     if not problems and not active:
         return None
     condition = failing_condition(SNAPSHOTS_CONDITION, problems) if problems else _last_result(snapshots, active)
+    if urls := ", ".join(location.status.url for location in snapshots.locations.outgoing):
+        note = f"Until the new destination holds a snapshot, backups also go to {urls}"
+        message = f"{condition.message.removesuffix('.')}. {note}"
+        condition = msgspec.structs.replace(condition, message=message[:MAX_MESSAGE_LENGTH])
     return with_risks(condition, risks)
+
+
+def _outgoing_findings[T: SnapshotEntry](snapshots: ObservedSnapshots[T], now: float) -> Iterator[SpecFinding]:
+    for location in snapshots.locations.outgoing:
+        for name in sorted({run.schedule for run in snapshots.runs if run.schedule.endswith(location.suffix)}):
+            if finding := run_finding(snapshots, msgspec.structs.replace(location.schedule, name=name), now):
+                yield finding
 
 
 def _last_result[T: SnapshotEntry](snapshots: ObservedSnapshots[T], active: Sequence[SnapshotSchedule]) -> Condition:

@@ -1,0 +1,48 @@
+"""A cluster keeps the credentials for a former destination of its class while that holds its backups."""
+
+import pytest
+
+from common.features.classes.backups.grant import recorded_grant
+from common.kube.resource import SECRET
+from common.testing.kubernetes.documents import at
+from tests.conformance.classes.test_backups import AZURE, offer
+from tests.conformance.test_locations import Storage, locations
+from tests.conformance.verdicts.clusters import REACTION_SECONDS
+
+SCHEDULES = {"snapshots": [{"name": "often", "schedule": "*/5 * * * *", "retention": {"count": 2}}]}
+
+
+@pytest.fixture(autouse=True)
+def operator_namespace(monkeypatch):
+    monkeypatch.setenv("POD_NAMESPACE", "default")
+
+
+def states(team):
+    if team.name != "prometheus":
+        return [state for state, _ in locations(team.scenario)]
+    snapshot = team.api.get(team.scenario.adapter.application.snapshot, "db-often")
+    return [one["state"] for one in at(snapshot, "status", "backupLocations") or ()]
+
+
+def is_renewed(team, secret):
+    team.api.delete(SECRET, secret)
+    return team.scenario.wait(REACTION_SECONDS, lambda: team.api.get(SECRET, secret))
+
+
+@pytest.mark.parametrize("team", ["etcd", "prometheus", "replicated"], indirect=True)  # the fake nodes have no Azure
+def test_the_former_credentials_are_renewed_until_the_location_is_empty(team):
+    storage = Storage(team.scenario)
+    offer(team, "tokens.default", "namespace", {"sas-token": "sr=c&sig=signature"})
+    team.apply_class(defaults=SCHEDULES, backups={"destination": AZURE})
+    team.start()
+    team.scenario.wait(400)
+    (former,) = recorded_grant(team.resource).secret_names
+
+    team.apply_class(defaults=SCHEDULES, backups={"destination": AZURE | {"prefix": "moved"}})
+    assert team.scenario.wait(900, lambda: states(team) == ["Current", "Former"])
+    assert is_renewed(team, former)
+
+    storage.remaining = 0
+    assert team.scenario.wait(900, lambda: states(team) == ["Current"])
+    team.scenario.wait(200)
+    assert not is_renewed(team, former)

@@ -3,22 +3,35 @@
 import msgspec
 import pytest
 
+from common.features.backups.api import BackupLocation
 from common.features.backups.formats.report import LocationsResult
 from common.features.backups.schedules.observe import JOB_NAME
-from common.kube.resource import CRON_JOB, DEPLOYMENT, JOB
+from common.kube.resource import CRON_JOB, DEPLOYMENT, JOB, SECRET
 from common.testing.conformance.scenario import open_scenario
 from common.testing.conformance.violations import Check
 from common.testing.kubernetes.documents import at
 from common.testing.kubernetes.pods import ProcessExit
-from tests.conformance.es.adapter import ElasticsearchAdapter
+from tests.conformance.es.adapter import KEYS, ElasticsearchAdapter, secret
 from tests.conformance.etcd.adapter import Etcd
 from tests.conformance.prom.adapter import Prometheus
 from tests.conformance.replicated.adapter import Cache
+from tests.conformance.replicated.test_recovery import lose, recover
 from tests.conformance.test_first_snapshot import edit_schedule, newest_time
 
 CLUSTERS = [Etcd, ElasticsearchAdapter, Cache]
 ALL = [*CLUSTERS, Prometheus]
 INTERVAL_SECONDS = 300
+
+
+class WithStreamers(Etcd):
+    """The pods of streamers exist, but never become ready."""
+
+    def start(self, pod):
+        if pod.container["name"] != "stream":
+            super().start(pod)
+
+    def is_ready(self, pod):
+        return pod.container["name"] != "stream" and super().is_ready(pod)
 
 
 class Storage:
@@ -29,6 +42,7 @@ class Storage:
         self.snapshots = []
         self.expiries = []
         self.remaining = 1
+        self.records = ()
         self._run_job = adapter.run_job
         adapter.run_job = self._run
         self._doomed = set()
@@ -44,6 +58,9 @@ class Storage:
             yield 2
             self.expiries.append(pod)
             return msgspec.json.encode(LocationsResult(remaining=self.remaining)).decode()
+        if pod.option("action") == "locations":
+            yield 2
+            return msgspec.json.encode(LocationsResult(locations=self.records)).decode()
         if pod.container["name"] == "snapshot" and pod.option("bucket") == "mistyped":
             self._doomed.add(pod.labels[JOB_NAME])
             raise ProcessExit('{"reason": "BucketMissing", "message": "Bucket mistyped does not exist"}', code=2)
@@ -148,7 +165,7 @@ def test_the_plan_says_what_becomes_of_the_former_location_and_a_revert_returns_
     assert running.wait(60, lambda: not workloads(running))
 
 
-@pytest.mark.parametrize("application", [Etcd])
+@pytest.mark.parametrize("application", [WithStreamers])
 def test_the_stream_continues_in_the_former_location(running):
     edit_schedule(running, continuous=True)
     assert running.wait(60, lambda: running.kubernetes.api.all(DEPLOYMENT))
@@ -160,3 +177,37 @@ def test_the_stream_continues_in_the_former_location(running):
     assert "--keep=2" not in arguments
     edit_schedule(running, destination={"bucket": "second"})
     assert running.wait(INTERVAL_SECONDS, lambda: not workloads(running, DEPLOYMENT))
+
+
+@pytest.mark.parametrize("application", [ElasticsearchAdapter])
+def test_the_nodes_keep_the_client_of_a_former_location(running):
+    running.kubernetes.api.create(secret("second", {}, KEYS))
+    client = running.storage.snapshots[0].option("client")
+    edit_schedule(running, destination={"bucket": "second", "secretName": "second"})
+    assert running.wait(3 * INTERVAL_SECONDS, lambda: running.storage.expiries)
+    assert running.storage.expiries[0].option("client") == client != running.storage.snapshots[-1].option("client")
+
+
+@pytest.mark.parametrize("application", CLUSTERS)
+def test_a_former_location_without_its_secret_is_data_loss(running):
+    api = running.kubernetes.api
+    api.create(secret("first", {}, KEYS))
+    edit_schedule(running, destination={"secretName": "first"})
+    running.wait(60)
+    api.delete(SECRET, "first")
+    api.create(secret("second", {}, KEYS))
+    edit_schedule(running, destination={"bucket": "second", "secretName": "second"})
+    (loss,) = running.forecasts.last.data_loss
+    assert loss.why.endswith("can no longer be restored: Secret first does not exist")
+
+
+@pytest.mark.parametrize("application", [Cache])
+def test_a_recovered_cluster_knows_the_former_locations_again(running):
+    running.user.edit({"spec": {"restoreFrom": {"optional": True}}})
+    edit_schedule(running, destination={"prefix": "moved"})
+    assert running.wait(2 * INTERVAL_SECONDS, lambda: running.storage.expiries)
+    before = locations(running)
+    running.storage.records = (msgspec.json.decode(running.storage.expiries[0].option("record"), type=BackupLocation),)
+    lose(running)
+    recover(running)
+    await_locations(running, *before)

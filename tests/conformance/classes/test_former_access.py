@@ -29,7 +29,7 @@ def is_renewed(team, secret):
     return team.scenario.wait(REACTION_SECONDS, lambda: team.api.get(SECRET, secret))
 
 
-@pytest.mark.parametrize("team", ["etcd", "prometheus", "replicated"], indirect=True)  # the fake nodes have no Azure
+@pytest.mark.parametrize("team", ["etcd", "prometheus", "postgres"], indirect=True)  # the fake nodes have no Azure
 def test_the_former_credentials_are_renewed_until_the_location_is_empty(team):
     storage = Storage(team.scenario)
     offer(team, "tokens.default", "namespace", {"sas-token": "sr=c&sig=signature"})
@@ -46,3 +46,25 @@ def test_the_former_credentials_are_renewed_until_the_location_is_empty(team):
     assert team.scenario.wait(900, lambda: states(team) == ["Current"])
     team.scenario.wait(200)
     assert not is_renewed(team, former)
+
+
+@pytest.mark.parametrize("team", ["etcd"], indirect=True)
+def test_leaving_the_class_is_data_loss(team):
+    offer(team, "tokens.default", "namespace", {"sas-token": "sr=c&sig=signature"})
+    team.apply_class(defaults=SCHEDULES, backups={"destination": AZURE})
+    team.start()
+    team.scenario.wait(400)
+    team.forecast(**team.whole_spec, className="", snapshots=team.schedules)
+    (loss,) = team.scenario.forecasts.last.data_loss
+    assert "no class renews the credentials" in loss.why
+
+
+@pytest.mark.parametrize("team", ["etcd", "postgres"], indirect=True)
+def test_a_cluster_that_joins_a_class_keeps_its_history(team):
+    offer(team, "tokens.default", "namespace", {"sas-token": "sr=c&sig=signature"})
+    team.apply_class(defaults=SCHEDULES, backups={"destination": AZURE})
+    team.start("", **team.whole_spec, snapshots=team.schedules)
+    team.scenario.wait(400)
+    ((_, own),) = locations(team.scenario)
+    team.apply()
+    assert team.scenario.wait(900, lambda: locations(team.scenario)[1:] == [("Former", own)])

@@ -47,8 +47,16 @@ class History(Struct, frozen=True, kw_only=True):
             schedule = schedule_of(status)
             if self.cluster.digest(schedule) in current:
                 continue
-            if (left := self._left(status, schedule.name) if status.state == "Current" else status) is not None:
-                yield _with_newer_snapshots(self._with_end(self._describe(left, schedule)))
+            if (left := self._left(status, schedule.name) if status.state == "Current" else status) is None:
+                continue
+            location = self._with_end(self._describe(left, schedule))
+            if location.status.state == "Outgoing" or not self._is_copy_destination(schedule):
+                yield _with_newer_snapshots(location)
+
+    def _is_copy_destination(self, schedule: SnapshotSchedule) -> bool:
+        """The spec names such a place, and the retention of the copy applies to it."""
+        copies = (replace(one, destination=one.copy.destination) for one in self.schedules if one.copy is not None)
+        return self.cluster.address(schedule) in map(self.cluster.address, copies)
 
     def _left(self, status: BackupLocation, name: str) -> BackupLocation | None:
         """Return None for a location without backups, such as a mistyped bucket."""

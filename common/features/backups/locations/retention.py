@@ -27,8 +27,7 @@ class FormerRetention(Struct, frozen=True, kw_only=True):
 
         `current` has the complete snapshots of the successor.
         """
-        replaced_until = max((one.taken for one in current), default=0.0)
-        expired = [one for one in self._expired(former, now) if one.taken < replaced_until]
+        expired = [one for one in self._expired(former, now) if any(_supersedes(new, one) for new in current)]
         complete = newest_first([*current, *(one for one in former if one.state == COMPLETE)])
         needed = [piece for piece in irreplaceable(complete, self.released_until) if piece.backup in expired]
         kept = [piece.backup for piece in needed]
@@ -52,3 +51,7 @@ class FormerRetention(Struct, frozen=True, kw_only=True):
         since = snapshot.taken if newer else max(snapshot.taken, self.end_time)
         is_too_old = self.max_age is not None and now - since > self.max_age
         return is_too_old or (self.count is not None and newer + self.newer_snapshots >= self.count)
+
+
+def _supersedes(new: StoredSnapshot, old: StoredSnapshot) -> bool:
+    return new.taken > old.taken and (old.empty or not new.empty)

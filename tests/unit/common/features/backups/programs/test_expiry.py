@@ -11,7 +11,7 @@ from common.features.backups.api import BackupLocation
 from common.features.backups.coverage import Coverage, Part
 from common.features.backups.formats.manifest import Manifest, Owner
 from common.features.backups.formats.report import LocationsResult
-from common.features.backups.programs.catalog import write_manifest
+from common.features.backups.programs.catalog import read_manifest_at, write_manifest
 from common.features.backups.programs.holds import hold_snapshot
 from common.features.backups.workloads.arguments import format_args
 from common.storage.backends import open_storage
@@ -21,6 +21,7 @@ from es_operator.backup.jobs import backups as es_backups
 from es_operator.backup.jobs import expiry as es_expiry
 from es_operator.client.snapshots import SnapshotClient
 from etcd_operator.backup.jobs import backups as etcd_backups
+from etcd_operator.stream.jobs.format.store import Base, StreamStore, Timeline
 from prom_operator.backup.jobs import backups as prom_backups
 from tests.support.es.repository import FakeRepository, snapshot_name
 from tests.support.es.snapshot_api import Elasticsearch
@@ -142,6 +143,35 @@ def test_a_renamed_continuous_schedule_loses_the_snapshots_of_its_streamer_too(t
     newer = move.store(move.old, 10, "renamed")
     assert move.expire(ended=20, max_age=DAY, successor="renamed", shared=True, continuous=True).is_empty
     assert move.snapshots() == [newer]
+
+
+def stream_from(move, key):
+    stream = StreamStore(open_storage(move.old), "p")
+    manifest = read_manifest_at(stream.bucket, f"{key}.json")
+    stream.write_timeline(Timeline(id="1-a", cluster_id="c", start_revision=0, time=manifest.time))
+    stream.write_base(Base(timeline="1-a", manifest=manifest, digest=0, observed=0))
+    stream.write_segment("1-a", b"revisions", first=1, last=5, observed=round((NOW - 20 * DAY) * 1000))
+
+
+def test_a_continuous_backup_goes_with_its_last_snapshot(tmp_path):
+    move = Move(tmp_path)
+    stream_from(move, move.store(move.old, 30, "daily.stream"))
+    move.store(move.new, 0)
+    before = stored_keys(move.old)
+    move.expire(ended=20, max_age=25 * DAY)
+    assert stored_keys(move.old) == before
+    assert move.expire(ended=20, max_age=DAY).is_empty
+    assert stored_keys(move.old) == []
+
+
+def test_the_streamer_of_a_renamed_schedule_keeps_its_base(tmp_path):
+    move = Move(tmp_path)
+    move.new = move.old
+    stream_from(move, move.store(move.old, 30, "daily.stream"))
+    move.store(move.old, 10, "renamed")
+    before = stored_keys(move.old)
+    assert move.expire(ended=20, max_age=DAY, successor="renamed", shared=True, continuous=True).remaining == 1
+    assert stored_keys(move.old) == before
 
 
 def test_the_new_location_records_the_former_one_while_that_has_backups(move):

@@ -126,6 +126,7 @@ class ClusterStatus(Struct, rename="camel", frozen=True, kw_only=True):
     last_snapshot_time: snapshot.LastSnapshotTime = ""
     restored_from: Annotated[SnapshotInfo | None, doc("Snapshot that the cluster was created from.")] = None
     backup_schedules: snapshot.ScheduleStatuses = []
+    backup_locations: snapshot.BackupLocations = []
     copies: snapshot.CopyStatuses = []
     certificates_expire: fields.CertificatesExpire = ""
     operations: OperationStatuses = []

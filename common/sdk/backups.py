@@ -2,6 +2,7 @@
 
 lazy from common.features.backups.api import ENDPOINT_PATTERN as ENDPOINT_PATTERN
 lazy from common.features.backups.api import SCHEDULES_FIELD as SCHEDULES_FIELD
+lazy from common.features.backups.api import BackupLocations as BackupLocations
 lazy from common.features.backups.api import CopyStatuses as CopyStatuses
 lazy from common.features.backups.api import DrillStatus as DrillStatus
 lazy from common.features.backups.api import LastSnapshotTime as LastSnapshotTime
@@ -23,6 +24,11 @@ lazy from common.features.backups.copies.rules import report_copies as report_co
 lazy from common.features.backups.driver import Backups as Backups
 lazy from common.features.backups.job_settings import JOB_CONTAINER as JOB_CONTAINER
 lazy from common.features.backups.job_settings import JOB_RESOURCES as JOB_RESOURCES
+lazy from common.features.backups.locations.jobs import location_job_steps as location_job_steps
+lazy from common.features.backups.locations.observe import with_locations as with_locations
+lazy from common.features.backups.locations.outgoing import as_outgoing as as_outgoing
+lazy from common.features.backups.locations.outgoing import outgoing_schedule as outgoing_schedule
+lazy from common.features.backups.locations.records import locations_status as locations_status
 lazy from common.features.backups.one_time.act import create_restored_cluster as create_restored_cluster
 lazy from common.features.backups.one_time.kinds import KEY_COLUMN as KEY_COLUMN
 lazy from common.features.backups.one_time.kinds import MESSAGE_COLUMN as MESSAGE_COLUMN

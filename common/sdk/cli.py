@@ -2,6 +2,7 @@
 
 lazy from common.cli.api import Api as Api
 lazy from common.cli.api import Object as Object
+lazy from common.cli.backup.former import combined_failure as combined_failure
 lazy from common.cli.backup.history import HistoryFlags as HistoryFlags
 lazy from common.cli.backup.places import live_and_manifests as live_and_manifests
 lazy from common.cli.backup.run import RunOptions as RunOptions

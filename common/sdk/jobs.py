@@ -62,6 +62,8 @@ lazy from common.features.backups.programs.entrypoint import run_job as run_job
 lazy from common.features.backups.programs.entrypoint import run_restore_job as run_restore_job
 lazy from common.features.backups.programs.entrypoint import run_snapshot_job as run_snapshot_job
 lazy from common.features.backups.programs.entrypoint import snapshot_parser as snapshot_parser
+lazy from common.features.backups.programs.expiry import ExpiryFormat as ExpiryFormat
+lazy from common.features.backups.programs.expiry import delete_snapshots as delete_snapshots
 lazy from common.features.backups.programs.holds import HOLD_SECONDS as HOLD_SECONDS
 lazy from common.features.backups.programs.holds import HOLD_SUFFIX as HOLD_SUFFIX
 lazy from common.features.backups.programs.holds import hold_snapshot as hold_snapshot

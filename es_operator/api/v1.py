@@ -30,6 +30,7 @@ from common.sdk import (
 )
 from common.sdk.backups import (
     JOB_RESOURCES,
+    BackupLocations,
     CopyStatuses,
     DrillStatus,
     LastSnapshotTime,
@@ -249,6 +250,7 @@ class ElasticsearchClusterStatus(Struct, rename="camel", kw_only=True):
     snapshots: Annotated[list[SnapshotSummary], doc("Most recent successful snapshots.")] = []
     last_snapshot_time: LastSnapshotTime = ""
     backup_schedules: ScheduleStatuses = []
+    backup_locations: BackupLocations = []
     copies: CopyStatuses = []
     drill: DrillStatus | None = None
     pending_nodes: Annotated[list[PendingNode], doc("The next 50 nodes to be restarted or removed, in order.")] = []
@@ -285,7 +287,7 @@ KIND = Kind(
     ),
     to_hub=hub_of,
     doc="An Elasticsearch cluster.",
-    revision=23,
+    revision=24,
     operations="spec",
     isolate_copy=isolate_copy,
     classes=ClassSupport(

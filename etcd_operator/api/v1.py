@@ -33,6 +33,7 @@ from common.sdk import (
 )
 from common.sdk.backups import (
     JOB_RESOURCES,
+    BackupLocations,
     CopyStatuses,
     DrillStatus,
     LastSnapshotTime,
@@ -359,6 +360,7 @@ class EtcdClusterStatus(Struct, rename="camel", frozen=True, kw_only=True):
     snapshots: Annotated[list[SnapshotTaken], doc("Most recent snapshots, newest first.")] = []
     last_snapshot_time: LastSnapshotTime = ""
     backup_schedules: ScheduleStatuses = []
+    backup_locations: BackupLocations = []
     copies: CopyStatuses = []
     drill: DrillStatus | None = None
     recovery: RecoveryStatus | None = None
@@ -388,7 +390,7 @@ KIND = Kind(
     columns=COLUMNS,
     scale=Scale(".spec.size", ".status.size", ".status.selector"),
     doc="An etcd cluster.",
-    revision=17,
+    revision=18,
     operations="spec",
     isolate_copy=isolate_copy,
     container_resources={"StatefulSet": "spec.resources", "Deployment": JOB_RESOURCES["Job"], **JOB_RESOURCES},

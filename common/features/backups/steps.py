@@ -11,6 +11,8 @@ from common.control.admission import Operation, OperationType
 from common.control.plan import Apply, Step
 from common.features.backups.copies.rules import copy_steps
 from common.features.backups.driver import Backups
+from common.features.backups.locations.jobs import location_job_steps
+from common.features.backups.outgoing_steps import outgoing_cron_job_names, outgoing_steps
 from common.features.backups.schedules.first_snapshot import (
     delete_spent_first_snapshots,
     due_first_snapshot,
@@ -36,11 +38,19 @@ def schedule_steps(backups: Backups[Any, Any] | None, gate: Gate) -> tuple[Step,
         return ()
     suspend = bool(backups.schedules) and (_suspends_schedules(gate) or backups.is_interrupted)
     kept = {backups.cron_job_name(backups.name_prefix, schedule.name) for schedule in backups.schedules}
+    kept |= outgoing_cron_job_names(backups)
     return (
+        *outgoing_steps(backups, suspend=suspend),
         *_snapshot_steps(backups, suspend=suspend),
         *copy_steps(backups.snapshots, suspend=suspend),
         *delete_obsolete_cron_jobs(backups.snapshots, backups.key.namespace, kept),
         *_drill_steps(backups, gate),
+        *location_job_steps(
+            backups.snapshots,
+            lambda: backups.search(backups.origin()).ancestry,
+            suspend=suspend,
+            adapt=backups.location_job,
+        ),
     )
 
 

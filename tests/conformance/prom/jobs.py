@@ -66,6 +66,10 @@ class FakeJobs:
         taken = SnapshotSummary(key, timestamp(self.kubernetes.now), 1, 1000, int(self.kubernetes.now * 1000), "")
         return SnapshotResult(bucket="backups", shard=int(pod.option("shard") or 0), taken=taken, newest=(taken,))
 
+    def backups(self, pod):
+        yield RETRY_SECONDS
+        return BaseResult()
+
     def _record(self, pod, key):
         uid = pod.option("owner-uid")
         prefix, _, shard = pod.option("prefix").rpartition("/shard-")

@@ -68,6 +68,27 @@
     after: False]
   caught_by: tests/unit/common/features/backups/test_coverage.py::test_annotation_in_the_warning_releases_the_backup
 
+- name: A cluster forgets its backups when a schedule gets another destination
+  edits:
+  - file: common/features/backups/locations/history.py
+    before: return replace(status, state="Outgoing", checked_time="")
+    after: return None
+  caught_by: tests/conformance/test_locations.py::test_backups_continue_in_the_former_location_until_the_new_one_has_one[Cache]
+
+- name: A new location takes over before it holds a backup
+  edits:
+  - file: common/features/backups/locations/history.py
+    before: if location.replaced_until or is_renamed or
+    after: if True or
+  caught_by: tests/unit/common/features/backups/locations/test_history.py::test_a_removed_schedule_waits_for_every_other_one
+
+- name: The retention of a former location deletes the backups of another cluster
+  edits:
+  - file: common/features/backups/programs/expiry.py
+    before: if lineage.is_same(Owner(uid=uid), one.writer)]
+    after: if True]
+  caught_by: tests/unit/common/features/backups/programs/test_expiry.py::test_only_what_the_schedule_stored_expires_and_the_rest_is_remembered[etcd]
+
 - name: Retention deletes the newest backup
   edits:
   - file: common/features/backups/retention.py

@@ -14,6 +14,7 @@ from common.features.backups.formats.result import MAX_LISTED_SNAPSHOTS, BaseRes
 from common.features.backups.schedules.backup_volumes import ClaimState
 from common.features.backups.schedules.cron_times import CronTimes
 from common.features.backups.schedules.observed_copies import ObservedCopies
+from common.features.backups.schedules.observed_locations import ObservedLocations
 from common.json_types import JsonDict
 from common.keys import label_keys
 from common.kube.objects import ObjectMeta
@@ -150,6 +151,7 @@ class ObservedSnapshots[T: SnapshotEntry](Struct, frozen=True, kw_only=True):
     image: str = ""
     """The image that the Jobs run."""
     copies: ObservedCopies = ObservedCopies()
+    locations: ObservedLocations = ObservedLocations()
     stranded_pod: str = ""
     """Describes the pod of a snapshot Job that is stuck on a failed node, where it may hold a backup PVC."""
     resumable: frozenset[str] = frozenset()

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 import msgspec
 from msgspec import Struct
@@ -10,6 +10,7 @@ from msgspec.structs import asdict, replace
 
 from common.control.spec.accepted_spec import accepted_json
 from common.features.backups.api import AzureBlob, ClientEncryption, Destination, GoogleStorage
+from common.features.backups.locations.records import has_locations, location_secrets
 from common.features.classes.backups.api import ClassBackups, ClassDestination, location_of
 from common.resources.kind import CustomResource
 from common.workload.manifests import json_digest
@@ -20,7 +21,7 @@ class RecordedBackups(ClassBackups, rename="camel", frozen=True, kw_only=True, o
     """The value of `ClassRecord.backups`."""
 
     earlier_destinations: tuple[ClassDestination, ...] = ()
-    """Those of earlier revisions. The last accepted spec uses them while this revision is rejected or held."""
+    """Those of earlier revisions. They are in the last accepted spec, or still hold backups."""
 
 
 class Grant(Struct, frozen=True, kw_only=True):
@@ -92,6 +93,14 @@ def recorded_grant(cluster: CustomResource) -> Grant | None:
     return replace(grant, earlier=_still_in_use(backups.earlier_destinations, grant, cluster))
 
 
+def without_unused(grant: Grant, cluster: CustomResource, runs: Iterable[CustomResource]) -> Grant:
+    """Drop the earlier destinations of a Prometheus in which none of its snapshot resources has backups."""
+    if has_locations(cluster.kind) or not grant.earlier:
+        return grant
+    remembered = location_secrets(runs)
+    return replace(grant, earlier=tuple(one for one in grant.earlier if grant.credentials_secret(one) in remembered))
+
+
 def backups_to_record(grant: Grant, cluster: CustomResource) -> RecordedBackups:
     """Return what a cluster records when it takes a revision with this access."""
     previous = recorded_grant(cluster)
@@ -103,5 +112,7 @@ def _still_in_use(
     places: Sequence[ClassDestination], grant: Grant, cluster: CustomResource
 ) -> tuple[ClassDestination, ...]:
     others = {grant.credentials_secret(place): place for place in places}
-    in_use = (name for name in others if name not in grant.secret_names and name.encode() in accepted_json(cluster))
+    earlier = [name for name in others if name not in grant.secret_names]
+    remembered = location_secrets([cluster]) if has_locations(cluster.kind) else earlier  # see `without_unused`
+    in_use = (name for name in earlier if name in remembered or name.encode() in accepted_json(cluster))
     return tuple(others[name] for name in in_use)

@@ -16,7 +16,7 @@ from common.control.operator import World
 from common.control.plan import Condition, Plan
 from common.control.upkeep import Upkeep
 from common.control.verdict import failing_condition
-from common.features.classes.backups.grant import Grant, recorded_grant
+from common.features.classes.backups.grant import Grant, recorded_grant, without_unused
 from common.kube.client import Client
 from common.kube.errors import Conflict
 from common.kube.secrets import secret_version
@@ -62,6 +62,8 @@ class BackupAccessKeeper(Upkeep):
         if grant is None:
             self.forget(key)
             return None
+        runs = (run for store in self._world.custom.values() for run in store.of((key.namespace, key.name)))
+        grant = without_unused(grant, resource, runs)
         access = self._known.setdefault(key, _Access())
         inputs = self._inputs(resource, grant)
         if access.task is None and (self._world.now >= access.due or inputs != access.inputs):

@@ -187,7 +187,7 @@ def operator(cache: ReferenceCache | None = None) -> Operator:
         instrumentation=OPERATOR_METRICS,
         layout=layout,
     )
-    declared = with_classes(declared, snapshot.has_schedule)
+    declared = with_classes(declared, ("prometheus", "alertmanager", "thanos-ruler"))
     return with_upgrade_hold(with_objectives(declared), UPGRADE_POLICY)
 
 

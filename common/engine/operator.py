@@ -71,4 +71,5 @@ def with_shared_features(
     )
     renewals = partial(due_renewals, certificates)
     complete = dataclasses.replace(operator, watches=watches, act=act, check_edit=check_edit, renewals=renewals)
-    return with_upgrade_hold(with_objectives(with_budget_watch(with_classes(complete))), upgrades)
+    classed = with_classes(complete, (upgrades.container,))
+    return with_upgrade_hold(with_objectives(with_budget_watch(classed)), upgrades)

@@ -99,6 +99,11 @@ def class_sequence(meta: ObjectMeta) -> int:
     return meta.record.sequence if isinstance(meta, ClassedMeta) else 0
 
 
+def backups_since(meta: ObjectMeta) -> str:
+    """Return the time from which a cluster's class needs a snapshot of each schedule, or "" if it needs none."""
+    return meta.record.backups_since if isinstance(meta, ClassedMeta) else ""
+
+
 def edit_id(meta: ObjectMeta) -> str:
     """Return the generation, extended so that a new revision of the class changes it, too."""
     sequence = class_sequence(meta)

@@ -43,7 +43,9 @@ class Limits(Struct, rename="camel", frozen=True, kw_only=True, omit_defaults=Tr
         Meta(max_length=64),
     ] = ()
     min_size: Annotated[int, doc("Smallest number of members, nodes or replicas."), Meta(ge=0)] = 0
-    backups_required: Annotated[bool, doc("Whether each cluster must have a schedule of snapshots.")] = False
+    backups_required: Annotated[bool, doc("Whether each cluster must have a schedule that backs up all its data.")] = (
+        False
+    )
     max_volume_size: Annotated[
         Quantity | None, doc("Largest volume of a member. Automatic growth also stops at this size.")
     ] = None
@@ -61,6 +63,8 @@ class ClassRecord(Struct, rename="camel", frozen=True, kw_only=True, omit_defaul
     limits: Limits = Limits()
     backups: JsonDict = {}
     """The class's field of that name, so that the cluster's credentials are renewed without the class."""
+    backups_since: str = ""
+    """When the class last changed how the snapshots are taken. Each schedule takes one as soon as that has passed."""
     schedules: list[JsonDict] = []
     """The schedules of a kind that has them in resources of their own."""
     crd_defaults: JsonDict = {}

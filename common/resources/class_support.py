@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -21,6 +21,14 @@ class ClassSupport:
 
     size: Callable[[Any], tuple[str, int]] = _size
     """Returns the field that sets the number of members of a spec, and that number."""
+    running_size: Callable[[Sequence[int]], int] = sum
+    """Returns the same number from the replicas of the cluster's StatefulSets."""
+    image_fields: tuple[str, ...] = ()
+    """The fields that choose an image whatever the version is."""
+    omits: Callable[[Any], str] = lambda schedule: ""
+    """Describes the data that a schedule does not ask for."""
+    backup_obstacle: Callable[[Any], str] = lambda spec: ""
+    """Says why no schedule can take a snapshot of a cluster with this spec."""
     volumes: Callable[[Any], Mapping[str, str | int]] = _volumes
     """Returns the size of each member's volume in a spec, by the field that sets it."""
     unstored_defaults: tuple[str, ...] = ()

@@ -26,8 +26,19 @@ def _volumes(spec: Any) -> Mapping[str, str | int]:
     return {field: size for field, size in requests.items() if size is not None}
 
 
+def _backup_obstacle(spec: Any) -> str:
+    if spec.listen_local:
+        return "Snapshot Jobs cannot reach a server with spec.listenLocal"
+    if spec.storage is not None and (spec.storage.empty_dir, spec.storage.ephemeral) != (None, None):
+        return "Snapshot Jobs need a server with spec.storage.volumeClaimTemplate"
+    return ""
+
+
 CLASS_SUPPORT = ClassSupport(
     size=lambda spec: ("spec.replicas", spec.replicas),
+    running_size=min,  # each shard has a StatefulSet
+    image_fields=("image", "tag", "sha"),
+    backup_obstacle=_backup_obstacle,
     volumes=_volumes,
     unstored_defaults=("replicas",),
     own_fields=("shards",),  # an autoscaler cannot read the scale without a stored value

@@ -20,6 +20,8 @@ REVISIONS = {
     "new": {"version": 2},
     "fixed": {"version": 3},
     "backups": {"version": 1, "snapshots": 1},
+    "bucket": {"version": 1, "snapshots": 2, "backups": 2},
+    "credentials": {"version": 1, "backups": 1},
     "both": {"version": 2, "snapshots": 1},
 }
 WAVES = [{"name": name, "selector": {"matchLabels": {"stage": name}}} for name in ("dev", "staging")]

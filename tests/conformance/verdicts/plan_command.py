@@ -32,7 +32,7 @@ class _FakeApi(Api):
 
     def request(self, method, path, body=None, *, query=None, content_type=JSON):
         group, version, plural, name = _OBJECT_PATH.fullmatch(path).groups("")
-        resource = Resource(group, version, "", plural, namespaced="/namespaces/" in path)
+        resource = Resource(group, version, "", plural, namespaced=plural != "namespaces" and "/namespaces/" in path)
         found = self._api.require(resource, name)
         if method == "PATCH":
             assert query["dryRun"] == "All"
@@ -61,14 +61,26 @@ def _connected(adapter):
             applications.cache_clear()
 
 
-def triad_plan(adapter, manifest):
-    """Return the output of `triad plan -o json` for a manifest of an existing resource."""
+def run_plan(adapter, *flags):
+    """Return the result of `triad plan`."""
     session = Session()
     session.access = ACCESS
     session.api = _FakeApi(adapter.api)
-    with _connected(adapter), NamedTemporaryFile("w", suffix=".json") as file:
+    with _connected(adapter):
+        return CliRunner().invoke(triad, ["plan", "--namespace", "default", *flags], obj=session)
+
+
+def plan_output(adapter, manifest, *flags):
+    """Return the output of `triad plan` for a manifest of an existing resource."""
+    with NamedTemporaryFile("w", suffix=".json") as file:
         json.dump(manifest, file)
         file.flush()
-        arguments = ["plan", "--namespace", "default", "-f", file.name, "-o", "json"]
-        result = CliRunner().invoke(triad, arguments, obj=session, catch_exceptions=False)
-    return json.loads(result.stdout)
+        result = run_plan(adapter, "-f", file.name, *flags)
+    if not isinstance(result.exception, SystemExit | None):
+        raise result.exception
+    return result.stdout
+
+
+def triad_plan(adapter, manifest):
+    """Return the output of `triad plan -o json` for a manifest of an existing resource."""
+    return json.loads(plan_output(adapter, manifest, "-o", "json"))

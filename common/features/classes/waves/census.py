@@ -15,7 +15,7 @@ from enum import Enum, auto
 from msgspec import to_builtins
 
 from common.features.classes.rollout import LAST_WAVE, Rollout, RolloutStatus
-from common.features.classes.waves.summary import ClusterSummary, Health, needs_window
+from common.features.classes.waves.summary import BACKUPS, ClusterSummary, Health, needs_window
 from common.text import epoch
 from common.workload.label_selector import selects
 
@@ -126,7 +126,8 @@ class Census:
             return Group.STOPPED
         if cluster.window.is_closed and needs_window(cluster.changes):
             return Group.CLOSED_WINDOW
-        return Group.READY if is_healthy(cluster) else Group.NOT_READY
+        can_try = BACKUPS not in cluster.changes or not cluster.backup_failure
+        return Group.READY if is_healthy(cluster) and can_try else Group.NOT_READY
 
 
 def is_healthy(cluster: ClusterSummary) -> bool:

@@ -10,7 +10,7 @@ from msgspec import Struct
 from common.features.classes.rollout import MAX_TRACKED, RolloutStatus, State, Tracked, WaveStatus
 from common.features.classes.waves import tracking
 from common.features.classes.waves.census import Census, Group
-from common.features.classes.waves.summary import ClusterSummary
+from common.features.classes.waves.summary import BACKUPS, ClusterSummary, concerns_only_backups
 from common.features.classes.waves.tracking import HALTING_STATES, Context, Exit
 from common.text import timestamp
 
@@ -87,6 +87,8 @@ def _follow(census: Census, entries: Iterable[Tracked], context: Context) -> tup
             tracked.append(result)
         elif result is Exit.PASSED:
             verified.update(entry.fields)
+        elif result is Exit.PASSED_WITHOUT_BACKUP:
+            verified.update(set(entry.fields) - {BACKUPS})
     return tracked, tuple(sorted(verified))
 
 
@@ -105,7 +107,8 @@ def _current_wave(census: Census, tracked: Sequence[Tracked], context: Context) 
     for index, wave in enumerate(waves):
         if census.count(wave, *_PENDING) or any(entry.wave == wave for entry in tracked):
             return wave
-        is_untried = census.count(wave, Group.STOPPED) and not census.count(wave, Group.UPDATED)
+        stopped = () if census.count(wave, Group.UPDATED) else census.members(wave, Group.STOPPED)
+        is_untried = not all(concerns_only_backups(cluster.changes) for cluster in stopped)
         has_successors = any(census.count(later, *_PENDING) for later in waves[index + 1 :])
         if is_untried and not context.is_stable and (has_successors or not context.verified_fields):
             return wave

@@ -19,7 +19,7 @@ from common.text import epoch
 
 _REFUSALS = frozenset({"UpgradeRefused", "DowngradeRefused"})
 """The application reports these after the spec was accepted, and leaves its pods alone."""
-_WARNINGS = (SNAPSHOTS_CONDITION, "ReloadSucceeded")
+_WARNINGS = (SNAPSHOTS_CONDITION, "BackupAccessGranted", "ReloadSucceeded")
 """An edit can make these False while every pod stays ready."""
 
 

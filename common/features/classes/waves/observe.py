@@ -14,6 +14,7 @@ from common.control.plan import Refused
 from common.control.reconcile.bookkeeping import resource_key
 from common.features.classes.api import ClassSpec, class_revision
 from common.features.classes.namespaces import namespace_labels
+from common.features.classes.observe_schedules import effective_schedules, schedule_kinds
 from common.features.classes.rollout import Rollout, stored_rollout
 from common.features.classes.selector import selects_by_label
 from common.features.classes.waves.census import Census
@@ -21,6 +22,7 @@ from common.features.classes.waves.changes import changed_fields, own_values
 from common.features.classes.waves.decision import admitted_uids
 from common.features.classes.waves.health import read_health, read_obstacle, read_warnings
 from common.features.classes.waves.summary import ClusterSummary, Health
+from common.features.classes.waves.trial import read_backup_failures, read_trial
 from common.kube.objects import Object, StatefulSet
 from common.kube.resource import NAMESPACE_NAME_LABEL, STATEFUL_SET
 from common.operations.settings import read_operations
@@ -83,6 +85,8 @@ def _summarize(
     obstacle = "" if is_current else read_obstacle(cluster, record)
     health, reason = (Health.STOPPED, obstacle) if obstacle else read_health(cluster, stateful_sets)
     in_effect = world.resource(key) or cluster
+    schedules = effective_schedules(cluster, world)
+    failures = read_backup_failures(schedules)
     return ClusterSummary(
         key=key,
         uid=meta.uid,
@@ -94,7 +98,9 @@ def _summarize(
         own_values=own_values(cluster),
         health=health,
         reason=reason,
-        warnings=read_warnings(cluster),
+        warnings=read_warnings(cluster) | failures,
+        trial=read_trial(schedules, record.backups_since),
+        backup_failure=next(iter(failures), ""),
         window=Window() if in_effect.spec is None else read_operations(in_effect, (), world.now).window,
         updated_pods=sum(one.status.updated_replicas for one in stateful_sets),
     )
@@ -134,6 +140,8 @@ def _subscribe(class_kind: Kind, world: World) -> _Rosters:
                 rosters[record.name].members.add(resource_key(cluster))
         world.custom[kind.key].on_change.append(partial(_on_cluster, class_kind, rosters, world))
     world.store(STATEFUL_SET).on_change.append(partial(_on_stateful_set, class_kind, rosters, world))
+    for kind in schedule_kinds(world):
+        world.custom[kind.key].on_change.append(partial(_on_schedule, class_kind, rosters, world))
     world.custom[class_kind.key].on_change.append(partial(_on_class, rosters, world))
     return rosters
 
@@ -154,6 +162,16 @@ def _on_stateful_set(class_kind: Kind, rosters: _Rosters, world: World, old: Obj
     if owner is not None and owner.kind in world.custom:
         cluster = world.custom[owner.kind].get(owner.namespace, owner.name)
         _on_cluster(class_kind, rosters, world, cluster, cluster)
+
+
+def _on_schedule(
+    class_kind: Kind, rosters: _Rosters, world: World, old: CustomResource | None, new: CustomResource | None
+) -> None:
+    schedule = new or old
+    if schedule is not None and schedule.spec is not None:
+        for kind in class_kind.spec.backup_support.separate_schedules:
+            cluster = world.custom[kind.key].get(schedule.metadata.namespace, schedule.spec.cluster_name)
+            _on_cluster(class_kind, rosters, world, cluster, cluster)
 
 
 def _on_class(rosters: _Rosters, world: World, old: CustomResource | None, new: CustomResource | None) -> None:

@@ -60,6 +60,8 @@ def _progress(census: Census, status: RolloutStatus) -> tuple[str, str]:
     if updating := _in_state(status, State.UPDATING):
         return "UpdatingClusters", f"Updating {_names(updating)}."
     if waiting := _in_state(status, State.WAITING):
+        if all(entry.reason == tracking.AWAITING_BACKUP for entry in waiting):
+            return "WaitingForClusters", f"Waiting for a backup of {_names(waiting)} with the new settings. {_SKIP}"
         return "WaitingForClusters", f"Waiting for {_names(waiting)} to continue. {_SKIP}"
     if soaking := _in_state(status, State.SOAKING):
         return "Soaking", f"{_names(soaking)} must stay healthy until {_soak_end(census, soaking)}."

@@ -13,14 +13,15 @@ from common.keys import user_keys
 from common.operations.window import Window
 from common.workload.manifests import json_digest
 
-_WITHOUT_RESTART = frozenset(
+BACKUPS = "backups"
+"""Among the changed fields, it stands for any change that only a snapshot can verify."""
+_OF_BACKUPS = frozenset({BACKUPS, "jobs", "restoreFrom", "snapshots"})
+_WITHOUT_RESTART = _OF_BACKUPS | frozenset(
     {
-        "jobs",
         "maintenanceWindows",
         "recoveryObjectives",
         "rehearsal",
         "service",
-        "snapshots",
         user_keys.MAINTENANCE_WINDOWS,
         user_keys.RECOVERY_OBJECTIVES,
         user_keys.REHEARSAL,
@@ -49,6 +50,17 @@ class Health(Enum):
     """It refuses the spec, and keeps running the previous one."""
 
 
+class Trial(Enum):
+    """Whether the backups of a cluster have worked with the revision in its record."""
+
+    SUCCEEDED = auto()
+    AWAITS_SNAPSHOT = auto()
+    AWAITS_COPY = auto()
+    """A snapshot has succeeded. Its second copy runs on a schedule of its own."""
+    IMPOSSIBLE = auto()
+    """It is a standby, or has no schedule that runs."""
+
+
 class ClusterSummary(Struct, frozen=True, kw_only=True):
     """A cluster that has a record of the class."""
 
@@ -69,6 +81,9 @@ class ClusterSummary(Struct, frozen=True, kw_only=True):
     """Why it is not settled. Its messages stay out of the class's status, which every team can read."""
     warnings: Mapping[str, float] = {}
     """When each problem that leaves it healthy began, such as failing snapshots, by reason."""
+    trial: Trial = Trial.SUCCEEDED
+    backup_failure: str = ""
+    """The reason for which its backups fail, since whenever."""
     window: Window = Window()
     updated_pods: int = 0
 
@@ -79,7 +94,13 @@ class ClusterSummary(Struct, frozen=True, kw_only=True):
 
     def overrides(self, fields: Iterable[str]) -> str:
         """Return a digest of what it sets itself in these fields."""
-        return json_digest({field: self.own_values.get(field) for field in sorted(fields)})[:10]
+        own = {"snapshots" if field == BACKUPS else field for field in fields}
+        return json_digest({field: self.own_values.get(field) for field in sorted(own)})[:10]
+
+
+def concerns_only_backups(fields: Iterable[str]) -> bool:
+    """Whether a stopped cluster can be passed over for a change of these fields: the next one tries it alone."""
+    return _OF_BACKUPS.issuperset(fields)
 
 
 def needs_window(fields: Iterable[str]) -> bool:

@@ -10,10 +10,18 @@ from msgspec.structs import replace
 
 from common.features.classes.rollout import HALTED, Rollout, State, Tracked
 from common.features.classes.waves.census import is_healthy
-from common.features.classes.waves.summary import ClusterSummary, Health, needs_window
+from common.features.classes.waves.summary import (
+    BACKUPS,
+    ClusterSummary,
+    Health,
+    Trial,
+    concerns_only_backups,
+    needs_window,
+)
 from common.text import epoch, timestamp
 
 DEADLINE_EXCEEDED = "ProgressDeadlineExceeded"
+AWAITING_BACKUP = "AwaitingBackup"
 HALTING_STATES = (State.FAILED, State.RECOVERING)
 _WAITS = (Health.AWAITS_WINDOW, Health.REHEARSING, Health.STOPPED)
 _FAILURES = (Health.STALLED, Health.REJECTED)
@@ -23,6 +31,8 @@ class Exit(Enum):
     """Why a cluster is no longer tracked."""
 
     PASSED = auto()
+    PASSED_WITHOUT_BACKUP = auto()
+    """It says nothing about a change of the backups, because it takes none."""
     RELEASED = auto()
     """It says nothing about the revision, good or bad."""
 
@@ -51,7 +61,7 @@ def admit(cluster: ClusterSummary, wave: str, context: Context) -> Tracked:
         updated_pods=cluster.updated_pods,
         fields=tuple(sorted(cluster.changes)),
         overrides=cluster.overrides(cluster.changes),
-        was_unhealthy=not is_healthy(cluster),
+        was_unhealthy=not is_healthy(cluster) or (BACKUPS in cluster.changes and bool(cluster.backup_failure)),
     )
 
 
@@ -93,19 +103,25 @@ def _update(entry: Tracked, cluster: ClusterSummary, context: Context) -> Tracke
     if not has_revision and context.is_halted:
         return _enter(entry, State.WAITING, context, HALTED)
     if cluster.health is Health.STOPPED:
+        if entry.fields and concerns_only_backups(entry.fields):
+            return Exit.RELEASED
         return _enter(entry, State.WAITING, context, cluster.reason)
     if has_revision:
         if problem := _problem(entry, cluster):
             return _fail(entry, cluster, context, problem)
         if _runs_revision(entry, cluster):
-            return _soak(_enter(entry, State.SOAKING, context), cluster, context)
-        if cluster.health in _WAITS:
+            if not _awaits_backup(entry, cluster, context):
+                return _soak(_enter(entry, State.SOAKING, context), cluster, context)
+            if not cluster.backup_failure:  # a large snapshot takes hours, and one that cannot start is a failure
+                return _enter(entry, State.WAITING, context, AWAITING_BACKUP)
+        elif cluster.health in _WAITS:
             return _enter(entry, State.WAITING, context, cluster.reason)
     if entry.state is State.WAITING or cluster.updated_pods != entry.updated_pods:
         restarted = replace(entry, since=timestamp(context.now), updated_pods=cluster.updated_pods)
         return _enter(restarted, State.UPDATING, context)
     if context.now >= epoch(entry.since) + context.rollout.deadline_seconds:
-        return _fail(entry, cluster, context, DEADLINE_EXCEEDED)
+        earlier_failure = cluster.backup_failure if _runs_revision(entry, cluster) else ""
+        return _fail(entry, cluster, context, earlier_failure or DEADLINE_EXCEEDED)
     return entry
 
 
@@ -116,7 +132,7 @@ def _soak(entry: Tracked, cluster: ClusterSummary, context: Context) -> Tracked 
         return _fail(replace(entry, was_unhealthy=False), cluster, context, problem)
     end = soak_end(entry, context.rollout)
     if context.now >= end and is_healthy(cluster):
-        return Exit.PASSED
+        return _passed(cluster)
     if context.now >= end + context.rollout.deadline_seconds:
         return _fail(entry, cluster, context, DEADLINE_EXCEEDED)
     return entry
@@ -126,8 +142,10 @@ def _recover(entry: Tracked, cluster: ClusterSummary | None, context: Context) -
     """A team that deletes its failed cluster or pins its way out has not shown that the revision works."""
     if cluster is None or _is_overridden(entry, cluster) or not _has_succeeded(entry, cluster):
         return _enter(entry, State.FAILED, context, entry.reason)
+    if _awaits_backup(entry, cluster, context):
+        return _enter(entry, State.FAILED, context, entry.reason)
     recovering = _enter(entry, State.RECOVERING, context, entry.reason)
-    return Exit.PASSED if context.now >= soak_end(recovering, context.rollout) else recovering
+    return _passed(cluster) if context.now >= soak_end(recovering, context.rollout) else recovering
 
 
 def _supersede(entry: Tracked, cluster: ClusterSummary | None, context: Context) -> Tracked | Exit:
@@ -136,7 +154,9 @@ def _supersede(entry: Tracked, cluster: ClusterSummary | None, context: Context)
         return Exit.RELEASED
     if entry.revision == context.revision:
         return _enter(entry, State.UPDATING, context)  # the class has returned to that revision
-    is_finished = entry.state is State.SOAKING or _has_succeeded(entry, cluster)
+    is_finished = entry.state is State.SOAKING or (
+        _has_succeeded(entry, cluster) and not _awaits_backup(entry, cluster, context)
+    )
     if is_finished or not cluster.changes:
         return Exit.RELEASED
     return _enter(entry, State.SUPERSEDED, context)
@@ -158,6 +178,18 @@ def _runs_revision(entry: Tracked, cluster: ClusterSummary) -> bool:
     return is_done and cluster.revision == entry.revision
 
 
+def _awaits_backup(entry: Tracked, cluster: ClusterSummary, context: Context) -> bool:
+    """Only the first cluster waits for its second copy, or each would add a period of that schedule to the rollout."""
+    if BACKUPS not in entry.fields:
+        return False
+    is_first = BACKUPS not in context.verified_fields and not context.is_stable
+    return cluster.trial is Trial.AWAITS_SNAPSHOT or (cluster.trial is Trial.AWAITS_COPY and is_first)
+
+
+def _passed(cluster: ClusterSummary) -> Exit:
+    return Exit.PASSED if cluster.trial is Trial.SUCCEEDED else Exit.PASSED_WITHOUT_BACKUP
+
+
 def _has_succeeded(entry: Tracked, cluster: ClusterSummary) -> bool:
     return _runs_revision(entry, cluster) and not _problem(entry, cluster)
 
@@ -170,7 +202,9 @@ def _problem(entry: Tracked, cluster: ClusterSummary) -> str:
     """Return the reason of a failure that is no normal part of an update, or an empty string."""
     if cluster.health in _FAILURES:
         return cluster.reason
-    return next((reason for reason, since in cluster.warnings.items() if since >= epoch(entry.start_time)), "")
+    new = (reason for reason, since in cluster.warnings.items() if since >= epoch(entry.start_time))
+    # A granted Secret is written just after the record. If that fails, BackupAccessGranted says why.
+    return next((reason for reason in new if reason != "SecretMissing" or BACKUPS not in entry.fields), "")
 
 
 def _enter(entry: Tracked, state: State, context: Context, reason: str = "") -> Tracked:

@@ -73,7 +73,7 @@ def check_admissions(fleet, admitted):
         assert len(states) - states.count(State.SOAKING) <= fleet.rollout.max_concurrent
     for cluster in admitted:
         assert cluster.health is not Health.STOPPED
-        assert not cluster.window.is_closed or fleet.census.get(cluster.uid).changes == {"snapshots"}
+        assert not cluster.window.is_closed or fleet.census.get(cluster.uid).changes <= {"snapshots", "backups"}
         earlier = STAGES[: STAGES.index(cluster.labels["stage"])]
         assert not any(fleet.census.count(wave, Group.READY, Group.CLOSED_WINDOW) for wave in earlier)
         assert not any(entry.wave in earlier for entry in fleet.status.clusters)

@@ -57,6 +57,11 @@ def input_flags[F: Callable[..., object]](command: F) -> F:
 
 @click.command()
 @input_flags
+@click.option(
+    "--base",
+    metavar="REVISION",
+    help="Git revision, or file with the earlier manifests. Objects that only it has are previewed as deleted.",
+)
 @click.option("--offline", is_flag=True, help="Validate the manifests and show what they create, without a cluster.")
 @click.option(
     "--fail-on",
@@ -82,7 +87,7 @@ def plan(session: Session, output: str | None, **flags: Any) -> int:
 
     \b
     triad plan -f cluster.yaml
-    triad plan -k overlays/production --fail-on restart,data-loss
+    triad plan -k overlays/production --base origin/main --fail-on restart,data-loss
     """
     from common.cli.preview import result, run
     from common.control.plan import Refused

@@ -15,7 +15,7 @@ from common.cli.features.application import Application
 from common.cli.features.forecast import Edit
 from common.cli.features.values import mappings
 from common.cli.preview.assumptions import Assumptions
-from common.cli.preview.class_edits import assume_rollouts, namespaces_of_clusters
+from common.cli.preview.class_edits import assume_rollouts, namespaces_of_clusters, with_revision
 from common.cli.preview.diff import changes
 from common.cli.preview.dry_run import Outcome
 from common.cli.preview.effective_spec import EffectiveSpec, effective_spec
@@ -110,6 +110,8 @@ class _Planner:
         await load_related(application, worlds, edited, client)
         for key in edited:
             await self._plan(application, Edit(operator, key, worlds.before, worlds.after), worlds, client)
+            if key in rollouts and self._previews[key].action == "affected":
+                self._previews[key] = with_revision(self._previews[key], key, worlds.before, worlds.after)
             if (preview := self._previews[key]).action == "affected" and preview.forecast.findings:
                 known = await _current_findings(application, key, worlds.before)
                 new = tuple(f for f in preview.forecast.findings if f.subject or f not in known)

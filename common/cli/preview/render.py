@@ -4,23 +4,27 @@ from __future__ import annotations
 
 import json
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby
 
+from common.cli.preview.alike import group_alike
 from common.cli.preview.diff import Change
 from common.cli.preview.effective_spec import EffectiveSpec
 from common.cli.preview.result import Preview, Report, gates_of, summary
 from common.cli.terminal import Line, Styled
 from common.engine.forecast.result import Forecast
+from common.text import format_names
 
 MAX_CHANGES = 20
 MAX_VALUE_LENGTH = 100
 MAX_UNRELATED_KINDS = 8
+MAX_ALIKE = 20
 LABEL_WIDTH = 10
 
 _ACTIONS = {
     "create": Styled("will be created", "green"),
     "update": Styled("will be updated", "yellow"),
+    "delete": Styled("will be deleted, because its manifest was removed", "red"),
     "affected": Styled("is affected by other objects", "yellow"),
     "unchanged": Styled("is unchanged", ""),
     "rejected": Styled("is rejected", "bold red"),
@@ -29,6 +33,7 @@ _ACTIONS = {
 _COUNTS = {
     "create": "{} to create",
     "update": "{} to update",
+    "delete": "{} to delete",
     "affected": "{} affected",
     "blocked": "{} blocked",
     "rejected": "{} rejected",
@@ -47,8 +52,8 @@ _EFFECTS = {
 
 def plan_lines(report: Report) -> Iterator[Line]:
     """Yield a paragraph for each object that there is something to say about, and a summary."""
-    for preview in filter(is_notable, report.previews):
-        yield from preview_lines(preview)
+    for group in group_alike(filter(is_notable, report.previews), preview_lines):
+        yield from group_lines(group)
         yield []
     if report.coverage.unchecked:
         yield from unchecked_lines(report)
@@ -82,6 +87,15 @@ def is_notable(preview: Preview) -> bool:
     return preview.action != "unchanged" or bool(preview.findings) or preview.forecast != Forecast()
 
 
+def group_lines(group: Sequence[Preview]) -> Iterator[Line]:
+    """Yield the paragraph of the first of several objects that are alike, and name the others."""
+    first, *others = group
+    yield from preview_lines(first)
+    if names := [f"{other.namespace}/{other.name}" for other in others]:
+        listed = format_names(names, MAX_ALIKE) + ("; -o yaml lists them all" if len(names) > MAX_ALIKE else "")
+        yield from _section("Alike", "bold", [f"{len(names)} more: {listed}"])
+
+
 def preview_lines(preview: Preview) -> Iterator[Line]:
     """Yield the paragraph of one object."""
     by = f" by the {preview.rejection.by}" if preview.rejection else ""
@@ -89,7 +103,7 @@ def preview_lines(preview: Preview) -> Iterator[Line]:
     yield from map(_change, preview.changes[:MAX_CHANGES])
     if (more := len(preview.changes) - MAX_CHANGES) > 0:
         yield [f"  and {more} more fields; -o yaml lists them all"]
-    if preview.effective_spec is not None:
+    if preview.effective_spec is not None and preview.action != "affected":
         yield from _section("Class", "", _effective_values(preview.effective_spec))
     findings = (*([preview.rejection.finding] if preview.rejection else ()), *preview.findings)
     yield from _section("Error", "bold red", (str(finding) for finding in findings if finding.error))

@@ -21,7 +21,7 @@ from common.kube.resource import PVC
 from common.manifests.document import Document, Finding
 from common.resources.kind import CustomResource
 
-Action = Literal["create", "update", "affected", "unchanged", "rejected", "unknown"]
+Action = Literal["create", "update", "delete", "affected", "unchanged", "rejected", "unknown"]
 
 GATES: dict[str, Callable[[Forecast], bool]] = {
     "restart": lambda forecast: bool(forecast.restarts),
@@ -171,7 +171,7 @@ def summary(previews: Sequence[Preview]) -> dict[str, int]:
     actions = Counter(p.action for p in previews)
     forecasts = [p.forecast for p in previews]
     return {
-        **{action: actions[action] for action in ("create", "update", "affected", "unchanged", "rejected")},
+        **{action: actions[action] for action in ("create", "update", "delete", "affected", "unchanged", "rejected")},
         "restarts": sum(len({restart.pod for restart in f.restarts}) for f in forecasts),
         "resizes": sum(len(f.resizes) for f in forecasts),
         "added": sum(len(f.added) for f in forecasts),

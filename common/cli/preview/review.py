@@ -7,12 +7,13 @@ from __future__ import annotations
 
 import re
 from bisect import bisect_right
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from urllib.parse import quote
 
 from msgspec.structs import replace
 
 from common.cli.preview import render
+from common.cli.preview.alike import group_alike
 from common.cli.preview.result import Preview, Report, gates_of, matched_gates
 from common.cli.terminal import plain, printable
 from common.manifests.document import Finding
@@ -36,7 +37,7 @@ def markdown(report: Report) -> str:
     unchecked = _first(list(map(plain, render.unchecked_lines(report))), _MAX_SECTION_LENGTH, "lines")
     previews = sorted(filter(render.is_notable, report.previews), key=lambda preview: _priority(preview, report))
     findings = sorted(report.findings, key=lambda finding: not finding.error)
-    sections = [_loss_lines(previews), list(map(_finding_line, findings)), *map(_paragraph, previews)]
+    sections = [_loss_lines(previews), list(map(_finding_line, findings)), *_paragraphs(previews)]
     blocks = [_code(lines, "diff") for lines in sections if lines]
     room = MAX_COMMENT_LENGTH - _length(parts) - _length(unchecked)
     if _length(blocks) > room:
@@ -50,7 +51,7 @@ def _shortened(previews: Sequence[Preview], findings: Sequence[Finding], room: i
     errors += (f"- error: {preview}: {f}" for preview in previews for f in _findings(preview) if f.error)
     blocks = _first(_loss_lines(previews), room - _MAX_SECTION_LENGTH, "losses of data")
     blocks += _first(errors, _MAX_SECTION_LENGTH, "errors")
-    sections = [_paragraph(_without_errors(preview)) for preview in previews if not preview.rejection]
+    sections = _paragraphs(_without_errors(preview) for preview in previews if not preview.rejection)
     if warnings := [_finding_line(finding) for finding in findings if not finding.error]:
         sections.append(warnings)
     for index, lines in enumerate(sections):
@@ -101,8 +102,9 @@ def _finding_line(finding: Finding) -> str:
     return f"{'- error' if finding.error else '  warning'}: {finding}"
 
 
-def _paragraph(preview: Preview) -> list[str]:
-    return [_diff_line(plain(line)) for line in render.preview_lines(preview)]
+def _paragraphs(previews: Iterable[Preview]) -> list[list[str]]:
+    groups = group_alike(previews, render.preview_lines)
+    return [[_diff_line(plain(line)) for line in render.group_lines(group)] for group in groups]
 
 
 def _diff_line(line: str) -> str:

@@ -10,13 +10,15 @@ from msgspec.structs import replace
 from common.cli.errors import CommandError
 from common.cli.preview import files, kustomize
 from common.cli.preview.absent import ReferenceCheck
-from common.cli.preview.coverage import Ledger
+from common.cli.preview.base import read_base
+from common.cli.preview.coverage import Ledger, Unchecked
 from common.cli.preview.ineffective import with_ineffective
-from common.cli.preview.result import GATES, Report
+from common.cli.preview.removals import preview_removals, removed_documents, with_renames
+from common.cli.preview.result import GATES, Preview, Report
 from common.cli.preview.unknown.resolve import Resolver
 from common.cli.preview.unknown.secrets import assume_live, assume_offline
 from common.cli.session import Session
-from common.manifests.document import Document
+from common.manifests.document import Document, InputError
 from common.manifests.read import read_manifests
 
 _NOTHING_TO_CHECK = (
@@ -38,6 +40,7 @@ class Request(NamedTuple):
     assume_unchanged: bool
     enable_helm: bool
     skip_remote: bool
+    base: str | None = None
 
     @property
     def gates_effects(self) -> bool:
@@ -50,24 +53,48 @@ def run(session: Session, request: Request) -> Report:
     kustomize.refuse_unrendered(request.paths, request.recursive, gated=bool(request.gates))
     ledger = Ledger()
     resolver = Resolver(session, ledger, request.offline, request.assume_unchanged)
-    documents = list(resolver.resolve(read_input(request, ledger)))
-    report, checked = _check(request, documents, resolver)
+    given = read_input(request, ledger)
+    documents = list(resolver.resolve(given))
+    base = _read_base(request, ledger)
+    removed = removed_documents(base, [*given, *documents], resolver.namespace) if base else []
+    report, checked = _check(request, documents, removed, resolver)
     return replace(report, coverage=ledger.close(documents, checked, files.previewed_kinds(documents)))
 
 
 def read_input(request: Request, ledger: Ledger) -> list[Document]:
     """Return the documents of -f or -k. Raises CommandError or InputError."""
-    if request.kustomize:
-        documents = kustomize.build(request.kustomize, ledger, helm=request.enable_helm, remote=not request.skip_remote)
-    else:
-        documents = read_manifests(request.paths, request.recursive, ledger.skip)
+    documents = _read(request, ledger, [request.kustomize] if request.kustomize else request.paths)
     # The output of a failed `helm template` must not pass, even if it has an error message.
     if not documents and not ledger.has("unrendered" if request.kustomize else "encrypted"):
         raise CommandError("The input has no objects.")
     return documents
 
 
-def _check(request: Request, documents: Sequence[Document], resolver: Resolver) -> tuple[Report, list[Document]]:
+def _read(request: Request, ledger: Ledger, paths: Sequence[str]) -> list[Document]:
+    if request.kustomize:
+        return kustomize.build(paths[0], ledger, helm=request.enable_helm, remote=not request.skip_remote)
+    return read_manifests(paths, request.recursive, ledger.skip)
+
+
+def _read_base(request: Request, ledger: Ledger) -> list[Document]:
+    """The change may be the one that repairs the manifests, so a broken base is no error."""
+
+    def read(paths: Sequence[str]) -> list[Document]:
+        try:
+            return _read(request, Ledger(), paths)
+        except (CommandError, InputError) as error:
+            message = f"The manifests of --base cannot be read, so removed ones are not found: {error}"
+            ledger.add(Unchecked("unread", message.rstrip("."), paths[0], any_effect=True))
+            return []
+
+    if request.base is None:
+        return []
+    return read_base(request.base, [request.kustomize] if request.kustomize else request.paths, read)
+
+
+def _check(
+    request: Request, documents: Sequence[Document], removed: Sequence[Document], resolver: Resolver
+) -> tuple[Report, list[Document]]:
     """Return the result, and the documents that it covers."""
     session = resolver.session
     ledger = resolver.ledger
@@ -87,9 +114,16 @@ def _check(request: Request, documents: Sequence[Document], resolver: Resolver) 
         previews = ReferenceCheck(documents, resolver.namespace, session.api, ledger).run(previews)
     previews = with_ineffective(previews, documents, resolver.namespace, None if request.offline else session.api)
     previews = list(map(resolver.without_false_findings, previews))
+    if removed:
+        deleted = preview_removals(removed, resolver.namespace, None if request.offline else session, ledger)
+        previews = with_renames([*previews, *deleted])
     for preview in previews:
         if preview.unchecked and preview.document is not None:
             ledger.name(preview.document, "absent" if request.offline else "unread", preview.unchecked, any_effect=True)
     checked += (preview.document for preview in previews if preview.document is not None)
-    is_empty = request.gates_effects and not request.allow_empty and not files.has_resources(previews)
+    is_empty = request.gates_effects and not request.allow_empty and not _has_subject(previews)
     return Report(previews, findings, request.gates, _NOTHING_TO_CHECK if is_empty else ""), checked
+
+
+def _has_subject(previews: Sequence[Preview]) -> bool:
+    return files.has_resources(previews) or any(preview.action == "delete" for preview in previews)

@@ -1,0 +1,121 @@
+"""What the deletion of one object does to the data and the backups of the live clusters."""
+
+from collections.abc import Iterator, Sequence
+
+from common.cli.preview.worlds import Worlds
+from common.control.operator import World
+from common.control.reconcile.bookkeeping import resource_key
+from common.engine.forecast.result import DataLoss, Forecast
+from common.features.backups.api import SnapshotSchedule, StorageLocation
+from common.features.classes.observe_schedules import effective_schedules
+from common.features.recoverability.assessment import assess
+from common.kube.resource import NAMESPACE, POD, PVC, SECRET, STATEFUL_SET, Resource
+from common.resources.kind import CustomResource, Kind
+from common.text import format_names
+
+_CLASS = (
+    "Its clusters keep their defaults and their backups. One that is created again, as after the loss of its "
+    "namespace, waits until the class is back."
+)
+
+
+def deletion_forecast(resource: Resource, namespace: str, name: str, worlds: Sequence[Worlds]) -> Forecast:
+    """Return the effects. Those of a Namespace, Secret or PVC are empty if it concerns no cluster."""
+    namespace = name if resource == NAMESPACE else namespace
+    for loaded in worlds:
+        kinds = [kind for kind in loaded.before.kinds if kind.resource == resource]
+        needed = {resource} if kinds else {kind.resource for kind in loaded.before.kinds if kind.classes is not None}
+        if hidden := loaded.forbidden.get(namespace, set()) & (needed - {SECRET} | {PVC, POD, STATEFUL_SET}):
+            names = ", ".join(sorted(one.qualified_name for one in hidden))
+            return Forecast(
+                unknown=(f"You may not list {names} in namespace {namespace}, so the effects are not known.",)
+            )
+        if kinds:
+            return _of_resource(kinds[0], namespace, name, loaded.before)
+    clusters = [(cluster, loaded.before) for loaded in worlds for cluster in _clusters(namespace, loaded.before)]
+    if resource == NAMESPACE:
+        forecasts = [_of_cluster(cluster, world, with_namespace=True) for cluster, world in clusters]
+    else:
+        forecasts = [_of_input(resource, name, cluster, world) for cluster, world in clusters]
+    return Forecast(
+        removed=tuple(pod for one in forecasts for pod in one.removed),
+        data_loss=tuple(dict.fromkeys(loss for one in forecasts for loss in one.data_loss)),
+        messages=tuple(message for one in forecasts for message in one.messages),
+    )
+
+
+def _clusters(namespace: str, world: World) -> Iterator[CustomResource]:
+    for kind in world.kinds:
+        yield from world.custom[kind.key].of(namespace) if kind.is_cluster else ()
+
+
+def _of_resource(kind: Kind, namespace: str, name: str, world: World) -> Forecast:
+    if kind.is_class:
+        return Forecast(messages=(_CLASS,))
+    found = world.custom[kind.key].get(namespace, name)
+    if found is not None and kind.is_cluster:
+        return _of_cluster(found, world, with_namespace=False)
+    if found is not None and kind.family == "snapshot":
+        stops = "Its schedule stops. " if getattr(found.spec, "schedule", None) else ""
+        return Forecast(messages=(f"{stops}Its backups stay, and no longer expire.",))
+    return Forecast()
+
+
+def _of_cluster(cluster: CustomResource, world: World, *, with_namespace: bool) -> Forecast:
+    """Kubernetes deletes a PVC that has an owner, which is how `whenDeleted: Delete` is carried out."""
+    key = resource_key(cluster)
+    subject = _subject(cluster)
+    pods = [pod.metadata for pod in world.owned(key, POD)]
+    members = [pod.name for pod in pods if any(owner.kind == STATEFUL_SET.kind for owner in pod.owner_references)]
+    pvcs = [pvc.metadata for pvc in world.owned(key, PVC)]
+    cause = "its namespace" if with_namespace else f"{subject}. To keep it, first set whenDeleted: Retain"
+    lost = [pvc.name for pvc in pvcs if with_namespace or pvc.owner_references]
+    losses = [DataLoss(PVC.kind, name, f"It is deleted with {cause}") for name in lost]
+    if not pvcs:
+        losses += (DataLoss(POD.kind, pod, f"{subject} has no PVC for its data") for pod in members)
+    messages = list(_backup_notes(cluster, world))
+    if kept := [pvc.name for pvc in pvcs if pvc.name not in lost]:
+        messages.insert(0, f"These PVCs stay, and restoring the manifest brings their data back: {format_names(kept)}.")
+    return Forecast(removed=tuple(members), data_loss=tuple(losses), messages=tuple(messages))
+
+
+def _backup_notes(cluster: CustomResource, world: World) -> Iterator[str]:
+    subject = _subject(cluster)
+    schedules = effective_schedules(cluster, world)
+    if not schedules and cluster.kind.isolate_copy is not None:
+        yield f"{subject} has no schedule of backups."
+    for schedule in schedules:
+        stops = f"Schedule {schedule.spec.name} of {subject} stops"
+        url = schedule.spec.destination.url()
+        if (loss := assess(schedule.evidence, world.now, is_current=False).loss) is None:
+            yield f"{stops}. It has no backup in {url} that a recovery can rely on."
+        else:
+            yield f"{stops}. Its backups up to {loss.recovery_point} stay in {url}, and no longer expire."
+
+
+def _of_input(resource: Resource, name: str, cluster: CustomResource, world: World) -> Forecast:
+    """Return what a cluster loses with a Secret or a PVC."""
+    subject = _subject(cluster)
+    losses = []
+    messages = []
+    if resource == PVC and any(pvc.metadata.name == name for pvc in world.owned(resource_key(cluster), PVC)):
+        losses.append(DataLoss(PVC.kind, name, f"It has data of {subject}"))
+    for schedule in effective_schedules(cluster, world):
+        backups = f"backups of schedule {schedule.spec.name} of {subject}"
+        encryption = schedule.spec.destination.client_encryption
+        if resource == SECRET and encryption is not None and encryption.secret_name == name:
+            losses.append(DataLoss(SECRET.kind, name, f"It has the keys that decrypt the {backups}"))
+        for place in _places(schedule.spec):
+            if resource == PVC and place.volume is not None and place.name == name:
+                losses.append(DataLoss(PVC.kind, name, f"It has the {backups}"))
+            if resource == SECRET and place.secret_name == name:
+                messages.append(f"The {backups} fail without it, unless the schedule names another Secret.")
+    return Forecast(data_loss=tuple(losses), messages=tuple(messages))
+
+
+def _places(schedule: SnapshotSchedule) -> list[StorageLocation]:
+    return [schedule.destination, *([schedule.copy.destination] if schedule.copy else [])]
+
+
+def _subject(cluster: CustomResource) -> str:
+    return f"{cluster.kind.resource.kind} {cluster.metadata.name}"

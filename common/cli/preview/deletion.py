@@ -87,7 +87,8 @@ def _backup_notes(cluster: CustomResource, world: World) -> Iterator[str]:
     for schedule in schedules:
         stops = f"Schedule {schedule.spec.name} of {subject} stops"
         url = schedule.spec.destination.url()
-        if (loss := assess(schedule.evidence, world.now, is_current=False).loss) is None:
+        assessment = assess(schedule.evidence, world.now, is_current=False)
+        if (loss := assessment.loss) is None or assessment.doubt:
             yield f"{stops}. It has no backup in {url} that a recovery can rely on."
         else:
             yield f"{stops}. Its backups up to {loss.recovery_point} stay in {url}, and no longer expire."

@@ -80,14 +80,15 @@ def preview_removals(
     return previews
 
 
-def with_renames(previews: Sequence[Preview]) -> list[Preview]:
+def with_renames(previews: Sequence[Preview], base: Iterable[Document], namespace: str) -> list[Preview]:
     """Warn that a new cluster does not get the volumes of a deleted one of its kind."""
     kinds = (kind for application in applications_for(previews) for kind in application.operator().kinds)
     clusters = {(kind.resource.api_version, kind.resource.kind) for kind in kinds if kind.is_cluster}
     deleted = [one for one in previews if one.action == "delete" and (one.api_version, one.kind) in clusters]
+    earlier = {(document.kind, document.namespace or namespace, document.name) for document in base}
 
     def noted(preview: Preview) -> Preview:
-        if preview.action != "create":
+        if preview.action != "create" or preview.subject in earlier:
             return preview
         return replace(
             preview, forecast=preview.forecast.with_notes_of(Forecast(messages=tuple(_notes(preview, deleted))))

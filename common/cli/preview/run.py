@@ -58,6 +58,8 @@ def run(session: Session, request: Request) -> Report:
     base = _read_base(request, ledger)
     removed = removed_documents(base, [*given, *documents], resolver.namespace) if base else []
     report, checked = _check(request, documents, removed, resolver)
+    if removed:
+        report = replace(report, previews=with_renames(report.previews, base, resolver.namespace))
     return replace(report, coverage=ledger.close(documents, checked, files.previewed_kinds(documents)))
 
 
@@ -115,8 +117,7 @@ def _check(
     previews = with_ineffective(previews, documents, resolver.namespace, None if request.offline else session.api)
     previews = list(map(resolver.without_false_findings, previews))
     if removed:
-        deleted = preview_removals(removed, resolver.namespace, None if request.offline else session, ledger)
-        previews = with_renames([*previews, *deleted])
+        previews += preview_removals(removed, resolver.namespace, None if request.offline else session, ledger)
     for preview in previews:
         if preview.unchecked and preview.document is not None:
             ledger.name(preview.document, "absent" if request.offline else "unread", preview.unchecked, any_effect=True)

@@ -27,7 +27,7 @@ def effective_schedules(cluster: CustomResource, world: World) -> list[Effective
         return []
     if kinds := schedule_kinds(world):
         return [schedule for kind in kinds for schedule in _separate_schedules(kind, cluster, world)]
-    evidence = _evidence(cluster, None)
+    evidence = _evidence(cluster, None, is_separate=False)
     return [
         EffectiveSchedule(
             schedule, replace(evidence, schedules=tuple(s for s in evidence.schedules if s.name == schedule.name))
@@ -44,12 +44,10 @@ def _separate_schedules(kind: Kind, cluster: CustomResource, world: World) -> It
         found = world.custom[kind.key].get(meta.namespace, name)
         if found is None or _is_generated(found):
             schedule = replace(msgspec.convert(fields, SnapshotSchedule), name=name)
-            yield EffectiveSchedule(
-                schedule, _evidence(cluster, [SnapshotResource(True, found.status if found else {})])
-            )
+            yield EffectiveSchedule(schedule, _evidence(cluster, found))
     for run in world.runs(kind, meta.namespace, meta.name):
         for schedule in () if _is_generated(run) else run.spec.as_schedules(run.metadata.name):
-            evidence = _evidence(cluster, [SnapshotResource(True, run.status)])
+            evidence = _evidence(cluster, run)
             yield EffectiveSchedule(replace(schedule, suspend=run.spec.suspend), evidence, is_independent=True)
 
 
@@ -57,7 +55,7 @@ def _is_generated(run: CustomResource) -> bool:
     return core_keys.APPLIED_HASH in run.metadata.annotations
 
 
-def _evidence(cluster: CustomResource, resources: list[SnapshotResource] | None) -> Evidence:
+def _evidence(cluster: CustomResource, run: CustomResource | None, *, is_separate: bool = True) -> Evidence:
     meta = cluster.metadata
     return read_evidence(
         cluster.status,
@@ -65,5 +63,6 @@ def _evidence(cluster: CustomResource, resources: list[SnapshotResource] | None)
         created=meta.creation_timestamp,
         annotations=meta.annotations,
         is_copy=False,
-        snapshot_resources=resources,
+        snapshot_resources=[SnapshotResource(True, run.status, generation=run.metadata.generation)] if run else (),
+        has_separate_schedules=is_separate,
     )

@@ -11,6 +11,7 @@ from common.control.verdict import CLASS_APPLIED, HIBERNATED, MAINTENANCE_PENDIN
 from common.features.backups.schedules.observation import SNAPSHOTS_CONDITION
 from common.features.classes.selector import NAMESPACE_NOT_SELECTED
 from common.features.classes.waves.summary import Health
+from common.features.recoverability.evidence import BACKUP_ACCESS
 from common.json_types import JsonDict
 from common.kube.objects import StatefulSet
 from common.resources.class_record import ClassRecord
@@ -19,7 +20,7 @@ from common.text import epoch
 
 _REFUSALS = frozenset({"UpgradeRefused", "DowngradeRefused"})
 """The application reports these after the spec was accepted, and leaves its pods alone."""
-_WARNINGS = (SNAPSHOTS_CONDITION, "BackupAccessGranted", "ReloadSucceeded")
+_WARNINGS = (SNAPSHOTS_CONDITION, BACKUP_ACCESS, "ReloadSucceeded")
 """An edit can make these False while every pod stays ready."""
 
 

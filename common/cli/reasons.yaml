@@ -446,6 +446,7 @@
       cluster. Then [revert or fix the class](../class-rollouts.md#when-a-rollout-halts).
     ProgressDeadlineExceeded: A cluster has neither finished the revision nor replaced a pod within
       `spec.rollout.progressDeadline`.
+    AwaitingBackup: A cluster runs a revision that changes its backups, and none has succeeded with it yet.
     RolloutComplete: Every cluster of the class runs its current revision, or needs no change.
     SomeClustersBehind: The revision has passed all waves, but the listed clusters do not run it or are not healthy. | If
       one rejects a revert because it cannot be downgraded, set its current version in its own spec.

@@ -44,6 +44,7 @@ class World:
         offline: bool = False,
         hold: Callable[[World], SpecHold] | None = None,
     ) -> None:
+        self.kinds = kinds
         self.custom: dict[str, Store[CustomResource]] = {kind.key: _store_for(kind) for kind in kinds}
         """Custom resources by kind, indexed by namespace."""
         self.stores: dict[Resource, Store[Any]] = {w.resource: Store(w.key_of, compact=w.compact) for w in watches}

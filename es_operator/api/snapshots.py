@@ -63,6 +63,12 @@ class IndexSchedule(ScheduleWithDrill, rename="camel", frozen=True, kw_only=True
     ] = None
 
 
+def omitted_indices(schedule: IndexSchedule) -> str:
+    """Describe the indices that a schedule does not ask for."""
+    patterns = ",".join(schedule.indices)
+    return "" if patterns in ("", "*", "_all") else f"the indices that do not match {patterns[:200]}"
+
+
 class SnapshotSummary(Struct, rename="camel", frozen=True, kw_only=True):
     """A snapshot in an Elasticsearch repository."""
 

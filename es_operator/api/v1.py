@@ -45,7 +45,7 @@ from es_operator.api.distribution import DistributionName
 from es_operator.api.node_attributes import NodeAttribute
 from es_operator.api.readiness import CLUSTER_READINESS
 from es_operator.api.security import TLS, Auth, NetworkPolicy
-from es_operator.api.snapshots import IndexSchedule, InitialRestoreStatus, RestoreFrom, SnapshotSummary
+from es_operator.api.snapshots import IndexSchedule, InitialRestoreStatus, RestoreFrom, SnapshotSummary, omitted_indices
 from es_operator.api.takeover import ClusterName, ExtraService, StatefulSetOptions, Takeover
 
 Role = Literal[
@@ -290,7 +290,13 @@ KIND = Kind(
     isolate_copy=isolate_copy,
     classes=ClassSupport(
         size=lambda spec: ("spec.nodeSets", sum(node_set.count for node_set in spec.node_sets)),
-        volumes=lambda spec: {f"spec.nodeSets[{one.name}].storage.size": one.storage.size for one in spec.node_sets},
+        image_fields=("image",),
+        omits=omitted_indices,
+        volumes=lambda spec: {
+            f"spec.nodeSets[{one.name}].storage.size": one.storage.size
+            for one in spec.node_sets
+            if one.master or one.data
+        },
         merged_lists=("nodeSets",),
         excluded_by={"image": ("version", "distribution"), "restoreFrom": ("takeover",)},
         adoption_fields=("takeover",),

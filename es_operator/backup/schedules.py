@@ -12,7 +12,7 @@ from common.sdk import Apply, Condition, Delete, SpecFinding, Step
 from common.sdk.backups import SNAPSHOT_RETRY_SECONDS, SNAPSHOTS_CONDITION, Backups, JobTemplate, schedule_finding
 from common.sdk.control import failing_condition
 from common.sdk.operations import schedule_error
-from es_operator.api.snapshots import IndexSchedule, SnapshotSummary
+from es_operator.api.snapshots import IndexSchedule, SnapshotSummary, omitted_indices
 from es_operator.backup.objects import (
     cron_job_prefix,
     scheduled_task,
@@ -54,17 +54,12 @@ def elasticsearch_backups(observed: Observation) -> Backups[IndexSchedule, Snaps
         accepts_jobs=partial(_accepts_jobs, observed),
         suspends=partial(_awaits_restart, observed),
         problem=partial(_problem, observed),
-        omits=_omitted_indices,
+        omits=omitted_indices,
         describe=lambda taken: f"{taken.indices} indices, {taken.size} bytes, Elasticsearch {taken.version}",
         application=ELASTICSEARCH,
         origin=partial(data_origin, observed),
         search=lambda origin: replace(observed.backup_search, ancestry=restored_ancestry(observed)),
     )
-
-
-def _omitted_indices(schedule: IndexSchedule) -> str:
-    patterns = ",".join(schedule.indices)
-    return "" if patterns in ("", "*", "_all") else f"the indices that do not match {patterns[:200]}"
 
 
 def _snapshot_job(observed: Observation, schedule: IndexSchedule) -> JobTemplate | None:

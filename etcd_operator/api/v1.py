@@ -396,6 +396,7 @@ KIND = Kind(
     live_status=("phase", "size", "readyMembers", "members", "alarms", "operations"),
     readiness=CLUSTER_READINESS,
     classes=ClassSupport(
+        image_fields=("image",),
         volumes=_volumes,
         unstored_defaults=("size", "repository", "storage.size", "storage.whenDeleted"),
         excluded_by={

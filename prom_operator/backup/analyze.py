@@ -60,6 +60,7 @@ from common.sdk.backups import (
     waiting_reason,
 )
 from common.sdk.backups import POLL_SECONDS as RETRY_SECONDS
+from common.sdk.classes import backups_since
 from common.sdk.control import failing_condition
 from common.sdk.engine import combine
 from common.sdk.operations import OPERATION_WAITS
@@ -274,7 +275,7 @@ def _first_snapshot_steps(observed: SnapshotObservation, source: SnapshotSource)
         return ()
     schedule = _schedule(observed, source.replica.shard)
     restored = epoch(observed.ancestry.time) if observed.ancestry is not None else 0.0
-    data_since = max(epoch(source.meta.creation_timestamp), restored)
+    data_since = max(epoch(source.meta.creation_timestamp), restored, epoch(backups_since(source.meta)))
     cron_job = cron_job_name(observed.key.name, schedule.name)
     name = due_first_snapshot(observed.snapshots, schedule, cron_job, data_since, observed.now)
     if not name:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import dataclasses
 import logging
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from functools import partial
 
 from msgspec.structs import replace
@@ -13,7 +13,7 @@ from common.control import verdict
 from common.control.key import Key
 from common.control.objects.inventory import was_imported
 from common.control.operator import Operator, World
-from common.control.plan import Plan, Reason, Refused, SpecFinding
+from common.control.plan import Plan, Reason, Refused
 from common.control.reconcile.bookkeeping import resource_key
 from common.control.reporting.class_status import record_patch
 from common.control.spec import accepted_spec
@@ -21,9 +21,11 @@ from common.control.spec.class_hook import ClassHook
 from common.features.classes.backups.grant import recorded_grant
 from common.features.classes.backups.keeper import BackupAccessKeeper
 from common.features.classes.choice import Choice, choose
-from common.features.classes.limits import violations
+from common.features.classes.limits import is_new
 from common.features.classes.observe import crd_defaults, has_objects, observe_class
+from common.features.classes.observe_limits import observe_violations
 from common.features.classes.report import class_condition, origin_annotation
+from common.features.classes.waves.changes import with_backup_trial
 from common.json_types import JsonDict
 from common.keys import core_keys
 from common.kube.client import Client
@@ -33,7 +35,6 @@ from common.resources.class_meta import AWAITING_CLASS, class_field
 from common.resources.class_record import ClassRecord
 from common.resources.decode import decode, with_class_record
 from common.resources.kind import CustomResource, Kind
-from common.workload.copies import is_copy
 from common.workload.pvc_annotations import annotate_pvc
 from common.workload.rehearsal_copy import is_rehearsal_copy
 
@@ -42,16 +43,12 @@ log = logging.getLogger(__name__)
 RETRY_SECONDS = 30.0  # no watch reports the labels of a namespace, or a change of RBAC
 
 
-def _has_schedules(cluster: CustomResource, world: World) -> bool:
-    return bool(cluster.spec.snapshots)
-
-
-def with_classes(operator: Operator, has_backups: Callable[[CustomResource, World], bool] = _has_schedules) -> Operator:
-    """Return an operator whose clusters can use its class kind, if it has one."""
+def with_classes(operator: Operator, containers: Collection[str]) -> Operator:
+    """Return an operator whose clusters can use its class kind, if it has one. `containers` run the application."""
     kind = next((kind for kind in operator.kinds if kind.is_class), None)
     if kind is None:
         return operator
-    classes = Classes(kind, operator.shape_status, has_backups)
+    classes = Classes(kind, operator.shape_status, containers)
     return dataclasses.replace(operator, classes=classes, upkeep=partial(BackupAccessKeeper, operator.name))
 
 
@@ -62,11 +59,11 @@ class Classes(ClassHook[World]):
         self,
         kind: Kind,
         shape_status: Callable[[CustomResource, JsonDict], JsonDict],
-        has_backups: Callable[[CustomResource, World], bool],
+        containers: Collection[str],
     ) -> None:
         self._kind = kind
         self._shape_status = shape_status
-        self._has_backups = has_backups
+        self._violations = partial(observe_violations, containers=containers)
 
     def watch(self, world: World) -> None:
         """Requeue the clusters of a class when its spec changes."""
@@ -117,13 +114,13 @@ class Classes(ClassHook[World]):
             cause = choice.obstacle or Reason(AWAITING_CLASS, f"Waiting for the defaults of class {choice.name}")
             field = class_field(resource.kind.operations == "annotations")
             raise Refused.at(cause.code, field, cause.message, RETRY_SECONDS)
-        if not (found := self._violations(resource, world)):
+        if not (found := await self._violations(resource, world)):
             return
         if accepted_spec.stored_spec(resource):
-            known = self._violations(accepted_spec.accepted_fallback(resource) or resource, world)
+            known = await self._violations(accepted_spec.accepted_fallback(resource) or resource, world)
         else:
             known = found if has_objects(key, world) or was_imported(resource) else []
-        for violation in (one for one in found if one not in known):
+        for violation in (one for one in found if is_new(one, known)):
             raise Refused(violation.reason, violation.message, RETRY_SECONDS, field=violation.field)
 
     async def report(self, key: Key, resource: CustomResource, plan: Plan, world: World) -> Plan | None:
@@ -138,7 +135,7 @@ class Classes(ClassHook[World]):
         choice = await self.choice(key, submitted, world)
         conditions = [class_condition(choice, is_rejected=plan.rejects_spec)]
         in_effect = accepted_spec.accepted_fallback(submitted) if plan.rejects_spec else submitted
-        if in_effect is not None and (found := self._violations(in_effect, world)):
+        if in_effect is not None and (found := await self._violations(in_effect, world, with_workload=True)):
             conditions.append(verdict.failing_condition(verdict.WITHIN_CLASS_LIMITS, found))
         return Plan(
             conditions=tuple(filter(None, conditions)),
@@ -155,16 +152,8 @@ class Classes(ClassHook[World]):
         previous = cluster.class_record
         if record is None or (previous is not None and previous.sequence == record.sequence):
             return record
+        record = with_backup_trial(record, cluster, world.now)
         return replace(record, crd_defaults=await crd_defaults(cluster.kind, world))
-
-    def _violations(self, cluster: CustomResource, world: World) -> list[SpecFinding]:
-        """A copy has no schedules of its own."""
-        record = cluster.class_record
-        if cluster.spec is None or record is None or cluster.kind.classes is None or cluster.class_name == "":
-            return []
-        needs_backups = record.limits.backups_required and not is_copy(cluster.metadata)
-        has_backups = not needs_backups or self._has_backups(cluster, world)
-        return violations(cluster.kind.classes, cluster, record, has_backups=has_backups)
 
     def _requeue_clusters(self, world: World, old: CustomResource | None, new: CustomResource | None) -> None:
         if old is not None and new is not None and (old.spec, old.problem) == (new.spec, new.problem):

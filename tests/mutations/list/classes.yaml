@@ -22,7 +22,7 @@
 - name: A tightened limit rejects a running cluster
   edits:
   - file: common/features/classes/hook.py
-    before: (one for one in found if one not in known)
+    before: (one for one in found if is_new(one, known))
     after: found
   caught_by: tests/conformance/classes/test_limits.py::test_a_tightened_limit_rejects_only_an_edit_that_breaks_it_anew
 
@@ -53,6 +53,41 @@
     before: min(size, self.max_size)
     after: min(size, self.group.max_size)
   caught_by: tests/unit/common/features/volumes/test_expansion.py::test_growth_stops_at_the_limit_of_the_class
+
+- name: The schedules of a PrometheusClass bypass the waves
+  edits:
+  - file: common/features/classes/waves/changes.py
+    before: fields[SCHEDULES] = record.schedules
+    after: pass
+  caught_by: tests/conformance/classes/test_backup_rollouts.py::test_a_mistyped_destination_halts_at_the_first_cluster_until_it_is_fixed
+
+- name: The credentials of a class bypass the waves
+  edits:
+  - file: common/features/classes/waves/changes.py
+    before: 'fields.get("jobs"), BACKUPS: _access(cluster)'
+    after: fields.get("jobs")
+  caught_by: tests/conformance/classes/test_backup_rollouts.py::test_credentials_that_cannot_write_halt_at_the_first_cluster_until_they_are_reverted
+
+- name: A wave passes backups that no Job has tried
+  edits:
+  - file: common/features/classes/waves/tracking.py
+    before: 'if BACKUPS not in entry.fields:'
+    after: 'if True:'
+  caught_by: tests/unit/common/features/classes/waves/test_tracking_backups.py::test_the_soak_begins_with_the_snapshot_however_long_that_takes
+
+- name: Any schedule satisfies backupsRequired
+  edits:
+  - file: common/features/classes/observe_limits.py
+    before: if all(problems) else
+    after: if False else
+  caught_by: tests/conformance/classes/test_limits.py::test_a_schedule_whose_backups_would_not_count_is_not_the_required_one
+
+- name: A removed manifest passes the gate although its volumes are deleted
+  edits:
+  - file: common/cli/preview/deletion.py
+    before: if with_namespace or pvc.owner_references
+    after: if with_namespace
+  caught_by: tests/conformance/test_removed_manifests.py::test_the_gate_fails_only_if_the_volumes_go_with_the_cluster
 
 - name: A rollout goes on after a failure
   edits:

@@ -36,6 +36,9 @@ def due_first_snapshot[T: SnapshotEntry](
     snapshots: ObservedSnapshots[T], schedule: SnapshotSchedule, cron_job: str, data_since: float, now: float
 ) -> str:
     """Return the name of the Job to create now, or an empty string. The cluster got its data at `data_since`."""
+    data_since = max(data_since, snapshots.required_since)
+    if now < data_since:
+        return ""
     stored = schedule_status(snapshots, schedule)
     if stored.newest_time and epoch(stored.newest_time) >= data_since:
         return ""

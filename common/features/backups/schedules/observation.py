@@ -156,6 +156,8 @@ class ObservedSnapshots[T: SnapshotEntry](Struct, frozen=True, kw_only=True):
     """The names of the CronJobs that the operator has suspended, and may resume although the cluster is paused."""
     accepted_risks: frozenset[str] = frozenset()
     """The reasons of the risks that the user has accepted with the resource's annotation."""
+    required_since: float = 0.0
+    """From when the cluster's class needs a snapshot of each schedule, because it has changed how they are taken."""
     data_pvcs: frozenset[str] = frozenset()
     """The names of the PVCs of the cluster that is backed up."""
 

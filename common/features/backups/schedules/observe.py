@@ -39,6 +39,7 @@ from common.kube.lookup import Lookup
 from common.kube.objects import CronJob, Job, Pod
 from common.kube.resource import CRON_JOB, JOB, POD, PVC, SECRET
 from common.operations.gate import Gate
+from common.resources.class_meta import backups_since
 from common.resources.kind import CustomResource, Kind
 from common.text import epoch
 from common.workload import names
@@ -123,6 +124,7 @@ def observe_snapshot_jobs[T: SnapshotEntry](
         stranded_pod=stranded_pod_problem(pods, world.now),
         resumable=_resumable_cron_jobs(key, resource, world),
         accepted_risks=accepted_risks(resource.metadata),
+        required_since=epoch(backups_since(resource.metadata)),
         data_pvcs=data_pvcs(key, world),
         now=world.now,
     )

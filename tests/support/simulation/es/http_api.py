@@ -65,9 +65,12 @@ class Api:
                 }
             case ["_cluster", "settings"]:
                 return 200, {"persistent": dict(self.es.persistent), "transient": dict(self.es.transient)}
-            case ["_nodes", "process"]:
+            case ["_nodes", "process" | "plugins"]:
                 rows = map(self._node, self.es.members.values())
-                return 200, {"nodes": {n["id"]: {"name": n["name"], "host": n["ip"], "ip": n["ip"]} for n in rows}}
+                nodes = {n["id"]: {"name": n["name"], "host": n["ip"], "ip": n["ip"]} for n in rows}
+                return 200, {
+                    "nodes": {i: node | {"modules": [{"name": "repository-azure"}]} for i, node in nodes.items()}
+                }
             case ["_cat", "shards"]:
                 return 200, [row for s in self.es.shards for row in self._copies(s)]
             case ["_cat", "allocation"]:

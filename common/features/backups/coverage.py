@@ -1,6 +1,6 @@
 """What a backup holds, and which backups a complete recovery needs. Pure.
 
-A newer backup replaces an older one only for what it covers. Recovery and retention both ask `assemble`.
+A newer backup replaces an older one only for what it covers. Recovery, retention and pruning all ask `assemble`.
 """
 
 from __future__ import annotations
@@ -119,6 +119,36 @@ def irreplaceable[B: Covering](newest_first: Sequence[B], released_until: float 
     """Return the older backups of one schedule that hold data which its newest one lacks. Retention keeps them."""
     pieces = assemble(newest_first)
     return [piece for piece in pieces if piece.backup is not newest_first[0] and piece.backup.taken > released_until]
+
+
+def never_received[B: Covering](newest_first: Sequence[B], later: Sequence[Covering]) -> list[Piece[B]]:
+    """Return what a recovery would take from one cluster's backups, and no backup of its successors has.
+
+    A successor cannot have deleted what it never got, so neither its scope nor a shorter retention proves a deletion.
+    """
+    received: dict[str, list[Part]] = {}
+    for backup in later:
+        for part in backup.covers.parts:
+            received.setdefault(part.name, []).append(part)
+    now = max((backup.taken for backup in later), default=0.0)
+    pieces = []
+    for piece in assemble(newest_first):
+        age_ms = round(max(0.0, now - piece.backup.taken) * 1000)
+        rest = (_not_among(part, received.get(part.name, ()), age_ms) for part in piece.parts)
+        if parts := tuple(filter(None, rest)):
+            pieces.append(Piece(piece.backup, parts))
+    return pieces
+
+
+def _not_among(part: Part, received: Sequence[Part], age_ms: int) -> Part | None:
+    """Samples count as expired once the retention of both clusters would have deleted them."""
+    if not part.ranges:
+        return None if received else part
+    own_horizon = part.horizon + age_ms if part.horizon else 0
+    horizon = min(own_horizon, max((one.horizon for one in received), default=own_horizon))
+    known = replace(part, ranges=tuple(span for one in received for span in one.ranges), horizon=horizon)
+    gaps = _uncovered(part.ranges, known)
+    return replace(part, ranges=gaps) if gaps else None
 
 
 def shrinkage_warning[B: Covering](kept: Sequence[Piece[B]]) -> str:

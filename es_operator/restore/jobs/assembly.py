@@ -14,7 +14,7 @@ from msgspec.structs import replace
 
 from common.sdk import Failure, format_names, timestamp
 from common.sdk.backups import SKIP_INITIAL_RESTORE
-from common.sdk.recovery import Ancestry, Fork, Piece, encode_ancestry
+from common.sdk.recovery import Ancestry, Fork, Piece, decode_ancestry, encode_ancestry
 from common.sdk.resources import epoch
 from es_operator.backup.jobs.coverage import CoveredSnapshot, covered_snapshots, failed_indices
 from es_operator.backup.jobs.ownership import owner_of
@@ -172,7 +172,7 @@ class _Assembly:
             feature_states=tuple(name for selection in self._selections for name in selection.features),
             skipped=skipped,
             parts=fitting_lines(self._report_parts(), MAX_LIST_BYTES),
-            ancestry=request.ancestry or _ancestry_of(newest, request.closed_since),
+            ancestry=_restored_ancestry(request, newest),
         )
         if not request.drill:
             return result
@@ -350,6 +350,14 @@ def _unrestorable(defects: Mapping[str, str]) -> Failure:
         f"Cannot restore {format_names(names)}: {defects[names[0]][:500]}. "
         f"Fix the cause, select an earlier snapshot with `before`, or {remedy}.",
     )
+
+
+def _restored_ancestry(request: RestoreRequest, newest: SnapshotInfo | None) -> str:
+    """Record a selection of indices, because the parent's repository stays the only copy of the others."""
+    encoded = request.ancestry or _ancestry_of(newest, request.closed_since)
+    if set(request.indices) <= {"*", "_all"} or (ancestry := decode_ancestry(encoded)) is None:
+        return encoded
+    return encode_ancestry(replace(ancestry, partial=True)) or ""
 
 
 def _ancestry_of(snapshot: SnapshotInfo | None, time: str) -> str:

@@ -67,6 +67,10 @@ class Recovery(Struct, frozen=True, dict=True):
 
 
 def _may_be_last_copy(partial: StoredSnapshot, complete: Collection[StoredSnapshot]) -> bool:
-    """Only a running cluster can read which parts a partial snapshot has in full, so each is judged alone."""
-    assumed = replace(partial, coverage=Coverage(parts=tuple(map(Part, partial.covers.uncertain))))
+    assumed = with_uncertain_parts(partial)
     return any(piece.backup is assumed for piece in assemble(newest_first([*complete, assumed])))
+
+
+def with_uncertain_parts(partial: StoredSnapshot) -> StoredSnapshot:
+    """Return a partial snapshot as if it had all that it may have. Only a cluster can tell, so judge each alone."""
+    return replace(partial, coverage=Coverage(parts=tuple(map(Part, partial.covers.uncertain))))

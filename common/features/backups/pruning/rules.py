@@ -16,9 +16,10 @@ from common.features.backups.formats.manifest import Owner
 from common.features.backups.lineage.decision import Action, Intent, branch_tips
 from common.features.backups.lineage.graph import Cluster, Lineage
 from common.features.backups.lineage.model import Fork, Inventory
+from common.features.backups.pruning.inheritance import last_copies
 from common.features.backups.pruning.recoveries import PRUNED, Recovery
 from common.features.backups.pruning.survey import Item, Survey, addresses, unused_bytes
-from common.text import epoch, timestamp
+from common.text import epoch, format_names, timestamp
 
 _NO_OWNER = "Nothing shows which cluster wrote it"
 _DECISIVE = "A recovery would decide otherwise without it"
@@ -104,6 +105,7 @@ def plan_pruning(survey: Survey, usage: Usage, request: PruneRequest) -> PrunePl
             reasons = {item: kept_clusters[cluster] if cluster else item.protection or _NO_OWNER for item in items}
         else:
             reasons = {item: _keeps_item(item, history.contents(item), taken, originals, usage) for item in items}
+            reasons = _with_last_copies(reasons, history, cluster)
             reasons = _with_whole_timelines(reasons)
             after = deleted.union(*(history.contents(item) for item in items if not reasons[item]))
             if all(recovery.survives(after, abandoning=bool(history.abandoned)) for recovery in recoveries):
@@ -218,7 +220,9 @@ def _keeps_cluster(history: _History, cluster: Cluster, request: PruneRequest) -
 
 
 def _includes(fork: Fork, backup: StoredSnapshot) -> bool:
-    return backup.taken <= epoch(fork.until) or (fork.revision > 0 and backup.revision == fork.revision)
+    """Many revisions have the same time."""
+    is_ahead = 0 < fork.revision < (backup.revision or 0)
+    return not is_ahead and (backup.taken <= epoch(fork.until) or 0 < fork.revision == backup.revision)
 
 
 def _recoveries(history: _History, staying: Iterable[Cluster], request: PruneRequest) -> Iterator[Recovery]:
@@ -253,6 +257,19 @@ def _keeps_item(
     if any((backup.owner_uid, backup.name, backup.timeline) in originals for backup in backups):
         return "The next run would copy it again. Prune the original first"
     return item.protection
+
+
+def _with_last_copies(reasons: Mapping[Item, str], history: _History, cluster: Cluster) -> dict[Item, str]:
+    """Keep what a partial recovery has skipped, until the user abandons it."""
+    extended = dict(reasons)
+    if cluster in history.abandoned:
+        return extended
+    found = last_copies(history.lineage, cluster, history.survey.inventory.backups)
+    remedy = f"If nobody needs that data, add --abandon {history.branch_id(cluster)}"
+    for item in (item for item, reason in reasons.items() if not reason):
+        if parts := [str(part) for backup in history.contents(item) for part in found.get(backup, ())]:
+            extended[item] = f"No later cluster is known to have received {format_names(parts)}. {remedy}"
+    return extended
 
 
 def _with_whole_timelines(reasons: Mapping[Item, str]) -> dict[Item, str]:

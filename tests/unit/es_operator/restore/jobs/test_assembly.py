@@ -62,6 +62,12 @@ async def test_each_index_comes_from_its_newest_snapshot_and_a_deleted_one_stays
     assert es.repositories == {}
 
 
+@pytest.mark.parametrize(("indices", "partial"), [((), False), (("*",), False), (("orders",), True), (("-c*",), True)])
+async def test_ancestry_records_that_only_some_indices_were_restored(indices, partial):
+    result = await recover(await lost_shop(), indices=indices)
+    assert decode_ancestry(result.ancestry).partial is partial
+
+
 @pytest.mark.parametrize(("known", "deleted"), [((("hourly", ["orders*"]),), True), ((), False)])
 async def test_snapshot_without_metadata_proves_a_deletion_only_if_its_schedule_is_known(known, deleted):
     es = await lost_shop("7.2.0")

@@ -96,7 +96,8 @@ def test_a_backup_in_another_destination_replaces_nothing_here():
 def test_a_partial_snapshot_stays_while_it_may_have_the_last_copy_of_an_index():
     partial = backup("old", 2, state=PARTIAL, coverage=Coverage(uncertain=("orders", "customers")))
     assert deleted(partial, RESTORE, backup("new", 4, coverage=covering("orders", scope="orders*"))) == []
-    assert deleted(partial, RESTORE, backup("new", 4, coverage=covering("orders"))) == ["old-2"]
+    assert deleted(partial, RESTORE, backup("new", 4, coverage=covering("orders"))) == []
+    assert deleted(partial, RESTORE, backup("new", 4, coverage=covering("orders", "customers"))) == ["old-2"]
 
 
 @pytest.mark.parametrize("sites", [[], ["there"], ["here", "there"]])

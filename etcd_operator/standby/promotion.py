@@ -104,8 +104,7 @@ def _promote(observed: Observation, standby: Standby, selected: SelectedSnapshot
     end = selected.replay
     assert end is not None  # noqa: S101 - checked by common_point
     ancestry = _promoted_ancestry(observed, selected, end)
-    # A test leaves the primary in use, so it is a copy in the lineage.
-    selected = replace(selected, ancestry=replace(ancestry, promoted=standby.notify_primary))
+    selected = replace(selected, ancestry=ancestry if standby.notify_primary else _as_test(observed, ancestry))
     members = tuple(map(observed.pod_name, range(observed.spec.size)))
     active = ActiveRestore(
         id=make_restore_id(observed.meta.uid),
@@ -141,6 +140,12 @@ def _promoted_ancestry(observed: Observation, selected: SelectedSnapshot, end: R
     known = {id_ for fork in forks for id_ in fork.ids}
     is_same_primary = searched is not None and not known.isdisjoint(searched.forks[0].ids)
     return ancestry.after(searched) if is_same_primary else ancestry
+
+
+def _as_test(observed: Observation, ancestry: Ancestry) -> Ancestry:
+    """A test leaves the primary in use, so it is a copy in the lineage, which may run in another Kubernetes cluster."""
+    searched = observed.recovery_state.primary_ancestry
+    return replace(ancestry, promoted=False, remote_parent=searched is not None and searched.remote_parent)
 
 
 def promotion_point(observed: Observation) -> SelectedSnapshot | None:
@@ -203,7 +208,7 @@ def pending_notice(observed: Observation) -> PromotionNotice | None:
         return None
     history = observed.history
     if history.notice is not None:
-        return history.notice if history.ancestry is not None else None
+        return history.notice if _has_taken_over(history.ancestry, history.notice) else None
     # An earlier release has carried out the promotion.
     state = observed.recovery_state
     done = next((entry for entry in state.finished if entry.asked_by == STANDBY_FIELD), None)
@@ -211,6 +216,13 @@ def pending_notice(observed: Observation) -> PromotionNotice | None:
         return None
     promotion = _promotion(observed, done.timeline, done.snapshot, done.time)
     return PromotionNotice(id=done.id, primary=state.unnotified, promotion=promotion)
+
+
+def _has_taken_over(ancestry: Ancestry | None, notice: PromotionNotice) -> bool:
+    """A test stays one when the edit that declared it is reverted."""
+    if ancestry is None:
+        return False
+    return notice.branch is None or ancestry.last_promotion >= notice.branch.ancestry.time
 
 
 def _promotion(observed: Observation, timeline: str, revision: int, time: str) -> Promotion:

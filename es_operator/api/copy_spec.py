@@ -6,6 +6,7 @@ from collections.abc import Iterator
 
 from common.sdk import JsonDict, ObjectMeta
 from common.sdk.rehearsal import drop_fields, isolate_cluster, isolate_pod_template, nested_mapping
+from common.sdk.resources import core_keys
 
 IDENTITY_SETTINGS = (
     "cluster.name",
@@ -41,6 +42,8 @@ EXPORTER_SETTINGS = "xpack.monitoring.exporters."
 def isolate_copy(spec: JsonDict, copy: ObjectMeta) -> None:
     """Remove in place what would let a copy stand in for its original, or act on other systems."""
     isolate_cluster(spec, copy)
+    if core_keys.RESTORE_UID in copy.annotations and nested_mapping(spec, "restoreFrom").get("optional"):
+        drop_fields(spec, "restoreFrom")  # a class adds it, and it would wait for a schedule
     drop_fields(spec, "kibana", "extraServices")  # Kibana would run the alerting rules that were restored
     drop_fields(nested_mapping(spec, "tls"), "names")
     drop_fields(nested_mapping(spec, "auth"), "clientAddress")

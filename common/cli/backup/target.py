@@ -13,6 +13,7 @@ from common.cli.features.cluster import Cluster
 from common.control.spec.accepted_spec import fields_in_effect
 from common.features.backups.one_time.on_demand import FINAL_PHASES
 from common.features.backups.one_time.restore import without_nulls
+from common.features.copies.schedules import move_prefixes
 from common.kube.resource import PVC
 from common.resources.class_meta import CLASS_NAME
 from common.resources.kind import CustomResource, InvalidResource
@@ -56,10 +57,24 @@ def choose_target(subject: Subject, into: str | None) -> Target:
     origin = f"the manifest of {source.metadata.name}" if own or original else f"the spec of {subject}"
     if name == subject.name:
         return Target(name, spec, origin)
-    spec.pop(CLASS_NAME, None)  # the spec is whole, and a class could add what `detach` removes
+    if source.class_record is not None:
+        _leave_backups_to_class(spec, source, is_live=source is subject.resource and subject.live is not None)
     if own is None and (omitted := subject.feature.detach(spec)):
         origin += f", without {', '.join(omitted)}"
+    if own is None and (prefixes := move_prefixes(spec, subject.name, name)):
+        origin += f", with its backups under {format_names(prefixes)}"
     return Target(name, spec, origin, subject.name)
+
+
+def _leave_backups_to_class(spec: Object, source: CustomResource, *, is_live: bool) -> None:
+    """Remove the folder and the credentials that the class gave to the source. It gives a copy its own."""
+    spec.pop("snapshots", None)
+    if (schedules := source.own_fields.get("snapshots")) is not None:
+        spec["snapshots"] = schedules
+    if is_live:
+        spec.pop(CLASS_NAME, None)  # the operator passes the class on, unless the copy would have to wait for it
+    elif source.class_record is not None and source.kind.operations != "annotations":
+        spec[CLASS_NAME] = source.class_record.name
 
 
 def creation_fields(target: Target, prefix: str) -> Object:

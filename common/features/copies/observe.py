@@ -10,7 +10,7 @@ from common.control.reporting.one_shot import is_final
 from common.features.backups.api import Destination
 from common.features.backups.one_time.restore import NewCopy
 from common.features.backups.workloads.arguments import key_prefix
-from common.features.copies.creation import new_copy
+from common.features.copies.creation import new_copy, with_class
 from common.features.rehearsal.selectors import HARMFUL_KINDS, Selector, selector_of
 from common.json_types import JsonDict
 from common.kube.objects import RawObject
@@ -28,7 +28,14 @@ async def observe_new_copy(restore: CustomResource, world: World, pod_labels: Ma
     if template is None or is_final(restore.kind, restore.status) or not (original := _original(restore, world)):
         return None
     selectors = await _selectors(restore.metadata.namespace, world)
-    return new_copy(original, to_unstructured(template), pod_labels, selectors)
+    fields = to_unstructured(template)
+    copy = new_copy(original, fields, pod_labels, selectors)
+    return with_class(copy, fields, _cluster(restore.metadata.namespace, original, world))
+
+
+def _cluster(namespace: str, name: str, world: World) -> CustomResource | None:
+    found = (store.get(namespace, name) for store in world.custom.values())
+    return next((one for one in found if one is not None and one.kind.isolate_copy is not None), None)
 
 
 def _original(restore: CustomResource, world: World) -> str:

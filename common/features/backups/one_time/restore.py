@@ -34,6 +34,10 @@ class NewCopy(Struct, frozen=True, kw_only=True):
     hidden_labels: tuple[str, ...] = ()
     blocker: str = ""
     """Why it would get the traffic of other pods in spite of that."""
+    class_origin: str = ""
+    """The annotation through which it gets the class of the original."""
+    inherits_schedules: bool = False
+    """Whether it leaves its schedules to a class. Its decoded template has an empty list, which would opt out."""
 
 
 class CreateCluster(Call, frozen=True):
@@ -77,17 +81,22 @@ def create_cluster_call(
     """Return the call that creates a cluster with this spec, given as Structs or plain values. Raises Refused."""
     metadata = metadata or {}
     annotations = {**metadata.get("annotations", {}), CREATED_BY_RESTORE: restore_uid}
+    fields = without_nulls(to_unstructured(spec))
     if copy is not None:
         if copy.blocker:
             raise Refused("CopyNotIsolated", copy.blocker, SELECTOR_RETRY_SECONDS)
         annotations[COPY_OF] = copy.original
+        if copy.class_origin:
+            annotations[core_keys.CLASS_ORIGIN] = copy.class_origin
+        if copy.inherits_schedules:
+            fields.pop("snapshots", None)
         if copy.hidden_labels:
             annotations[HIDDEN_LABELS] = ",".join(copy.hidden_labels)
     manifest = {
         "apiVersion": resource.api_version,
         "kind": resource.kind,
         "metadata": {**metadata, "name": name, "namespace": namespace, "annotations": annotations},
-        "spec": without_nulls(to_unstructured(spec)),
+        "spec": fields,
     }
     return CreateCluster(name, json.dumps(manifest, sort_keys=True))
 

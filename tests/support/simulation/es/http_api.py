@@ -65,9 +65,8 @@ class Api:
                 }
             case ["_cluster", "settings"]:
                 return 200, {"persistent": dict(self.es.persistent), "transient": dict(self.es.transient)}
-            case ["_nodes", "process"]:
-                rows = map(self._node, self.es.members.values())
-                return 200, {"nodes": {n["id"]: {"name": n["name"], "host": n["ip"], "ip": n["ip"]} for n in rows}}
+            case ["_nodes", "process" | "plugins"]:
+                return 200, {"nodes": {n["id"]: _node_info(n) for n in map(self._node, self.es.members.values())}}
             case ["_cat", "shards"]:
                 return 200, [row for s in self.es.shards for row in self._copies(s)]
             case ["_cat", "allocation"]:
@@ -199,3 +198,8 @@ def _created(shard: Shard) -> str:
     """Return `index.version.created`, for example 8190399 for 8.19.3."""
     version = shard.created
     return f"{version.major}{version.minor:02}{version.patch:02}99"
+
+
+def _node_info(row: Mapping[str, Any]) -> dict[str, Any]:
+    modules = [{"name": f"repository-{provider}"} for provider in ("s3", "azure", "gcs")]
+    return {"name": row["name"], "host": row["ip"], "ip": row["ip"], "modules": modules}

@@ -70,9 +70,23 @@ def test_the_listing_job_has_the_clusters_labels():
 
 
 def test_a_copy_keeps_the_schedules_that_only_its_replacement_runs():
-    subject = live(etcd("db", snapshots=[SCHEDULE], paused=True))
+    schedule = SCHEDULE | {"destination": {"bucket": "hot"}}
+    subject = live(etcd("db", snapshots=[schedule], paused=True))
     fields = creation_fields(choose_target(subject, "copy"), "db")
-    assert fields == {"template": {"version": "3.6.16", "snapshots": [SCHEDULE]}, "copyOf": "db"}
+    assert fields == {"template": {"version": "3.6.16", "snapshots": [schedule]}, "copyOf": "db"}
+
+
+@pytest.mark.parametrize(
+    ("prefix", "own"), [("db", "copy"), ("db/etcd/db/", "db/etcd/copy"), ("db/hourly", "copy/hourly"), ("a", "a-copy")]
+)
+def test_a_copy_gets_prefixes_next_to_those_of_the_original(prefix, own):
+    def schedule(prefix):
+        second = {"schedule": "@daily", "destination": {"bucket": "cold", "prefix": prefix}}
+        return SCHEDULE | {"destination": {"bucket": "hot", "prefix": prefix}, "copy": second}
+
+    target = choose_target(live(etcd("db", snapshots=[schedule(prefix)])), "copy")
+    assert target.template["snapshots"] == [schedule(own)]
+    assert target.origin == f"the spec of etcd/db, with its backups under {own}"
 
 
 @pytest.mark.parametrize(("prefix", "fields"), [("team/db", {}), ("team/db/uid-1", {}), ("main", {"copyOf": ""})])

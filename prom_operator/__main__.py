@@ -11,6 +11,7 @@ PROGRAMS = (
     ),
     JobCommand("snapshot", "take a snapshot and upload it (run by Jobs)", "prom_operator.backup.jobs.backup"),
     JobCommand("restore", "restore a snapshot to an empty volume (run by Jobs)", "prom_operator.restore.jobs.restore"),
+    JobCommand("backfill", "add samples to a running server (run by Jobs)", "prom_operator.restore.jobs.backfill"),
     JobCommand("drill", "query a restored snapshot (run by Jobs)", "prom_operator.restore.jobs.drill"),
     JobCommand("copy-volume", "copy a volume to an empty one (run by Jobs)", "prom_operator.server.volumes.jobs"),
     JobCommand("check-room", "check the free space of a volume (run by Jobs)", "prom_operator.server.full_disks.jobs"),

@@ -55,11 +55,12 @@ class RecoverySource(Struct, rename="camel", frozen=True, kw_only=True):
 
 
 class Recovery(Struct, rename="camel", frozen=True, kw_only=True):
-    """The backups of a lost Prometheus. The operator sets this for the annotation triad.dev/restore-from."""
+    """The backups to combine. The operator and `triad restore` set this."""
 
     sources: Annotated[list[RecoverySource], doc("Its snapshots and those of its ancestors, newest first.")] = []
     ancestry: Annotated[str, doc("Encoded list of the servers that the data comes from.")] = ""
     volume_bytes: Annotated[int, doc("Size of the PVCs in bytes, if the template requests less.")] = 0
+    backfill: Annotated[bool, doc("Add the samples to the Prometheus that owns this restore, while it runs.")] = False
 
 
 class PrometheusRestoreSpec(Struct, rename="camel", frozen=True, kw_only=True):
@@ -71,6 +72,11 @@ class PrometheusRestoreSpec(Struct, rename="camel", frozen=True, kw_only=True):
     jobs: JobSettings = JobSettings()
     recovery: Recovery | None = None
     copy_of: CopyOf = None
+
+    @property
+    def is_backfill(self) -> bool:
+        """Whether it adds samples to a server that runs."""
+        return self.recovery is not None and self.recovery.backfill
 
 
 class RestoredSamples(Struct, rename="camel", frozen=True, kw_only=True):
@@ -101,7 +107,7 @@ KIND = run_kind(
     PrometheusRestoreStatus,
     columns=(PHASE_COLUMN, MESSAGE_COLUMN),
     doc="A one-time restore of a snapshot into a new Prometheus.",
-    revision=8,
+    revision=9,
     short_names=("promrestore",),
     target="prometheus",
 )

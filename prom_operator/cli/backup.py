@@ -73,11 +73,13 @@ class PrometheusBackups(Backup):
         spec = _template(request)
         if (reason := volume_blocker(request.target, spec)) is not None:
             raise CommandError(f"{reason.message}.")
-        if max(1, spec.shards) != len(request.snapshots):
-            raise CommandError(
-                f"The snapshot needs spec.shards: {len(request.snapshots)}. Give such a manifest with -f."
-            )
+        shards = len({snapshot.key.rpartition("/")[0] for snapshot in request.snapshots})  # each has a folder
+        if max(1, spec.shards) != shards:
+            raise CommandError(f"The snapshot needs spec.shards: {shards}. Give such a manifest with -f.")
         destination = destination_fields(request.place.destination, prefix=request.snapshots[0].prefix)
+        if len(request.snapshots) > shards:
+            recovery = {"sources": _sources(request, destination)}
+            return {"source": {"destination": destination}, "recovery": recovery, **_job_fields(request.place)}
         keys = [snapshot.key for snapshot in request.snapshots]
         return {"source": {"destination": destination, "keys": keys}, **_job_fields(request.place)}
 
@@ -96,6 +98,13 @@ BACKUP = PrometheusBackups()
 def _template(request: RestoreRequest) -> v1.PrometheusSpec:
     spec: v1.PrometheusSpec = decode_spec(v1.KIND, request.template)[0]
     return spec
+
+
+def _sources(request: RestoreRequest, destination: Object) -> list[Object]:
+    """Name each server up to its last snapshot that was shown, so that the Jobs combine the same ones."""
+    ends = {one.owner_uid: one.time for one in sorted(request.snapshots, key=lambda one: one.taken)}
+    sources = ({"destination": destination, "ids": [uid] if uid else [], "until": end} for uid, end in ends.items())
+    return list(sources)[::-1]
 
 
 def _job_fields(place: Place) -> Object:

@@ -50,6 +50,10 @@ class InitialRestore(Struct, frozen=True, kw_only=True):
     """That of either restore, once it has succeeded."""
     oldest_sample: float | None = None
     """The time of the first sample that the other restore has reported, in seconds since the epoch."""
+    is_backfill: bool = False
+    """Whether it adds the samples to a server that had already started."""
+    has_later_schedule: bool = False
+    """Whether a schedule was created after the search for backups had ended."""
 
     def pvcs_in(self, state: str) -> list[str]:
         """Return the names of the PVCs in a state of restored_volumes.py."""

@@ -9,7 +9,7 @@ from msgspec.structs import replace
 from common.sdk import POD, PVC, SECRET, CustomResource, Key, Object, ObjectMeta, Resource, World
 from common.sdk.backups import CREATED_BY_RESTORE, initial_restore_name, key_prefix
 from common.sdk.control import is_tool_managed, spec_before_edit, stored_spec
-from common.sdk.recovery import BackupSearch, Location, copy_location, observe_search
+from common.sdk.recovery import EARLIER_BACKUPS_IGNORED, BackupSearch, Location, copy_location, observe_search
 from common.sdk.rehearsal import is_rehearsal_copy, original_of
 from common.sdk.resources import epoch, prom_keys
 from common.sdk.volumes import observe_pvc
@@ -65,7 +65,7 @@ async def observe(key: Key, resource: CustomResource, world: World, cache: Refer
         class_schedules=scheduled,
         backup_search=_observe_backup_search(key, resource, scheduled, world),
         tool_managed=is_tool_managed(resource),
-        initial_restore=_observe_initial_restore(key, resource.metadata, world),
+        initial_restore=_observe_initial_restore(key, resource, world),
         copy_source=_observe_copy_source(key, resource.metadata, world) if names is COPY else None,
         is_accepted=before is None and bool(stored_spec(resource)),
         previous_features=() if before is None else before.enable_features,
@@ -176,7 +176,8 @@ def _observe_copy_source(key: Key, meta: ObjectMeta, world: World) -> CopySource
     return CopySource(snapshot_name=name, jobs=snapshot.spec.jobs, volume_bytes=size)
 
 
-def _observe_initial_restore(key: Key, meta: ObjectMeta, world: World) -> InitialRestore:
+def _observe_initial_restore(key: Key, resource: CustomResource, world: World) -> InitialRestore:
+    meta = resource.metadata
     restore_key = Key(v1_restore.KIND.key, key.namespace, initial_restore_name(meta))
     restore = world.custom[restore_key.kind].get(key.namespace, restore_key.name)
     status = {} if restore is None else {"phase": "Pending", **restore.status}
@@ -195,7 +196,17 @@ def _observe_initial_restore(key: Key, meta: ObjectMeta, world: World) -> Initia
         created_server=any(_was_filled_by(pvc, creator_uid, creator) for pvc in pvcs),
         ancestry=status.get("ancestry") or ("" if creator is None else creator.status.get("ancestry", "")),
         oldest_sample=min((epoch(part["samplesFrom"]) for part in parts if part.get("samplesFrom")), default=None),
+        is_backfill=restore is not None and restore.spec is not None and restore.spec.is_backfill,
+        has_later_schedule=_has_later_schedule(key, resource, world),
     )
+
+
+def _has_later_schedule(key: Key, resource: CustomResource, world: World) -> bool:
+    searched = resource.condition(EARLIER_BACKUPS_IGNORED).get("lastTransitionTime")
+    if not searched:
+        return False
+    schedules = (one for one in world.runs(v1_snapshot.KIND, key.namespace, key.name) if one.spec.schedule)
+    return any(epoch(one.metadata.creation_timestamp) >= epoch(searched) for one in schedules)
 
 
 def _was_filled_by(pvc: ObjectMeta, uid: str, restore: CustomResource | None) -> bool:

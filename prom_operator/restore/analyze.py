@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.sdk import Apply, Condition, JsonDict, Key, OperationType, Plan, Reason, Step, admitted_steps
+from common.sdk import Apply, Condition, JsonDict, Key, Manifest, OperationType, Plan, Reason, Step, admitted_steps
 from common.sdk.backups import (
     FINAL_PHASES,
     build_job,
@@ -22,7 +22,8 @@ from common.sdk.backups import (
 from common.sdk.workload import MAX_NAME_LENGTH
 from prom_operator.api.v1 import KIND, PROMETHEUS
 from prom_operator.config.version import parse
-from prom_operator.prometheus.replica import volume_blocker
+from prom_operator.prometheus.replica import Replica, volume_blocker
+from prom_operator.restore.backfill_objects import backfill_job
 from prom_operator.restore.objects import restore_pvc, restore_task
 from prom_operator.restore.observation import (
     MAX_VOLUMES,
@@ -79,6 +80,8 @@ def _permanent_failure(observed: RestoreObservation) -> Reason | None:
         return Reason("NameTooLong", f"spec.prometheusName: {name} is too long for its pods' revision label")
     if len(observed.spec.source.keys) not in (0, shards := max(1, template.shards)):
         return Reason("InvalidTemplate", f"spec.source.keys: must have one key for each of the {shards} shards")
+    if not observed.replicas and observed.is_backfill:
+        return Reason("PodsNotReady", f"Prometheus {name} was stopped")
     if not observed.replicas:
         return Reason("InvalidTemplate", f"spec.template: shards times replicas must not exceed {MAX_VOLUMES}")
     return next((Reason(r.result.reason, r.result.message) for r in observed.runs if r.ended and not r.succeeded), None)
@@ -89,12 +92,13 @@ def _restore(observed: RestoreObservation, location: SnapshotLocation) -> Plan:
     runs = {run.name: run for run in observed.runs}
     desired = {on_demand_job_name(observed.meta, f"promrestore-{r.shard}-{r.number}"): r for r in observed.replicas}
     restored = {name for name, run in runs.items() if run.succeeded}  # the cache omits PVCs without our labels
-    missing = (r for name, r in desired.items() if r.pvc_name not in observed.claims and name not in restored)
+    missing = [r for name, r in desired.items() if r.pvc_name not in observed.claims and name not in restored]
+    if observed.is_backfill:
+        missing = []  # the StatefulSet creates them
     steps = [Step(CreateClaim(restore_pvc(r, observed)), "Creating a PVC to restore to") for r in missing]
     for name, replica in desired.items():
         if name not in runs:
-            task = restore_task(replica, location, observed)
-            steps.append(Step(Apply(build_job(name, task)), "Restoring a snapshot to a PVC"))
+            steps.append(Step(Apply(_job(name, replica, location, observed)), "Restoring a snapshot to a PVC"))
     if steps:
         return _in_progress(observed, Reason("Restoring", "Restoring the volumes"), *steps)
     pending = [run for run in runs.values() if not run.ended]
@@ -108,6 +112,12 @@ def _restore(observed: RestoreObservation, location: SnapshotLocation) -> Plan:
     call = create_cluster_call(PROMETHEUS, meta.namespace, name, meta.uid, spec, observed.assignment, observed.new_copy)
     step = Step(call, f"Creating Prometheus {name} on the restored volumes")
     return _in_progress(observed, Reason("Restoring", f"Creating Prometheus {name}"), step)
+
+
+def _job(name: str, replica: Replica, location: SnapshotLocation, observed: RestoreObservation) -> Manifest:
+    if observed.is_backfill:
+        return backfill_job(name, replica, location, observed)
+    return build_job(name, restore_task(replica, location, observed))
 
 
 def _server_spec(observed: RestoreObservation) -> dict[str, object]:

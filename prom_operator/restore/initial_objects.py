@@ -18,7 +18,7 @@ from prom_operator.server.observation import requested_bytes
 from prom_operator.server.volumes.usage import NEARLY_FULL
 
 
-def recovery_manifest(observed: Observation, results: Sequence[Found]) -> str:
+def recovery_manifest(observed: Observation, results: Sequence[Found], *, backfill: bool = False) -> str:
     """Return the PrometheusRestore as JSON.
 
     A search Job of release 0.2.0 does not say whose backups it has found, so only the newest is restored then.
@@ -31,11 +31,13 @@ def recovery_manifest(observed: Observation, results: Sequence[Found]) -> str:
         ],
         ancestry=encode_ancestry(observed.backup_search.decision.ancestry) or "",
         volume_bytes=_volume_bytes(observed),
+        backfill=backfill,
     )
+    before = observed.meta.creation_timestamp if backfill else None
     spec = {
         "prometheusName": observed.name,
-        "source": {"destination": to_unstructured(_destination(results[0]))},
-        "recovery": to_unstructured(recovery) if recovery.sources else None,
+        "source": {"destination": to_unstructured(_destination(results[0])), "before": before},
+        "recovery": to_unstructured(recovery) if recovery.sources or backfill else None,
         "template": {},
         "jobs": to_unstructured(results[0].location.settings),
     }

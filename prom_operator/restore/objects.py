@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.sdk import Manifest
+from common.sdk import JsonMapping, Manifest
 from common.sdk.backups import CREATED_BY_RESTORE, JobTemplate, bucket_options, format_args, s3_mounts
 from common.sdk.workload import owner_reference, preferred_anti_affinity, standard_labels
 from prom_operator.api.v1_restore import KIND, Recovery, RecoverySource
@@ -38,7 +38,9 @@ def restore_pvc(replica: Replica, observed: RestoreObservation) -> Manifest:
     return {**pvc, "spec": {**pvc["spec"], "resources": resources}}
 
 
-def restore_task(replica: Replica, location: SnapshotLocation, observed: RestoreObservation) -> JobTemplate:
+def restore_task(
+    replica: Replica, location: SnapshotLocation, observed: RestoreObservation, pod_spec: JsonMapping | None = None
+) -> JobTemplate:
     """Return the template of the Job that restores one volume. Unless a key is given, it may need several snapshots."""
     owner = observed.meta
     spec = observed.spec
@@ -61,7 +63,7 @@ def restore_task(replica: Replica, location: SnapshotLocation, observed: Restore
         "path-style": location.destination.path_style,
         "restore-id": owner.uid,
         "replace": observed.initial,
-        "retention": replica.retention_seconds,
+        "retention": replica.retention_seconds if observed.new_copy is None else None,  # a copy keeps everything
         "ancestry": recovery.ancestry or None,
         "owner-uid": location.owner_uid or None,
         "no-hold": observed.copy is not None,
@@ -76,7 +78,7 @@ def restore_task(replica: Replica, location: SnapshotLocation, observed: Restore
         secrets=s3_mounts(location.destination),
         longest=DEADLINE_SECONDS,
         pod_template=replica.pod_template,
-        pod_patch=replica.pod_patch("restore", placement),
+        pod_patch=replica.pod_patch("restore", pod_spec or placement),
         settings=spec.jobs,
         location=location.destination,
     )

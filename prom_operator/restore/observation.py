@@ -6,7 +6,7 @@ from collections.abc import Mapping
 
 from msgspec import Struct
 
-from common.sdk import Destination, Gate, Manifest, ObjectMeta, ObservedJob
+from common.sdk import Destination, Gate, JsonMapping, Manifest, ObjectMeta, ObservedJob
 from common.sdk.backups import NewCopy, OnDemandObservation
 from common.sdk.forecast import InertCall
 from prom_operator.api.v1 import PrometheusSpec
@@ -54,12 +54,19 @@ class RestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
     """The replicas of all shards; empty if their volumes cannot be restored."""
     claims: frozenset[str] = frozenset()
     """The names of the PVCs that exist."""
+    containers: Mapping[int, JsonMapping] = {}
+    """For a backfill, the server's container in the StatefulSet of each shard."""
     runs: tuple[RestoreRun, ...] = ()
     image: str = ""
     assignment: Mapping[str, object] = {}
     """The metadata that assigns the new Prometheus to the operator instance of the restore."""
     gate: Gate = Gate()
     """The operations of the target, which include other restores to its name."""
+
+    @property
+    def is_backfill(self) -> bool:
+        """Whether it adds samples to the running server that has created it."""
+        return self.initial and self.spec.is_backfill
 
 
 class CreateClaim(InertCall, frozen=True):

@@ -8,6 +8,7 @@ from common.sdk import PVC, CustomResource, Key, ObjectMeta, World
 from common.sdk.backups import CREATED_BY_RESTORE, job_image, jobs_with_pods, key_prefix, observe_job
 from common.sdk.rehearsal import is_rehearsal_copy, observe_new_copy
 from common.sdk.resources import decode, user_keys
+from common.sdk.workload import find_container
 from prom_operator.api import v1_snapshot
 from prom_operator.api.v1 import KIND as PROMETHEUS
 from prom_operator.api.v1 import PrometheusSpec
@@ -18,8 +19,9 @@ from prom_operator.backup.observe import missing_secret
 from prom_operator.prometheus.replica import Replica, volume_blocker
 from prom_operator.restore.objects import APPLICATION
 from prom_operator.restore.observation import MAX_VOLUMES, RestoreObservation, SnapshotLocation
-from prom_operator.server.names import RESTORED_COPY
+from prom_operator.server.names import RESTORED_COPY, SERVER
 from prom_operator.server.operations.observe_gate import cached_gate
+from prom_operator.server.workload.observe import observe_shards
 from prom_operator.settings import CONTROLLER_ID, Settings, settings_of
 
 
@@ -40,6 +42,14 @@ async def observe(key: Key, resource: CustomResource, world: World) -> RestoreOb
     if copy is not None and isinstance(location, SnapshotLocation):
         location = replace(location, keys={}, schedule="", owner_uid=_original_uid(spec, namespace, world))
     replicas = _replicas(name, decoded.spec, world) if decoded.spec is not None else ()
+    server = Key(PROMETHEUS.key, namespace, name)
+    claims = frozenset(r.pvc_name for r in replicas if world.store(PVC).get(namespace, r.pvc_name) is not None)
+    containers = {}
+    if initial and spec.is_backfill:
+        shards = {shard.number: shard for shard in observe_shards(server, world)}
+        containers = {number: find_container(shard.template, SERVER.container) for number, shard in shards.items()}
+        # A replica that an edit adds has to wait for this restore.
+        replicas = tuple(r for r in replicas if r.shard in shards and r.number < shards[r.shard].desired)
     pod_labels = RESTORED_COPY.owned_labels(name) | RESTORED_COPY.pod_selector(name, 0)
     return RestoreObservation(
         key=key,
@@ -55,11 +65,12 @@ async def observe(key: Key, resource: CustomResource, world: World) -> RestoreOb
         location=location,
         missing_secret="" if isinstance(location, str) else missing_secret(namespace, location.destination, world),
         replicas=replicas,
-        claims=frozenset(r.pvc_name for r in replicas if world.store(PVC).get(namespace, r.pvc_name) is not None),
+        claims=claims,
+        containers=containers,
         runs=tuple(observe_job(job, pods, RestoreResult) for job, pods in jobs_with_pods(key, world, APPLICATION)),
         image=job_image(),
         assignment=_assignment(resource.metadata, settings_of(world)),
-        gate=cached_gate(Key(PROMETHEUS.key, namespace, name), world),
+        gate=cached_gate(server, world),
     )
 
 

@@ -22,7 +22,7 @@ from common.sdk.jobs import (
     run_list_program,
     select_snapshot,
 )
-from common.sdk.recovery import decide_latest, read_inventory
+from common.sdk.recovery import Decision, Inventory, Source, decide_latest, pieces, read_inventory
 from common.sdk.resources import epoch
 from common.sdk.storage import CHECKSUM_MISMATCH, OBJECT_ARCHIVED, OBJECT_MISSING, Storage, in_parallel
 from prom_operator.backup.jobs.blocks.index import decode_index, is_incremental
@@ -44,6 +44,27 @@ def read_snapshots(bucket: Storage, request: ListRequest) -> list[StoredSnapshot
     if selected is None:
         return []
     return restored_together(selected, found) if selected.state == COMPLETE else [selected]
+
+
+def read_history(bucket: Storage, request: ListRequest) -> list[StoredSnapshot]:
+    """Like `read_snapshots`, but the latest ones are followed by the older ones with the samples that they lack."""
+    selected = read_snapshots(bucket, request)
+    if request.select != LATEST or not selected:
+        return selected
+    inventory = read_inventory(bucket, request.prefix, all_snapshots(bucket, request.prefix))
+    sources = with_namesakes(inventory, decide_latest(inventory, request.owner_uid))
+    needed = (piece.backup for piece in pieces(sources, inventory.backups))
+    return [*selected, *(one for one in needed if one not in selected and (one.shard or 0) < len(selected))]
+
+
+def with_namesakes(inventory: Inventory, decision: Decision) -> list[Source]:
+    """Return the sources of a decision, and those of the servers that had its name before it started empty."""
+    sources = list(decision.sources)
+    for other in decision.left_out if sources else ():
+        first = min(one.taken for one in inventory.backups if any(source.includes(one) for source in sources))
+        if other.newest.owner == sources[0].newest.owner != "" and other.newest.taken < first:
+            sources += decide_latest(inventory, other.newest.owner_uid).sources
+    return sources
 
 
 def all_snapshots(bucket: Storage, prefix: str) -> list[StoredSnapshot]:
@@ -93,4 +114,4 @@ def restored_together(selected: StoredSnapshot, found: Sequence[StoredSnapshot])
 
 def main(arguments: Sequence[str]) -> int:
     """Run the command and return its exit code."""
-    return run_list_program(list_parser("prom-operator"), arguments, read_snapshots)
+    return run_list_program(list_parser("prom-operator"), arguments, read_history)

@@ -35,3 +35,9 @@ class RestoreRequest(Struct, frozen=True, kw_only=True):
     restore_id: str = ""
     replace: bool = False
     hold: bool = True
+    flush_head: bool = False
+
+    @property
+    def is_on_demand(self) -> bool:
+        """Whether a user has asked for it, and not a lost Prometheus, a rehearsal or a drill."""
+        return bool(self.restore_id) and not self.replace

@@ -40,6 +40,7 @@ from prom_operator.backup.job_results import RestoreResult, RestoreSource
 from prom_operator.backup.jobs.coverage import shard_count
 from prom_operator.backup.jobs.listing import SNAPSHOT_MISSING, all_snapshots, restored_together
 from prom_operator.backup.jobs.tsdb import NOT_BLOCKS
+from prom_operator.backup.jobs.wal.flush import flush_head
 from prom_operator.config.version import parse
 from prom_operator.restore.jobs.download import Damaged, Download, Downloader
 from prom_operator.restore.jobs.request import RestoreRequest
@@ -70,6 +71,8 @@ def restore_snapshot(request: RestoreRequest) -> RestoreResult:
         volume.require_empty(replace=request.replace)
         restore = _restore_combined if request.sources and not request.key else _restore_one
         record = restore(request, volume)
+    if request.flush_head and record.parts:
+        flush_head(request.data, max(part.max_time for part in record.parts))
     if not request.sources and not request.restore_id:
         return RestoreResult(key=record.key, version=record.version)
     return RestoreResult(**{name: getattr(record, name) for name in RestoreResult.__struct_fields__})
@@ -105,7 +108,7 @@ def _ancestry(bucket: Storage, chosen: StoredSnapshot) -> Ancestry:
 def _restore_combined(request: RestoreRequest, volume: TargetVolume) -> RestoreRecord:
     recovery = Recovery(request)
     # A user's own restore can be corrected. The manifest of a lost Prometheus must work as it is.
-    if request.restore_id and not request.replace:
+    if request.is_on_demand:
         _check_shard_count(open_apart(request.place), request, recovery.shards)
     downloader = Downloader(volume, hold=request.hold)
     while True:
@@ -171,7 +174,7 @@ def _check_shard_count(bucket: Storage, request: RestoreRequest, recorded: int =
         raise Failure(SHARD_MISMATCH, f"Shard count mismatch: {remedy}")
 
 
-def _fit(result: RestoreResult) -> RestoreResult:
+def fit_result(result: RestoreResult) -> RestoreResult:
     """Omit the oldest parts that the termination message has no room for. The log and the volume have all."""
     while result.parts and len(msgspec.json.encode(result)) > MAX_MESSAGE_BYTES:
         result = replace(result, parts=result.parts[:-1], more_parts=result.more_parts + 1)
@@ -184,7 +187,7 @@ def main(arguments: Sequence[str]) -> int:
 
     def work() -> RestoreResult:
         with translate_volume_errors(options.data):
-            return _fit(restore_snapshot(request_from(RestoreRequest, options)))
+            return fit_result(restore_snapshot(request_from(RestoreRequest, options)))
 
     return run_restore_job(work, PERMANENT_FAILURES, options.termination_log)
 
@@ -218,6 +221,7 @@ def parser() -> argparse.ArgumentParser:
         action="store_true",
         help="accept any shard count, and replace another restore's data if no server has used it",
     )
+    command.add_argument("--flush-head", action="store_true", help="make a server write all samples to blocks")
     command.add_argument("--no-hold", dest="hold", action="store_false", help="do not protect snapshots from retention")
     add_termination_log_option(command)
     return command

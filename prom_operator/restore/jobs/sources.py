@@ -25,7 +25,7 @@ from common.sdk.recovery import (
 from common.sdk.storage import CHECKSUM_MISMATCH, OBJECT_MISSING, BucketConfig, Storage, bucket_config
 from prom_operator.backup.job_results import RestoreSource
 from prom_operator.backup.jobs.coverage import overlap, shard_count
-from prom_operator.backup.jobs.listing import SNAPSHOT_MISSING, all_snapshots
+from prom_operator.backup.jobs.listing import SNAPSHOT_MISSING, all_snapshots, with_namesakes
 from prom_operator.config.version import parse
 from prom_operator.restore.jobs.download import Damaged, Download
 from prom_operator.restore.jobs.request import RestoreRequest
@@ -149,9 +149,11 @@ class Recovery:
         if source.ids and backups:
             line = [Source(destination=bucket.name, newest=backups[0], ids=frozenset(source.ids), until=source.until)]
         else:
-            decision = decide_latest(replace(inventory, backups=backups), self._request.owner_uid)
-            line = list(decision.sources)
-            self._unrelated += (other.newest.key for other in decision.left_out)
+            requested = replace(inventory, backups=backups)
+            decision = decide_latest(requested, self._request.owner_uid)
+            line = with_namesakes(requested, decision) if self._request.is_on_demand else list(decision.sources)
+            others = (other.newest for other in decision.left_out)
+            self._unrelated += (one.key for one in others if not any(cluster.includes(one) for cluster in line))
         for backup in backups:
             if any(cluster.includes(backup) for cluster in line):
                 yield _Candidate(bucket, backup, "" if backup.state == COMPLETE else "A file is missing or truncated")

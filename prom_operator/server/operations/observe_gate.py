@@ -64,10 +64,10 @@ def _snapshots(server: Key, world: World) -> Iterable[Operation]:
 
 
 def _restores(server: Key, world: World) -> Iterator[Operation]:
-    """A restore fills the volumes before there is a StatefulSet, and fails if there is one."""
-    if world.owned(server, STATEFUL_SET):
-        return
+    """Except for a backfill, a restore fills the volumes before there is a StatefulSet, and fails if there is one."""
     for key, resource in _unfinished(v1_restore.KIND, server, world):
+        if world.owned(server, STATEFUL_SET) and not resource.spec.is_backfill:
+            continue
         started = bool(world.owned(key, JOB)) or resource.status.get("phase") == "Restoring"
         obstacle = "" if started else reported_obstacle(resource, world.now)
         yield run_operation(OperationType.RESTORE, resource.metadata, started=started, obstacle=obstacle)

@@ -42,6 +42,7 @@ class FakeJobs:
         self.branches = set()
         self.unused_restores = set()
         """The samples that restores have written. A server that has run has more."""
+        self.backfill_failure = ""
 
     def run(self, pod):
         program = getattr(self, pod.container["name"].replace("-", "_"))
@@ -91,6 +92,14 @@ class FakeJobs:
         part = RestoredPart(key, time, end - 1000, end)
         return RestoreResult(key=key, shard=int(pod.option("shard") or 0), parts=(part,))
 
+    def backfill(self, pod):
+        yield TRANSFER_SECONDS
+        if self.backfill_failure:
+            raise failure(self.backfill_failure, code=2)
+        earlier = [one for one in self.listed if one.time < pod.option("before")]
+        pod.volumes["target"].data |= self.bucket[earlier[-1].key]
+        return RestoreResult(key=earlier[-1].key)
+
     def _newest_key(self, pod):
         """Unlike the real program, this reads only the first source and fills no gaps."""
         stored = [one for one in self.listed if one.shard == int(pod.option("shard") or 0)]
@@ -116,5 +125,6 @@ class FakeJobs:
 
     def list_snapshots(self, pod):
         yield RETRY_SECONDS
-        inventory = Inventory(backups=tuple(self.listed), branches=tuple(self.branches))
+        listed = (one for one in self.listed if one.prefix == pod.option("prefix"))
+        inventory = Inventory(backups=tuple(listed), branches=tuple(self.branches))
         return search_result(inventory, pod.option("prefix"), pod.option("owner-uid"), pod.option("running-since"))

@@ -73,6 +73,12 @@ def encode_floats(samples: Sequence[Sample]) -> bytes:
     return _BASE.pack(FLOATS, first.ref, first.time) + b"".join(rows)
 
 
+def encode_series(ref: int, name: str) -> bytes:
+    """Return a record that declares a series with only a name, which is ASCII and shorter than 128 characters."""
+    labels = b"".join(bytes([len(text)]) + text.encode() for text in ("__name__", name))
+    return bytes([SERIES]) + _REF.pack(ref) + b"\x01" + labels
+
+
 def series(record: bytes) -> Iterator[tuple[int, bytes]]:
     """Yield the ID and the encoded labels of each series that a record declares."""
     position = 1

@@ -3,10 +3,16 @@ import shutil
 
 import pytest
 
+from common.cli.features.backup import Place, RestoreRequest
+from common.features.backups.api import Destination
+from common.features.backups.formats.listing import Listing
+from common.features.backups.lineage.preview import with_left_out
+from common.features.backups.lineage.store import read_inventory
 from common.features.backups.programs.list_program import ListRequest
 from common.storage.backends.volume import Volume
 from common.storage.failure import Failure
-from prom_operator.backup.jobs.listing import read_snapshots
+from prom_operator.backup.jobs.listing import all_snapshots, read_history, read_snapshots
+from prom_operator.cli.backup import BACKUP
 from prom_operator.restore.jobs.drill import run_drill
 from tests.support.prom.snapshots import (
     FORMATS,
@@ -103,6 +109,28 @@ def test_snapshots_of_an_unrelated_prometheus_are_named_and_not_mixed_in(config,
     new = FakeServer(tmp_path / "other", (5, 6), uid="v").back_up(config, 6).taken.key
     result = recover(config, into)
     assert (keys(result), result.left_out) == ([new], (f"Taken by another Prometheus: {old}",))
+
+
+@pytest.mark.parametrize("uid", ["u", "v"], ids=["lost disk", "namesake that started empty"])
+def test_plain_restore_brings_back_the_history_from_before_the_loss(config, bucket, server, into, tmp_path, uid):
+    old = server.back_up(config, 4).taken.key
+    bucket.delete(f"{PREFIX}/shard-0/.owner.json")
+    after_the_loss = FakeServer(tmp_path / "other", (5, 6), uid=uid)
+    new = after_the_loss.back_up(config, 6).taken.key
+    result = recover(config, into, restore_id="1")
+    assert (keys(result), result.left_out) == ([new, old], ())
+    assert files_of(into) == files_of(server.data, after_the_loss.data)
+
+    shown = Listing(snapshots=tuple(read_history(bucket, ListRequest(place=config, prefix=PREFIX, select="latest"))))
+    assert [one.key for one in shown.snapshots] == [new, old]
+    assert with_left_out(shown, read_inventory(bucket, PREFIX, all_snapshots(bucket, PREFIX))).left_out == ()
+    template = {"storage": {"volumeClaimTemplate": {"spec": {"resources": {"requests": {"storage": "1Gi"}}}}}}
+    request = RestoreRequest(None, Place(Destination(bucket="b"), ""), shown.snapshots, "copy", template, {}, 0)
+    fields = BACKUP.restore_fields(request)
+    assert "keys" not in fields["source"]
+    named = [source(config, ids=tuple(one["ids"]), until=one["until"]) for one in fields["recovery"]["sources"]]
+    after_the_loss.back_up(config, 7)
+    assert keys(recover(config, tmp_path / "by-command", sources=named, restore_id="2")) == [new, old]
 
 
 def test_lowered_shards(config, bucket, server, into, tmp_path):

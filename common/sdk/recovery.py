@@ -12,8 +12,10 @@ lazy from common.features.backups.coverage import merge_ranges as merge_ranges
 lazy from common.features.backups.coverage import shrinkage_warning as shrinkage_warning
 lazy from common.features.backups.lineage.decision import MAX_CLOCK_SKEW_SECONDS as MAX_CLOCK_SKEW_SECONDS
 lazy from common.features.backups.lineage.decision import Action as Action
+lazy from common.features.backups.lineage.decision import Decision as Decision
 lazy from common.features.backups.lineage.decision import Source as Source
 lazy from common.features.backups.lineage.decision import decide_latest as decide_latest
+lazy from common.features.backups.lineage.decision import pieces as pieces
 lazy from common.features.backups.lineage.graph import Lineage as Lineage
 lazy from common.features.backups.lineage.messages import IGNORE_PROMOTION as IGNORE_PROMOTION
 lazy from common.features.backups.lineage.messages import SUPERSEDED as SUPERSEDED
@@ -58,7 +60,6 @@ lazy from common.features.backups.recovery.search import listing_template as lis
 # isort: split
 # Supporting types
 lazy from common.features.backups.coverage import Covering as Covering
-lazy from common.features.backups.lineage.decision import Decision as Decision
 lazy from common.features.backups.lineage.graph import Cluster as Cluster
 lazy from common.features.backups.lineage.graph import Descent as Descent
 lazy from common.features.backups.lineage.model import OwnerRecord as OwnerRecord

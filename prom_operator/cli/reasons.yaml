@@ -277,7 +277,7 @@
   entries:
     NothingInTheWay: Snapshots can be taken.
     Taken: The snapshots of all shards were stored.
-    PodsNotReady: The snapshot waits for a ready replica of every shard.
+    PodsNotReady: The snapshot waits for a ready replica of every shard. A restore into a running server fails without any.
     PrometheusMissing: The Prometheus does not exist, or its spec cannot be read. | Check `spec.prometheusName`.
     ListensLocally: The Prometheus listens only on localhost. | Unset its `spec.listenLocal`.
     NoVolume: The Prometheus has no PVC that a Job could mount. | Set its `spec.storage.volumeClaimTemplate`.

@@ -97,7 +97,7 @@ class RestoreRequest:
     subject: Subject
     place: Place
     snapshots: Sequence[StoredSnapshot]
-    """One for each shard of a Prometheus, and otherwise one."""
+    """Only a Prometheus has several: one for each shard, and then the older ones that fill their gaps."""
     target: str
     template: Object | None
     """The spec of the cluster to create; None to restore in place."""

@@ -124,6 +124,20 @@
     after: 'if False:'
   caught_by: tests/unit/common/storage/streams/test_encryption.py::test_a_secret_without_the_current_key_does_not_turn_encryption_off
 
+- name: A reverted test of a promotion supersedes the primary
+  edits:
+  - file: etcd_operator/standby/promotion.py
+    before: 'return notice.branch is None or ancestry.last_promotion >= notice.branch.ancestry.time'
+    after: 'return True'
+  caught_by: tests/conformance/etcd/test_promotion_tests.py::test_primary_recovers_after_a_test_whose_edits_were_reverted
+
+- name: A copy does not get the class of its original
+  edits:
+  - file: common/features/backups/one_time/restore.py
+    before: 'if copy.class_origin:'
+    after: 'if False:'
+  caught_by: tests/conformance/classes/test_copies.py::test_a_replacement_backs_up_in_its_own_folder_with_its_own_credentials
+
 - name: Pruning deletes the backups of a cluster that exists
   edits:
   - file: common/features/backups/pruning/rules.py
@@ -165,6 +179,13 @@
     before: not any(_includes(fork, latest) for fork in forks)
     after: 'False'
   caught_by: tests/unit/common/features/backups/pruning/test_rules.py::test_data_that_the_successor_did_not_get_stays
+
+- name: Pruning deletes what a partial recovery has skipped
+  edits:
+  - file: common/features/backups/pruning/rules.py
+    before: 'reasons = _with_last_copies(reasons, history, cluster)'
+    after: 'pass'
+  caught_by: tests/unit/common/features/backups/pruning/test_inheritance.py::test_an_index_that_was_not_restored_stays_until_it_is_abandoned
 
 - name: Pruning deletes a partial snapshot with the last copy of an index
   edits:

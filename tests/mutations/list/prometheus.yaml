@@ -89,6 +89,20 @@
     after: 'if False:'
   caught_by: tests/unit/prom_operator/restore/jobs/test_volume.py::test_another_restore_replaces_the_data_only_on_request_and_before_a_server_has_run
 
+- name: A schedule that arrives late is not searched
+  edits:
+  - file: prom_operator/restore/backfill_rules.py
+    before: 'and restore.has_later_schedule'
+    after: 'and False'
+  caught_by: tests/conformance/prom/test_late_schedule.py::test_schedule_with_the_history_arrives_hours_after_another
+
+- name: A plain restore takes only the snapshot from after the loss
+  edits:
+  - file: prom_operator/backup/jobs/listing.py
+    before: 'if request.select != LATEST or not selected:'
+    after: 'if True:'
+  caught_by: tests/unit/prom_operator/restore/jobs/test_sources.py::test_plain_restore_brings_back_the_history_from_before_the_loss
+
 - name: A damaged block file is restored
   edits:
   - file: prom_operator/backup/jobs/blocks/store.py

@@ -44,6 +44,8 @@ class Ancestry(Struct, frozen=True, rename="camel", kw_only=True, omit_defaults=
     """Whether the parent may have run in another Kubernetes cluster, so that this one may be a test of it."""
     confirmed: bool = False
     """Whether the parent is known to be no test, although it descends from a remote cluster."""
+    partial: bool = False
+    """Whether the restore selected only some of the parent's data, such as some indices."""
 
     def __post_init__(self) -> None:
         for time in (self.time, self.earlier_promotion, *(fork.until for fork in self.forks)):

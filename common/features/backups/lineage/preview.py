@@ -35,6 +35,8 @@ def with_left_out(listing: Listing, inventory: Inventory) -> Listing:
     if not listing.snapshots:
         return listing
     decision = decide_latest(inventory, listing.snapshots[0].owner_uid)
+    unused = (other for other in decision.left_out if not any(map(other.includes, listing.snapshots)))
+    decision = replace(decision, left_out=tuple(unused))
     left_out = (*_other_parts(decision, inventory, listing.snapshots), *_other_data(decision, inventory))
     return replace(listing, left_out=left_out)
 

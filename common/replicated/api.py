@@ -40,6 +40,7 @@ from common.resources.kind import AGE_COLUMN, SIZE_PATH, Column, Kind, Readiness
 from common.workload.client_service import ClientService
 from common.workload.common_metadata import CommonMetadata
 from common.workload.objectives import RecoveryObjectives
+from common.workload.restore_from import BranchChoice, EmptyStart, RequestId, check_restore_from
 from common.workload.volume_spec import VolumeSettings
 
 MAX_SIZE = 9
@@ -68,14 +69,16 @@ class Storage(VolumeSettings, frozen=True, kw_only=True):
 class RestoreSource(Struct, rename="camel", frozen=True, kw_only=True):
     """A stored snapshot."""
 
-    destination: Annotated[Destination | None, doc("Where the snapshot is. Required unless optional is set.")] = None
+    destination: Annotated[Destination | None, doc("Where the snapshot is. Not with optional or empty.")] = None
     key: Annotated[Text, doc("Key of the snapshot. Defaults to the newest one under the destination's prefix.")] = ""
     optional: snapshot.OptionalRestore = False
+    empty: EmptyStart = None
+    id: RequestId = None
+    branch: BranchChoice = None
 
     def __post_init__(self) -> None:
-        if self.optional:
-            snapshot.reject_source_with_optional(self, allowed=())
-        elif self.destination is None:
+        check_restore_from(self)
+        if self.destination is None and not (self.optional or self.empty):
             raise ValueError("destination is required, such as {bucket: backups}")
 
 
@@ -93,7 +96,7 @@ class ClusterSpec(Struct, rename="camel", frozen=True, kw_only=True):
         list[SnapshotSchedule], doc("Schedules of snapshots."), keyed("name"), Meta(max_length=16)
     ] = []
     restore_from: Annotated[
-        RestoreSource | None, doc("Snapshot to create the cluster from. Ignored if the cluster has PVCs.")
+        RestoreSource | None, doc("What a cluster without PVCs starts from. A source applies only once.")
     ] = None
     jobs: JobSettings = JobSettings()
     service: ClientService = ClientService()
@@ -152,8 +155,9 @@ class RestoreSpec(Struct, rename="camel", frozen=True, kw_only=True):
     copy_of: CopyOf = None
 
     def __post_init__(self) -> None:
-        if self.source.optional:
-            raise ValueError("source.optional applies only to a cluster's restoreFrom; set source.destination instead")
+        if self.source.destination is None:
+            name = "optional" if self.source.optional else "empty"
+            raise ValueError(f"source.{name} applies only to a cluster's restoreFrom; set source.destination instead")
 
 
 class RehearsalSpec(RehearsalOptions, rename="camel", frozen=True, kw_only=True):

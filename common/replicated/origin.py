@@ -13,7 +13,7 @@ from common.features.backups.lineage.model import Ancestry
 from common.keys import core_keys
 from common.replicated.api import SnapshotInfo
 from common.replicated.application import ReplicatedApplication
-from common.replicated.observation import BOOTSTRAP, ClusterObservation, Member
+from common.replicated.observation import BOOTSTRAP, RESTORED, ClusterObservation, Member
 from common.workload.manifests import decode_or_none
 
 KEY = "TRIAD_ORIGIN"
@@ -26,9 +26,9 @@ REPLICATED_DATA_ID = core_keys.REPLICATED_DATA_ID
 
 
 class Origin(Struct, frozen=True, kw_only=True, rename="camel", omit_defaults=True):
-    """The restore that filled the cluster."""
+    """The restore that filled the cluster, or the request to start empty."""
 
-    snapshot: SnapshotInfo
+    snapshot: SnapshotInfo | None = None
     ancestry: Ancestry
     left_out: str = ""
     """Describes the other backups at its source, whose data it does not have."""
@@ -39,7 +39,7 @@ class Origin(Struct, frozen=True, kw_only=True, rename="camel", omit_defaults=Tr
 
 
 def recorded(observed: ClusterObservation) -> Origin | None:
-    """Return the origin of a restored cluster."""
+    """Return the origin of a cluster that was restored or has started over."""
     return decode_or_none(observed.state.get(KEY) or _volume_annotation(observed, ORIGIN), Origin)
 
 
@@ -89,7 +89,7 @@ def has_new_volume(observed: ClusterObservation, member: Member) -> bool:
     """Whether a member's PVC is known not to be one of those that have had the data."""
     if member.pvc is None or has_data(member):
         return False
-    return _was_replicated(observed) or KEY in observed.state
+    return _was_replicated(observed) or _was_restored(observed)
 
 
 def has_only_new_volumes(observed: ClusterObservation) -> bool:
@@ -100,7 +100,7 @@ def has_only_new_volumes(observed: ClusterObservation) -> bool:
 
 def first_copy(observed: ClusterObservation) -> Member | None:
     """Return the member that serves a restored cluster until all others have copied its data."""
-    if KEY not in observed.state or _was_replicated(observed):
+    if not _was_restored(observed) or _was_replicated(observed):
         return None
     return _best_copy(observed)
 
@@ -120,6 +120,10 @@ def lacks_snapshot_source(observed: ClusterObservation) -> bool:
 
 def _best_copy(observed: ClusterObservation) -> Member:
     return max(observed.members, key=lambda member: (has_data(member), has_data(member) and member.ready))
+
+
+def _was_restored(observed: ClusterObservation) -> bool:
+    return KEY in observed.state and RESTORED in observed.state
 
 
 def _was_replicated(observed: ClusterObservation) -> bool:

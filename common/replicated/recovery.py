@@ -7,8 +7,7 @@ from msgspec.structs import replace
 from common.control.objects.storage import AnnotateClaim
 from common.control.outcome import REQUEUE_WAIT_SECONDS, proceed, wait
 from common.control.plan import Action, Apply, Condition, Delete, Plan, Step
-from common.features.backups.lineage.model import decode_ancestry, encode_ancestry
-from common.features.backups.one_time.restore import SKIP_INITIAL_RESTORE, skips_initial_restore
+from common.features.backups.lineage.model import Ancestry, decode_ancestry, encode_ancestry
 from common.features.backups.recovery import search
 from common.features.backups.recovery.rules import await_choice, await_search
 from common.features.backups.schedules.observation import ObservedJob
@@ -21,9 +20,10 @@ from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import BOOTSTRAP, RESTORED, ClusterObservation, JobResult, RecordState, backup_search
 
 
-def is_optional(observed: ClusterObservation) -> bool:
-    """Whether the spec asks for the newest backup of its schedules."""
-    return observed.spec.restore_from is not None and observed.spec.restore_from.optional
+def search_decides(observed: ClusterObservation) -> bool:
+    """Whether the search of the backups, and not a source in the spec, says where the first data comes from."""
+    requested = observed.spec.restore_from
+    return requested is not None and (requested.optional or backup_search(observed).overrules_source)
 
 
 def may_not_start_empty(observed: ClusterObservation) -> bool:
@@ -36,14 +36,14 @@ def was_interrupted(observed: ClusterObservation) -> bool:
     first, *others = observed.members
     is_alone = all(member.pvc is None or member.pvc.waits for member in others)
     is_unused = origin.RESTORE_TARGET in first.pvc_annotations and not origin.has_data(first)
-    return is_optional(observed) and is_alone and is_unused
+    return search_decides(observed) and is_alone and is_unused
 
 
 def restore(app: ReplicatedApplication, observed: ClusterObservation) -> Plan | None:
     """Return the next step of the restore, or None if the cluster starts empty."""
     job = observed.restore
-    if skips_initial_restore(observed.resource.metadata) and (job is None or _has_failed(job)):
-        return None
+    if (ancestry := backup_search(observed).empty_start) is not None and (job is None or _has_failed(job)):
+        return _record_empty_start(observed, ancestry)
     if job is None:
         return _start(app, observed)
     if not job.ended:
@@ -55,6 +55,14 @@ def restore(app: ReplicatedApplication, observed: ClusterObservation) -> Plan | 
     return _finish(app, observed, job) if job.succeeded else _failed(observed, job)
 
 
+def _record_empty_start(observed: ClusterObservation, ancestry: Ancestry) -> Plan | None:
+    recorded = origin.recorded(observed)
+    if recorded is not None and recorded.ancestry.request == ancestry.request:
+        return None
+    values = {origin.KEY: origin.Origin(ancestry=ancestry).encode()}
+    return proceed("Creating", "Starting empty on request", RecordState(values, observed.state_version))
+
+
 def _has_failed(job: ObservedJob[JobResult] | None) -> bool:
     return job is not None and job.ended and not job.succeeded
 
@@ -62,11 +70,11 @@ def _has_failed(job: ObservedJob[JobResult] | None) -> bool:
 def _start(app: ReplicatedApplication, observed: ClusterObservation) -> Plan | None:
     source = observed.spec.restore_from
     if source is None:
-        return await_choice(backup_search(observed), search_application(app)) if may_not_start_empty(observed) else None
-    if source.optional and backup_search(observed).found_nothing:
+        return await_choice(backup_search(observed)) if may_not_start_empty(observed) else None
+    if search_decides(observed) and backup_search(observed).found_nothing:
         return None
     options = _growth_options(observed)
-    if source.destination is not None:
+    if source.destination is not None and not search_decides(observed):
         destination = source.destination
         selection = {"key": source.key or None}
     elif (found := backup_search(observed).newest) is not None:
@@ -86,7 +94,7 @@ def _volume_bytes(observed: ClusterObservation) -> int:
     if (pvc := observed.members[0].pvc) is not None:
         return pvc.requested
     size = objects.desired_volume(observed).size
-    found = backup_search(observed).newest if is_optional(observed) else None
+    found = backup_search(observed).newest if search_decides(observed) else None
     if found is None or found.source is None:
         return size
     return volumes.restored_bytes(size, to_bytes(observed.spec.storage.max_size or 0), found.source.newest)
@@ -131,13 +139,18 @@ def _failed(observed: ClusterObservation, job: ObservedJob[JobResult]) -> Plan:
     message = (
         f"{job.result.reason}: {job.result.message}. To retry, correct the cause and delete Job {job.name}. "
         "For another snapshot, first name its destination and key in spec.restoreFrom. "
-        f"To start without the data, set the annotation {SKIP_INITIAL_RESTORE}={observed.resource.metadata.uid}"
+        f"To start without the data, {backup_search(observed).how_to_start_empty}"
     )
     if job.result.reason != "VolumeNotEmpty":
         message += f". To retry with another spec.storage, delete PVC data-{observed.members[0].name} before the Job"
-    outdated = (_delete_job(observed, name, one.uid) for name, one in backup_search(observed).jobs.items())
+    jobs = {} if _asks_for_empty_start(observed) else backup_search(observed).jobs
+    outdated = (_delete_job(observed, name, one.uid) for name, one in jobs.items())
     steps = tuple(Step(delete, "A retry of the restore searches the backups again", quiet=True) for delete in outdated)
     return replace(wait("RestoreFailed", message, None), steps=steps)
+
+
+def _asks_for_empty_start(observed: ClusterObservation) -> bool:
+    return backup_search(observed).request.empty is not None
 
 
 def _finish(app: ReplicatedApplication, observed: ClusterObservation, job: ObservedJob[JobResult]) -> Plan:
@@ -148,7 +161,7 @@ def _finish(app: ReplicatedApplication, observed: ClusterObservation, job: Obser
     if (size := _volume_bytes(observed)) > objects.desired_volume(observed).size:
         actions += [Apply(objects.claim(app, observed, m.name, size)) for m in observed.members[1:] if m.pvc is None]
     values = {BOOTSTRAP: "", RESTORED: result.taken.key}
-    if (ancestry := decode_ancestry(result.ancestry)) is not None:
+    if (ancestry := backup_search(observed).stamp(decode_ancestry(result.ancestry))) is not None:
         pvc = observed.members[0].pvc
         if pvc is None:
             return _repeat(observed, job, f"Running Job {job.name} again, because its volume was lost")
@@ -179,9 +192,10 @@ def data_origin(observed: ClusterObservation) -> search.Origin:
         return "empty"
     if observed.restore is None and may_not_start_empty(observed):
         return "unspecified"
-    if not is_optional(observed) or skips_initial_restore(observed.resource.metadata):
+    if not (search_decides(observed) or backup_search(observed).checks_request):
         return "undecided"
-    return "undecided" if _has_failed(observed.restore) or backup_search(observed).found_nothing else "optional"
+    has_failed = _has_failed(observed.restore) and not _asks_for_empty_start(observed)
+    return "undecided" if has_failed or backup_search(observed).found_nothing else "requested"
 
 
 def current_search(observed: ClusterObservation, start: search.Origin) -> search.BackupSearch:

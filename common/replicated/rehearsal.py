@@ -63,7 +63,8 @@ def _restored(app: ReplicatedApplication, copy: CustomResource, world: World) ->
     observed = observe_objects(app, resource_key(copy), copy, world)
     if RESTORED in observed.state:
         restored = origin.recorded(observed)
-        return RestoredBackup(observed.state[RESTORED], "" if restored is None else restored.snapshot.time)
+        snapshot = None if restored is None else restored.snapshot
+        return RestoredBackup(observed.state[RESTORED], "" if snapshot is None else snapshot.time)
     job = observed.restore
     if job is not None and job.ended and not job.succeeded:
         return Reason("RestoreFailed", f"{job.result.reason}: {job.result.message}")

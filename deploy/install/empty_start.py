@@ -2,14 +2,19 @@
 
 from __future__ import annotations
 
+import json
 from typing import Any
 
-from common.keys.user_keys import SKIP_INITIAL_RESTORE
+from common.keys.user_keys import RESTORE_FROM
 from deploy.install.cluster import Cluster
 
 
 def start_empty(cluster: Cluster, resource: dict[str, Any]) -> None:
-    """Annotate a resource, as the API server has returned it, with its own UID."""
+    """Ask for an empty start of a resource, as the API server has returned it."""
     metadata = resource["metadata"]
-    patch = {"metadata": {"annotations": {SKIP_INITIAL_RESTORE: metadata["uid"]}}}
+    request = {"empty": "Once", "id": metadata["uid"]}
+    replaced = dict.fromkeys(resource["spec"].get("restoreFrom", ()))
+    patch: dict[str, Any] = {"spec": {"restoreFrom": replaced | request}}
+    if resource["kind"] == "Prometheus":
+        patch = {"metadata": {"annotations": {RESTORE_FROM: json.dumps(request)}}}
     cluster.patch(resource["apiVersion"], resource["kind"], metadata["namespace"], metadata["name"], patch)

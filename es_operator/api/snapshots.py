@@ -8,11 +8,14 @@ from msgspec import Meta, Struct, field
 
 from common.sdk import Destination, Label, doc, matching
 from common.sdk.backups import (
+    BranchChoice,
+    EmptyStart,
     OptionalRestore,
+    RequestId,
     ScheduleName,
     ScheduleWithDrill,
     SnapshotTime,
-    reject_source_with_optional,
+    check_restore_from,
 )
 from common.sdk.resources import CronSchedule, ObjectName, Timestamp
 
@@ -108,7 +111,9 @@ class RestoreFrom(RestoreSource, rename="camel", frozen=True, kw_only=True):
     include_global_state: IncludeGlobalState = None
     feature_states: FeatureStates = []
     optional: OptionalRestore = False
+    empty: EmptyStart = None
+    id: RequestId = None
+    branch: BranchChoice = None
 
     def __post_init__(self) -> None:
-        if self.optional:
-            reject_source_with_optional(self, allowed=("indices", "include_global_state", "feature_states"))
+        check_restore_from(self, with_optional=("indices", "includeGlobalState", "featureStates"))

@@ -187,7 +187,7 @@ class ElasticsearchClusterSpec(Struct, rename="camel", kw_only=True):
     auth: Annotated[Auth | None, doc("Users and roles in addition to the elastic user. Requires TLS.")] = None
     network_policy: Annotated[NetworkPolicy | None, doc("Allowed clients. If unset, access is unrestricted.")] = None
     snapshots: Annotated[list[IndexSchedule], doc("Schedules of snapshots."), keyed("name"), Meta(max_length=16)] = []
-    restore_from: Annotated[RestoreFrom | None, doc("Snapshot to create the cluster from. Ignored afterwards.")] = None
+    restore_from: Annotated[RestoreFrom | None, doc("What a new cluster starts from. A source applies once.")] = None
     paused: Annotated[bool, doc("Pause reconciliation: the operator creates, changes and repairs nothing.")] = False
     jobs: JobSettings = JobSettings()
     pod_disruption_budget: DisruptionBudget = DisruptionBudget()

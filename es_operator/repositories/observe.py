@@ -63,7 +63,8 @@ def _digest(certificates: bytes | None) -> str:
 def _requested(observed: Observation, world: World) -> Iterator[Destination | None]:
     namespace = observed.key.namespace
     name = observed.key.name
-    if observed.hub.restore_from is not None and (not observed.cluster_uuid or is_closed(observed)):
+    reads_source = not observed.backup_search.overrules_source and (not observed.cluster_uuid or is_closed(observed))
+    if observed.hub.restore_from is not None and reads_source:
         yield _source_destination(observed.hub.restore_from, namespace, name, world)
     if is_closed(observed):
         yield from (found.location.destination for found in observed.backup_search.results or ())

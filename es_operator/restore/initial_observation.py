@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from msgspec.structs import replace
+
 from common.sdk import OperationType
-from common.sdk.recovery import Ancestry, decode_ancestry
+from common.sdk.recovery import Ancestry, decode_ancestry, encode_ancestry
 from es_operator.cluster.observation import Observation
 from es_operator.cluster.state import INITIAL_RESTORE_ANNOTATION, InitialRestore, decode_initial_restore
 
@@ -19,7 +21,8 @@ def initial_restore(observed: Observation) -> InitialRestore | None:
     The end counts wherever it is recorded, because the immutable claim template says `Pending` on every new PVC.
     """
     if not exists(observed):
-        return InitialRestore(since=observed.meta.creation_timestamp) if _is_requested(observed) else None
+        pending = InitialRestore(since=observed.meta.creation_timestamp)
+        return empty_start(observed, pending) or (pending if _is_requested(observed) else None)
     in_config_map = observed.record.initial_restore if observed.record is not None else None
     on_pvcs = [pvc.initial_restore for pvc in observed.claims if pvc.initial_restore is not None]
     for record in (in_config_map, *on_pvcs):
@@ -31,6 +34,18 @@ def initial_restore(observed: Observation) -> InitialRestore | None:
     if observed.claims or observed.cluster_uuid:
         return next(iter(on_pvcs), None)
     return decode_initial_restore(observed.workloads[0].claim_annotations, INITIAL_RESTORE_ANNOTATION)
+
+
+def empty_start(observed: Observation, pending: InitialRestore) -> InitialRestore | None:
+    """Return the record of a cluster that opens without a restore because it asks for that."""
+    ancestry = encode_ancestry(observed.backup_search.empty_start)
+    return None if ancestry is None else replace(pending, phase="Skipped", ancestry=ancestry)
+
+
+def search_decides(observed: Observation) -> bool:
+    """Whether the search of the backups, and not a source in the spec, says where the first data comes from."""
+    requested = observed.hub.restore_from
+    return requested is not None and (requested.optional or observed.backup_search.overrules_source)
 
 
 def is_closed(observed: Observation) -> bool:
@@ -65,4 +80,4 @@ def _is_requested(observed: Observation) -> bool:
         return _has_restore(observed)  # an ElasticsearchRestore needs running nodes
     if requested is None:
         return observed.initial_restore_phase not in ("", "Succeeded")  # it comes from the template of a restore
-    return not (requested.optional and observed.backup_search.found_nothing)
+    return not (search_decides(observed) and observed.backup_search.found_nothing)

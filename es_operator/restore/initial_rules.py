@@ -5,12 +5,12 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.sdk import OperationType, Plan, Reason, Step
-from common.sdk.backups import SKIP_INITIAL_RESTORE, initial_restore_name, skips_initial_restore
-from common.sdk.recovery import EARLIER_BACKUPS_IGNORED
+from common.sdk.backups import initial_restore_name
+from common.sdk.recovery import EARLIER_BACKUPS_IGNORED, Fork, decode_ancestry, encode_ancestry
 from es_operator.cluster.calls import RecordInitialRestore
 from es_operator.cluster.observation import Observation
 from es_operator.cluster.state import InitialRestore
-from es_operator.restore.initial_observation import initial_restore, is_closed
+from es_operator.restore.initial_observation import empty_start, initial_restore, is_closed
 
 RESTORING = "Restoring"
 RESTORE_FAILED = "RestoreFailed"
@@ -35,17 +35,22 @@ def _outcome(observed: Observation, pending: InitialRestore) -> InitialRestore:
     if observed.is_restoring:
         return pending
     if observed.was_restored and observed.initial_restore_phase in ("", "Succeeded", "Failed"):
-        return replace(pending, phase="Restored", ancestry=observed.restore_report.ancestry)
-    if skips_initial_restore(observed.meta) and not _has_unfinished_restore(observed):
-        return replace(pending, phase="Skipped")
-    return pending
+        ancestry = observed.backup_search.stamp(decode_ancestry(observed.restore_report.ancestry))
+        return replace(pending, phase="Restored", ancestry=encode_ancestry(ancestry) or "")
+    if _has_unfinished_restore(observed):
+        return pending
+    return empty_start(observed, pending) or pending
+
+
+def _starts_empty(observed: Observation) -> bool:
+    return observed.backup_search.empty_start is not None
 
 
 def needs_another_attempt(observed: Observation) -> bool:
     """Whether a closed cluster has no restore, because that was deleted or the cluster's resource was recreated."""
     if not is_closed(observed) or observed.initial_restore_phase:
         return False
-    return not (observed.was_restored or skips_initial_restore(observed.meta) or _has_unfinished_restore(observed))
+    return not (observed.was_restored or _starts_empty(observed) or _has_unfinished_restore(observed))
 
 
 def _has_unfinished_restore(observed: Observation) -> bool:
@@ -66,11 +71,11 @@ def awaited_restore(observed: Observation) -> Reason | None:
     if _has_unfinished_restore(observed) or observed.was_restored:
         running = observed.initial_restore_phase not in ("", "Failed")
         message = f"{closed} until {f'ElasticsearchRestore {name}' if running else 'its restore'} has succeeded"
-        if skips_initial_restore(observed.meta):
-            message += f". {SKIP_INITIAL_RESTORE} takes effect once you delete the unfinished restores"
+        if _starts_empty(observed):
+            message += ". spec.restoreFrom.empty takes effect once you delete the unfinished restores"
         return Reason(RESTORING, message)
     requested = observed.hub.restore_from
-    skip = f"To open it with the data that it has, set the annotation {SKIP_INITIAL_RESTORE}={observed.meta.uid}."
+    skip = f"To open it with the data that it has, {observed.backup_search.how_to_start_empty}."
     if observed.initial_restore_phase == "Failed":
         retry = "create another" if requested is None else "delete it; the operator creates it again"
         message = f"{closed}, because ElasticsearchRestore {name} failed. To retry, fix the cause and {retry}"
@@ -98,6 +103,11 @@ def initial_restore_status(observed: Observation) -> dict[str, object]:
         return {}
     status: dict[str, object] = {"phase": record.phase}
     report = observed.restore_report
-    if record.phase == "Restored" and report.parts and report.ancestry == record.ancestry:
+    if record.phase == "Restored" and report.parts and _forks(report.ancestry) == _forks(record.ancestry):
         status |= {"parts": list(report.parts), "skipped": list(report.skipped)}
     return {"initialRestore": status}
+
+
+def _forks(ancestry: str) -> tuple[Fork, ...]:
+    decoded = decode_ancestry(ancestry)
+    return () if decoded is None else decoded.forks

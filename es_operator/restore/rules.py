@@ -21,7 +21,13 @@ from es_operator.api.versions import parse_version
 from es_operator.cluster.calls import CreateRestore
 from es_operator.cluster.observation import Observation
 from es_operator.repositories.rules import unsupported_destination
-from es_operator.restore.initial_observation import exists, initial_restore, is_closed, origin_is_unspecified
+from es_operator.restore.initial_observation import (
+    exists,
+    initial_restore,
+    is_closed,
+    origin_is_unspecified,
+    search_decides,
+)
 from es_operator.restore.initial_rules import needs_another_attempt
 from es_operator.restore.recovery_sources import SOURCES_ANNOTATION, RecordedSource, RecoverySources, destination_id
 
@@ -41,14 +47,17 @@ def initial_restore_steps(observed: Observation) -> tuple[Step, ...]:
         return ()
     _require_support(observed, requested)
     annotations = {}
-    if requested.optional:
+    if search_decides(observed):
         if found is None:
             return ()
+        if not requested.optional:
+            requested = RestoreFrom()  # what was taken from a source does not limit the cluster's own history
         destination = replace(found.location.destination, prefix=found.backup.prefix)
-        requested = replace(requested, optional=False, destination=destination, before=timestamp(observed.now))
+        before = timestamp(observed.now)
+        requested = replace(requested, optional=False, branch=None, destination=destination, before=before)
         annotations[SOURCES_ANNOTATION] = msgspec.json.encode(_recovery_sources(observed)).decode()
     source = without_nulls(to_unstructured(_resolve_source(observed, requested)))
-    del source["optional"]
+    source = {name: value for name, value in source.items() if name not in ("optional", "id")}
     contents = without_empty({field: source.pop(field) for field in ("indices", "featureStates")})
     if "includeGlobalState" in source:
         contents["includeGlobalState"] = source.pop("includeGlobalState")
@@ -86,9 +95,9 @@ def _restores_everything(observed: Observation, requested: RestoreFrom) -> bool:
 def await_backup_search(observed: Observation) -> Plan | None:
     """Create nothing until it is known whether there is a backup, and whether to restore it."""
     if origin_is_unspecified(observed):
-        return await_choice(observed.backup_search, ELASTICSEARCH)
+        return await_choice(observed.backup_search)
     requested = observed.hub.restore_from
-    if requested is None or not requested.optional or exists(observed):
+    if requested is None or not search_decides(observed) or exists(observed):
         return None
     _require_support(observed, requested)
     return await_search(observed.backup_search) if observed.backup_search.results is None else None
@@ -96,16 +105,20 @@ def await_backup_search(observed: Observation) -> Plan | None:
 
 def discard_search(observed: Observation) -> Plan | None:
     """Have the retry of a failed restore search again, because the fix may be to delete or add a repository."""
-    if observed.initial_restore_phase != "Failed" or not is_closed(observed):
+    if observed.initial_restore_phase != "Failed" or not is_closed(observed) or _asks_for_empty_start(observed):
         return None
     jobs = observed.backup_search.jobs.items()
     deletions = (Delete("batch/v1", "Job", observed.key.namespace, name, job.uid) for name, job in jobs)
     return Plan(tuple(Step(delete, "The restore of the search result has failed", quiet=True) for delete in deletions))
 
 
+def _asks_for_empty_start(observed: Observation) -> bool:
+    return observed.backup_search.request.empty is not None
+
+
 def awaits_optional_restore(observed: Observation) -> bool:
     """Whether the cluster is still empty, although an optional restore has found a backup or may find one."""
-    return data_origin(observed) == "optional" and not observed.backup_search.found_nothing
+    return data_origin(observed) == "requested" and not observed.backup_search.found_nothing
 
 
 def data_origin(observed: Observation) -> Origin:
@@ -115,17 +128,18 @@ def data_origin(observed: Observation) -> Origin:
         return "undecided"
     if origin_is_unspecified(observed):
         return "unspecified"
+    searches = search_decides(observed) or observed.backup_search.checks_request
     if (record := initial_restore(observed)) is not None:
         if record.pending:
-            searches = requested is not None and requested.optional and observed.initial_restore_phase != "Failed"
-            return "optional" if searches else "undecided"
+            has_failed = observed.initial_restore_phase == "Failed" and not _asks_for_empty_start(observed)
+            return "requested" if searches and not has_failed else "undecided"
         if record.phase == "Skipped" and not observed.was_restored:
             return "empty"
     if record is not None or observed.was_restored or observed.takeover_record is not None:
         return "data"
     if requested is None or (exists(observed) and not observed.initial_restore_phase):
         return "empty"
-    return "optional" if requested.optional else "undecided"
+    return "requested" if requested.optional else "undecided"
 
 
 def _require_support(observed: Observation, requested: RestoreFrom) -> None:

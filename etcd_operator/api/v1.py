@@ -34,14 +34,17 @@ from common.sdk import (
 from common.sdk.backups import (
     JOB_RESOURCES,
     BackupLocations,
+    BranchChoice,
     CopyStatuses,
     DrillStatus,
+    EmptyStart,
     LastSnapshotTime,
     OptionalRestore,
+    RequestId,
     ScheduleName,
     ScheduleStatuses,
     SnapshotTime,
-    reject_source_with_optional,
+    check_restore_from,
 )
 from common.sdk.classes import SIZE_PATH, ClassName, value_at_path
 from common.sdk.control import LastAcceptedSpec
@@ -288,11 +291,17 @@ class InitialRestore(RestoreFrom, rename="camel", frozen=True, kw_only=True):
     """Selects the data of a new cluster."""
 
     optional: OptionalRestore = False
+    empty: EmptyStart = None
+    id: RequestId = None
+    branch: BranchChoice = None
+    ignore_promotion: Annotated[
+        Timestamp | None,
+        doc("With optional, the time of a standby's promotion despite which this cluster is restored and used."),
+    ] = None
 
     def __post_init__(self) -> None:
         super().__post_init__()
-        if self.optional:
-            reject_source_with_optional(self, allowed=("bump_revision", "to_latest"))
+        check_restore_from(self, with_optional=("bumpRevision", "toLatest"))
 
 
 class EtcdClusterSpec(Struct, rename="camel", frozen=True, kw_only=True):
@@ -317,9 +326,7 @@ class EtcdClusterSpec(Struct, rename="camel", frozen=True, kw_only=True):
     tls: TLS = TLS()
     auth: Annotated[Auth | None, doc("Users and roles. If unset, any client that can connect has full access.")] = None
     snapshots: Annotated[list[EtcdSchedule], doc("Schedules of snapshots."), keyed("name"), Meta(max_length=16)] = []
-    restore_from: Annotated[InitialRestore | None, doc("Snapshot to create the cluster from. Ignored afterwards.")] = (
-        None
-    )
+    restore_from: Annotated[InitialRestore | None, doc("What a new cluster starts from. A source applies once.")] = None
     recovery: Recovery = Recovery()
     maintenance: Maintenance = Maintenance()
     jobs: JobSettings = JobSettings()

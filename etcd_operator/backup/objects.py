@@ -25,7 +25,6 @@ from common.sdk.backups import (
     with_container_user,
     without_empty,
 )
-from common.sdk.recovery import IGNORE_PROMOTION
 from common.sdk.resources import PasswordSource
 from common.sdk.workload import standard_labels
 from etcd_operator.api import coreos_v1beta1
@@ -36,6 +35,7 @@ from etcd_operator.auth.observation import ROOT
 from etcd_operator.backup.result import KeyStyle
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.maintenance.quota import ETCD_QUOTA_BYTES, quota_bytes
+from etcd_operator.restore.lineage import ignored_promotion
 from etcd_operator.tls.objects import client_service_host
 from etcd_operator.tls.observation import Credentials, TlsObservation
 from etcd_operator.volumes.size import grown_bytes
@@ -200,7 +200,7 @@ def history_options(observed: Observation) -> dict[str, object]:
         "cluster-id": f"{cluster_id:x}" if cluster_id else None,
         "quota-bytes": None if quota in (0, ETCD_QUOTA_BYTES) else quota,
         "former-owner": list(state.former_owners(observed.meta.uid)),
-        "ignore-promotion": annotations.get(IGNORE_PROMOTION) or None,
+        "ignore-promotion": ignored_promotion(observed) or None,
         **lineage_options(annotations, state.history.ancestry, grown_bytes(observed)),
     }
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from common.sdk.backups import skips_initial_restore
 from common.sdk.recovery import SearchDriver
 from etcd_operator.api import v1
 from etcd_operator.cluster.observation import Observation
@@ -11,13 +10,13 @@ ETCD = SearchDriver(package="etcd_operator", reference="etcd")
 
 
 def lineage_decides(observed: Observation) -> bool:
-    """Whether the backups are searched before the first start.
+    """Whether the search of the backups, and not a source in the spec, says where the first data comes from.
 
     Retained PVCs show that there was an earlier cluster, so one that starts over on them does not ignore its backups.
     """
     spec = observed.spec
     if spec.restore_from is not None:
-        return spec.restore_from.optional
+        return spec.restore_from.optional or observed.backup_search.overrules_source
     state = observed.recovery_state
     if spec.standby is not None:
         return state.awaits
@@ -32,7 +31,7 @@ def volumes_are_empty(observed: Observation) -> bool:
 def awaits_restore(observed: Observation) -> bool:
     """Whether a new cluster must wait for its initial snapshot, or for the decision to follow or to start empty."""
     is_unstarted = observed.is_new or observed.is_new_standby or observed.recovery_state.awaits
-    if observed.is_standby or not is_unstarted or skips_initial_restore(observed.meta):
+    if observed.is_standby or not is_unstarted:
         return False
     if not lineage_decides(observed):
         needs_data = observed.spec.restore_from is not None or _may_not_start_empty(observed)

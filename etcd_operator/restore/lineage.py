@@ -37,11 +37,16 @@ def record_history(observed: Observation) -> Plan | None:
     return Plan(tuple(steps)) if steps else None
 
 
+def ignored_promotion(observed: Observation) -> str:
+    """Return the time of the last promotion despite which the cluster stays in use, or an empty string."""
+    return max(observed.meta.annotations.get(IGNORE_PROMOTION, ""), observed.backup_search.request.ignored_promotion)
+
+
 def superseded_condition(observed: Observation) -> Condition | None:
     """Return the promotion that the streamers find in the lineage, unless the user ignores it."""
     promotions = (s.report.promotion for s in observed.streams.streamers if s.report is not None)
     found = next(filter(None, promotions), None)
-    if found is None or observed.meta.annotations.get(IGNORE_PROMOTION) == found.time:
+    if found is None or ignored_promotion(observed) == found.time:
         return None
     message = (
         f"Standby {found.cluster[:100]} was promoted at revision {found.revision}, and lacks all later writes to this "

@@ -5,7 +5,7 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.sdk import Event, Plan, Reason
-from common.sdk.backups import SKIP_INITIAL_RESTORE, RecoveryTarget, key_prefix
+from common.sdk.backups import RecoveryTarget, key_prefix
 from common.sdk.control import join_names
 from common.sdk.jobs import Owner
 from common.sdk.recovery import Action, BackupSearch, Branch, await_choice, await_search
@@ -18,7 +18,6 @@ from etcd_operator.cluster.state import ClusterRecord
 from etcd_operator.quorum_loss.lost_record import empty_retained_volumes
 from etcd_operator.restore.checks import unfinished_requests
 from etcd_operator.restore.first_data import (
-    ETCD,
     awaits_restore,
     lineage_decides,
     may_start_over,
@@ -62,13 +61,15 @@ def provide_first_data(observed: Observation) -> Plan | None:
     if not awaits_restore(observed):
         return None
     if origin_is_unspecified(observed):
-        return _start_from_request(observed) or await_choice(observed.backup_search, ETCD)
+        return _start_from_request(observed) or await_choice(observed.backup_search)
     requested = observed.spec.restore_from or v1.InitialRestore()
     id_ = restore_from_id(observed.meta.uid, requested)
     if not lineage_decides(observed):
         prefix = f"{observed.key.namespace}/{observed.key.name}"
         restores = observed.restores
         named = resolve_source(requested, prefix, observed.spec.snapshots, restores.taken, restores.on_demand)
+        if isinstance(named, RestoreSource):
+            named = replace(named, ancestry=observed.backup_search.stamp(None))
         return _select(observed, id_, named)
     action = observed.backup_search.decision.action
     if action is Action.FOLLOW:
@@ -138,7 +139,7 @@ def _select(observed: Observation, id_: str, source: RestoreSource | str) -> Pla
     (reason,) = plan.reasons
     if reason.code != "RestoreFailed" or is_rehearsal_copy(observed.meta):
         return plan
-    remedy = f"set the annotation {SKIP_INITIAL_RESTORE}={observed.meta.uid}"
+    remedy = observed.backup_search.how_to_start_empty if observed.key.kind == v1.KIND.key else "remove spec.restore"
     message = f"{reason.message.removesuffix('.')}. To start empty instead, {remedy}"
     return replace(plan, reasons=(Reason(reason.code, message),))
 

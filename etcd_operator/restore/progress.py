@@ -17,7 +17,8 @@ from etcd_operator.api.versions import Version
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.cluster.state import ClusterRecord
 from etcd_operator.membership.evidence import deletion_releases_data
-from etcd_operator.restore.first_data import awaits_restore
+from etcd_operator.restore.first_data import awaits_restore, volumes_are_empty
+from etcd_operator.restore.history import DataHistory
 from etcd_operator.restore.recovery import ActiveRestore, RecoveryState, Staging
 from etcd_operator.restore.result import SelectedSnapshot
 from etcd_operator.workload.names import CONTAINER
@@ -100,7 +101,7 @@ def next_recovery_state(observed: Observation, *, quorum_lost: bool) -> Recovery
     if observed.is_standby:
         return standby_state(observed)
     if observed.is_new:
-        return RecoveryState(awaits=awaits_restore(observed))
+        return RecoveryState(awaits=awaits_restore(observed), history=_with_empty_start(observed, DataHistory()))
     outgrown = state.lasting is not None and observed.spec.size > len(state.lasting.members)
     notified = any(run.part == "notify" and run.succeeded for run in observed.restores.runs)
     history = observed.history
@@ -108,7 +109,7 @@ def next_recovery_state(observed: Observation, *, quorum_lost: bool) -> Recovery
         history = replace(history, serial=history.serial + 1, notice=None)
     return replace(
         state,
-        history=history,
+        history=_with_empty_start(observed, history) if state.awaits else history,
         awaits=awaits_restore(observed),
         restoring=_without_unusable_staging(observed, _with_restored_members(observed, state.restoring)),
         staging=_without_cleaned_volumes(observed, state.staging),
@@ -117,6 +118,14 @@ def next_recovery_state(observed: Observation, *, quorum_lost: bool) -> Recovery
         unnotified="" if notified else state.unnotified,
         leftovers=tuple(pod for pod in state.leftovers if not _is_cleaned_up(observed, state, pod)),
     )
+
+
+def _with_empty_start(observed: Observation, history: DataHistory) -> DataHistory:
+    """Record a requested empty start together with the record that lets the members start."""
+    ancestry = observed.backup_search.empty_start
+    if ancestry is None or not volumes_are_empty(observed):
+        return history
+    return DataHistory(serial=history.serial + 1, ancestry=ancestry)
 
 
 def standby_state(observed: Observation) -> RecoveryState:

@@ -169,6 +169,8 @@ def select_snapshot(observed: Observation, request: RestoreRequest, *confirmatio
     selected = run.outcome.chosen
     if selected.ancestry is not None:
         selected = replace(selected, ancestry=selected.ancestry.after(source.ancestry))
+    elif source.ancestry is not None and not source.ancestry.forks:  # a snapshot that triad did not take
+        selected = replace(selected, ancestry=source.ancestry)
     state, reason = _initial_state(observed, _planned_restore(observed, request, source, selected))
     return save_recovery_state(observed, state, reason, ConfirmRestore(request.id), *confirmations)
 

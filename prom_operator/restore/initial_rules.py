@@ -9,8 +9,8 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.sdk import Condition, ObjectMeta, Plan, Refused, Step, format_names, wait
-from common.sdk.backups import CREATED_BY_RESTORE, SKIP_INITIAL_RESTORE, initial_restore_name, skips_initial_restore
+from common.sdk import Condition, ObjectMeta, Plan, Refused, Step, format_names, timestamp, wait
+from common.sdk.backups import CREATED_BY_RESTORE, initial_restore_name
 from common.sdk.engine import combine
 from common.sdk.recovery import (
     DISMISS_ANNOTATION,
@@ -18,11 +18,13 @@ from common.sdk.recovery import (
     LEFT_OUT,
     SEARCHING,
     SELECTED,
+    STARTED_EMPTY,
     BackupSearch,
     Origin,
     SearchDriver,
     await_choice,
     await_search,
+    encode_ancestry,
 )
 from common.sdk.resources import epoch, user_keys
 from common.sdk.volumes import AnnotateClaim
@@ -43,12 +45,7 @@ from prom_operator.server.calls import CreateRestore
 
 ANNOTATION = user_keys.RESTORE_FROM
 OPTIONAL = "optional"
-PROMETHEUS = SearchDriver(
-    package="prom_operator",
-    reference="prometheus",
-    restores_in_place=False,
-    restore_request=f"the annotation {ANNOTATION}={OPTIONAL}",
-)
+PROMETHEUS = SearchDriver(package="prom_operator", reference="prometheus", restores_in_place=False)
 SCHEDULE_DELAY_SECONDS = 3.0
 """Schedules are resources of their own, which kubectl creates just after the server."""
 TOOL_DELAY_SECONDS = 30.0
@@ -61,11 +58,15 @@ def data_origin(observed: Observation) -> Origin:
         return "undecided"
     if observed.initial_restore.phase == "Succeeded":
         return "data"
-    if skips_initial_restore(observed.meta) or not _is_new(observed):
+    if _starts_empty(observed) or not _is_new(observed):
         return "empty"
     if ANNOTATION in observed.meta.annotations or _has_class_backups(observed):
-        return "optional"
+        return "requested"
     return "unspecified" if _has_no_restore(observed) and not observed.backup_search.allows_empty_start else "empty"
+
+
+def _starts_empty(observed: Observation) -> bool:
+    return observed.backup_search.empty_start is not None
 
 
 def _has_class_backups(observed: Observation) -> bool:
@@ -128,11 +129,11 @@ def await_initial_restore(observed: Observation, desired: Plan) -> Plan:
     plan = None
     if observed.is_disposable:
         plan = _restore_copy(observed)
-    elif data_origin(observed) == "optional":
+    elif data_origin(observed) == "requested":
         _refuse_invalid(observed)
         plan = _next_step(observed)
     elif data_origin(observed) == "unspecified":
-        plan = await_choice(observed.backup_search, PROMETHEUS)
+        plan = await_choice(observed.backup_search)
     else:
         plan = _await_schedules(observed)
     plan = plan or _await_unfinished_volumes(observed)
@@ -158,10 +159,9 @@ def _await_schedules(observed: Observation) -> Plan | None:
 
 def _refuse_invalid(observed: Observation) -> None:
     field = f"metadata.annotations[{ANNOTATION}]"
-    if observed.meta.annotations.get(ANNOTATION, OPTIONAL) != OPTIONAL:
-        raise Refused.at(
-            "InvalidSpec", field, f"The only value is {OPTIONAL}. For other sources, use a PrometheusRestore."
-        )
+    if observed.meta.annotations.get(ANNOTATION, OPTIONAL) != OPTIONAL and not observed.backup_search.request.digest:
+        values = f"Use {OPTIONAL}, {{optional: true, branch: ID}}, {{empty: Once}} or {{empty: Always}}"
+        raise Refused.at("InvalidSpec", field, f"{values}. For other sources, use a PrometheusRestore.")
     if observed.is_agent:
         raise Refused.at("InvalidSpec", field, "A PrometheusAgent has no snapshots. Remove the annotation.")
     if (blocker := volume_blocker(observed.name, observed.spec)) is not None:
@@ -204,7 +204,7 @@ def _create_restore(observed: Observation, manifest: str) -> Plan:
 
 
 def _skip(observed: Observation) -> str:
-    return f"To start without the missing data, set the annotation {SKIP_INITIAL_RESTORE}={observed.meta.uid}"
+    return f"To start without the missing data, {observed.backup_search.how_to_start_empty}"
 
 
 def _await_unfinished_volumes(observed: Observation) -> Plan | None:
@@ -214,7 +214,7 @@ def _await_unfinished_volumes(observed: Observation) -> Plan | None:
         name = initial_restore_name(observed.meta)
         return wait("Restoring", f"Waiting for PrometheusRestore {name} to stop. To cancel it, delete it")
     withdrawn = restore.phase == "Failed" and ANNOTATION not in observed.meta.annotations
-    if not _lacks_data(observed) or withdrawn or skips_initial_restore(observed.meta):
+    if not _lacks_data(observed) or withdrawn or _starts_empty(observed):
         return None
     problem = f"The restore to PVC {format_names(restore.pvcs_in(UNFINISHED))} did not finish"
     if restore.other_pvcs:
@@ -240,10 +240,18 @@ def _desired_state(observed: Observation, pvc: ObjectMeta) -> str:
     return UNKNOWN if restore.other_pvcs else ""
 
 
+def _empty_start(observed: Observation) -> str:
+    """Return the encoded ancestry of a server that started empty on request. Its PVCs appear only afterwards."""
+    search = observed.backup_search
+    if search.reported is None or search.reported.reason != STARTED_EMPTY:
+        return ""
+    return encode_ancestry(search.request.empty_start(timestamp(observed.now))) or ""
+
+
 def _record_restore(observed: Observation) -> Iterator[Step]:
     """Record on the PVCs how the restore has ended. New ones get the ancestry too, because any one can be lost."""
     restore = observed.initial_restore
-    ancestry = restore.ancestry or stored_ancestry(restore.pvcs)
+    ancestry = restore.ancestry or stored_ancestry(restore.pvcs) or _empty_start(observed)
     in_use = {claim.name for claim in observed.claims}
     for pvc in restore.pvcs:
         marks = {}

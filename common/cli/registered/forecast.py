@@ -112,12 +112,11 @@ def _later_rollouts(before: ClusterObservation, after: ClusterObservation) -> It
 
 def _origin_messages(observed: ClusterObservation) -> Iterator[str]:
     bound = [member.pvc.name for member in observed.members if member.pvc and not member.pvc.waits]
-    if observed.spec.restore_from is None:
-        yield from backup_search(observed).notes
+    yield from backup_search(observed).notes
     if observed.workload is not None or observed.spec.restore_from is None:
         return
     continues = observed.state[BOOTSTRAP] if BOOTSTRAP in observed.state else recovery.was_interrupted(observed)
     if bound and not continues:
         yield f"spec.restoreFrom is ignored: the cluster starts from the existing PVCs {', '.join(bound)}."
-    elif recovery.is_optional(observed):
+    elif observed.spec.restore_from.optional:
         yield OPTIONAL_RESTORE_NOTE

@@ -10,7 +10,7 @@ from itertools import islice
 from common.control.annotations.values import value_problem
 from common.control.plan import SpecFinding
 from common.keys import DECLARED, PREFIX
-from common.keys.declaration import MetadataKey, On, ValueType
+from common.keys.declaration import MetadataKey, On
 from common.kube.objects import ObjectMeta
 from common.resources.kind import Kind
 from common.resources.spelling import has_field
@@ -86,11 +86,12 @@ def _problem(kind: Kind, meta: ObjectMeta, section: str, key: str, meant: Metada
     right_section = "labels" if meant.is_label else "annotations"
     if not meant.set_by_user:
         return _reserved(kind, meant, is_misplaced=section != right_section)
+    if meant.is_removed:
+        return meant.doc.removesuffix(".")
     if not _applies(meant, kind):
         return _without_effect(kind, meant)
     text = getattr(meta, section)[key]
-    is_own_uid = meant.value is ValueType.UID and text == meta.uid != ""
-    invalid = "" if is_own_uid else value_problem(meant.value, text)
+    invalid = value_problem(meant.value, text)
     if (section, key) == (right_section, meant.key):
         return invalid
     if meant.key in getattr(meta, right_section):
@@ -120,13 +121,13 @@ def _without_effect(kind: Kind, meant: MetadataKey) -> str:
 
 def _unknown(kind: Kind, section: str) -> str:
     settings = (found for found in DECLARED.values() if found.set_by_user and _applies(found, kind))
-    names = ", ".join(sorted(found.key.removeprefix(PREFIX) for found in settings))
+    names = ", ".join(sorted(found.key.removeprefix(PREFIX) for found in settings if not found.is_removed))
     known = f", or use one of this kind's annotations: {names}" if names else ""
     return f"Unknown {section.removesuffix('s')}. Remove it{known}"
 
 
 def _is_error(kind: Kind, key: str, meant: MetadataKey) -> bool:
-    if not meant.set_by_user and not _is_built_in(kind):
+    if meant.is_removed or (not meant.set_by_user and not _is_built_in(kind)):
         return False
     # kustomize's commonAnnotations give the settings of a cluster to its monitors and snapshots too.
     return key != meant.key or _applies(meant, kind) or _runs_pods(kind)

@@ -21,6 +21,7 @@ from common.text import epoch, timestamp
 from common.workload.common_metadata import CommonMetadata
 from common.workload.maintenance_window import MaintenanceWindow
 from common.workload.objectives import RecoveryObjectives
+from common.workload.restore_from import OPTIONAL, RestoreAnnotation
 from common.workload.yaml_loader import Loader
 
 MAX_WINDOWS_LENGTH = 4096
@@ -55,6 +56,8 @@ def value_problem(value: Value, text: str) -> str:
         )
     if value is ValueType.OBJECTIVES and isinstance(objectives := parse_objectives(text), str):
         return f"{objectives} No objective is checked until it has a value such as {{maxDataLoss: 7h}}"
+    if value is ValueType.RESTORE_FROM and isinstance(request := parse_restore_from(text), str):
+        return request
     if value not in _FORMATS:
         return ""
     is_valid, expected = _FORMATS[value]
@@ -106,6 +109,18 @@ def parse_metadata(text: str) -> CommonMetadata | str:
 def parse_objectives(text: str) -> RecoveryObjectives | str:
     """Return the objectives, or a sentence about what is wrong with them."""
     return parse_yaml(text, _StrictObjectives) if text else RecoveryObjectives()
+
+
+@lru_cache(maxsize=256)
+def parse_restore_from(text: str) -> RestoreAnnotation | str:
+    """Return the request, or what is wrong with it and how to fix it."""
+    if text == OPTIONAL:
+        return RestoreAnnotation(optional=True)
+    expected = f"{OPTIONAL}, or a value such as {{empty: Once}}"
+    if ":" not in text:
+        return _ignored(text, expected, f"Did you mean {OPTIONAL}?" if corrected(text, (OPTIONAL,)) else "")
+    request = parse_yaml(text, RestoreAnnotation)
+    return f"{request} Use {expected}" if isinstance(request, str) else request
 
 
 def parse_yaml[T](text: str, type_: type[T]) -> T | str:

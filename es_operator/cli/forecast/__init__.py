@@ -96,6 +96,6 @@ def predict(start: Start) -> Forecast:
     except msgspec.ValidationError as error:
         effects = Forecast(blocked=Reason("InvalidSpec", f"A podTemplate is not valid: {error}. Correct it."))
     expired = retention_losses(observed.resource.kind, observed.key.name, start.schedules, observed.hub.snapshots)
-    notes = () if observed.hub.restore_from or observed.taking_over else observed.backup_search.notes
+    notes = () if observed.taking_over else observed.backup_search.notes
     effects = replace(effects, data_loss=(*effects.data_loss, *expired), messages=(*effects.messages, *notes))
     return effects_after_pause(effects) if observed.hub.paused else effects

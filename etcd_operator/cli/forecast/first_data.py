@@ -7,14 +7,14 @@ from collections.abc import Iterator
 from common.sdk.forecast import Forecast
 from common.sdk.recovery import OPTIONAL_RESTORE_NOTE, Action, await_choice, await_search
 from etcd_operator.cluster.observation import Observation
-from etcd_operator.restore.first_data import ETCD, awaits_restore, lineage_decides, origin_is_unspecified
+from etcd_operator.restore.first_data import awaits_restore, lineage_decides, origin_is_unspecified
 
 
 def forecast_decision(observed: Observation) -> Forecast | None:
     """Return the forecast of a cluster that waits for its lineage, unless it starts like any new cluster."""
     decision = observed.backup_search.decision
     if origin_is_unspecified(observed):
-        return Forecast(blocked=await_choice(observed.backup_search, ETCD).reasons[0])
+        return Forecast(blocked=await_choice(observed.backup_search).reasons[0])
     if not awaits_restore(observed) or not lineage_decides(observed):
         return None
     if decision.action is Action.WAIT and (decision.sources or decision.left_out):
@@ -29,6 +29,7 @@ def first_data_messages(observed: Observation) -> Iterator[str]:
     """Describe the start of a cluster that awaits its data. Until its Jobs have read the backups, give each outcome."""
     if not lineage_decides(observed):
         yield "The members start from a snapshot, once a Job has selected and verified it."
+        yield from observed.backup_search.notes
         return
     search = observed.backup_search
     standby = observed.spec.standby

@@ -4,13 +4,13 @@ import msgspec
 import pytest
 
 from common.features.backups.formats.listing import COMPLETE, PROGRAM, StoredSnapshot
-from common.features.backups.lineage.model import Inventory, decode_ancestry
-from common.features.backups.one_time.restore import SKIP_INITIAL_RESTORE
+from common.features.backups.lineage.model import Branch, Inventory, decode_ancestry
 from common.features.backups.programs.list_program import search_result
 from common.kube.resource import CONFIG_MAP, CRON_JOB, PVC, STATEFUL_SET
 from common.testing.conformance.scenario import open_scenario
 from common.testing.kubernetes.documents import at, condition_of, name_of
 from common.testing.kubernetes.pods import ProcessExit
+from common.text import timestamp
 from es_operator.api import v1_config, v1_restore
 from es_operator.cli import APPLICATION
 from es_operator.restore.jobs.restore import parser
@@ -27,6 +27,7 @@ class Recovering(ElasticsearchAdapter):
     def __init__(self, kubernetes):
         super().__init__(kubernetes)
         self.backup = LOST
+        self.history = Inventory()
         self.fails = False
         self.may_serve = False
         self.restores = []
@@ -39,7 +40,8 @@ class Recovering(ElasticsearchAdapter):
     def run_job(self, pod):
         program = pod.container["name"]
         if program == PROGRAM:
-            return msgspec.json.encode(search_result(Inventory(backups=(self.backup,)), "default/db")).decode()
+            found = Inventory(backups=(self.backup, *self.history.backups), branches=self.history.branches)
+            return msgspec.json.encode(search_result(found, "default/db")).decode()
         if program != "restore":
             assert self.may_serve, "a snapshot Job ran before the restore"
             return (yield from super().run_job(pod))
@@ -127,19 +129,60 @@ def test_deleting_the_failed_restore_retries_it(scenario):
     assert scenario.user.cluster["status"]["initialRestore"]["phase"] == "Restored"
 
 
-def test_only_the_annotation_of_this_resource_opens_it_without_its_data(scenario):
-    scenario.user.annotate(SKIP_INITIAL_RESTORE, "uid-of-an-earlier-resource")
+@pytest.mark.parametrize("names_resource", [False, True])
+def test_only_a_request_in_the_spec_opens_it_without_its_data(scenario, names_resource):
+    scenario.user.annotate("triad.dev/skip-initial-restore", "uid-of-an-earlier-resource")
     message = fail_restore(scenario)
     uid = scenario.user.cluster["metadata"]["uid"]
-    assert f"{SKIP_INITIAL_RESTORE}={uid}" in message
+    assert f'{{"empty": "Once", "id": "{uid}"}}' in message
     scenario.adapter.may_serve = True
-    scenario.user.annotate(SKIP_INITIAL_RESTORE, uid)
+    request = {"optional": None, "empty": "Once", "id": uid if names_resource else None}
+    scenario.user.edit({"spec": {"restoreFrom": request}})
     scenario.settle()
-    assert condition_of(scenario.user.cluster, "EarlierBackupsIgnored")["status"] == "True"
-    assert not snapshot_option(scenario, "ancestry")
+    assert condition_of(scenario.user.cluster, "EarlierBackupsIgnored")["reason"] == "StartedEmpty"
+    ancestry = decode_ancestry(snapshot_option(scenario, "ancestry"))
+    assert ancestry.started_over
+    assert not ancestry.forks
 
 
-def test_named_snapshot_that_stayed_in_git_reports_the_newer_backups(scenario):
+def lose_after_backup(scenario):
+    """Store a backup with what the snapshot Job would record, and lose the cluster."""
+    adapter = scenario.adapter
+    uid = scenario.user.cluster["metadata"]["uid"]
+    scenario.wait(120)
+    own = msgspec.structs.replace(LOST, prefix=f"default/db/{uid}", owner_uid=uid, time=timestamp(adapter.api.now()))
+    record = Branch(owner=own.writer, ancestry=decode_ancestry(snapshot_option(scenario, "ancestry")))
+    adapter.history = Inventory(backups=(own,), branches=(record,))
+    adapter.api.delete(scenario.user.resource, "db")
+    scenario.hold()
+    for pvc in adapter.api.all(PVC):
+        adapter.api.delete(PVC, name_of(pvc))
+    adapter.acknowledged.clear()
+    scenario.hold()
+    adapter.may_serve = False
+    return own
+
+
+@pytest.mark.parametrize(
+    "request_", [{"key": "archived", "indices": ["old"]}, {"empty": "Once"}], ids=["seed", "empty"]
+)
+def test_request_that_stayed_in_git_recovers_what_was_written_since(scenario, request_):
+    scenario.adapter.may_serve = "empty" in request_
+    scenario.user.manifest["spec"]["restoreFrom"] = request_
+    scenario.user.submit()
+    scenario.settle()
+    assert not any(restore.sources for restore in scenario.adapter.restores)
+    own = lose_after_backup(scenario)
+    scenario.user.submit()
+    scenario.settle()
+    assert [source.path for source in scenario.adapter.restores[-1].sources] == [own.prefix]
+    (restore,) = scenario.adapter.api.all(APPLICATION.restore)
+    assert not restore["spec"].get("indices")
+    if "empty" in request_:
+        assert condition_of(scenario.user.cluster, "EarlierBackupsIgnored")["reason"] == "NotStartedEmpty"
+
+
+def test_named_snapshot_reports_the_unrelated_backups_that_it_passes_over(scenario):
     scenario.user.manifest["spec"]["restoreFrom"] = {"key": "archived"}
     scenario.user.submit()
     scenario.settle()

@@ -166,10 +166,11 @@ def test_ignored_promotion_is_remembered_after_the_next_loss(lost):
     lost.adapter.acknowledged = before
     lost.apply("east")
     lost.expect_condition("Superseded")
-    lost.user.annotate("triad.dev/ignore-promotion", lost.condition("Superseded")["message"].rpartition("=")[2])
+    promoted = lost.condition("Superseded")["message"].split('"')[-2]
+    lost.user.edit({"spec": {"restoreFrom": {"ignorePromotion": promoted}}})
     assert "It starts from the backup of" in lost.forecast().messages[0]
     lost.live_and_get_lost()
-    lost.user.annotate("triad.dev/ignore-promotion", None)
+    lost.user.edit({"spec": {"restoreFrom": {"ignorePromotion": None}}})
     lost.user.submit()
     lost.serve()
 

@@ -1,9 +1,9 @@
+import json
 import re
 from contextlib import contextmanager
 
 import pytest
 
-from common.features.backups.one_time.restore import SKIP_INITIAL_RESTORE
 from common.kube.quantity import to_bytes
 from common.kube.resource import CONFIG_MAP, CRON_JOB, JOB, POD, PVC, STATEFUL_SET
 from common.operations.table import Caveat
@@ -125,7 +125,8 @@ def test_an_interrupted_recovery_is_completed(moment, lost):
 
 def start_empty(scenario):
     message = scenario.adapter.condition("Stalled")["message"]
-    scenario.user.annotate(*re.search(r"annotation (\S+)=([\w-]+)", message).groups())
+    request = json.loads(re.search(r'{"empty.*?}', message)[0])
+    scenario.user.edit({"spec": {"restoreFrom": {"optional": None, **request}}})
 
 
 @pytest.mark.parametrize("choice", ["restore", "start-empty"])
@@ -141,7 +142,7 @@ def test_a_cluster_that_asks_for_no_restore_waits_beside_its_backups(choice):
         else:
             start_empty(scenario)
             scenario.finish()
-            assert earlier_backups(scenario) == ("False", "EarlierBackupsDismissed")
+            assert earlier_backups(scenario) == ("False", "StartedEmpty")
 
 
 def test_nothing_starts_while_the_bucket_cannot_be_read():
@@ -176,10 +177,7 @@ def test_the_remedies_of_a_failed_restore_work(choice):
             submit(scenario)
         start_empty(scenario)
         scenario.finish()
-        given_up = choice == "give-up"
-        assert earlier_backups(scenario) == (
-            ("True", "EarlierBackupsExist") if given_up else ("False", "EarlierBackupsDismissed")
-        )
+        assert earlier_backups(scenario) == ("False", "StartedEmpty")
 
 
 @pytest.mark.parametrize("loses_state", [False, True])
@@ -258,7 +256,7 @@ def test_a_snapshot_job_of_the_lost_cluster_does_not_save_its_empty_successor():
         delete_pvcs(scenario)
         scenario.kubernetes.sync()
         submit(scenario)
-        scenario.user.annotate(SKIP_INITIAL_RESTORE, scenario.user.cluster["metadata"]["uid"])
+        scenario.user.edit({"spec": {"restoreFrom": {"empty": "Always"}}})
         scenario.settle()
         assert scenario.adapter.bucket == before
 
@@ -329,5 +327,26 @@ def test_a_named_snapshot_that_is_restored_again_does_not_hide_the_newer_backups
         recover(scenario)
         back_up(scenario)
         lose(scenario)
+        recover(scenario)
+        assert scenario.user.cluster["status"]["restoredFrom"]["key"] != source["key"]
+
+
+@pytest.mark.parametrize("empty", ["Once", "Always"])
+def test_a_request_to_start_empty_never_brings_back_the_data_from_before(empty):
+    with backed_up() as scenario:
+        before = newest(scenario)
+        lose(scenario)
+        scenario.user.edit({"spec": {"restoreFrom": {"optional": None, "empty": empty}}})
         submit(scenario)
-        assert earlier_backups(scenario) == ("True", "BackupsLeftOut")
+        scenario.settle()
+        assert earlier_backups(scenario) == ("False", "StartedEmpty")
+        assert "restoredFrom" not in scenario.user.cluster["status"]
+        since = back_up(scenario)
+        assert since.isdisjoint(before)
+        lose(scenario)
+        if empty == "Once":
+            recover(scenario)
+        else:
+            submit(scenario)
+            scenario.settle()
+        assert (before | since) & set(scenario.adapter.read()) == (since if empty == "Once" else set())

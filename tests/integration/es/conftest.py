@@ -14,7 +14,6 @@ from kubernetes import client as official
 from kubernetes import config as official_config
 from kubernetes.client.exceptions import ApiException
 
-from common.keys.user_keys import SKIP_INITIAL_RESTORE
 from tests.support.waiting import eventually
 
 ROOT = Path(__file__).parents[3]
@@ -71,11 +70,9 @@ class Clusters:
 
     def create(self, name: str, group: str = HUB, **spec: Any) -> Any:
         body = {"apiVersion": f"{group}/v1", "kind": "ElasticsearchCluster", "metadata": {"name": name}, "spec": spec}
-        created = self._custom.create_namespaced_custom_object(group, "v1", self.namespace, PLURAL, body)
         if spec.get("snapshots"):  # no node runs the search for earlier backups
-            skip = {"metadata": {"annotations": {SKIP_INITIAL_RESTORE: created["metadata"]["uid"]}}}
-            self._custom.patch_namespaced_custom_object(group, "v1", self.namespace, PLURAL, name, skip)
-        return created
+            spec.setdefault("restoreFrom", {"empty": "Always"})
+        return self._custom.create_namespaced_custom_object(group, "v1", self.namespace, PLURAL, body)
 
     def edit(self, name: str, group: str = HUB, **spec: Any) -> Any:
         return self._custom.patch_namespaced_custom_object(group, "v1", self.namespace, PLURAL, name, {"spec": spec})

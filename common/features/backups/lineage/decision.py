@@ -11,17 +11,14 @@ from msgspec.structs import replace
 from common.features.backups.coverage import Piece, assemble
 from common.features.backups.formats.listing import (
     COMPLETE,
-    LATEST,
     PARTIAL,
     StoredSnapshot,
     newest_first,
-    select_snapshot,
 )
-from common.features.backups.lineage.graph import Cluster, Descent, Lineage
+from common.features.backups.lineage.graph import MAX_CLOCK_SKEW_SECONDS, Cluster, Descent, Lineage, latest_usable
 from common.features.backups.lineage.model import Ancestry, Branch, Inventory
+from common.features.backups.lineage.request import Request, Use, judge_request
 from common.text import epoch, timestamp
-
-MAX_CLOCK_SKEW_SECONDS = 60
 
 
 class Action(Enum):
@@ -29,13 +26,16 @@ class Action(Enum):
 
     START_EMPTY = "StartEmpty"
     RESTORE = "Restore"
+    SEED = "Seed"
+    """It restores the source that its request names."""
     FOLLOW = "Follow"
     WAIT = "Wait"
 
 
 class Intent(Struct, frozen=True, kw_only=True):
-    """What the spec and the annotations ask for."""
+    """What the spec asks for."""
 
+    request: Request = Request()
     follows: str = ""
     """The destination that a standby follows."""
     promote: bool = False
@@ -45,6 +45,11 @@ class Intent(Struct, frozen=True, kw_only=True):
     """Whether the descendants of the chosen cluster are only copies, as when that cluster itself asks."""
     ignored_promotion: str = ""
     """The time of a promotion that the user overrules."""
+
+    @classmethod
+    def of_recovery(cls, request: Request) -> Intent:
+        """Return the intent to recover the cluster's own history, with the choices in a request."""
+        return cls(chosen=request.branch, ignored_promotion=request.ignored_promotion)
 
 
 class Source(Struct, frozen=True, kw_only=True):
@@ -83,24 +88,54 @@ class Decision(Struct, frozen=True, kw_only=True):
     sources: tuple[Source, ...] = ()
     """The backups of the selected cluster and then of its ancestors, newest first."""
     ancestry: Ancestry | None = None
-    """That of a cluster that is restored from the sources. Its time is that of the decision."""
+    """That of a cluster that is restored from the sources, or starts over. Its time is that of the decision."""
     left_out: tuple[Source, ...] = ()
     """The other clusters whose data the selected one does not have."""
     promotion: Branch | None = None
     """The promotion that has superseded the selected cluster."""
     unreadable: tuple[str, ...] = ()
+    doubts_seed: bool = False
+    """Whether it waits because the history in the sources may or may not have started from the request's source."""
 
 
-def decide(intent: Intent, destinations: Mapping[str, Inventory | None], now: str = "") -> Decision:
+def decide(
+    intent: Intent, destinations: Mapping[str, Inventory | None], now: str = "", at_seed: Inventory | None = None
+) -> Decision:
     """Return what a cluster without data does. A destination that was not read is None, and never counts as empty.
 
-    Among equally new backups, the earlier destination wins.
+    `at_seed` is what the location in the request holds. Only a decision that doubts the seed needs it.
     """
+    request = intent.request
+    if request.is_one_time and request.is_new:
+        return _as_requested(request, now)
     if unreadable := tuple(name for name, inventory in destinations.items() if inventory is None):
         return Decision(action=Action.WAIT, unreadable=unreadable)
     read = {name: inventory for name, inventory in destinations.items() if inventory is not None}
     lineage = Lineage(*read.values())
-    tips = branch_tips(lineage)
+    use = judge_request(request, lineage, at_seed) if request.is_one_time else None
+    if use is Use.NEW:
+        return _as_requested(request, now)
+    recovery = _recover(intent, lineage, read, now)
+    return replace(recovery, action=Action.WAIT, doubts_seed=True) if use is Use.UNKNOWN else recovery
+
+
+def _as_requested(request: Request, now: str) -> Decision:
+    if request.seed is not None:
+        return Decision(action=Action.SEED)
+    return Decision(action=Action.START_EMPTY, ancestry=request.empty_start(now))
+
+
+def _continued(ancestry: Ancestry, parent: Ancestry, request: Request) -> Ancestry:
+    """Each recovery records the start of its history again, because the next destination will lack the first record."""
+    if not request.digest:
+        return ancestry
+    digest = request.digest if request.is_one_time else parent.request or request.digest
+    return replace(ancestry, request=digest, started_over=parent.started_over)
+
+
+def _recover(intent: Intent, lineage: Lineage, read: Mapping[str, Inventory], now: str) -> Decision:
+    """Select the cluster's own history. Among equally new backups, the earlier destination wins."""
+    tips = [tip for tip in branch_tips(lineage) if not lineage.is_abandoned(tip)]
     intent = _with_plain_choice(lineage, intent, tips)
     selected = _select(lineage, intent, tips, read)
     if selected is None:
@@ -128,6 +163,7 @@ def decide(intent: Intent, destinations: Mapping[str, Inventory | None], now: st
         promotion = None
     newest = next(backup for backup in lineage.backups_of(head) if not backup.safety)
     ancestry = lineage.ancestry_from(replace(sources[0].newest, time=newest.time), now)
+    ancestry = _continued(ancestry, lineage.last_ancestry(head), intent.request)
     decision = Decision(
         action=Action.RESTORE,
         sources=sources,
@@ -151,7 +187,7 @@ def decide_latest(inventory: Inventory, own_id: str = "", now: str = "") -> Deci
     the action is to wait, and reports what is left out.
     """
     lineage = Lineage(inventory)
-    own = _usable(lineage.backups_of(lineage.cluster(own_id))) if own_id else None
+    own = lineage.usable(lineage.cluster(own_id)) if own_id else None
     intent = Intent(chosen=own_id, is_running=True) if own is not None and not own.empty else Intent()
     return decide(intent, {"-": inventory}, now)
 
@@ -199,7 +235,7 @@ def _tips(lineage: Lineage, backups: Sequence[StoredSnapshot]) -> list[Cluster]:
     replaced = {
         ancestor
         for cluster in clusters
-        if _usable(lineage.backups_of(cluster)) is not None
+        if lineage.usable(cluster) is not None
         for ancestor, descent in lineage.ancestors(cluster).items()
         if _replaces(lineage, cluster, ancestor, descent)
     }
@@ -229,7 +265,7 @@ def _replaces(lineage: Lineage, cluster: Cluster, ancestor: Cluster, descent: De
 def _select(lineage: Lineage, intent: Intent, tips: Sequence[Cluster], read: Mapping[str, Inventory]) -> Cluster | None:
     """Return the cluster whose data is wanted, or None if no backup is usable."""
     chosen = lineage.cluster(intent.chosen)
-    if chosen and _usable(lineage.backups_of(chosen)) is not None:
+    if chosen and lineage.usable(chosen) is not None:
         # The choice may stay in Git. After the next loss, it must not bring back the same old data.
         heirs = [tip for tip in tips if chosen in lineage.ancestors(tip)]
         return chosen if intent.is_running or chosen in tips else _newest(lineage, heirs) or chosen
@@ -253,14 +289,14 @@ def _loaded_by_standby(lineage: Lineage, selected: Cluster, followed: Inventory)
 
 
 def _newest(lineage: Lineage, clusters: Sequence[Cluster]) -> Cluster | None:
-    best = newest_first(filter(None, (_usable(lineage.backups_of(cluster)) for cluster in clusters)))
+    best = newest_first(filter(None, (lineage.usable(cluster) for cluster in clusters)))
     backup = min(best, key=lambda one: one.empty, default=None)
     return None if backup is None else lineage.cluster_of(backup.writer)
 
 
 def _overlaps(lineage: Lineage, head: Cluster, other: Cluster) -> bool:
     """Whether another cluster still stored backups after this one had started."""
-    theirs = _usable(lineage.backups_of(other))
+    theirs = lineage.usable(other)
     started = lineage.restored_at(head) or lineage.backups_of(head)[-1].taken
     return theirs is not None and (theirs.taken > started or head in lineage.ancestors(other))
 
@@ -277,7 +313,7 @@ def _sources(lineage: Lineage, cluster: Cluster, until: str, read: Mapping[str, 
         own = [backup for backup in inventory.backups if lineage.cluster_of(backup.writer) == cluster]
         applying = [backup for backup in own if not until or backup.taken <= epoch(until)]
         for prefix in dict.fromkeys(backup.prefix for backup in applying):
-            if newest := _usable([backup for backup in applying if backup.prefix == prefix]):
+            if newest := latest_usable([backup for backup in applying if backup.prefix == prefix]):
                 sources.append(Source(destination=name, newest=newest, ids=cluster, until=until))
     by_time = sorted(sources, key=lambda source: (not source.newest.empty, source.newest.taken), reverse=True)
     return sorted(by_time, key=lambda source: _revisions_ahead(source.newest, by_time[0].newest), reverse=True)
@@ -292,12 +328,6 @@ def _revisions_ahead(backup: StoredSnapshot, newest: StoredSnapshot) -> int:
 
 def _newest_source(lineage: Lineage, cluster: Cluster, read: Mapping[str, Inventory]) -> Source:
     backups = lineage.backups_of(cluster)
-    newest = _usable(backups) or backups[0]
+    newest = latest_usable(backups) or backups[0]
     name = next(name for name, inventory in read.items() if newest in inventory.backups)
     return Source(destination=name, newest=newest, ids=cluster)
-
-
-def _usable(backups: Sequence[StoredSnapshot]) -> StoredSnapshot | None:
-    """Return the latest backup, or else the newest partial one: one red index can make all of them partial."""
-    partial = newest_first(backup for backup in backups if backup.state == PARTIAL and not backup.safety)
-    return select_snapshot(backups, LATEST) or next(iter(partial), None)

@@ -8,16 +8,17 @@ from __future__ import annotations
 
 import math
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from common.features.backups.formats.listing import StoredSnapshot, newest_first
+from common.features.backups.formats.listing import LATEST, PARTIAL, StoredSnapshot, newest_first, select_snapshot
 from common.features.backups.formats.manifest import Owner
 from common.features.backups.lineage.earlier_formats import with_owner_uid
 from common.features.backups.lineage.model import Ancestry, Branch, Fork, Inventory
 from common.text import epoch
 
 MAX_UIDS = 3
+MAX_CLOCK_SKEW_SECONDS = 60
 Cluster = frozenset[str]
 """All known IDs of one cluster. It is empty for the backups that name no owner."""
 
@@ -28,6 +29,12 @@ class Descent(NamedTuple):
     fork: Fork
     time: float
     """When it got the data, in seconds since the epoch; 0 if unknown."""
+
+
+def latest_usable(backups: Sequence[StoredSnapshot]) -> StoredSnapshot | None:
+    """Return the latest backup, or else the newest partial one: one red index can make all of them partial."""
+    partial = newest_first(backup for backup in backups if backup.state == PARTIAL and not backup.safety)
+    return select_snapshot(backups, LATEST) or next(iter(partial), None)
 
 
 class Lineage:
@@ -75,6 +82,35 @@ class Lineage:
     def backups_of(self, cluster: Cluster) -> list[StoredSnapshot]:
         """Return a cluster's backups, newest first."""
         return self._backups[cluster]
+
+    @property
+    def writers(self) -> list[Cluster]:
+        """The clusters that have backups, the most recently active first."""
+        return list(dict.fromkeys(self.cluster_of(backup.writer) for backup in self.backups))
+
+    def usable(self, cluster: Cluster) -> StoredSnapshot | None:
+        """Return the backup from which a cluster would be restored."""
+        return latest_usable(self.backups_of(cluster))
+
+    def last_ancestry(self, cluster: Cluster) -> Ancestry:
+        """Return how a cluster last got its data."""
+        return next(iter(self._ancestries[cluster]), Ancestry())
+
+    def is_abandoned(self, cluster: Cluster) -> bool:
+        """Whether a later history has started empty on request, and this cluster has stored nothing since.
+
+        A start in another Kubernetes cluster may be a test, so it gives up nothing that ran in this one.
+        """
+        last_stored = max((backup.taken for backup in self.backups_of(cluster)), default=0.0)
+        for branch in self.branches:
+            since = epoch(branch.ancestry.started_over)
+            if self.restored_at(cluster) >= since or last_stored > since + MAX_CLOCK_SKEW_SECONDS:
+                continue
+            successor = self.cluster_of(branch.owner)
+            may_be_test = cluster.isdisjoint(self._remote) and not successor.isdisjoint(self._remote)
+            if not may_be_test and self.usable(successor) is not None:
+                return True
+        return False
 
     def ancestors(self, cluster: Cluster, until: float = math.inf) -> dict[Cluster, Descent]:
         """Return the clusters whose data this one had received by a time, the nearest first."""

@@ -1,4 +1,4 @@
-"""The annotations with which a user settles a conflict in a lineage, and the messages that name them. Pure."""
+"""The messages that ask a user to settle a conflict in a lineage. Pure."""
 
 from __future__ import annotations
 
@@ -9,7 +9,6 @@ from common.features.backups.lineage.model import Branch
 from common.keys import user_keys
 from common.text import format_names
 
-CHOICE_ANNOTATION = user_keys.RECOVER_BRANCH
 IGNORE_PROMOTION = user_keys.IGNORE_PROMOTION
 SUPERSEDED = "Superseded"
 
@@ -23,11 +22,11 @@ def describe_source(source: Source, url: str = "") -> str:
     return f"branch {source.choice} ({', '.join(filter(None, details))})"
 
 
-def diverged(options: Sequence[str]) -> str:
+def diverged(options: Sequence[str], setting: str) -> str:
     """Ask the user to choose among described branches."""
     return (
         f"The backups have no single newest state: {format_names(options, 3)}. "
-        f"To choose the data, set the annotation {CHOICE_ANNOTATION} to the ID of a branch."
+        f"To choose the data, set {setting} to {{optional: true, branch: ID}} with the ID of a branch."
     )
 
 
@@ -37,5 +36,5 @@ def superseded_backup(promotion: Branch) -> str:
     return (
         f"Standby {str(promotion.owner)[:100]} was promoted at {time}, and this cluster's backups lack its writes. "
         "Make this cluster a standby of that one. To restore the backups anyway, so that both can take writes, "
-        f"set the annotation {IGNORE_PROMOTION}={time}"
+        f'set spec.restoreFrom to {{optional: true, ignorePromotion: "{time}"}}'
     )

@@ -44,9 +44,13 @@ class Ancestry(Struct, frozen=True, rename="camel", kw_only=True, omit_defaults=
     """Whether the parent may have run in another Kubernetes cluster, so that this one may be a test of it."""
     confirmed: bool = False
     """Whether the parent is known to be no test, although it descends from a remote cluster."""
+    request: str = ""
+    """The digest of the `restoreFrom` that started this history. Releases before 0.5.0 recorded none."""
+    started_over: Time = ""
+    """When this history started empty on request, and so gave up the backups that existed then."""
 
     def __post_init__(self) -> None:
-        for time in (self.time, self.earlier_promotion, *(fork.until for fork in self.forks)):
+        for time in (self.time, self.earlier_promotion, self.started_over, *(fork.until for fork in self.forks)):
             epoch(time)  # makes the decoding of a damaged record fail
 
     @property
@@ -56,13 +60,18 @@ class Ancestry(Struct, frozen=True, rename="camel", kw_only=True, omit_defaults=
 
     def after(self, previous: Ancestry | None) -> Ancestry:
         """Add the ancestors that the data had before, such as those of a cluster that is restored in place."""
+        previous = previous or Ancestry()
         known = {one for fork in self.forks for one in fork.ids}
-        earlier = [fork for fork in (previous.forks if previous else ()) if known.isdisjoint(fork.ids)]
+        earlier = [fork for fork in previous.forks if known.isdisjoint(fork.ids)]
         recent = sorted((*self.forks[1:], *earlier), key=lambda fork: fork.until, reverse=True)
-        promotion = max(self.earlier_promotion, previous.last_promotion if previous else "")
-        confirmed = self.confirmed or (previous is not None and previous.confirmed)
-        forks = (*self.forks[:1], *recent)[:MAX_ANCESTORS]
-        return replace(self, forks=forks, earlier_promotion=promotion, confirmed=confirmed)
+        return replace(
+            self,
+            forks=(*self.forks[:1], *recent)[:MAX_ANCESTORS],
+            earlier_promotion=max(self.earlier_promotion, previous.last_promotion),
+            confirmed=self.confirmed or previous.confirmed,
+            request=self.request or previous.request,
+            started_over=max(self.started_over, previous.started_over),
+        )
 
 
 class Branch(Struct, frozen=True, rename="camel", kw_only=True, omit_defaults=True):
@@ -106,7 +115,9 @@ class Inventory(Struct, frozen=True, kw_only=True, omit_defaults=True):
 
 def encode_ancestry(ancestry: Ancestry | None) -> str | None:
     """Return the value of a Job's `--ancestry`, or None to omit the option."""
-    return msgspec.json.encode(ancestry).decode() if ancestry is not None and ancestry.forks else None
+    if ancestry is None or not (ancestry.forks or ancestry.request):
+        return None
+    return msgspec.json.encode(ancestry).decode()
 
 
 def decode_ancestry(text: str) -> Ancestry | None:

@@ -33,8 +33,8 @@ def judge_claim(
 ) -> Claim | None:
     """Return why a cluster may write to a prefix, or None if it may not.
 
-    A successor has the owner's namespace and name, and got data of the same lineage after the owner did. A cluster
-    with another name is a copy, and never takes the prefix.
+    A successor has the owner's namespace and name, and got data of the same lineage or started over on request after
+    the owner got its data. A cluster with another name is a copy, and never takes the prefix.
     """
     owner = writer.owner
     if owner.is_same(marker):
@@ -57,7 +57,8 @@ def judge_claim(
     # The owner itself has no lineage if it was lost in the middle of its recovery.
     holders = (theirs, *map(lineage.cluster, marker.predecessors or ()))
     is_related = any(lineage.are_related(ours, holder) for holder in holders)
-    return Claim.SUCCESSOR if is_related and restored >= lineage.restored_at(theirs) else None
+    starts_over = bool(writer.ancestry.started_over) and not writer.ancestry.forks
+    return Claim.SUCCESSOR if (is_related or starts_over) and restored >= lineage.restored_at(theirs) else None
 
 
 def _was_displaced(marker: OwnerRecord, owner: Owner, former_owners: Collection[str]) -> bool:

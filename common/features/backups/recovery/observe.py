@@ -12,7 +12,9 @@ from common.control.operator import World
 from common.control.plan import Condition
 from common.features.backups.api import CopySchedule, SnapshotSchedule
 from common.features.backups.formats.result import decode_result
+from common.features.backups.lineage.request import Request
 from common.features.backups.one_time.restore import CREATED_BY_RESTORE
+from common.features.backups.recovery.restore_from import read_request, seed_place, uses_annotation
 from common.features.backups.recovery.search import (
     APPLICATION,
     EARLIER_BACKUPS_IGNORED,
@@ -25,7 +27,7 @@ from common.features.backups.schedules.copy_names import COPY_SUFFIX
 from common.features.backups.schedules.observe import job_image, job_start_error, termination_result
 from common.features.backups.schedules.observed_copies import CopyPod
 from common.features.backups.workloads.arguments import key_prefix
-from common.keys import core_keys
+from common.keys import user_keys
 from common.kube.objects import Job, Pod
 from common.kube.resource import JOB, POD, PVC, STATEFUL_SET
 from common.resources.kind import CustomResource
@@ -46,6 +48,9 @@ def observe_search(key: Key, resource: CustomResource, world: World, locations: 
     by_job: dict[str, Location] = {}
     for location in locations:
         by_job.setdefault(location.job_name(meta), location)
+    request = _request(resource, world, list(by_job.values()))
+    seed = _seed_location(resource, request, by_job.values())
+    readers = by_job if seed is None else {**by_job, seed.job_name(meta): seed}
     own = (job for job in world.owned(key, JOB) if job.metadata.labels.get(names.APPLICATION_LABEL) == APPLICATION)
     young = not resource.status or world.now - epoch(meta.creation_timestamp) < RECENT_SECONDS
     return BackupSearch(
@@ -55,12 +60,34 @@ def observe_search(key: Key, resource: CustomResource, world: World, locations: 
         image=job_image(),
         now=world.now,
         locations=by_job,
-        jobs={job.metadata.name: _observe_job(job, by_job.get(job.metadata.name), world) for job in own},
+        jobs={job.metadata.name: _observe_job(job, readers.get(job.metadata.name), world) for job in own},
+        request=request,
+        setting=f"the annotation {user_keys.RESTORE_FROM}" if uses_annotation(resource) else "spec.restoreFrom",
+        seed=seed,
         reported=_reported(resource),
         recent=young and not world.offline,
         previewed=(world.offline or world.is_preview) and not resource.status,
         inherits_data=CREATED_BY_RESTORE in meta.annotations or _has_earlier_objects(key, resource, world),
     )
+
+
+def _request(resource: CustomResource, world: World, locations: list[Location]) -> Request:
+    """A restore that has created a cluster gets what it asks for. Its annotation alone may have come from Git."""
+    request = read_request(resource, ((location.destination, location.prefix) for location in locations))
+    meta = resource.metadata
+    creator = meta.annotations.get(CREATED_BY_RESTORE)
+    if creator is None or request.seed is None or not locations:
+        return request
+    exists = any(one.metadata.uid == creator for store in world.custom.values() for one in store.of(meta.namespace))
+    return replace(request, is_new=request.is_new or exists)
+
+
+def _seed_location(resource: CustomResource, request: Request, locations: Iterable[Location]) -> Location | None:
+    """Its Job runs like that of the first schedule."""
+    first = next(iter(locations), None)
+    if first is None or request.seed is None or request.seed.is_own or (place := seed_place(resource)) is None:
+        return None
+    return replace(first, schedule="", destination=place[0], prefix=place[1], role="seed")
 
 
 def schedule_locations(key: Key, schedules: Iterable[SnapshotSchedule], pod: CopyPod) -> Iterator[Location]:
@@ -108,11 +135,6 @@ def _reported(resource: CustomResource) -> Condition | None:
 
 
 def _observe_job(job: Job, location: Location | None, world: World) -> SearchJob:
-    dismissed_before = core_keys.DISMISSED_BEFORE in job.metadata.annotations
-    return replace(_observe_outcome(job, location, world), dismissed_before=dismissed_before)
-
-
-def _observe_outcome(job: Job, location: Location | None, world: World) -> SearchJob:
     meta = job.metadata
     pods = _pods(job, location, world) if location is not None else []
     end = with_early_success(job, pods).end

@@ -12,7 +12,6 @@ from common.control.outcome import REQUEUE_WAIT_SECONDS
 from common.control.plan import Apply, Condition, Delete, Plan, Reason, SpecFinding, Step
 from common.features.backups.lineage import messages
 from common.features.backups.lineage.decision import Action, Source
-from common.features.backups.one_time.restore import SKIP_INITIAL_RESTORE, skips_initial_restore
 from common.features.backups.recovery.search import (
     APPLICATION,
     AWAITED_RETRY_SECONDS,
@@ -28,6 +27,7 @@ from common.features.backups.recovery.search import (
     SEARCH_FAILED,
     SEARCHING,
     SELECTED,
+    STARTED_EMPTY,
     BackupSearch,
     Found,
     Location,
@@ -37,7 +37,7 @@ from common.features.backups.recovery.search import (
 )
 from common.features.backups.workloads.job_pods import Manifest
 from common.features.backups.workloads.jobs import build_job
-from common.keys import core_keys
+from common.keys import user_keys
 from common.text import format_names
 from common.workload import names
 
@@ -47,13 +47,13 @@ _HAS_DATA = Condition(EARLIER_BACKUPS_IGNORED, "False", "NotStartedEmpty", "The 
 
 
 def await_search(search: BackupSearch) -> Plan:
-    """Return the plan of a cluster with an optional restore, while the decision is to wait."""
+    """Return the plan of a cluster with a `restoreFrom`, while the decision is to wait."""
     return _wait(_progress(search))
 
 
-def await_choice(search: BackupSearch, application: SearchDriver) -> Plan:
+def await_choice(search: BackupSearch) -> Plan:
     """Return the plan of a new cluster that asks for no restore, while it may not start empty."""
-    return _wait(_choice(search, application))
+    return _wait(_choice(search))
 
 
 def _wait(condition: Condition) -> Plan:
@@ -64,14 +64,14 @@ def report_search(search: BackupSearch, application: SearchDriver, origin: Origi
     """Return the steps, condition and metric of the search. Put the steps last, so that a rejected Job blocks none."""
     if origin == "undecided":
         return _report(search.reported)
-    awaited = origin == "unspecified" or (origin == "optional" and not search.found_nothing)
+    awaited = origin == "unspecified" or (origin == "requested" and not search.found_nothing)
     condition = _condition(search, application, origin, awaited=awaited)
     searching = condition is not None and condition.status == "Unknown"
     if awaited and search.decision.unreadable and _reports_left_out(search):
         condition = search.reported  # the Jobs were deleted, and the restore may end before their replacements
     steps, delay = _search_steps(search, application, awaited=awaited) if searching else ((), None)
     # The Jobs hold the result until the status does.
-    in_use = search.locations if searching or awaited or condition != search.reported else {}
+    in_use = search.searched if searching or awaited or condition != search.reported else {}
     steps += tuple(_delete(search, name, "The search has finished") for name in search.jobs if name not in in_use)
     return combine(Plan(steps, requeue_after=delay), _report(condition))
 
@@ -93,14 +93,16 @@ def _report(condition: Condition | None) -> Plan:
 
 def _condition(search: BackupSearch, application: SearchDriver, origin: Origin, *, awaited: bool) -> Condition | None:
     if origin == "unspecified":
-        return _choice(search, application)
+        return _choice(search)
     if awaited:
         return _progress(search) if search.decision.action is Action.WAIT else _selection(search)
     reported = search.reported
+    has_data = origin == "data" or search.inherits_data
+    if not has_data and _started_empty(search):
+        return Condition(EARLIER_BACKUPS_IGNORED, "False", STARTED_EMPTY, "The cluster started empty on request")
     if reported is None and not (search.locations and (search.recent or search.jobs)):
         return None
     dismissed = search.dismissed
-    has_data = origin == "data" or search.inherits_data
     if reported is not None and reported.status == "True" and not dismissed:
         was_used = reported.reason == SELECTED and (has_data or search.followed)
         if was_used or reported.reason == LEFT_OUT:
@@ -109,19 +111,26 @@ def _condition(search: BackupSearch, application: SearchDriver, origin: Origin, 
         return _HAS_DATA if dismissed else _other_backups(search)
     if dismissed:
         return Condition(EARLIER_BACKUPS_IGNORED, "False", "EarlierBackupsDismissed", f"{DISMISS_ANNOTATION} is set")
-    if search.awaits_choice and skips_initial_restore(search.meta):
-        return Condition(EARLIER_BACKUPS_IGNORED, "False", "EarlierBackupsDismissed", f"{SKIP_INITIAL_RESTORE} is set")
     if search.concluded or not search.locations:
         return reported if search.concluded else None
-    return _progress(search) if search.decision.unreadable else _unused_backups(search, application)
+    return _search_progress(search) if search.recovery.unreadable else _unused_backups(search, application)
 
 
-def _choice(search: BackupSearch, application: SearchDriver) -> Condition:
+def _started_empty(search: BackupSearch) -> bool:
+    """A request that a running cluster gets later says nothing about its start."""
+    if search.reported is not None and search.concluded:
+        return search.reported.reason == STARTED_EMPTY
+    return (search.recent or search.reported is not None) and search.empty_start is not None
+
+
+def _choice(search: BackupSearch) -> Condition:
     """Return why a cluster that asks for no restore does not start, and how the user lets it."""
     decision = search.decision
-    start_empty = f"To start empty, set the annotation {SKIP_INITIAL_RESTORE}={search.meta.uid}."
+    start_empty = f"To start empty, {search.how_to_start_empty}."
+    if search.removed_annotation:
+        return _removed_annotation(search)
     if decision.unreadable:
-        progress = _progress(search)
+        progress = _search_progress(search)
         if progress.reason != SEARCH_FAILED or progress.message.endswith(start_empty):
             return progress
         return msgspec.structs.replace(progress, message=f"{progress.message.removesuffix('.')}. {start_empty}")
@@ -129,7 +138,7 @@ def _choice(search: BackupSearch, application: SearchDriver) -> Condition:
         found = f"{_url(search, backups[0])} has the backups of an earlier one, up to {backups[0].newest.time}"
     else:
         found = f"{_urls(search)} records that a standby has replaced an earlier one"
-    restore = f"To restore the data, set {application.restore_request}."
+    restore = f"To restore the data, set {search.setting} to {{optional: true}}."
     return Condition(
         EARLIER_BACKUPS_IGNORED,
         "Unknown",
@@ -139,29 +148,36 @@ def _choice(search: BackupSearch, application: SearchDriver) -> Condition:
 
 
 def _other_backups(search: BackupSearch) -> Condition:
-    """Check a restore from a named source. If that stays in Git, it brings back the same old data after each loss."""
+    """Report the history that a restore from a named source has passed over."""
+    ancestry = search.ancestry
     was_selected = search.reported is not None and search.reported.reason == SELECTED
-    forks = search.ancestry.forks if search.ancestry is not None else ()
-    if not forks or not search.locations or was_selected or search.concluded or search.inherits_data:
+    was_recovered = was_selected and search.decision.action is not Action.SEED
+    if ancestry is None or not search.locations or was_recovered or search.concluded or search.inherits_data:
         return _HAS_DATA
-    decision = search.decision
+    decision = search.recovery
     if decision.unreadable:
-        return _progress(search)
+        return _search_progress(search)
+    forks = ancestry.forks
     ancestors = {one for fork in forks for one in fork.ids}
     others = (source for source in (*decision.sources[:1], *decision.left_out) if source.ids.isdisjoint(ancestors))
     if unused := [source for source in others if not source.newest.empty]:
-        message = f"The cluster was restored from a backup of {forks[0].until}. {_left_out(search, unused)}"
+        source = f"a backup of {forks[0].until}" if forks else "a snapshot"
+        message = f"The cluster was restored from {source}. {_left_out(search, unused)}"
         return Condition(EARLIER_BACKUPS_IGNORED, "True", LEFT_OUT, message)
     return _HAS_DATA
 
 
 def _selection(search: BackupSearch) -> Condition:
-    """Return what an optional restore has selected, and what it leaves out."""
+    """Return what the decision has selected, and what it leaves out."""
     decision = search.decision
     message = "The cluster follows the backup of its primary"
     if decision.action is Action.RESTORE:
         first = decision.sources[0]
         message = f"The cluster starts from the backup of {first.newest.time} in {_url(search, first)}"
+        if search.request.is_one_time:
+            message += f". This history began with the request in {search.setting}; to repeat that, give it a new id"
+    if decision.action is Action.SEED:
+        message = f"The cluster starts from the source in {search.setting}, which has not been used before"
     if omitted := max((job.result.omitted_until for job in search.jobs.values() if job.result), default=""):
         message += f". Backups up to {omitted} were not considered"
     if not decision.left_out or search.dismissed:
@@ -171,7 +187,7 @@ def _selection(search: BackupSearch) -> Condition:
 
 def _unused_backups(search: BackupSearch, application: SearchDriver) -> Condition:
     """Return what a cluster that did not wait for the search has missed."""
-    decision = search.decision
+    decision = search.recovery
     if search.followed:
         unused = [*decision.sources[:1], *decision.left_out]
         followed = {source.ids for source in decision.sources if source.destination == search.followed}
@@ -198,13 +214,44 @@ def _left_out(search: BackupSearch, sources: Sequence[Source]) -> str:
 def _conflict(search: BackupSearch) -> Condition:
     """Return the choice that the user has to make."""
     decision = search.decision
+    if decision.doubts_seed:
+        return _doubted_seed(search)
     if decision.promotion is not None:
         return Condition(EARLIER_BACKUPS_IGNORED, "Unknown", PROMOTED, messages.superseded_backup(decision.promotion))
     options = [messages.describe_source(one, _url(search, one)) for one in (*decision.sources[:1], *decision.left_out)]
-    message = messages.diverged(options)
+    message = messages.diverged(options, search.setting)
     if search.followed and any(source.destination == search.followed for source in decision.left_out):
         message += " A standby loads only its primary's newest timeline. For another, use spec.restoreFrom instead."
     return Condition(EARLIER_BACKUPS_IGNORED, "Unknown", DIVERGED, message)
+
+
+def _doubted_seed(search: BackupSearch) -> Condition:
+    """Return why neither the source nor the cluster's own history is restored."""
+    job = search.seed_job
+    is_reading = search.seed is not None and (job is None or not (job.problem or job.result))
+    if is_reading and not _reports_choice(search):
+        return Condition(EARLIER_BACKUPS_IGNORED, "Unknown", SEARCHING, f"Searching the source in {search.setting}")
+    if is_reading and search.reported is not None:
+        return search.reported
+    own = search.decision.sources[0]
+    problem = f", and that source cannot be read: {job.problem.removesuffix('.')}" if job and job.problem else ""
+    message = (
+        f"{_url(search, own)} has backups up to {own.newest.time}. They do not record whether they began with the "
+        f"source in {search.setting}{problem}. To restore these backups, set {search.setting} to {{optional: true}}. "
+        f'To restore the source instead, add id: "{search.meta.uid}" to it.'
+    )
+    return Condition(EARLIER_BACKUPS_IGNORED, "Unknown", DIVERGED, message)
+
+
+def _removed_annotation(search: BackupSearch) -> Condition:
+    """Return why an annotation of an earlier release keeps a new cluster from starting."""
+    key = search.removed_annotation
+    remedy = f"To start empty, {search.how_to_start_empty}."
+    if key == user_keys.RECOVER_BRANCH:
+        branch = search.meta.annotations[key][:128]
+        remedy = f'To restore that branch, set {search.setting} to {{optional: true, branch: "{branch}"}}.'
+    message = f"The cluster does not start, because the annotation {key} no longer has an effect. Remove it. {remedy}"
+    return Condition(EARLIER_BACKUPS_IGNORED, "Unknown", BACKUPS_EXIST, message)
 
 
 def _url(search: BackupSearch, source: Source) -> str:
@@ -212,9 +259,21 @@ def _url(search: BackupSearch, source: Source) -> str:
 
 
 def _progress(search: BackupSearch) -> Condition:
+    """Return why the decision is to wait."""
+    if search.removed_annotation:
+        return _removed_annotation(search)
+    return _conflict(search) if search.locations and not search.decision.unreadable else _search_progress(search)
+
+
+def _reports_choice(search: BackupSearch) -> bool:
+    return search.reported is not None and (search.reported.reason in (DIVERGED, PROMOTED) or search.awaits_choice)
+
+
+def _search_progress(search: BackupSearch) -> Condition:
     if not search.locations:
-        message = "The optional restore searches the destinations of the snapshot schedules, but there is no schedule"
-        message += ". Add one, or remove the optional restore."
+        name = "request to start empty once" if search.request.empty else "optional restore"
+        message = f"The {name} searches the destinations of the snapshot schedules, but there is no schedule"
+        message += f". Add one, or remove the {name}."
         return Condition(
             EARLIER_BACKUPS_IGNORED,
             "Unknown",
@@ -230,9 +289,7 @@ def _progress(search: BackupSearch) -> Condition:
         retrying = job is None or job.result is None
         if retrying and search.reported is not None and search.reported.message.startswith(unreadable):
             return search.reported
-    if not search.decision.unreadable:
-        return _conflict(search)
-    if search.reported is not None and (search.reported.reason in (DIVERGED, PROMOTED) or search.awaits_choice):
+    if search.reported is not None and _reports_choice(search):
         return search.reported  # the search is only being repeated
     return Condition(EARLIER_BACKUPS_IGNORED, "Unknown", SEARCHING, f"Searching {_urls(search)} for earlier backups")
 
@@ -259,7 +316,7 @@ def _search_steps(search: BackupSearch, application: SearchDriver, *, awaited: b
     """Return the steps and the requeue delay. No watch reports that a bucket has become readable."""
     steps = []
     delay = AWAITED_RETRY_SECONDS if awaited else RETRY_SECONDS
-    for name, location in search.locations.items():
+    for name, location in (search.searched if awaited else search.locations).items():
         job = search.jobs.get(name)
         if job is None:
             manifest = _search_job(name, location, search, application, awaited=awaited)
@@ -291,6 +348,4 @@ def _search_job(name: str, at: Location, search: BackupSearch, application: Sear
     job["metadata"]["labels"] = names.standard_labels(
         at.pod_labels[names.MANAGED_BY_LABEL], APPLICATION, key.kind, key.name
     )
-    if search.dismissed:
-        job["metadata"]["annotations"] = {core_keys.DISMISSED_BEFORE: "true"}
     return job

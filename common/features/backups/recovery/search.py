@@ -1,8 +1,8 @@
 """Searches the destinations of a new cluster's schedules for the backups of an earlier cluster. Pure.
 
-A GitOps tool applies the same manifest after a namespace is lost, and the empty replacement would look healthy. So a
-cluster without data waits for the search. If that finds backups, an optional restore takes them, and any other cluster
-waits for the user's choice. A cluster that has already started only reports what the search finds.
+A GitOps tool applies the same manifest after a namespace is lost, and an empty or outdated replacement would look
+healthy. So a cluster without data waits for the search, and `decide` weighs its `restoreFrom` against the result. One
+without that field waits for the user's choice. A cluster that has already started only reports what the search finds.
 
 The condition is the only state: while it is missing or Unknown, the search has not finished.
 """
@@ -10,12 +10,14 @@ The condition is the only state: while it is missing or Unknown, the search has 
 from __future__ import annotations
 
 import hashlib
+import json
 from collections.abc import Mapping
 from functools import cached_property
 from typing import Literal
 
 import msgspec
 from msgspec import Struct
+from msgspec.structs import replace
 
 from common.control.key import Key
 from common.control.plan import Condition
@@ -23,11 +25,10 @@ from common.features.backups.api import Destination
 from common.features.backups.formats.listing import COMPLETE, PROGRAM, StoredSnapshot, newest_first
 from common.features.backups.formats.result import BaseResult
 from common.features.backups.job_settings import JobSettings
-from common.features.backups.lineage import messages
 from common.features.backups.lineage.decision import Action, Decision, Intent, Source, decide
 from common.features.backups.lineage.model import Ancestry, Inventory
+from common.features.backups.lineage.request import Request
 from common.features.backups.lineage.summary import unpack
-from common.features.backups.one_time.restore import skips_initial_restore
 from common.json_types import JsonMapping
 from common.keys import user_keys
 from common.kube.objects import ObjectMeta
@@ -47,6 +48,7 @@ DIVERGED = "BackupsDiverged"
 PROMOTED = "StandbyPromoted"
 LEFT_OUT = "BackupsLeftOut"
 BACKUPS_EXIST = "EarlierBackupsExist"
+STARTED_EMPTY = "StartedEmpty"
 OPTIONAL_RESTORE_NOTE = "It starts from the newest backup of its schedules, or empty if they have none."
 DEADLINE_SECONDS = 600.0
 RETRY_SECONDS = 300.0
@@ -54,8 +56,8 @@ AWAITED_RETRY_SECONDS = 30.0
 _LATER_FIELDS = ("azure", "gcs", "volume", "clientEncryption")
 """Unless they are set, the names of the Jobs stay those of the release before them."""
 
-Origin = Literal["empty", "optional", "unspecified", "data", "undecided"]
-"""Where a cluster's data comes from: nowhere, an optional restore that has not finished, or a restore or import.
+Origin = Literal["empty", "requested", "unspecified", "data", "undecided"]
+"""Where a cluster's data comes from: nowhere, a `restoreFrom` that has not finished, or a restore or import.
 It is unspecified while a new cluster that asks for no restore may not start empty. While it is undecided, or the
 cluster is paused, the search does not advance.
 """
@@ -102,7 +104,7 @@ class Location(Struct, frozen=True):
     pod_labels: Mapping[str, str]
     pod_template: JsonMapping
     settings: JobSettings
-    role: Literal["schedule", "copy", "followed"] = "schedule"
+    role: Literal["schedule", "copy", "followed", "seed"] = "schedule"
     """The cluster takes over only the prefix of a schedule. A standby has the backup that it follows as a location."""
 
     @property
@@ -127,7 +129,6 @@ class SearchJob(Struct, frozen=True, kw_only=True):
     """Why it failed, or why its pod does not start."""
     result: NewestBackup | None = None
     """Set only if it succeeded."""
-    dismissed_before: bool = False
 
 
 class Found(Struct, frozen=True):
@@ -150,6 +151,11 @@ class BackupSearch(Struct, frozen=True, kw_only=True, dict=True):
     locations: Mapping[str, Location] = {}
     jobs: Mapping[str, SearchJob] = {}
     """Like `locations`, by the name of the Job."""
+    request: Request = Request()
+    setting: str = "spec.restoreFrom"
+    """Where the user states the request."""
+    seed: Location | None = None
+    """The location that the request names, unless it is one of `locations`."""
     reported: Condition | None = None
     recent: bool = False
     """Whether the resource is new enough for a search to start. Older ones predate the search or their schedules."""
@@ -175,17 +181,75 @@ class BackupSearch(Struct, frozen=True, kw_only=True, dict=True):
 
     @cached_property
     def decision(self) -> Decision:
-        """What a cluster without data does. The time of its ancestry is when the search ended."""
-        if not self.locations:
+        """What a cluster without data does. The time of a restore's ancestry is when the search ended."""
+        request = self.request
+        # A plan shows what happens if the search finds nothing.
+        if self.previewed or (request.seed is not None and not self.locations):
+            request = replace(request, is_new=True)
+        decision = self._decide(request)
+        if decision.action is Action.START_EMPTY:
+            return replace(decision, ancestry=request.empty_start(timestamp(self.now)))
+        return replace(decision, action=Action.WAIT) if self.removed_annotation else decision
+
+    @cached_property
+    def recovery(self) -> Decision:
+        """What a recovery of the cluster's own history would take, even if the request asks for something else."""
+        return self._decide(Request()) if self.request.is_one_time else self._decide(self.request)
+
+    def _decide(self, request: Request) -> Decision:
+        if not self.locations and not (request.is_one_time and request.is_new):
             return Decision(action=Action.WAIT)
-        intent = Intent(
-            follows=self.followed,
-            promote=self.promote,
-            chosen=self.meta.annotations.get(messages.CHOICE_ANNOTATION, ""),
-            ignored_promotion=self.meta.annotations.get(messages.IGNORE_PROMOTION, ""),
-        )
+        intent = replace(Intent.of_recovery(request), request=request, follows=self.followed, promote=self.promote)
         ended = max((job.ended for name, job in self.jobs.items() if name in self.locations), default=0.0)
-        return decide(intent, self.inventories, timestamp(ended))
+        result = None if self.seed_job is None else self.seed_job.result
+        return decide(intent, self.inventories, timestamp(ended), None if result is None else result.inventory)
+
+    @property
+    def seed_job(self) -> SearchJob | None:
+        """The Job that reads the location in the request."""
+        return None if self.seed is None else self.jobs.get(self.seed.job_name(self.meta))
+
+    @property
+    def searched(self) -> Mapping[str, Location]:
+        """The locations that need a Job. That of the request may be gone, so it is read only as a last resort."""
+        if self.seed is None or not (self.seed_job or self.decision.doubts_seed):
+            return self.locations
+        return {**self.locations, self.seed.job_name(self.meta): self.seed}
+
+    @property
+    def removed_annotation(self) -> str:
+        """An annotation without effect that asks for other data than the cluster might get, or an empty string."""
+        annotations = self.meta.annotations
+        request = self.request
+        if annotations.get(user_keys.SKIP_INITIAL_RESTORE) == self.meta.uid != "" and request.empty is None:
+            return user_keys.SKIP_INITIAL_RESTORE
+        is_unanswered = user_keys.RECOVER_BRANCH in annotations and not (request.branch or request.is_one_time)
+        return user_keys.RECOVER_BRANCH if is_unanswered else ""
+
+    @property
+    def overrules_source(self) -> bool:
+        """Whether a request that is not optional follows the decision, and not a source of its own."""
+        return self.request.is_one_time and self.decision.action is not Action.SEED
+
+    @property
+    def checks_request(self) -> bool:
+        """Whether the result of the search is needed until a request that is not optional has been carried out."""
+        request = self.request
+        return self.overrules_source or (request.is_one_time and bool(self.locations) and not request.is_new)
+
+    @property
+    def empty_start(self) -> Ancestry | None:
+        """The ancestry of a cluster that starts empty because it asks for that."""
+        return self.decision.ancestry if self.found_nothing else None
+
+    @property
+    def how_to_start_empty(self) -> str:
+        """The instruction that starts a waiting cluster at once. The ID is its own, so no search is needed."""
+        return f"set {self.setting} to {json.dumps({'empty': 'Once', 'id': self.meta.uid})}"
+
+    def stamp(self, ancestry: Ancestry | None) -> Ancestry | None:
+        """Return the ancestry to record for the restore that has carried out the request."""
+        return self.request.stamp(ancestry, timestamp(self.now))
 
     def found(self, source: Source) -> Found:
         """Return a source of the decision with its location."""
@@ -206,7 +270,7 @@ class BackupSearch(Struct, frozen=True, kw_only=True, dict=True):
 
     @property
     def found_nothing(self) -> bool:
-        """Whether every location was read, none has a backup, and there is nothing to follow."""
+        """Whether the cluster starts empty, because there is no backup for it and nothing to follow."""
         return self.decision.action is Action.START_EMPTY
 
     @property
@@ -216,20 +280,20 @@ class BackupSearch(Struct, frozen=True, kw_only=True, dict=True):
 
     @property
     def allows_empty_start(self) -> bool:
-        """Whether a cluster that has no data and asks for no restore may start.
-
-        A dismissal that came with the manifest may have stayed in Git since an earlier loss, so it does not count.
-        """
-        jobs = (job for name, job in self.jobs.items() if name in self.locations)
-        is_answered = self.dismissed and any(not job.dismissed_before for job in jobs)
-        has_no_backups = not self.locations or self.found_nothing or self.previewed
-        return has_no_backups or skips_initial_restore(self.meta) or is_answered
+        """Whether a cluster that has no data and asks for no restore may start."""
+        return not self.locations or self.found_nothing or self.previewed
 
     @property
     def notes(self) -> tuple[str, ...]:
-        """What `triad plan` says about a manifest that asks for no restore."""
-        if not self.previewed or not self.locations or self.inherits_data:
+        """What `triad plan` says about the manifest of a new cluster, unless its restore is optional."""
+        request = self.request
+        if not self.previewed or not self.locations or self.inherits_data or request.optional:
             return ()
+        if request.empty == "Always":
+            return ("It starts empty, even if its schedules have earlier backups.",)
+        if request.is_one_time:
+            start = "starts empty" if request.empty else "restores its source"
+            return (f"It {start} only the first time. If that has led to backups, it starts from the newest of them.",)
         return ("It starts once a Job has found no earlier backups. If there are some, it waits for you to choose.",)
 
     @property
@@ -253,8 +317,6 @@ class SearchDriver(Struct, frozen=True, kw_only=True):
     restores_in_place: bool = True
     takes_over_prefix: bool = True
     """Whether a cluster that waits for the search continues to write where its predecessor did."""
-    restore_request: str = "spec.restoreFrom.optional to true"
-    """What the user sets to get an optional restore."""
 
 
 def listing_template(

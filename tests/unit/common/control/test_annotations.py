@@ -51,7 +51,8 @@ def check(kind, annotations=(), labels=()):
         ("Prometheus", "triad.dev/common-metadata", "{1: 2, labels: {3: 4}}", "keep their labels"),
         ("Alertmanager", "triad.dev/storage-max-size", "1Gi", "It applies to Prometheus, PrometheusAgent"),
         ("EtcdCluster", "triad.dev/maintenance-window", "[]", "Set spec.maintenanceWindows instead"),
-        ("EtcdCluster", "triad.dev/skip-initial-restore", "true", "use the resource's metadata.uid"),
+        ("Prometheus", "triad.dev/restore-from", "{emtpy: Once}", "Did you mean empty?"),
+        ("Prometheus", "triad.dev/restore-from", "{empty: Once, optional: true}", "excludes optional"),
         ("EtcdCluster", "triad.dev/promote-at-revision", "latest", "use a whole number"),
         ("EtcdCluster", "triad.dev/release-backups-until", "now", "use a time such as"),
         ("EtcdRestore", "triad.dev/skip-safety-snapshot", "True", "Did you mean true?"),
@@ -67,6 +68,13 @@ def test_mistake_is_an_error_with_a_remedy(kind, key, value, expected):
     (finding,) = check(KINDS[kind], {key: value})
     assert finding.error and key in finding.field
     assert expected in finding.message
+
+
+@pytest.mark.parametrize(("name", "field"), [("skip-initial-restore", "empty"), ("recover-branch", "branch")])
+def test_removed_annotation_is_only_a_warning_that_names_its_replacement(name, field):
+    (finding,) = check(KINDS["EtcdCluster"], {f"triad.dev/{name}": "a"})
+    assert not finding.error
+    assert f"restoreFrom.{field}" in finding.message
 
 
 @pytest.mark.parametrize("kind", ALL, ids=lambda kind: kind.key)

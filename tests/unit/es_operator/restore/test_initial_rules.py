@@ -4,7 +4,7 @@ import pytest
 from msgspec.structs import replace
 
 from common.control.objects.closed_service import CLOSED_LABEL
-from common.features.backups.one_time.restore import SKIP_INITIAL_RESTORE
+from common.sdk.recovery import BackupSearch, Request
 from es_operator.api.versions import Version
 from es_operator.backup.rules import pre_upgrade_snapshot
 from es_operator.cluster.state import InitialRestore
@@ -50,7 +50,7 @@ def test_closed_cluster_is_unavailable_but_not_degraded():
 @pytest.mark.parametrize("unfinished", [{"initial_restore_phase": "Pending"}, {"is_restoring": True}])
 def test_nothing_opens_the_cluster_during_its_restore(unfinished):
     observed = cluster(PENDING, PENDING, was_restored=True)
-    observed = replaced(observed, meta=replace(observed.meta, annotations={SKIP_INITIAL_RESTORE: observed.meta.uid}))
+    observed = replaced(observed, backup_search=BackupSearch(request=Request(digest="d", empty="Always", is_new=True)))
     assert record_initial_restore(observed) is not None
     assert record_initial_restore(replaced(observed, **unfinished)) is None
 

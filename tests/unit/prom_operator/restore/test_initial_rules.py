@@ -21,7 +21,6 @@ from tests.unit.prom_operator.backup.test_analyze import PLACE, job, pod_of, sna
 from tests.unit.prom_operator.restore.test_analyze import created_pvcs
 
 OPTIONAL = {"triad.dev/restore-from": "optional"}
-SKIP = "triad.dev/skip-initial-restore"
 TIME = "2025-12-31T00:00:00Z"
 BACKUP = StoredSnapshot(
     name="shard-0/a.tar", prefix="default/p", time=TIME, state=COMPLETE, owner_uid="lost", shard=0, volume_bytes=3 << 30
@@ -216,14 +215,18 @@ def test_server_that_already_runs_on_such_volumes_gets_no_warning():
     assert marks(plan) == [{"triad.dev/restore-state": "Complete"}] * 2
 
 
-@pytest.mark.parametrize("annotations", [{}, OPTIONAL, {SKIP: "uid-0"}])
+def start_empty(uid):
+    return {"triad.dev/restore-from": f"{{empty: Once, id: {uid}}}"}
+
+
+@pytest.mark.parametrize("annotations", [{}, OPTIONAL, {"triad.dev/skip-initial-restore": "uid-0"}])
 def test_unfinished_volumes_without_a_new_restore_need_consent(annotations):
     world = Recovery(annotations, retained=Recovery().start_restore().pvcs)
     world.search(backups=())
     for plan in (world.reconcile(), world.reconcile()):
         assert not starts(plan)
         assert condition(plan, "Reconciled").reason == "RestoreUnfinished"
-    world.annotate(annotations | {SKIP: "uid-2"})
+    world.annotate(annotations | start_empty("uid-2"))
     assert starts(world.reconcile())
 
 
@@ -235,19 +238,20 @@ def test_the_annotation_repeats_an_unfinished_restore_after_the_search_has_ended
     assert actions(world.reconcile(), CreateRestore)
 
 
-@pytest.mark.parametrize("annotations", [{}, OPTIONAL | {SKIP: "uid-0"}])
+@pytest.mark.parametrize("annotations", [{}, start_empty("uid-0")])
 def test_a_failed_restore_can_be_skipped_once_no_job_writes(annotations):
     world = Recovery().start_restore()
     world.finish(FAILED, None)
     message = condition(world.reconcile(), "Reconciled").message
     assert "To retry, delete it" in message
-    assert f"{SKIP}=uid-0" in message
+    assert '{"empty": "Once", "id": "uid-0"}' in message
     world.annotate(annotations)
     assert not starts(world.reconcile())
     world.finish(FAILED, RESTORED)
     plan = world.reconcile()
     assert starts(plan)
-    assert marks(plan) == [{"triad.dev/restore-state": "Abandoned"}] * 2
+    assert [mark["triad.dev/restore-state"] for mark in marks(plan)] == ["Abandoned"] * 2
+    assert all(("startedOver" in mark.get("triad.dev/ancestry", "")) == bool(annotations) for mark in marks(plan))
     assert condition(plan, "EarlierBackupsIgnored").status == "True"
 
 

@@ -28,13 +28,19 @@ async def annotate(cluster, name, value):
     await cluster.reconcile()
 
 
+async def ask(cluster, **choice):
+    cluster.report()
+    cluster.ask({"optional": True, **choice})
+    await cluster.reconcile()
+
+
 async def test_diverged_backups_wait_for_the_choice_of_a_branch(cluster):
     await cluster.search_ends(result(*DIVERGED))
     assert not cluster.starts_pods()
     assert not cluster.restore()
     assert cluster.plan.reasons[0].code == "BackupsDiverged"
     assert cluster.plan.metrics["earlier_backups_ignored"] == 1
-    await annotate(cluster, "recover-branch", "a")
+    await ask(cluster, branch="a")
     assert cluster.restore()
     assert f"starts from the backup of {at(3)}" in cluster.condition.message
 
@@ -44,8 +50,9 @@ async def test_superseded_cluster_says_so_and_takes_no_writes(cluster):
     assert not cluster.starts_pods()
     assert not cluster.restore()
     assert [c.status for c in cluster.plan.conditions if c.type == "Superseded"] == ["True"]
-    await annotate(cluster, "ignore-promotion", at(2))
-    assert cluster.restore()
+    if cluster.cluster["kind"] == "EtcdCluster":  # only it has standbys
+        await ask(cluster, ignorePromotion=at(2))
+        assert cluster.restore()
 
 
 async def test_unrelated_earlier_data_is_named_until_it_is_dismissed(cluster):

@@ -59,12 +59,22 @@ class Scenario:
 
     async def has_started(self):
         """Start the cluster before it has its schedules, as an earlier release would have."""
-        self.annotate("skip-initial-restore", "uid-of-db")
+        self.ask({"empty": "Always"})
         await self.reconcile()
         for one in (*self.applied("StatefulSet"), *self.applied("ConfigMap")):
             metadata = {**one["metadata"], "creationTimestamp": timestamp(time.time() - 300)}
             self.objects[f"{one['kind']}/{metadata['name']}"] = {**one, "metadata": metadata}
-        del self.cluster["metadata"]["annotations"]["triad.dev/skip-initial-restore"]
+        self.ask(None)
+
+    def ask(self, request):
+        """Set `restoreFrom`, or the annotation that takes its place."""
+        fields, name, value = self.cluster["spec"], "restoreFrom", request
+        if self.cluster["kind"] == "Prometheus":
+            fields = self.cluster["metadata"].setdefault("annotations", {})
+            name, value = "triad.dev/restore-from", json.dumps(request)
+        fields[name] = value
+        if request is None:
+            del fields[name]
 
     def annotate(self, name, value):
         self.cluster["metadata"].setdefault("annotations", {})[f"triad.dev/{name}"] = value
@@ -151,7 +161,7 @@ async def test_new_cluster_does_not_start_empty_if_it_may_have_backups(plain, re
         assert not plain.starts_pods()
         assert not plain.restore()
         assert plain.plan.reasons[0].code == plain.condition.reason == reason
-        assert plain.condition.message.count("triad.dev/skip-initial-restore=uid-of-db") == 1
+        assert plain.condition.message.count('{"empty": "Once", "id": "uid-of-db"}') == 1
         plain.report()
         await plain.reconcile()
 
@@ -161,24 +171,32 @@ async def test_waiting_cluster_raises_the_alert_and_restores_on_request(plain, a
     plain.report()
     assert plain.plan.metrics["earlier_backups_ignored"] == 1
     if application == "prometheus":
-        assert "set the annotation triad.dev/restore-from=optional" in plain.condition.message
-        plain.annotate("restore-from", "optional")
+        assert "set the annotation triad.dev/restore-from to {optional: true}" in plain.condition.message
+        plain.annotate("restore-from", "{optional: true}")
     else:
-        assert "set spec.restoreFrom.optional to true" in plain.condition.message
+        assert "set spec.restoreFrom to {optional: true}" in plain.condition.message
         plain.cluster["spec"]["restoreFrom"] = {"optional": True}
     await plain.reconcile()
     assert plain.restore()
     assert plain.condition.reason == "BackupSelected"
 
 
-@pytest.mark.parametrize("annotation", [("skip-initial-restore", "uid-of-db"), ("ignore-earlier-backups", "true")])
-async def test_waiting_cluster_starts_empty_on_request(plain, annotation):
-    await plain.search_ends(NEWEST)
+@pytest.mark.parametrize(
+    ("result", "request_"),
+    [
+        (NEWEST, {"empty": "Once"}),
+        (NEWEST, {"empty": "Always"}),
+        (DENIED, {"empty": "Always"}),
+        (DENIED, {"empty": "Once", "id": "uid-of-db"}),
+    ],
+)
+async def test_waiting_cluster_starts_empty_on_request(plain, result, request_):
+    await plain.search_ends(result)
     plain.report()
-    plain.annotate(*annotation)
+    plain.ask(request_)
     await plain.reconcile()
     assert plain.starts_pods()
-    assert (plain.condition.status, plain.condition.reason) == ("False", "EarlierBackupsDismissed")
+    assert (plain.condition.status, plain.condition.reason) == ("False", "StartedEmpty")
 
 
 @pytest.mark.parametrize("annotation", [("skip-initial-restore", "uid-of-lost"), ("ignore-earlier-backups", "true")])

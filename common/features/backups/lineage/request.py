@@ -1,0 +1,115 @@
+"""What `restoreFrom` asks for, and whether the history of a cluster shows that it was done already. Pure.
+
+A source and `empty: Once` apply only once. The branch that they start records their digest, so the manifest can stay
+in Git: once that branch has a backup, a loss recovers the cluster's own history.
+"""
+
+from collections.abc import Iterator
+from enum import Enum
+from typing import Literal
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from common.features.backups.lineage.graph import Lineage
+from common.features.backups.lineage.model import Ancestry, Inventory
+from common.text import epoch
+
+
+class Seed(Struct, frozen=True, kw_only=True):
+    """What a named source says about its data. It identifies the restores that recorded no request."""
+
+    is_own: bool = False
+    """Whether it is in a destination of the cluster itself."""
+    has_location: bool = False
+    """Whether it names another location, which a search can read."""
+    is_latest: bool = False
+    """Whether it selects no particular backup or point."""
+    time: float = 0.0
+    """The time at which its data ends, in seconds since the epoch."""
+    revision: int = 0
+
+
+class Request(Struct, frozen=True, kw_only=True):
+    """The value of `restoreFrom`. The default is that of a cluster without one."""
+
+    digest: str = ""
+    optional: bool = False
+    empty: Literal["Once", "Always"] | None = None
+    seed: Seed | None = None
+    id: str = ""
+    is_new: bool = False
+    """Whether it is known to have been made for this very resource, so that no history can overrule it."""
+    branch: str = ""
+    ignored_promotion: str = ""
+
+    @property
+    def is_one_time(self) -> bool:
+        """Whether it asks for other data than the newest of the cluster's own history."""
+        return self.empty is not None or self.seed is not None
+
+    def stamp(self, ancestry: Ancestry | None, now: str) -> Ancestry | None:
+        """Return the ancestry of a cluster that was restored while its manifest had this request."""
+        if not self.is_one_time:
+            return ancestry
+        return replace(ancestry or Ancestry(time=now), request=self.digest)
+
+    def empty_start(self, now: str) -> Ancestry | None:
+        """Return the ancestry of a cluster that starts empty, if that is what it asks for."""
+        return None if self.empty is None else Ancestry(time=now, request=self.digest, started_over=now)
+
+
+class Use(Enum):
+    """Whether a request that applies once has started a history."""
+
+    NEW = "New"
+    SPENT = "Spent"
+    UNKNOWN = "Unknown"
+
+
+def judge_request(request: Request, lineage: Lineage, at_seed: Inventory | None) -> Use:
+    """Return whether a history has started from the request. `at_seed` is what its location holds, if that was read."""
+    ancestries = list(_ancestries_with_backups(lineage))
+    if any(ancestry.request == request.digest for ancestry in ancestries):
+        return Use.SPENT
+    seed = request.seed
+    # The releases that recorded no request had neither `id` nor `empty`.
+    if seed is None or request.id or not any(map(lineage.usable, lineage.writers)):
+        return Use.NEW
+    restores = [one for one in ancestries if one.forks and not (one.request or one.promoted)]
+    restores = [one for one in restores if not one.time or epoch(one.time) >= seed.time]
+    if seed.is_own:
+        return _judge_own_seed(seed, restores)
+    has_unrecorded_start = not all(map(lineage.restored_at, lineage.writers))
+    return _judge_foreign_seed(seed, restores, lineage, at_seed, has_unrecorded_start=has_unrecorded_start)
+
+
+def _ancestries_with_backups(lineage: Lineage) -> Iterator[Ancestry]:
+    """A cluster that was lost before its first backup has left no history."""
+    writers = filter(lineage.usable, lineage.writers)
+    line = {one for writer in writers for one in (writer, *lineage.ancestors(writer))}
+    return (branch.ancestry for branch in lineage.branches if lineage.cluster_of(branch.owner) in line)
+
+
+def _judge_own_seed(seed: Seed, restores: list[Ancestry]) -> Use:
+    forks = [ancestry.forks[0] for ancestry in restores]
+    if seed.is_latest or not forks:
+        return Use.NEW
+    if seed.revision:
+        return Use.SPENT if any(fork.revision == seed.revision for fork in forks) else Use.NEW
+    if seed.time:
+        return Use.SPENT if any(epoch(fork.until) <= seed.time for fork in forks) else Use.NEW
+    return Use.UNKNOWN
+
+
+def _judge_foreign_seed(
+    seed: Seed, restores: list[Ancestry], lineage: Lineage, at_seed: Inventory | None, *, has_unrecorded_start: bool
+) -> Use:
+    ancestors = {one for ancestry in restores for fork in ancestry.forks for one in fork.ids}
+    outsiders = {one for one in ancestors if not lineage.backups_of(lineage.cluster(one))}
+    backups = () if at_seed is None else at_seed.backups
+    owners = {one for backup in backups for one in (backup.owner_uid, backup.cluster_id) if backup.owner_uid and one}
+    if owners:
+        return Use.NEW if owners.isdisjoint(ancestors) else Use.SPENT
+    # The restore of a snapshot that triad did not take has recorded no ancestry either.
+    return Use.UNKNOWN if outsiders or (seed.has_location and has_unrecorded_start) else Use.NEW

@@ -1,0 +1,58 @@
+"""The fields of `restoreFrom` that all applications share. Pure."""
+
+from typing import Annotated, Literal
+
+from msgspec import Meta, Struct
+
+from common.resources.fields import doc
+
+OPTIONAL = "optional"
+"""The short form of `{optional: true}` in the annotation that takes the place of the field."""
+EmptyStart = Annotated[
+    Literal["Once", "Always"] | None,
+    doc(
+        "Start empty, although there are earlier backups. After Once, a later loss recovers what was written since. "
+        "With Always, every new cluster is empty."
+    ),
+]
+RequestId = Annotated[
+    Annotated[str, Meta(min_length=1, max_length=63)] | None,
+    doc("Any text. A source, or empty: Once, applies only once; change this to have it apply to the next new cluster."),
+]
+BranchChoice = Annotated[
+    Annotated[str, Meta(min_length=1, max_length=128)] | None,
+    doc("With optional, the ID of the branch to restore if the backups have diverged. Its descendants count too."),
+]
+_ONLY_WITH_OPTIONAL = ("branch", "ignorePromotion")
+
+
+class RestoreAnnotation(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """The request of a kind whose spec has no room for `restoreFrom`."""
+
+    optional: bool = False
+    empty: EmptyStart = None
+    id: RequestId = None
+    branch: BranchChoice = None
+
+    def __post_init__(self) -> None:
+        if not self.optional and self.empty is None:
+            raise ValueError("set optional or empty")
+        check_restore_from(self)
+
+
+def check_restore_from(restore_from: Struct, with_optional: tuple[str, ...] = ()) -> None:
+    """Raise ValueError if the fields contradict each other. `with_optional` names those that select no source."""
+    fields = zip(restore_from.__struct_fields__, restore_from.__struct_encode_fields__, strict=True)
+    given = [name for attribute, name in fields if getattr(restore_from, attribute)]
+    if "empty" in given:
+        _require_only(given, ("empty", "id"), "empty restores nothing")
+    elif "optional" in given:
+        allowed = ("optional", *_ONLY_WITH_OPTIONAL, *with_optional)
+        _require_only(given, allowed, "optional restores the newest backup of the cluster's schedules")
+    elif misplaced := [name for name in given if name in _ONLY_WITH_OPTIONAL]:
+        raise ValueError(f"{misplaced[0]} requires optional; set optional: true, or remove {misplaced[0]}")
+
+
+def _require_only(given: list[str], allowed: tuple[str, ...], meaning: str) -> None:
+    if others := [name for name in given if name not in allowed]:
+        raise ValueError(f"{meaning}, and excludes {others[0]}; remove one of them")

@@ -1,0 +1,100 @@
+"""What each operator does with the values of `restoreFrom`, and with the annotations that it has replaced."""
+
+import pytest
+
+from tests.support.lineage.records import at, backup, branch
+from tests.unit.common.features.backups.recovery.test_rules import DIVERGED, result
+from tests.unit.common.features.backups.recovery.test_search import DENIED, NEWEST, Scenario, arguments
+
+SEED = {"destination": {"bucket": "archive", "prefix": "default/old"}}
+SEEDED_BY_EARLIER_RELEASE = (branch("a", 2, "old", 1), backup("a", 3))
+
+
+@pytest.fixture(params=["etcd", "es", "prometheus"])
+def cluster(request, tmp_path):
+    return Scenario(request.param, tmp_path, optional=True)
+
+
+@pytest.fixture(params=["etcd", "es"])
+def seeded(request, tmp_path):
+    cluster = Scenario(request.param, tmp_path, optional=False)
+    cluster.ask(SEED)
+    return cluster
+
+
+async def test_seed_is_restored_only_once_the_own_destinations_are_known_to_be_empty(seeded):
+    await seeded.reconcile()
+    assert not seeded.restore()
+    await seeded.search_ends({})
+    assert "default/old" in seeded.restore()
+    assert not seeded.deleted_jobs()
+
+
+async def test_seed_is_not_restored_while_an_own_destination_cannot_be_read(seeded):
+    await seeded.search_ends(DENIED)
+    assert not seeded.restore()
+    assert seeded.plan.reasons[0].code == "BackupSearchFailed"
+
+
+async def test_seed_shows_that_a_history_of_an_earlier_release_came_from_it(seeded):
+    await seeded.search_ends(result(*SEEDED_BY_EARLIER_RELEASE))
+    (job,) = seeded.searches()
+    assert "--prefix=default/old" in arguments(job)
+    assert not any(word.startswith("--take-over") for word in arguments(job))
+    await seeded.search_ends(result(backup("old", 1)))
+    assert "archive" not in seeded.restore() != ""
+    assert f"starts from the backup of {at(3)}" in seeded.condition.message
+    assert not seeded.deleted_jobs()
+
+
+@pytest.mark.parametrize("answer", [{"optional": True}, SEED | {"id": "uid-of-db"}])
+async def test_history_of_an_earlier_release_waits_for_a_choice_if_its_seed_is_gone(seeded, answer):
+    await seeded.search_ends(result(*SEEDED_BY_EARLIER_RELEASE))
+    await seeded.search_ends(DENIED)
+    assert not seeded.restore()
+    assert not seeded.starts_pods()
+    assert seeded.plan.reasons[0].code == "BackupsDiverged"
+    assert "AccessDenied" in seeded.condition.message
+    seeded.report()
+    seeded.ask(answer)
+    await seeded.reconcile()
+    assert seeded.restore()
+    assert ("archive" in seeded.restore()) == ("id" in answer)
+
+
+async def test_start_over_answers_diverged_backups(cluster):
+    await cluster.search_ends(result(*DIVERGED))
+    cluster.report()
+    cluster.ask({"empty": "Once"})
+    await cluster.reconcile()
+    assert cluster.starts_pods()
+    assert not cluster.restore()
+
+
+@pytest.mark.parametrize("request_", [{"empty": "Once"}, {"empty": "Once", "id": "uid-of-lost"}])
+async def test_start_over_that_may_have_been_done_waits_for_an_unreadable_destination(cluster, request_):
+    cluster.ask(request_)
+    await cluster.search_ends(DENIED)
+    assert not cluster.starts_pods()
+
+
+REMOVED = [("skip-initial-restore", "uid-of-db", '"empty": "Once"'), ("recover-branch", "a", 'branch: "a"')]
+
+
+@pytest.mark.parametrize(("name", "value", "remedy"), REMOVED)
+async def test_removed_annotation_never_leads_to_other_data(cluster, name, value, remedy):
+    cluster.annotate(name, value)
+    await cluster.search_ends(NEWEST)
+    assert not cluster.starts_pods()
+    assert not cluster.restore()
+    assert remedy in cluster.plan.reasons[0].message
+
+
+@pytest.mark.parametrize(("name", "value", "remedy"), REMOVED)
+async def test_removed_annotation_does_not_stop_a_running_cluster(cluster, name, value, remedy):
+    await cluster.has_started()
+    cluster.annotate(name, value)
+    await cluster.search_ends(NEWEST)
+    assert all(one["spec"]["replicas"] for one in cluster.applied("StatefulSet"))
+    assert cluster.condition.status == "True"
+    assert not any(remedy in reason.message for reason in cluster.plan.reasons)

@@ -211,6 +211,7 @@ def current_search(observed: ClusterObservation, start: search.Origin) -> search
         return replace(found, ancestry=restored.ancestry, recent=found.recent or observed.restore is not None)
     if start != "empty":
         return found
+    found = replace(found, ancestry=None if restored is None else restored.ancestry)
     if reported is not None and reported.reason == search.SELECTED:  # the user has given up that restore
         return replace(found, reported=None, recent=True, inherits_data=False)
     if observed.state[BOOTSTRAP]:

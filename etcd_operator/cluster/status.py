@@ -257,7 +257,7 @@ def _ignored_restore_from(observed: Observation) -> str:
     if requested.optional or known.is_finished(restore_from_id(observed.meta.uid, requested)):
         return ""
     ancestry = observed.history.ancestry
-    if requested.empty == "Always" or (ancestry and ancestry.request == observed.backup_search.request.digest != ""):
+    if requested.empty == "Always" or (ancestry and observed.backup_search.request.has_started(ancestry)):
         return ""
     field = "spec.restore" if observed.key.kind == coreos_v1beta1.KIND.key else "spec.restoreFrom"
     return f"{field} (it applies only to a new cluster, and this one had data; use an EtcdRestore instead)"

@@ -24,6 +24,7 @@ from common.sdk.recovery import (
     SearchDriver,
     await_choice,
     await_search,
+    decode_ancestry,
     encode_ancestry,
 )
 from common.sdk.resources import epoch, user_keys
@@ -104,6 +105,8 @@ def reported_search(observed: Observation) -> BackupSearch:
     """Return the search, with what only the restore knows: that PVCs lack their data, or that it left some out."""
     search = observed.backup_search
     restore = observed.initial_restore
+    if search.request.is_one_time:
+        search = replace(search, ancestry=decode_ancestry(_ancestry(observed)))
     if _lacks_data(observed) or (restore.pvcs_in(ABANDONED) and not restore.pvcs_in(COMPLETE)):
         return replace(search, inherits_data=False)
     unknown = sorted(pvc.name for pvc in restore.pvcs if _desired_state(observed, pvc) == UNKNOWN)
@@ -240,8 +243,11 @@ def _desired_state(observed: Observation, pvc: ObjectMeta) -> str:
     return UNKNOWN if restore.other_pvcs else ""
 
 
-def _empty_start(observed: Observation) -> str:
-    """Return the encoded ancestry of a server that started empty on request. Its PVCs appear only afterwards."""
+def _ancestry(observed: Observation) -> str:
+    """Return the encoded ancestry. The PVCs of a server that starts empty on request appear only after the status."""
+    restore = observed.initial_restore
+    if recorded := restore.ancestry or stored_ancestry(restore.pvcs):
+        return recorded
     search = observed.backup_search
     if search.reported is None or search.reported.reason != STARTED_EMPTY:
         return ""
@@ -251,7 +257,7 @@ def _empty_start(observed: Observation) -> str:
 def _record_restore(observed: Observation) -> Iterator[Step]:
     """Record on the PVCs how the restore has ended. New ones get the ancestry too, because any one can be lost."""
     restore = observed.initial_restore
-    ancestry = restore.ancestry or stored_ancestry(restore.pvcs) or _empty_start(observed)
+    ancestry = _ancestry(observed)
     in_use = {claim.name for claim in observed.claims}
     for pvc in restore.pvcs:
         marks = {}

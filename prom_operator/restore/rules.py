@@ -10,6 +10,7 @@ from common.sdk import JsonDict, JsonMapping, format_names, timestamp
 from common.sdk.recovery import encode_ancestry
 from prom_operator.api.v1_restore import RestoredSamples
 from prom_operator.restore.observation import RestoreObservation
+from prom_operator.restore.own_history import has_own_history
 from prom_operator.restore.sources import readable_sources
 
 
@@ -35,6 +36,10 @@ def restored_status(observed: RestoreObservation) -> JsonDict:
     decided = observed.spec.recovery.ancestry if observed.spec.recovery is not None else ""
     reported = [result.ancestry for result in results if result.ancestry is not None and result.ancestry.forks]
     newest = max(reported, key=lambda ancestry: ancestry.forks[0].until, default=None)
+    if has_own_history(observed):
+        notes.append("The source was restored before, so the Prometheus recovers the newer backups of its schedules")
+    elif newest is not None:
+        newest = observed.own_history.stamp(newest)
     return {
         "message": ". ".join(notes),
         "parts": msgspec.to_builtins(list(parts)),

@@ -88,8 +88,9 @@ def take_snapshot(
 ) -> tuple[SnapshotResult, list[Manifest]]:
     """Take a snapshot and apply retention. On Failure, no complete snapshot was written."""
     bucket = open_storage(request.place)
-    if (restored := read_record(request.data)) is not None:
-        request = msgspec.structs.replace(request, ancestry=restored.ancestry or request.ancestry)
+    if (restored := read_record(request.data)) is not None and restored.ancestry is not None:
+        # Only the operator knows which request the restore has carried out.
+        request = msgspec.structs.replace(request, ancestry=restored.ancestry.after(request.ancestry))
     run = _Run(request, bucket, clock, timeout)
     names = rf"{re.escape(request.label)}\.(tar|blocks)"
     try:

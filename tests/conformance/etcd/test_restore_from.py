@@ -59,6 +59,15 @@ def test_new_request_for_an_earlier_state_is_honored_once(lost):
     lost.serve()
 
 
+@pytest.mark.parametrize("request_", [{"empty": "Once"}, {"destination": destination("west")}], ids=["empty", "seed"])
+def test_running_cluster_says_that_a_loss_would_carry_out_a_later_request(lost, request_):
+    lost.user.submit()
+    lost.serve_and_back_up()
+    create(lost, "east", request_)
+    lost.expect(lambda: lost.condition("SnapshotsSucceed")["reason"] == "RestoreFromPending")
+    assert lost.scenario.oracle.check_data()
+
+
 @pytest.mark.parametrize("empty", ["Once", "Always"])
 def test_empty_start_never_brings_back_the_data_from_before(lost, empty):
     before = set(lost.adapter.acknowledged)
@@ -68,6 +77,7 @@ def test_empty_start_never_brings_back_the_data_from_before(lost, empty):
             lost.adapter.acknowledged = set()
         create(lost, "east", {"empty": empty})
         lost.serve_and_back_up()
+        assert lost.condition("SnapshotsSucceed")["status"] == "True"
         assert before.isdisjoint(lost.adapter.read())
         assert start_reason(lost) == ("NotStartedEmpty" if life and empty == "Once" else "StartedEmpty")
         lost.delete(volumes=True)

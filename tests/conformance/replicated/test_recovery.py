@@ -95,12 +95,13 @@ def test_the_same_manifest_recovers_twice(loses_state):
     with backed_up() as scenario:
         for _ in range(2):
             lose(scenario)
+            last = list(scenario.adapter.bucket)[-1]
             recover(scenario)
             if loses_state:
                 delete_resource(scenario)
                 scenario.adapter.api.delete(CONFIG_MAP, "db-state")
                 recover(scenario)
-            assert scenario.user.cluster["status"]["restoredFrom"]["key"] == list(scenario.adapter.bucket)[-1]
+            assert scenario.user.cluster["status"]["restoredFrom"]["key"] == last
             back_up(scenario)
 
 
@@ -258,7 +259,7 @@ def test_a_snapshot_job_of_the_lost_cluster_does_not_save_its_empty_successor():
         submit(scenario)
         scenario.user.edit({"spec": {"restoreFrom": {"empty": "Always"}}})
         scenario.settle()
-        assert scenario.adapter.bucket == before
+        assert [key for key in scenario.adapter.bucket if key not in before and "-first" not in key] == []
 
 
 def test_the_restored_volume_can_be_replaced():

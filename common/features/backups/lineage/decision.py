@@ -129,7 +129,8 @@ def _continued(ancestry: Ancestry, parent: Ancestry, request: Request) -> Ancest
     """Each recovery records the start of its history again, because the next destination will lack the first record."""
     if not request.digest:
         return ancestry
-    digest = request.digest if request.is_one_time else parent.request or request.digest
+    is_inherited = parent.request and (request.has_started(parent) or not request.is_one_time)
+    digest = parent.request if is_inherited else request.digest
     return replace(ancestry, request=digest, started_over=parent.started_over)
 
 

@@ -34,6 +34,7 @@ class Request(Struct, frozen=True, kw_only=True):
     """The value of `restoreFrom`. The default is that of a cluster without one."""
 
     digest: str = ""
+    """That of the source, and then that of the ID if there is one."""
     optional: bool = False
     empty: Literal["Once", "Always"] | None = None
     seed: Seed | None = None
@@ -48,9 +49,13 @@ class Request(Struct, frozen=True, kw_only=True):
         """Whether it asks for other data than the newest of the cluster's own history."""
         return self.empty is not None or self.seed is not None
 
+    def has_started(self, ancestry: Ancestry) -> bool:
+        """Whether a history began with this request. Removing its ID does not make a request a new one."""
+        return bool(self.digest) and self.digest in (ancestry.request, ancestry.request.partition("/")[0])
+
     def stamp(self, ancestry: Ancestry | None, now: str) -> Ancestry | None:
         """Return the ancestry of a cluster that was restored while its manifest had this request."""
-        if not self.is_one_time:
+        if not self.is_one_time or (ancestry is not None and self.has_started(ancestry)):
             return ancestry
         return replace(ancestry or Ancestry(time=now), request=self.digest)
 
@@ -70,7 +75,7 @@ class Use(Enum):
 def judge_request(request: Request, lineage: Lineage, at_seed: Inventory | None) -> Use:
     """Return whether a history has started from the request. `at_seed` is what its location holds, if that was read."""
     ancestries = list(_ancestries_with_backups(lineage))
-    if any(ancestry.request == request.digest for ancestry in ancestries):
+    if any(map(request.has_started, ancestries)):
         return Use.SPENT
     seed = request.seed
     # The releases that recorded no request had neither `id` nor `empty`.

@@ -14,7 +14,7 @@ from common.features.backups.api import CopySchedule, SnapshotSchedule
 from common.features.backups.formats.result import decode_result
 from common.features.backups.lineage.request import Request
 from common.features.backups.one_time.restore import CREATED_BY_RESTORE
-from common.features.backups.recovery.restore_from import read_request, seed_place, uses_annotation
+from common.features.backups.recovery.restore_from import RestoreFields, read_request, restore_fields, uses_annotation
 from common.features.backups.recovery.search import (
     APPLICATION,
     EARLIER_BACKUPS_IGNORED,
@@ -28,7 +28,7 @@ from common.features.backups.schedules.observe import job_image, job_start_error
 from common.features.backups.schedules.observed_copies import CopyPod
 from common.features.backups.workloads.arguments import key_prefix
 from common.keys import user_keys
-from common.kube.objects import Job, Pod
+from common.kube.objects import Job, ObjectMeta, Pod
 from common.kube.resource import JOB, POD, PVC, STATEFUL_SET
 from common.resources.kind import CustomResource
 from common.text import epoch
@@ -42,14 +42,20 @@ GRACE_SECONDS = 30.0
 """How long a pod may lag behind its Job in the cache, or take to be scheduled."""
 
 
-def observe_search(key: Key, resource: CustomResource, world: World, locations: Iterable[Location]) -> BackupSearch:
-    """Observe the search of these locations. Without a cluster, no search starts on its own."""
+def observe_search(
+    key: Key, resource: CustomResource, world: World, locations: Iterable[Location], fields: RestoreFields | None = None
+) -> BackupSearch:
+    """Observe the search of these locations. Without a cluster, no search starts on its own.
+
+    `fields` takes the place of `restoreFrom` for a resource that has yet to create its cluster.
+    """
     meta = resource.metadata
     by_job: dict[str, Location] = {}
     for location in locations:
         by_job.setdefault(location.job_name(meta), location)
-    request = _request(resource, world, list(by_job.values()))
-    seed = _seed_location(resource, request, by_job.values())
+    fields = fields or restore_fields(resource)
+    request = _request(fields, meta, world, list(by_job.values()))
+    seed = _seed_location(fields, request, by_job.values())
     readers = by_job if seed is None else {**by_job, seed.job_name(meta): seed}
     own = (job for job in world.owned(key, JOB) if job.metadata.labels.get(names.APPLICATION_LABEL) == APPLICATION)
     young = not resource.status or world.now - epoch(meta.creation_timestamp) < RECENT_SECONDS
@@ -71,10 +77,9 @@ def observe_search(key: Key, resource: CustomResource, world: World, locations: 
     )
 
 
-def _request(resource: CustomResource, world: World, locations: list[Location]) -> Request:
+def _request(fields: RestoreFields | None, meta: ObjectMeta, world: World, locations: list[Location]) -> Request:
     """A restore that has created a cluster gets what it asks for. Its annotation alone may have come from Git."""
-    request = read_request(resource, ((location.destination, location.prefix) for location in locations))
-    meta = resource.metadata
+    request = read_request(fields, meta, ((location.destination, location.prefix) for location in locations))
     creator = meta.annotations.get(CREATED_BY_RESTORE)
     if creator is None or request.seed is None or not locations:
         return request
@@ -82,10 +87,11 @@ def _request(resource: CustomResource, world: World, locations: list[Location]) 
     return replace(request, is_new=request.is_new or exists)
 
 
-def _seed_location(resource: CustomResource, request: Request, locations: Iterable[Location]) -> Location | None:
+def _seed_location(fields: RestoreFields | None, request: Request, locations: Iterable[Location]) -> Location | None:
     """Its Job runs like that of the first schedule."""
     first = next(iter(locations), None)
-    if first is None or request.seed is None or request.seed.is_own or (place := seed_place(resource)) is None:
+    place = None if fields is None else fields.place
+    if first is None or place is None or request.seed is None or request.seed.is_own:
         return None
     return replace(first, schedule="", destination=place[0], prefix=place[1], role="seed")
 

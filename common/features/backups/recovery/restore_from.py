@@ -1,8 +1,8 @@
-"""Reads the request of a cluster from `spec.restoreFrom`, or from the annotation that takes its place. Pure."""
+"""Reads the request of a cluster from `spec.restoreFrom`, or from what takes its place. Pure."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
-from typing import Any
+from typing import Any, NamedTuple
 
 import msgspec
 from msgspec import Struct
@@ -19,45 +19,56 @@ from common.workload.manifests import json_digest
 
 Place = tuple[Destination, str]
 """A destination and a prefix in it."""
-_SELECTORS = ("key", "before", "beforeRevision", "toRevision", "toTime")
+_SELECTORS = ("key", "keys", "before", "beforeRevision", "toRevision", "toTime")
 
 
-def read_request(resource: CustomResource, own: Iterable[Place] = ()) -> Request:
-    """Return what a resource asks for, given the places of its own backups."""
+class RestoreFields(NamedTuple):
+    """A request as the user has written it."""
+
+    values: Mapping[str, Any]
+    place: Place | None = None
+    """Where its source is, if that is known."""
+
+
+def restore_fields(resource: CustomResource) -> RestoreFields | None:
+    """Return the `restoreFrom` of a cluster, if it has one."""
     restore_from = _restore_from(resource)
     if restore_from is None:
-        return Request()
+        return None
+    values = msgspec.to_builtins(restore_from)
+    destination: Destination | None = getattr(restore_from, "destination", None)
+    if destination is None:
+        return RestoreFields(values)
+    folder = (values.get("key") or "").rpartition("/")[0]
     meta = resource.metadata
-    fields = {name: value for name, value in msgspec.to_builtins(restore_from).items() if value}
-    if fields.get("optional"):
+    return RestoreFields(values, (destination, folder or key_prefix(destination, meta.namespace, meta.name)))
+
+
+def read_request(fields: RestoreFields | None, meta: ObjectMeta, own: Iterable[Place] = ()) -> Request:
+    """Return what a resource asks for, given the places of the cluster's own backups."""
+    if fields is None:
+        return Request()
+    values = {name: value for name, value in fields.values.items() if value}
+    if values.get("optional"):
         return Request(
             digest="optional",
             optional=True,
-            branch=fields.get("branch", ""),
-            ignored_promotion=fields.get("ignorePromotion", ""),
+            branch=values.get("branch", ""),
+            ignored_promotion=values.get("ignorePromotion", ""),
         )
-    place = seed_place(resource)
-    if place is not None:
+    if "destination" in values and fields.place is not None:
         # New credentials or a new endpoint do not make a new request.
-        fields["destination"] = place[0].url(place[1])
-    empty = fields.get("empty")
+        values["destination"] = _url(fields.place)
+    empty = values.get("empty")
+    id_ = values.pop("id", "")
+    source = "empty" if empty else json_digest(values)
     return Request(
-        digest=json_digest(fields),
+        digest=f"{source}/{json_digest(id_)}" if id_ else source,
         empty=empty,
-        seed=None if empty else _seed(fields, place, own, meta),
-        id=fields.get("id", ""),
-        is_new=empty == "Always" or fields.get("id") == meta.uid,
+        seed=None if empty else _seed(values, fields.place, own, meta),
+        id=id_,
+        is_new=empty == "Always" or id_ == meta.uid != "",
     )
-
-
-def seed_place(resource: CustomResource) -> Place | None:
-    """Return the place that the request of a resource names, if it names one."""
-    restore_from = _restore_from(resource)
-    destination: Destination | None = getattr(restore_from, "destination", None)
-    if destination is None:
-        return None
-    folder = (getattr(restore_from, "key", None) or "").rpartition("/")[0]
-    return destination, folder or key_prefix(destination, resource.metadata.namespace, resource.metadata.name)
 
 
 def uses_annotation(resource: CustomResource) -> bool:
@@ -73,19 +84,23 @@ def _restore_from(resource: CustomResource) -> Struct | None:
     return None if isinstance(parsed, str) else parsed
 
 
-def _seed(fields: dict[str, Any], place: Place | None, own: Iterable[Place], meta: ObjectMeta) -> Seed:
+def _url(place: Place) -> str:
+    destination, prefix = place
+    return destination.url(prefix)
+
+
+def _seed(values: Mapping[str, Any], place: Place | None, own: Iterable[Place], meta: ObjectMeta) -> Seed:
     if place is None:
-        is_own = "snapshotName" not in fields and fields.get("clusterName", meta.name) == meta.name
+        is_own = "snapshotName" not in values and values.get("clusterName", meta.name) == meta.name
     else:
-        url = f"{place[0].url(place[1])}/"
-        is_own = any(url.startswith(f"{destination.url(prefix)}/") for destination, prefix in own)
+        is_own = any(f"{_url(place)}/".startswith(f"{_url(one)}/") for one in own)
     time = 0.0
     with suppress(ValueError):  # the restore reports an impossible date
-        time = epoch(fields.get("toTime") or fields.get("before") or "")
+        time = epoch(values.get("toTime") or values.get("before"))
     return Seed(
         is_own=is_own,
         has_location=place is not None and not is_own,
-        is_latest=not any(name in fields for name in _SELECTORS),
+        is_latest=not any(name in values for name in _SELECTORS),
         time=time,
-        revision=fields.get("toRevision", 0),
+        revision=values.get("toRevision", 0),
     )

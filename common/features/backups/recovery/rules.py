@@ -12,6 +12,7 @@ from common.control.outcome import REQUEUE_WAIT_SECONDS
 from common.control.plan import Apply, Condition, Delete, Plan, Reason, SpecFinding, Step
 from common.features.backups.lineage import messages
 from common.features.backups.lineage.decision import Action, Source
+from common.features.backups.lineage.model import Ancestry
 from common.features.backups.recovery.search import (
     APPLICATION,
     AWAITED_RETRY_SECONDS,
@@ -22,6 +23,7 @@ from common.features.backups.recovery.search import (
     EARLIER_BACKUPS_IGNORED,
     IGNORED_METRIC,
     LEFT_OUT,
+    NO_BACKUPS,
     PROMOTED,
     RETRY_SECONDS,
     SEARCH_FAILED,
@@ -41,6 +43,7 @@ from common.keys import user_keys
 from common.text import format_names
 from common.workload import names
 
+UNUSED_REQUEST = "RestoreFromPending"
 STALE_SECONDS = 2 * DEADLINE_SECONDS
 """The age at which a result is refreshed while the cluster waits."""
 _HAS_DATA = Condition(EARLIER_BACKUPS_IGNORED, "False", "NotStartedEmpty", "The cluster has restored or existing data")
@@ -74,6 +77,25 @@ def report_search(search: BackupSearch, application: SearchDriver, origin: Origi
     in_use = search.searched if searching or awaited or condition != search.reported else {}
     steps += tuple(_delete(search, name, "The search has finished") for name in search.jobs if name not in in_use)
     return combine(Plan(steps, requeue_after=delay), _report(condition))
+
+
+def unused_request(search: BackupSearch, origin: Origin) -> tuple[SpecFinding, ...]:
+    """Return the risk of a request that a running cluster got later: a loss would carry it out, and recover nothing."""
+    request = search.request
+    ancestry = search.ancestry or Ancestry()
+    if origin not in ("empty", "data") or not request.is_one_time or request.empty == "Always":
+        return ()
+    if request.has_started(ancestry) or (search.reported is not None and not search.concluded):
+        return ()
+    started_empty = search.reported is not None and search.reported.reason == NO_BACKUPS
+    if not (request.empty or request.id or ancestry.request or started_empty):
+        return ()  # an earlier release may have carried it out
+    result = "start empty" if request.empty else "restore that source"
+    message = (
+        f"This cluster did not start with the request in {search.setting}. After a loss it would {result}, and not "
+        "recover its backups. Delete the cluster and its PVCs if you want that, or else set it to {optional: true}"
+    )
+    return (SpecFinding(UNUSED_REQUEST, message, "spec.restoreFrom", error=False),)
 
 
 def _reports_left_out(search: BackupSearch) -> bool:
@@ -200,7 +222,7 @@ def _unused_backups(search: BackupSearch, application: SearchDriver) -> Conditio
     if decision.sources:
         warning = _warning(search.key, search.found(decision.sources[0]), application)
         return Condition(EARLIER_BACKUPS_IGNORED, "True", BACKUPS_EXIST, warning)
-    return Condition(EARLIER_BACKUPS_IGNORED, "False", "NoEarlierBackups", f"There were no backups in {_urls(search)}")
+    return Condition(EARLIER_BACKUPS_IGNORED, "False", NO_BACKUPS, f"There were no backups in {_urls(search)}")
 
 
 def _left_out(search: BackupSearch, sources: Sequence[Source]) -> str:

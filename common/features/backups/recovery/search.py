@@ -49,6 +49,7 @@ PROMOTED = "StandbyPromoted"
 LEFT_OUT = "BackupsLeftOut"
 BACKUPS_EXIST = "EarlierBackupsExist"
 STARTED_EMPTY = "StartedEmpty"
+NO_BACKUPS = "NoEarlierBackups"
 OPTIONAL_RESTORE_NOTE = "It starts from the newest backup of its schedules, or empty if they have none."
 DEADLINE_SECONDS = 600.0
 RETRY_SECONDS = 300.0
@@ -166,7 +167,7 @@ class BackupSearch(Struct, frozen=True, kw_only=True, dict=True):
     promote: bool = False
     """Whether a standby is to be promoted."""
     ancestry: Ancestry | None = None
-    """Where a restore got the cluster's data, if that is known."""
+    """Where the cluster got its data, if that is known."""
 
     @property
     def followed(self) -> str:

@@ -252,7 +252,7 @@ def test_a_failed_restore_can_be_skipped_once_no_job_writes(annotations):
     assert starts(plan)
     assert [mark["triad.dev/restore-state"] for mark in marks(plan)] == ["Abandoned"] * 2
     assert all(("startedOver" in mark.get("triad.dev/ancestry", "")) == bool(annotations) for mark in marks(plan))
-    assert condition(plan, "EarlierBackupsIgnored").status == "True"
+    assert condition(plan, "EarlierBackupsIgnored").reason == ("StartedEmpty" if annotations else "EarlierBackupsExist")
 
 
 def test_a_running_server_is_never_held():

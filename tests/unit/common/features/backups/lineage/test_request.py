@@ -50,6 +50,13 @@ def test_seed_applies_until_it_has_led_to_a_backup(records, expected):
     assert outcome(FOREIGN, *records) == expected
 
 
+def test_new_id_repeats_a_request_and_a_removed_one_does_not():
+    first, second = (replace(FOREIGN, digest=f"seed/{id_}", id=id_) for id_ in "12")
+    records = (recorded(SEEDED, first), backup("a", 3))
+    assert [outcome(request, *records) for request in (first, second, FOREIGN)] == ["a-3", Action.SEED, "a-3"]
+    assert decision(FOREIGN, *records).ancestry.request == first.digest
+
+
 @pytest.mark.parametrize("request_", [FOREIGN, ONCE])
 def test_request_waits_while_it_cannot_be_known_to_be_unused(request_):
     assert decide(Intent(request=request_), {"own": None}).action is Action.WAIT

@@ -40,7 +40,7 @@ from common.resources.kind import AGE_COLUMN, SIZE_PATH, Column, Kind, Readiness
 from common.workload.client_service import ClientService
 from common.workload.common_metadata import CommonMetadata
 from common.workload.objectives import RecoveryObjectives
-from common.workload.restore_from import BranchChoice, EmptyStart, RequestId, check_restore_from
+from common.workload.restore_from import BranchChoice, EmptyStart, PredecessorName, RequestId, check_restore_from
 from common.workload.volume_spec import VolumeSettings
 
 MAX_SIZE = 9
@@ -69,16 +69,17 @@ class Storage(VolumeSettings, frozen=True, kw_only=True):
 class RestoreSource(Struct, rename="camel", frozen=True, kw_only=True):
     """A stored snapshot."""
 
-    destination: Annotated[Destination | None, doc("Where the snapshot is. Not with optional or empty.")] = None
+    destination: Annotated[Destination | None, doc("Where the snapshot is.")] = None
     key: Annotated[Text, doc("Key of the snapshot. Defaults to the newest one under the destination's prefix.")] = ""
     optional: snapshot.OptionalRestore = False
     empty: EmptyStart = None
     id: RequestId = None
     branch: BranchChoice = None
+    predecessor: PredecessorName = None
 
     def __post_init__(self) -> None:
         check_restore_from(self)
-        if self.destination is None and not (self.optional or self.empty):
+        if self.destination is None and not (self.optional or self.empty or self.predecessor):
             raise ValueError("destination is required, such as {bucket: backups}")
 
 
@@ -156,7 +157,7 @@ class RestoreSpec(Struct, rename="camel", frozen=True, kw_only=True):
 
     def __post_init__(self) -> None:
         if self.source.destination is None:
-            name = "optional" if self.source.optional else "empty"
+            name = "optional" if self.source.optional else "empty" if self.source.empty else "predecessor"
             raise ValueError(f"source.{name} applies only to a cluster's restoreFrom; set source.destination instead")
 
 

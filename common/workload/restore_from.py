@@ -4,7 +4,7 @@ from typing import Annotated, Literal
 
 from msgspec import Meta, Struct
 
-from common.resources.fields import doc
+from common.resources.fields import ObjectName, doc
 
 OPTIONAL = "optional"
 """The short form of `{optional: true}` in the annotation that takes the place of the field."""
@@ -21,9 +21,13 @@ RequestId = Annotated[
 ]
 BranchChoice = Annotated[
     Annotated[str, Meta(min_length=1, max_length=128)] | None,
-    doc("With optional, the ID of the branch to restore if the backups have diverged. Its descendants count too."),
+    doc("With optional or predecessor, the ID of the branch to restore if the backups have diverged."),
 ]
-_ONLY_WITH_OPTIONAL = ("branch", "ignorePromotion")
+PredecessorName = Annotated[
+    ObjectName | None,
+    doc("The cluster's former name in this namespace. It starts from that cluster's backups once that one is deleted."),
+]
+_CHOICES = ("branch", "ignorePromotion")
 
 
 class RestoreAnnotation(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -33,10 +37,11 @@ class RestoreAnnotation(Struct, frozen=True, kw_only=True, forbid_unknown_fields
     empty: EmptyStart = None
     id: RequestId = None
     branch: BranchChoice = None
+    predecessor: PredecessorName = None
 
     def __post_init__(self) -> None:
-        if not self.optional and self.empty is None:
-            raise ValueError("set optional or empty")
+        if not (self.optional or self.empty or self.predecessor):
+            raise ValueError("set optional, empty or predecessor")
         check_restore_from(self)
 
 
@@ -47,9 +52,11 @@ def check_restore_from(restore_from: Struct, with_optional: tuple[str, ...] = ()
     if "empty" in given:
         _require_only(given, ("empty", "id"), "empty restores nothing")
     elif "optional" in given:
-        allowed = ("optional", *_ONLY_WITH_OPTIONAL, *with_optional)
+        allowed = ("optional", *_CHOICES, *with_optional)
         _require_only(given, allowed, "optional restores the newest backup of the cluster's schedules")
-    elif misplaced := [name for name in given if name in _ONLY_WITH_OPTIONAL]:
+    elif "predecessor" in given:
+        _require_only(given, ("predecessor", *_CHOICES), "predecessor restores the newest backup of that cluster")
+    elif misplaced := [name for name in given if name in _CHOICES]:
         raise ValueError(f"{misplaced[0]} requires optional; set optional: true, or remove {misplaced[0]}")
 
 

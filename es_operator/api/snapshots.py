@@ -11,6 +11,7 @@ from common.sdk.backups import (
     BranchChoice,
     EmptyStart,
     OptionalRestore,
+    PredecessorName,
     RequestId,
     ScheduleName,
     ScheduleWithDrill,
@@ -114,6 +115,7 @@ class RestoreFrom(RestoreSource, rename="camel", frozen=True, kw_only=True):
     empty: EmptyStart = None
     id: RequestId = None
     branch: BranchChoice = None
+    predecessor: PredecessorName = None
 
     def __post_init__(self) -> None:
         check_restore_from(self, with_optional=("indices", "includeGlobalState", "featureStates"))

@@ -40,6 +40,7 @@ from common.sdk.backups import (
     EmptyStart,
     LastSnapshotTime,
     OptionalRestore,
+    PredecessorName,
     RequestId,
     ScheduleName,
     ScheduleStatuses,
@@ -294,9 +295,10 @@ class InitialRestore(RestoreFrom, rename="camel", frozen=True, kw_only=True):
     empty: EmptyStart = None
     id: RequestId = None
     branch: BranchChoice = None
+    predecessor: PredecessorName = None
     ignore_promotion: Annotated[
         Timestamp | None,
-        doc("With optional, the time of a standby's promotion despite which this cluster is restored and used."),
+        doc("With optional or predecessor, the time of a standby's promotion despite which it is restored."),
     ] = None
 
     def __post_init__(self) -> None:

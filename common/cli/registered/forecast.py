@@ -17,7 +17,6 @@ from common.engine.forecast.pause import paused_forecast
 from common.engine.forecast.result import DataLoss, Forecast, Restart
 from common.engine.forecast.templates import Templates
 from common.engine.forecast.wording import unknown_effect
-from common.features.backups.recovery.search import OPTIONAL_RESTORE_NOTE
 from common.kube.apply import Applier
 from common.operations.gate import waiting_message
 from common.operations.report import OPERATION_WAITS
@@ -118,5 +117,5 @@ def _origin_messages(observed: ClusterObservation) -> Iterator[str]:
     continues = observed.state[BOOTSTRAP] if BOOTSTRAP in observed.state else recovery.was_interrupted(observed)
     if bound and not continues:
         yield f"spec.restoreFrom is ignored: the cluster starts from the existing PVCs {', '.join(bound)}."
-    elif observed.spec.restore_from.optional:
-        yield OPTIONAL_RESTORE_NOTE
+    elif recovery.search_decides(observed) and not observed.spec.restore_from.empty:
+        yield backup_search(observed).recovery_note

@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from common.sdk import CustomResource, Reason, Window
 from common.sdk.forecast import Edit, Forecast, Restart, effects_after_pause, retention_losses
-from common.sdk.recovery import OPTIONAL_RESTORE_NOTE, BackupSearch
+from common.sdk.recovery import BackupSearch
 from common.sdk.rehearsal import is_copy
 from es_operator.api import v1_config, v1_restore, v1_user
 from es_operator.api.versions import parse_version
@@ -88,7 +88,7 @@ def predict(start: Start) -> Forecast:
             return Forecast(blocked=waiting.reasons[0])
         empty = replace(observed, hub=replace(observed.hub, restore_from=None), backup_search=BackupSearch())
         effects = predict(replace(start, observed=empty))
-        return replace(effects, messages=(*effects.messages, OPTIONAL_RESTORE_NOTE))
+        return replace(effects, messages=(*effects.messages, observed.backup_search.recovery_note))
     try:
         effects = predict_reconciles(
             replace(start, observed=replace(observed, hub=replace(observed.hub, paused=False)))

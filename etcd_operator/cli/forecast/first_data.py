@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from common.sdk.forecast import Forecast
-from common.sdk.recovery import OPTIONAL_RESTORE_NOTE, Action, await_choice, await_search
+from common.sdk.recovery import Action, await_choice, await_search
 from etcd_operator.cluster.observation import Observation
 from etcd_operator.restore.first_data import awaits_restore, lineage_decides, origin_is_unspecified
 
@@ -37,7 +37,7 @@ def first_data_messages(observed: Observation) -> Iterator[str]:
         yield f"It starts from the backup of {found.backup.time} in {found.location.url}."
         return
     if standby is None:
-        yield OPTIONAL_RESTORE_NOTE
+        yield search.recovery_note
         yield "It waits instead if a standby has been promoted in its place, or if the backups have diverged."
         return
     if standby.promote:

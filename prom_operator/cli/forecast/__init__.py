@@ -36,7 +36,6 @@ from common.sdk.control import (
 from common.sdk.forecast import Edit, Forecast, UncheckedSelection, paused_forecast, retention_losses
 from common.sdk.kube import NAMESPACE, LookupForbidden
 from common.sdk.operations import CLOSED_WINDOW, OPERATION_WAITS, hibernation_blocker, observe_operations
-from common.sdk.recovery import OPTIONAL_RESTORE_NOTE
 from prom_operator.api import v1_snapshot
 from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.cli.forecast.desired import (
@@ -143,7 +142,7 @@ async def forecast(edit: Edit) -> Forecast:
     messages += (*defaults_messages(before, after), *upgrade_messages(observed))
     messages += (*growth_messages(before, after), *budget_messages(observed), *_window_messages(outside_window))
     if isinstance(observed, Observation) and data_origin(observed) == "optional":
-        messages.append(OPTIONAL_RESTORE_NOTE)
+        messages.append(observed.backup_search.recovery_note)
     elif isinstance(observed, Observation):
         messages += observed.backup_search.notes
     if before is not None and (running.pods or running.pvcs):

@@ -81,3 +81,12 @@ def test_empty_start_never_brings_back_the_data_from_before(lost, empty):
         assert before.isdisjoint(lost.adapter.read())
         assert start_reason(lost) == ("NotStartedEmpty" if life and empty == "Once" else "StartedEmpty")
         lost.delete(volumes=True)
+
+
+def test_history_follows_a_rename(lost):
+    """The fake has only one name, so the backups in `east` stand for those of a cluster with that name."""
+    for _ in range(2):
+        create(lost, "db", {"predecessor": "east"})
+        lost.serve_and_back_up()
+        assert start_reason(lost) == "NotStartedEmpty"
+        lost.delete(volumes=True)

@@ -351,3 +351,15 @@ def test_a_request_to_start_empty_never_brings_back_the_data_from_before(empty):
             submit(scenario)
             scenario.settle()
         assert (before | since) & set(scenario.adapter.read()) == (since if empty == "Once" else set())
+
+
+def test_history_follows_a_rename():
+    """The fake has only one name, so the first prefix stands for that of a cluster with another."""
+    (schedule,) = SPEC["snapshots"]
+    with backed_up({"snapshots": [schedule | {"destination": DESTINATION | {"prefix": "default/old"}}]}) as scenario:
+        for _ in range(2):
+            lose(scenario)
+            request = {"optional": None, "predecessor": "old"}
+            scenario.user.edit({"spec": {"snapshots": [schedule], "restoreFrom": request}})
+            recover(scenario)
+            back_up(scenario)

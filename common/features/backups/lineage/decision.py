@@ -96,27 +96,71 @@ class Decision(Struct, frozen=True, kw_only=True):
     unreadable: tuple[str, ...] = ()
     doubts_seed: bool = False
     """Whether it waits because the history in the sources may or may not have started from the request's source."""
+    awaits_predecessor: bool = False
+    """Whether it waits because the cluster of its former name still exists, or has no backups."""
+
+
+class Predecessor(Struct, frozen=True, kw_only=True):
+    """What is known of the cluster under its former name."""
+
+    destinations: Mapping[str, Inventory | None] = {}
+    exists: bool = False
+    """Whether it can still take writes or store backups."""
+    is_unreadable: bool = False
+    """Whether the search of a destination has failed, as opposed to not having ended."""
 
 
 def decide(
-    intent: Intent, destinations: Mapping[str, Inventory | None], now: str = "", at_seed: Inventory | None = None
+    intent: Intent,
+    destinations: Mapping[str, Inventory | None],
+    now: str = "",
+    at_seed: Inventory | None = None,
+    predecessor: Predecessor | None = None,
 ) -> Decision:
     """Return what a cluster without data does. A destination that was not read is None, and never counts as empty.
 
     `at_seed` is what the location in the request holds. Only a decision that doubts the seed needs it.
     """
     request = intent.request
-    if request.is_one_time and request.is_new:
+    if not request.needs_search:
         return _as_requested(request, now)
     if unreadable := tuple(name for name, inventory in destinations.items() if inventory is None):
         return Decision(action=Action.WAIT, unreadable=unreadable)
     read = {name: inventory for name, inventory in destinations.items() if inventory is not None}
     lineage = Lineage(*read.values())
     use = judge_request(request, lineage, at_seed) if request.is_one_time else None
+    if request.predecessor:
+        own = _recover(intent, lineage, read, now) if use is Use.SPENT else None
+        return _succeed(intent, read, own, predecessor or Predecessor(), now)
     if use is Use.NEW:
         return _as_requested(request, now)
     recovery = _recover(intent, lineage, read, now)
     return replace(recovery, action=Action.WAIT, doubts_seed=True) if use is Use.UNKNOWN else recovery
+
+
+def _succeed(
+    intent: Intent, read: Mapping[str, Inventory], own: Decision | None, predecessor: Predecessor, now: str
+) -> Decision:
+    """Treat the backups under both names as one history. `own` is set if the cluster has been renamed before.
+
+    The former name may have a new owner by then, which counts only if it has taken this history back.
+    """
+    if own is not None and predecessor.is_unreadable:
+        return own
+    if unreadable := tuple(name for name, inventory in predecessor.destinations.items() if inventory is None):
+        return Decision(action=Action.WAIT, unreadable=unreadable)
+    both = {**read, **{name: found for name, found in predecessor.destinations.items() if found is not None}}
+    lineage = Lineage(*both.values())
+    if own is not None and not _has_heir(lineage, own.sources[0]):
+        return own
+    if predecessor.exists or not lineage.backups:
+        return Decision(action=Action.WAIT, awaits_predecessor=True)
+    return _recover(intent, lineage, both, now)
+
+
+def _has_heir(lineage: Lineage, source: Source) -> bool:
+    cluster = lineage.cluster(*source.ids)
+    return any(cluster in lineage.ancestors(writer) for writer in lineage.writers if lineage.usable(writer))
 
 
 def _as_requested(request: Request, now: str) -> Decision:

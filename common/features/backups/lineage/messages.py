@@ -22,19 +22,19 @@ def describe_source(source: Source, url: str = "") -> str:
     return f"branch {source.choice} ({', '.join(filter(None, details))})"
 
 
-def diverged(options: Sequence[str], setting: str) -> str:
+def diverged(options: Sequence[str], setting: str, request: str) -> str:
     """Ask the user to choose among described branches."""
     return (
         f"The backups have no single newest state: {format_names(options, 3)}. "
-        f"To choose the data, set {setting} to {{optional: true, branch: ID}} with the ID of a branch."
+        f"To choose the data, set {setting} to {{{request}, branch: ID}} with the ID of a branch."
     )
 
 
-def superseded_backup(promotion: Branch) -> str:
+def superseded_backup(promotion: Branch, request: str) -> str:
     """Explain why a lost cluster is not recovered."""
     time = promotion.ancestry.time
     return (
         f"Standby {str(promotion.owner)[:100]} was promoted at {time}, and this cluster's backups lack its writes. "
         "Make this cluster a standby of that one. To restore the backups anyway, so that both can take writes, "
-        f'set spec.restoreFrom to {{optional: true, ignorePromotion: "{time}"}}'
+        f'set spec.restoreFrom to {{{request}, ignorePromotion: "{time}"}}'
     )

@@ -38,6 +38,8 @@ class Request(Struct, frozen=True, kw_only=True):
     optional: bool = False
     empty: Literal["Once", "Always"] | None = None
     seed: Seed | None = None
+    predecessor: str = ""
+    """The cluster's former name."""
     id: str = ""
     is_new: bool = False
     """Whether it is known to have been made for this very resource, so that no history can overrule it."""
@@ -47,7 +49,12 @@ class Request(Struct, frozen=True, kw_only=True):
     @property
     def is_one_time(self) -> bool:
         """Whether it asks for other data than the newest of the cluster's own history."""
-        return self.empty is not None or self.seed is not None
+        return self.empty is not None or self.seed is not None or bool(self.predecessor)
+
+    @property
+    def needs_search(self) -> bool:
+        """Whether the outcome depends on the backups."""
+        return not self.is_new or (self.empty is None and self.seed is None)
 
     def has_started(self, ancestry: Ancestry) -> bool:
         """Whether a history began with this request. Removing its ID does not make a request a new one."""

@@ -55,6 +55,9 @@ def observe_search(
         by_job.setdefault(location.job_name(meta), location)
     fields = fields or restore_fields(resource)
     request = _request(fields, meta, world, list(by_job.values()))
+    exists = _predecessor_exists(key, request.predecessor, world)
+    for location in _former_locations(list(by_job.values()), request, exists=exists, name=key.name):
+        by_job.setdefault(location.job_name(meta), location)
     seed = _seed_location(fields, request, by_job.values())
     readers = by_job if seed is None else {**by_job, seed.job_name(meta): seed}
     own = (job for job in world.owned(key, JOB) if job.metadata.labels.get(names.APPLICATION_LABEL) == APPLICATION)
@@ -70,6 +73,7 @@ def observe_search(
         request=request,
         setting=f"the annotation {user_keys.RESTORE_FROM}" if uses_annotation(resource) else "spec.restoreFrom",
         seed=seed,
+        predecessor_exists=exists,
         reported=_reported(resource),
         recent=young and not world.offline,
         previewed=(world.offline or world.is_preview) and not resource.status,
@@ -85,6 +89,26 @@ def _request(fields: RestoreFields | None, meta: ObjectMeta, world: World, locat
         return request
     exists = any(one.metadata.uid == creator for store in world.custom.values() for one in store.of(meta.namespace))
     return replace(request, is_new=request.is_new or exists)
+
+
+def _predecessor_exists(key: Key, name: str, world: World) -> bool:
+    """The pods of a deleted cluster can still store its last writes."""
+    if name in ("", key.name):
+        return False
+    former = key._replace(name=name)
+    is_active = any(pod.status.phase == "Running" for pod in world.owned(former, POD))
+    return is_active or world.custom[key.kind].get(key.namespace, name) is not None
+
+
+def _former_locations(locations: list[Location], request: Request, *, exists: bool, name: str) -> Iterator[Location]:
+    """Yield where the same schedules had their backups under the former name. A class's prefix ends with it too."""
+    if request.predecessor in ("", name):
+        return
+    for location in locations:
+        folder, separator, last = location.prefix.rpartition("/")
+        if last == name:
+            prefix = f"{folder}{separator}{request.predecessor}"
+            yield replace(location, prefix=prefix, former_name="in use" if exists else "deleted")
 
 
 def _seed_location(fields: RestoreFields | None, request: Request, locations: Iterable[Location]) -> Location | None:

@@ -49,10 +49,12 @@ def read_request(fields: RestoreFields | None, meta: ObjectMeta, own: Iterable[P
     if fields is None:
         return Request()
     values = {name: value for name, value in fields.values.items() if value}
-    if values.get("optional"):
+    predecessor = values.get("predecessor", "")
+    if predecessor or values.get("optional"):
         return Request(
-            digest="optional",
-            optional=True,
+            digest=json_digest({"predecessor": predecessor}) if predecessor else "optional",
+            optional=not predecessor,
+            predecessor=predecessor,
             branch=values.get("branch", ""),
             ignored_promotion=values.get("ignorePromotion", ""),
         )

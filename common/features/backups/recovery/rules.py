@@ -83,7 +83,7 @@ def unused_request(search: BackupSearch, origin: Origin) -> tuple[SpecFinding, .
     """Return the risk of a request that a running cluster got later: a loss would carry it out, and recover nothing."""
     request = search.request
     ancestry = search.ancestry or Ancestry()
-    if origin not in ("empty", "data") or not request.is_one_time or request.empty == "Always":
+    if origin not in ("empty", "data") or not (request.seed or request.empty == "Once"):
         return ()
     if request.has_started(ancestry) or (search.reported is not None and not search.concluded):
         return ()
@@ -196,7 +196,7 @@ def _selection(search: BackupSearch) -> Condition:
     if decision.action is Action.RESTORE:
         first = decision.sources[0]
         message = f"The cluster starts from the backup of {first.newest.time} in {_url(search, first)}"
-        if search.request.is_one_time:
+        if search.request.seed or search.request.empty:
             message += f". This history began with the request in {search.setting}; to repeat that, give it a new id"
     if decision.action is Action.SEED:
         message = f"The cluster starts from the source in {search.setting}, which has not been used before"
@@ -238,13 +238,29 @@ def _conflict(search: BackupSearch) -> Condition:
     decision = search.decision
     if decision.doubts_seed:
         return _doubted_seed(search)
+    if decision.awaits_predecessor:
+        return _awaited_predecessor(search)
+    request = f"predecessor: {search.request.predecessor}" if search.request.predecessor else "optional: true"
     if decision.promotion is not None:
-        return Condition(EARLIER_BACKUPS_IGNORED, "Unknown", PROMOTED, messages.superseded_backup(decision.promotion))
+        message = messages.superseded_backup(decision.promotion, request)
+        return Condition(EARLIER_BACKUPS_IGNORED, "Unknown", PROMOTED, message)
     options = [messages.describe_source(one, _url(search, one)) for one in (*decision.sources[:1], *decision.left_out)]
-    message = messages.diverged(options, search.setting)
+    message = messages.diverged(options, search.setting, request)
     if search.followed and any(source.destination == search.followed for source in decision.left_out):
         message += " A standby loads only its primary's newest timeline. For another, use spec.restoreFrom instead."
     return Condition(EARLIER_BACKUPS_IGNORED, "Unknown", DIVERGED, message)
+
+
+def _awaited_predecessor(search: BackupSearch) -> Condition:
+    name = search.request.predecessor
+    if search.predecessor_exists:
+        message = f"Waiting for the deletion of {name}, whose newest backup this cluster then starts from"
+        return Condition(EARLIER_BACKUPS_IGNORED, "Unknown", SEARCHING, message)
+    message = (
+        f"There are no backups of {name} in {_urls(search)}. Correct the predecessor in {search.setting}, or keep the "
+        f"destinations that it had. To start empty, {search.how_to_start_empty}."
+    )
+    return Condition(EARLIER_BACKUPS_IGNORED, "Unknown", SEARCH_FAILED, message)
 
 
 def _doubted_seed(search: BackupSearch) -> Condition:
@@ -293,7 +309,7 @@ def _reports_choice(search: BackupSearch) -> bool:
 
 def _search_progress(search: BackupSearch) -> Condition:
     if not search.locations:
-        name = "request to start empty once" if search.request.empty else "optional restore"
+        name = f"request in {search.setting}" if search.request.is_one_time else "optional restore"
         message = f"The {name} searches the destinations of the snapshot schedules, but there is no schedule"
         message += f". Add one, or remove the {name}."
         return Condition(

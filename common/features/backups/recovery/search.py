@@ -25,7 +25,7 @@ from common.features.backups.api import Destination
 from common.features.backups.formats.listing import COMPLETE, PROGRAM, StoredSnapshot, newest_first
 from common.features.backups.formats.result import BaseResult
 from common.features.backups.job_settings import JobSettings
-from common.features.backups.lineage.decision import Action, Decision, Intent, Source, decide
+from common.features.backups.lineage.decision import Action, Decision, Intent, Predecessor, Source, decide
 from common.features.backups.lineage.model import Ancestry, Inventory
 from common.features.backups.lineage.request import Request
 from common.features.backups.lineage.summary import unpack
@@ -50,7 +50,6 @@ LEFT_OUT = "BackupsLeftOut"
 BACKUPS_EXIST = "EarlierBackupsExist"
 STARTED_EMPTY = "StartedEmpty"
 NO_BACKUPS = "NoEarlierBackups"
-OPTIONAL_RESTORE_NOTE = "It starts from the newest backup of its schedules, or empty if they have none."
 DEADLINE_SECONDS = 600.0
 RETRY_SECONDS = 300.0
 AWAITED_RETRY_SECONDS = 30.0
@@ -107,6 +106,8 @@ class Location(Struct, frozen=True):
     settings: JobSettings
     role: Literal["schedule", "copy", "followed", "seed"] = "schedule"
     """The cluster takes over only the prefix of a schedule. A standby has the backup that it follows as a location."""
+    former_name: Literal["", "in use", "deleted"] = ""
+    """Set for a location of the cluster's predecessor. Its deletion outdates the result, and so renames the Job."""
 
     @property
     def url(self) -> str:
@@ -116,7 +117,8 @@ class Location(Struct, frozen=True):
     def job_name(self, cluster: ObjectMeta) -> str:
         """Return the name of the search Job. Schedules that share a location share the Job."""
         fields = {n: v for n, v in msgspec.to_builtins(self.destination).items() if v or n not in _LATER_FIELDS}
-        digest = hashlib.sha256(msgspec.json.encode([cluster.uid, fields, self.prefix])).hexdigest()
+        provisional = [self.former_name] if self.former_name == "in use" else []
+        digest = hashlib.sha256(msgspec.json.encode([cluster.uid, fields, self.prefix, *provisional])).hexdigest()
         return job_name(cluster.name, f"search-{digest[:8]}")
 
 
@@ -157,6 +159,7 @@ class BackupSearch(Struct, frozen=True, kw_only=True, dict=True):
     """Where the user states the request."""
     seed: Location | None = None
     """The location that the request names, unless it is one of `locations`."""
+    predecessor_exists: bool = False
     reported: Condition | None = None
     recent: bool = False
     """Whether the resource is new enough for a search to start. Older ones predate the search or their schedules."""
@@ -198,12 +201,16 @@ class BackupSearch(Struct, frozen=True, kw_only=True, dict=True):
         return self._decide(Request()) if self.request.is_one_time else self._decide(self.request)
 
     def _decide(self, request: Request) -> Decision:
-        if not self.locations and not (request.is_one_time and request.is_new):
+        if not self.locations and request.needs_search:
             return Decision(action=Action.WAIT)
         intent = replace(Intent.of_recovery(request), request=request, follows=self.followed, promote=self.promote)
         ended = max((job.ended for name, job in self.jobs.items() if name in self.locations), default=0.0)
         result = None if self.seed_job is None else self.seed_job.result
-        return decide(intent, self.inventories, timestamp(ended), None if result is None else result.inventory)
+        former = {name: self.inventories[name] for name, at in self.locations.items() if at.former_name}
+        own = {name: inventory for name, inventory in self.inventories.items() if name not in former}
+        has_failed = any(self.jobs[name].problem for name in former if name in self.jobs)
+        predecessor = Predecessor(destinations=former, exists=self.predecessor_exists, is_unreadable=has_failed)
+        return decide(intent, own, timestamp(ended), None if result is None else result.inventory, predecessor)
 
     @property
     def seed_job(self) -> SearchJob | None:
@@ -236,7 +243,7 @@ class BackupSearch(Struct, frozen=True, kw_only=True, dict=True):
     def checks_request(self) -> bool:
         """Whether the result of the search is needed until a request that is not optional has been carried out."""
         request = self.request
-        return self.overrules_source or (request.is_one_time and bool(self.locations) and not request.is_new)
+        return self.overrules_source or (request.is_one_time and bool(self.locations) and request.needs_search)
 
     @property
     def empty_start(self) -> Ancestry | None:
@@ -285,10 +292,17 @@ class BackupSearch(Struct, frozen=True, kw_only=True, dict=True):
         return not self.locations or self.found_nothing or self.previewed
 
     @property
+    def recovery_note(self) -> str:
+        """What `triad plan` says about a cluster that waits for the search to find its data."""
+        if name := self.request.predecessor:
+            return f"It starts from the newest backup of {name} once that is deleted, or from a newer one of its own."
+        return "It starts from the newest backup of its schedules, or empty if they have none."
+
+    @property
     def notes(self) -> tuple[str, ...]:
-        """What `triad plan` says about the manifest of a new cluster, unless its restore is optional."""
+        """What `triad plan` says about the manifest of a new cluster, unless `recovery_note` applies."""
         request = self.request
-        if not self.previewed or not self.locations or self.inherits_data or request.optional:
+        if not self.previewed or not self.locations or self.inherits_data or request.optional or request.predecessor:
             return ()
         if request.empty == "Always":
             return ("It starts empty, even if its schedules have earlier backups.",)

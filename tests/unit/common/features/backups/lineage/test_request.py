@@ -3,7 +3,7 @@
 import pytest
 from msgspec.structs import replace
 
-from common.features.backups.lineage.decision import Action, Intent, decide
+from common.features.backups.lineage.decision import Action, Intent, Predecessor, decide
 from common.features.backups.lineage.model import Ancestry, Branch, OwnerRecord
 from common.features.backups.lineage.ownership import Claim, judge_claim
 from common.features.backups.lineage.request import Request, Seed
@@ -137,3 +137,42 @@ def test_start_over_in_another_kubernetes_cluster_gives_up_nothing_of_this_one()
 )
 def test_cluster_that_started_over_takes_the_prefix_of_its_namesake(writer, claim):
     assert judge_claim(OwnerRecord(uid="a", namespace="ns", name="db"), (), writer) is claim
+
+
+RENAME = Request(digest="rename", predecessor="old")
+RENAMED = (recorded(branch("b", 2, "a", 1), RENAME), backup("b", 3))
+TAKEN_BACK = (backup("a", 1), branch("c", 4, "b", 3), backup("c", 5))
+
+
+@pytest.mark.parametrize(
+    ("own", "former", "state", "expected"),
+    [
+        ((), (backup("a", 1),), {}, "a-1"),
+        ((), (backup("a", 1),), {"exists": True}, None),
+        ((), (), {}, None),
+        ((), None, {"is_unreadable": True}, None),
+        (RENAMED, (backup("a", 1),), {}, "b-3"),
+        (RENAMED, None, {"is_unreadable": True}, "b-3"),
+        (RENAMED, (backup("x", 9),), {"exists": True}, "b-3"),
+        ((branch("b", 2, "a", 1), backup("b", 3)), (backup("a", 1),), {}, "b-3"),
+        (RENAMED, TAKEN_BACK, {}, "c-5"),
+        (RENAMED, TAKEN_BACK, {"exists": True}, None),
+    ],
+    ids=[
+        "first start",
+        "it still exists",
+        "it has no backups",
+        "unreadable",
+        "lost later",
+        "lost later, and unreadable",
+        "the name has a new owner",
+        "renamed with a path before",
+        "renamed back and forth",
+        "renamed back, and still there",
+    ],
+)
+def test_history_follows_a_rename(own, former, state, expected):
+    predecessor = Predecessor(destinations={"former": None if former is None else holding(*former)}, **state)
+    found = decide(Intent(request=RENAME), {"own": holding(*own)}, at(20), predecessor=predecessor)
+    assert found.action is (Action.RESTORE if expected else Action.WAIT)
+    assert [source.newest.name for source in found.sources[:1]] == ([expected] if expected else [])

@@ -1,5 +1,7 @@
 """What each operator does with the values of `restoreFrom`, and with the annotations that it has replaced."""
 
+import copy
+
 import pytest
 
 from tests.support.lineage.records import at, backup, branch
@@ -98,3 +100,35 @@ async def test_removed_annotation_does_not_stop_a_running_cluster(cluster, name,
     assert all(one["spec"]["replicas"] for one in cluster.applied("StatefulSet"))
     assert cluster.condition.status == "True"
     assert not any(remedy in reason.message for reason in cluster.plan.reasons)
+
+
+def prefixes(cluster):
+    return [word for job in cluster.searches() for word in arguments(job) if word.startswith("--prefix=")]
+
+
+@pytest.mark.parametrize("application", ["etcd", "es", "prometheus"])
+@pytest.mark.parametrize("folder", ["default", "namespaces/default/etcd"], ids=["default prefix", "that of a class"])
+async def test_renamed_cluster_starts_from_its_predecessor_once_that_is_deleted(tmp_path, application, folder):
+    cluster = Scenario(application, tmp_path, optional=False)
+    schedule = cluster.objects["backups"]["spec"] if cluster.objects else cluster.cluster["spec"]["snapshots"][0]
+    if folder != "default":
+        schedule["destination"]["prefix"] = f"{folder}/db"
+    cluster.objects["old"] = copy.deepcopy(cluster.cluster)
+    cluster.objects["old"]["metadata"] |= {"name": "old", "uid": "a"}
+    cluster.ask({"predecessor": "old"})
+    await cluster.reconcile()
+    assert prefixes(cluster) == [f"--prefix={folder}/db", f"--prefix={folder}/old"]
+    await cluster.search_ends({}, result(backup("a", 1, prefix=f"{folder}/old")))
+    assert "Waiting for the deletion of old" in cluster.plan.reasons[0].message
+    assert not cluster.restore()
+    del cluster.objects["old"]
+    await cluster.search_ends(result(backup("a", 2, prefix=f"{folder}/old")))
+    assert f"{folder}/old" in cluster.restore()
+    assert f"starts from the backup of {at(2)}" in cluster.condition.message
+
+
+async def test_mistyped_predecessor_does_not_start_empty(cluster):
+    cluster.ask({"predecessor": "odl"})
+    await cluster.search_ends({}, {}, {}, {})
+    assert not cluster.starts_pods()
+    assert "There are no backups of odl" in cluster.plan.reasons[0].message

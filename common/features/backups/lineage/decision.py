@@ -147,8 +147,8 @@ def _succeed(
     """
     if own is not None and predecessor.is_unreadable:
         return own
-    if unreadable := tuple(name for name, inventory in predecessor.destinations.items() if inventory is None):
-        return Decision(action=Action.WAIT, unreadable=unreadable)
+    if unread := tuple(name for name, inventory in predecessor.destinations.items() if inventory is None):
+        return Decision(action=Action.WAIT, unreadable=unread)
     both = {**read, **{name: found for name, found in predecessor.destinations.items() if found is not None}}
     lineage = Lineage(*both.values())
     if own is not None and not _has_heir(lineage, own.sources[0]):

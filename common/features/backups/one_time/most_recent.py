@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from common.features.backups.formats.listing import StoredSnapshot
-from common.features.backups.lineage.decision import MAX_CLOCK_SKEW_SECONDS
+from common.features.backups.lineage.graph import MAX_CLOCK_SKEW_SECONDS
 
 _INITIAL_REVISION = 1
 

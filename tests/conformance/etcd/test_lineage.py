@@ -1,5 +1,6 @@
 """Losses, failovers and failbacks. The sites `east` and `west` take turns in one fake Kubernetes cluster."""
 
+import json
 import time
 from functools import partial
 
@@ -261,7 +262,8 @@ def test_cluster_keeps_its_prefix_and_its_older_snapshots_expire(sites, steps):
     catalog = Catalog.directly_under(sites.adapter.jobs.storage, "east")
     newest = max(catalog.good(), key=lambda manifest: manifest.taken)
     after_the_hold = time.time() + HOLD_SECONDS
-    assert catalog.prune(newest.owner, "", 1, None, after_the_hold) == 1
+    older = len(list(catalog.good())) - 1
+    assert catalog.prune(newest.owner, "", 1, None, after_the_hold) == older > 0
 
 
 def test_cluster_whose_volumes_had_grown_gets_them_back(sites):
@@ -269,11 +271,11 @@ def test_cluster_whose_volumes_had_grown_gets_them_back(sites):
     sites.serve()
     sites.api.patch(PVC, "data-db-0", {"spec": {"resources": {"requests": {"storage": "3Gi"}}}})
     sites.live_and_get_lost()
+    taken = next(Catalog.directly_under(sites.adapter.jobs.storage, "east").good())
     sites.user.submit()
     sites.expect(lambda: sites.api.all(PVC))
     assert to_bytes(at(sites.api.all(PVC)[0], "spec", "resources", "requests", "storage")) == 3 << 30
     sites.serve()
-    taken = next(Catalog.directly_under(sites.adapter.jobs.storage, "east").good())
     assert taken.time in sites.user.cluster["status"]["recovery"]["message"]
 
 
@@ -284,25 +286,24 @@ def test_failed_restore_names_remedies_that_work(sites):
     sites.api.delete(JOB, message.partition("delete Job ")[2].partition(".")[0])
     sites.expect(lambda: sites.condition("Progressing")["reason"] == "Verifying")
     assert sites.adapter.members() == []
-    sites.user.annotate(*message.split()[-1].split("="))
+    request = json.loads(message.rpartition("set spec.restoreFrom to ")[2])
+    sites.user.edit({"spec": {"restoreFrom": {"destination": None, **request}}})
     sites.serve()
 
 
 @pytest.mark.parametrize("interrupted", [False, True])
-def test_named_restore_that_stays_in_git_reports_the_newer_backups(lost, interrupted):
-    named = set(lost.adapter.acknowledged)
+def test_named_restore_that_stays_in_git_recovers_the_newer_backups(lost, interrupted):
     lost.apply("west", restore={"optional": None, "destination": destination("east")})
     lost.serve_and_back_up()
     assert lost.condition("EarlierBackupsIgnored")["status"] == "False"
     lost.delete(volumes=True)
-    lost.adapter.acknowledged = named
     lost.user.submit()
     if interrupted:
         lost.adapter.unstartable = ALL
         lost.expect(lambda: "not attached" in lost.condition("Progressing").get("message", ""))
         lost.recreate()
     lost.serve()
-    assert lost.condition("EarlierBackupsIgnored")["reason"] == "BackupsLeftOut"
+    assert lost.condition("EarlierBackupsIgnored")["reason"] == "NotStartedEmpty"
 
 
 def test_job_of_the_lost_cluster_stores_nothing_from_its_replacement(sites):

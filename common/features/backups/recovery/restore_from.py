@@ -26,7 +26,7 @@ class RestoreFields(NamedTuple):
     """A request as the user has written it."""
 
     values: Mapping[str, Any]
-    place: Place | None = None
+    place: tuple[Destination, str] | None = None
     """Where its source is, if that is known."""
 
 

@@ -19,6 +19,7 @@ OPERATIONS_IN_PROGRESS = "OperationsInProgress"
 UPGRADE_REHEARSED = "UpgradeRehearsed"
 VOLUMES_REACHABLE = "VolumesReachable"
 REHEARSAL_CONFIGURED = "RehearsalConfigured"
+RESTORE_FROM_PENDING = "RestoreFromPending"
 CLASS_APPLIED = "ClassApplied"
 WITHIN_CLASS_LIMITS = "WithinClassLimits"
 _STATE_TYPES = frozenset({
@@ -29,6 +30,7 @@ _STATE_TYPES = frozenset({
 _BAD_WHEN_TRUE = frozenset({
     "AtRisk", "DataLost", "DrillFailed", "FieldsNotActedOn", "HandshakeFailed", "QuorumLost", "EarlierBackupsIgnored",
     "RecordsIncomplete", "ReconcileFailed", "Superseded", "ClientRestartRequired", MAINTENANCE_PENDING,
+    RESTORE_FROM_PENDING,
 })  # fmt: skip
 INFORMATIONAL = frozenset({"MemoryMapped"})
 """These describe a default."""

@@ -172,6 +172,7 @@ def test_request_that_stayed_in_git_recovers_what_was_written_since(scenario, re
     scenario.user.submit()
     scenario.settle()
     assert not any(restore.sources for restore in scenario.adapter.restores)
+    assert not condition_of(scenario.user.cluster, "RestoreFromPending")
     own = lose_after_backup(scenario)
     scenario.user.submit()
     scenario.settle()

@@ -64,8 +64,10 @@ def test_running_cluster_says_that_a_loss_would_carry_out_a_later_request(lost, 
     lost.user.submit()
     lost.serve_and_back_up()
     create(lost, "east", request_)
-    lost.expect(lambda: lost.condition("SnapshotsSucceed")["reason"] == "RestoreFromPending")
+    lost.expect_condition("RestoreFromPending")
     assert lost.scenario.oracle.check_data()
+    create(lost, "east", {"optional": True})
+    lost.expect(lambda: not lost.condition("RestoreFromPending"))
 
 
 @pytest.mark.parametrize("empty", ["Once", "Always"])
@@ -77,7 +79,7 @@ def test_empty_start_never_brings_back_the_data_from_before(lost, empty):
             lost.adapter.acknowledged = set()
         create(lost, "east", {"empty": empty})
         lost.serve_and_back_up()
-        assert lost.condition("SnapshotsSucceed")["status"] == "True"
+        assert not lost.condition("RestoreFromPending")
         assert before.isdisjoint(lost.adapter.read())
         assert start_reason(lost) == ("NotStartedEmpty" if life and empty == "Once" else "StartedEmpty")
         lost.delete(volumes=True)

@@ -341,6 +341,7 @@ def test_a_request_to_start_empty_never_brings_back_the_data_from_before(empty):
         submit(scenario)
         scenario.settle()
         assert earlier_backups(scenario) == ("False", "StartedEmpty")
+        assert not scenario.adapter.condition("RestoreFromPending")
         assert "restoredFrom" not in scenario.user.cluster["status"]
         since = back_up(scenario)
         assert since.isdisjoint(before)

@@ -10,6 +10,7 @@ from common.control.combine import combine
 from common.control.key import Key
 from common.control.outcome import REQUEUE_WAIT_SECONDS
 from common.control.plan import Apply, Condition, Delete, Plan, Reason, SpecFinding, Step
+from common.control.verdict import RESTORE_FROM_PENDING
 from common.features.backups.lineage import messages
 from common.features.backups.lineage.decision import Action, Source
 from common.features.backups.lineage.model import Ancestry
@@ -43,7 +44,6 @@ from common.keys import user_keys
 from common.text import format_names
 from common.workload import names
 
-UNUSED_REQUEST = "RestoreFromPending"
 STALE_SECONDS = 2 * DEADLINE_SECONDS
 """The age at which a result is refreshed while the cluster waits."""
 _HAS_DATA = Condition(EARLIER_BACKUPS_IGNORED, "False", "NotStartedEmpty", "The cluster has restored or existing data")
@@ -76,16 +76,18 @@ def report_search(search: BackupSearch, application: SearchDriver, origin: Origi
     # The Jobs hold the result until the status does.
     in_use = search.searched if searching or awaited or condition != search.reported else {}
     steps += tuple(_delete(search, name, "The search has finished") for name in search.jobs if name not in in_use)
-    return combine(Plan(steps, requeue_after=delay), _report(condition))
+    pending = () if awaited or searching else _unused_request(search, origin)
+    return combine(Plan(steps, conditions=pending, requeue_after=delay), _report(condition))
 
 
-def unused_request(search: BackupSearch, origin: Origin) -> tuple[SpecFinding, ...]:
-    """Return the risk of a request that a running cluster got later: a loss would carry it out, and recover nothing."""
+def _unused_request(search: BackupSearch, origin: Origin) -> tuple[Condition, ...]:
+    """Report a request that a running cluster got later: a loss would carry it out, and recover nothing."""
     request = search.request
     ancestry = search.ancestry or Ancestry()
     if origin not in ("empty", "data") or not (request.seed or request.empty == "Once"):
         return ()
-    if request.has_started(ancestry) or (search.reported is not None and not search.concluded):
+    is_starting = not search.concluded and (search.recent or search.previewed or search.reported is not None)
+    if is_starting or not search.locations or request.has_started(ancestry):
         return ()
     started_empty = search.reported is not None and search.reported.reason == NO_BACKUPS
     if not (request.empty or request.id or ancestry.request or started_empty):
@@ -95,7 +97,7 @@ def unused_request(search: BackupSearch, origin: Origin) -> tuple[SpecFinding, .
         f"This cluster did not start with the request in {search.setting}. After a loss it would {result}, and not "
         "recover its backups. Delete the cluster and its PVCs if you want that, or else set it to {optional: true}"
     )
-    return (SpecFinding(UNUSED_REQUEST, message, "spec.restoreFrom", error=False),)
+    return (Condition(RESTORE_FROM_PENDING, "True", "RequestNotUsed", message),)
 
 
 def _reports_left_out(search: BackupSearch) -> bool:

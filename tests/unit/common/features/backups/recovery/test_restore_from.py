@@ -80,6 +80,15 @@ async def test_start_over_that_may_have_been_done_waits_for_an_unreadable_destin
     assert not cluster.starts_pods()
 
 
+async def test_running_cluster_says_that_a_loss_would_start_it_empty(cluster):
+    await cluster.has_started()
+    await cluster.search_ends({}, {})
+    cluster.report()
+    cluster.ask({"empty": "Once", "id": "again"})
+    await cluster.reconcile()
+    assert [one.status for one in cluster.plan.conditions if one.type == "RestoreFromPending"] == ["True"]
+
+
 REMOVED = [("skip-initial-restore", "uid-of-db", '"empty": "Once"'), ("recover-branch", "a", 'branch: "a"')]
 
 

@@ -41,6 +41,7 @@
       open. It is `Unknown` while the policy exists, and `False` if the operator cannot create it.
     EarlierBackupsIgnored: Set to `True` when a running cluster lacks the data of an earlier one. It is `Unknown` until the
       destinations of its schedules have been read, and while a new cluster waits for your choice.
+    RestoreFromPending: Set to `True` while a loss would carry out `restoreFrom`, and not recover the cluster's backups.
     MaintenancePending: Set to `True` while work waits for a [maintenance window](../maintenance-windows.md). The message
       lists it, and says when the window opens. Only resources with windows have it. It is also the reason of `Ready`
       meanwhile. | To start the work now, run `triad maintain {cluster}`.
@@ -218,9 +219,9 @@
       the cause that the message names. The operator retries.
     NoCompleteSnapshot: The destination has snapshots, but none is complete. | Restore one by name, or delete them.
     NoEarlierBackups: Every destination was read, and none had a backup. The cluster started empty.
-    BackupSelected: The optional restore starts the cluster from the backup that the message names.
+    BackupSelected: The cluster starts from the backup or the source that the message names.
     BackupsDiverged: Several clusters wrote backups at the same time, or the newest may be of a test in another Kubernetes
-      cluster, so the optional restore waits. | Set the annotation `triad.dev/recover-branch` to one of the IDs in the message.
+      cluster, or older backups do not show whether they began with the source in `restoreFrom`. | Set `restoreFrom` as the message says.
     BackupsLeftOut: The destinations also have backups of data that this cluster did not get. | Restore them into another cluster, or
       set the annotation `triad.dev/ignore-earlier-backups=true`.
     NotStartedEmpty: The cluster was restored or imported, or it started on existing volumes.
@@ -228,6 +229,9 @@
       started keeps running without that data. | Restore the backups or go on without them, as the message describes.
       See [Recover a lost cluster](../disaster-recovery.md).
     EarlierBackupsDismissed: An annotation confirms that the cluster should be empty.
+    StartedEmpty: The cluster started empty, because `restoreFrom.empty` asked for that.
+    RequestNotUsed: A running cluster got a source or an empty start in `restoreFrom`, which a loss would
+      carry out instead of a recovery. | Delete the cluster and its PVCs if you want that. Otherwise set `restoreFrom.optional` instead.
 - title: Recovery objectives
   text: These reasons appear on `ObjectivesMet`. `triad report` shows the figures.
   entries:

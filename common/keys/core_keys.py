@@ -100,9 +100,7 @@ DATA_RELEASE = record(
 )
 RESIZE = record("resize", ["Pod"], ValueType.JSON, "An in-place resize that is under way, or why it was given up.")
 RESIZED = record("resized", ["Pod"], ValueType.TEXT, "The pod started with other resources than it has now.")
-DISMISSED_BEFORE = record(
-    "dismissed-before", ["Job"], ValueType.TEXT, "Earlier backups were dismissed before this search for them began."
-)
+DISMISSED_BEFORE = record("dismissed-before", ["Job"], ValueType.TEXT, "Only on search Jobs of earlier releases.")
 COPY_DESTINATION = record("copy-destination", ["Job"], ValueType.TEXT, "Where the second copy of the backups goes.")
 
 # Certificates and users

@@ -35,6 +35,7 @@ class ValueType(StrEnum):
     WINDOWS = "list of windows"
     METADATA = "labels and annotations"
     OBJECTIVES = "recovery objectives"
+    RESTORE_FROM = "`optional`, or fields of restoreFrom"
 
 
 Value = ValueType | tuple[str, ...]
@@ -55,6 +56,8 @@ class MetadataKey:
     set_by_user: bool = True
     fields: tuple[str, ...] = ()
     """The fields of the spec that do the same in other kinds."""
+    is_removed: bool = False
+    """Whether only earlier releases read it. `doc` then says what has taken its place."""
 
 
 DECLARED: dict[str, MetadataKey] = {}
@@ -63,6 +66,12 @@ DECLARED: dict[str, MetadataKey] = {}
 def setting(name: str, on: list[str], value: Value, doc: str, *, fields: tuple[str, ...] = ()) -> str:
     """Declare an annotation that users set, and return its key."""
     return declare(MetadataKey(PREFIX + name, value, doc, tuple(on), fields=fields))
+
+
+def removed(name: str, on: list[str], replacement: str) -> str:
+    """Declare an annotation that users had set for earlier releases, and return its key."""
+    doc = f"No longer has an effect. Remove it; a new cluster takes {replacement} instead."
+    return declare(MetadataKey(PREFIX + name, ValueType.TEXT, doc, tuple(on), is_removed=True))
 
 
 def record(name: str, on: list[str], value: Value, doc: str) -> str:

@@ -1,6 +1,6 @@
 """The annotations and labels that users set."""
 
-from common.keys.declaration import BOOLEAN, MetadataKey, On, ValueType, declare, setting
+from common.keys.declaration import BOOLEAN, MetadataKey, On, ValueType, declare, removed, setting
 
 CLASS = setting(
     "class",
@@ -136,8 +136,8 @@ KEEP_V2_DEFAULTS = setting(
 RESTORE_FROM = setting(
     "restore-from",
     ["Prometheus"],
-    ("optional",),
-    "Restores a new server from its backups, if there are any.",
+    ValueType.RESTORE_FROM,
+    "What a [new server starts from](../disaster-recovery.md), such as `optional` or `{empty: Once}`.",
     fields=("restoreFrom",),
 )
 RECOVERY_OBJECTIVES = setting(
@@ -159,17 +159,12 @@ TRUSTED_CONTAINERS = setting(
     ValueType.TEXT,
     "Names the containers, separated by commas, that keep their ServiceAccount and Secrets in rehearsals and drills.",
 )
-SKIP_INITIAL_RESTORE = setting(
-    "skip-initial-restore",
-    [On.CLUSTERS, "Prometheus"],
-    ValueType.UID,
-    "The resource's own UID lets it start without its initial restore.",
-)
+SKIP_INITIAL_RESTORE = removed("skip-initial-restore", [On.CLUSTERS, "Prometheus"], "`restoreFrom.empty`")
 IGNORE_EARLIER_BACKUPS = setting(
     "ignore-earlier-backups",
     [On.CLUSTERS, "Prometheus"],
     BOOLEAN,
-    "Accepts that the cluster lacks the data of earlier backups.",
+    "Accepts that a running cluster lacks the data of earlier backups.",
 )
 HELM_RELEASE_REMOVED = setting(
     "helm-release-removed",
@@ -177,12 +172,7 @@ HELM_RELEASE_REMOVED = setting(
     BOOLEAN,
     "Confirms after a takeover that a chart without a release record has been removed.",
 )
-RECOVER_BRANCH = setting(
-    "recover-branch",
-    [On.CLUSTERS, "Prometheus"],
-    ValueType.TEXT,
-    "The ID of the branch to restore when backups have diverged.",
-)
+RECOVER_BRANCH = removed("recover-branch", [On.CLUSTERS, "Prometheus"], "`restoreFrom.branch`")
 RELEASE_BACKUPS_UNTIL = setting(
     "release-backups-until",
     [On.CLUSTERS, "Prometheus", "PrometheusSnapshot"],
@@ -193,7 +183,7 @@ IGNORE_PROMOTION = setting(
     "ignore-promotion",
     [On.CLUSTERS, "Prometheus"],
     ValueType.DATE,
-    "Keeps using a cluster although its standby was promoted at this time.",
+    "Keeps using a running cluster although its standby was promoted at this time.",
 )
 PROMOTE_AT_REVISION = setting(
     "promote-at-revision",

@@ -15,7 +15,6 @@ lazy from common.features.backups.api import SnapshotPhase as SnapshotPhase
 lazy from common.features.backups.api import SnapshotTime as SnapshotTime
 lazy from common.features.backups.api import StatusBucket as StatusBucket
 lazy from common.features.backups.api import StoredLocation as StoredLocation
-lazy from common.features.backups.api import reject_source_with_optional as reject_source_with_optional
 lazy from common.features.backups.copies.observe import with_copies as with_copies
 lazy from common.features.backups.copies.rules import INVALID_COPY as INVALID_COPY
 lazy from common.features.backups.copies.rules import copies_status as copies_status
@@ -53,13 +52,11 @@ lazy from common.features.backups.one_time.on_demand import running_plan as runn
 lazy from common.features.backups.one_time.on_demand import status_with_start_time as status_with_start_time
 lazy from common.features.backups.one_time.on_demand import waiting_plan as waiting_plan
 lazy from common.features.backups.one_time.restore import CREATED_BY_RESTORE as CREATED_BY_RESTORE
-lazy from common.features.backups.one_time.restore import SKIP_INITIAL_RESTORE as SKIP_INITIAL_RESTORE
 lazy from common.features.backups.one_time.restore import CreateCluster as CreateCluster
 lazy from common.features.backups.one_time.restore import NewCopy as NewCopy
 lazy from common.features.backups.one_time.restore import create_cluster_call as create_cluster_call
 lazy from common.features.backups.one_time.restore import initial_restore_manifest as initial_restore_manifest
 lazy from common.features.backups.one_time.restore import initial_restore_name as initial_restore_name
-lazy from common.features.backups.one_time.restore import skips_initial_restore as skips_initial_restore
 lazy from common.features.backups.one_time.restore import without_nulls as without_nulls
 lazy from common.features.backups.one_time.target import RecoveryTarget as RecoveryTarget
 lazy from common.features.backups.retention import after_retention as after_retention
@@ -162,6 +159,11 @@ lazy from common.features.backups.workloads.jobs import job_name as job_name
 lazy from common.features.backups.workloads.jobs import on_demand_job_name as on_demand_job_name
 lazy from common.features.backups.workloads.jobs import stream_name as stream_name
 lazy from common.features.recoverability.condition import with_objectives as with_objectives
+lazy from common.workload.restore_from import BranchChoice as BranchChoice
+lazy from common.workload.restore_from import EmptyStart as EmptyStart
+lazy from common.workload.restore_from import PredecessorName as PredecessorName
+lazy from common.workload.restore_from import RequestId as RequestId
+lazy from common.workload.restore_from import check_restore_from as check_restore_from
 
 # isort: split
 # Supporting types

@@ -10,10 +10,10 @@ lazy from common.features.backups.coverage import in_scope as in_scope
 lazy from common.features.backups.coverage import irreplaceable as irreplaceable
 lazy from common.features.backups.coverage import merge_ranges as merge_ranges
 lazy from common.features.backups.coverage import shrinkage_warning as shrinkage_warning
-lazy from common.features.backups.lineage.decision import MAX_CLOCK_SKEW_SECONDS as MAX_CLOCK_SKEW_SECONDS
 lazy from common.features.backups.lineage.decision import Action as Action
 lazy from common.features.backups.lineage.decision import Source as Source
 lazy from common.features.backups.lineage.decision import decide_latest as decide_latest
+lazy from common.features.backups.lineage.graph import MAX_CLOCK_SKEW_SECONDS as MAX_CLOCK_SKEW_SECONDS
 lazy from common.features.backups.lineage.graph import Lineage as Lineage
 lazy from common.features.backups.lineage.messages import IGNORE_PROMOTION as IGNORE_PROMOTION
 lazy from common.features.backups.lineage.messages import SUPERSEDED as SUPERSEDED
@@ -34,6 +34,7 @@ lazy from common.features.backups.lineage.store import record_branch as record_b
 lazy from common.features.backups.recovery.observe import copy_location as copy_location
 lazy from common.features.backups.recovery.observe import observe_search as observe_search
 lazy from common.features.backups.recovery.observe import schedule_locations as schedule_locations
+lazy from common.features.backups.recovery.restore_from import RestoreFields as RestoreFields
 lazy from common.features.backups.recovery.rules import await_choice as await_choice
 lazy from common.features.backups.recovery.rules import await_search as await_search
 lazy from common.features.backups.recovery.rules import report_search as report_search
@@ -43,11 +44,11 @@ lazy from common.features.backups.recovery.search import DIVERGED as DIVERGED
 lazy from common.features.backups.recovery.search import EARLIER_BACKUPS_IGNORED as EARLIER_BACKUPS_IGNORED
 lazy from common.features.backups.recovery.search import IGNORED_METRIC as IGNORED_METRIC
 lazy from common.features.backups.recovery.search import LEFT_OUT as LEFT_OUT
-lazy from common.features.backups.recovery.search import OPTIONAL_RESTORE_NOTE as OPTIONAL_RESTORE_NOTE
 lazy from common.features.backups.recovery.search import PROMOTED as PROMOTED
 lazy from common.features.backups.recovery.search import SEARCH_FAILED as SEARCH_FAILED
 lazy from common.features.backups.recovery.search import SEARCHING as SEARCHING
 lazy from common.features.backups.recovery.search import SELECTED as SELECTED
+lazy from common.features.backups.recovery.search import STARTED_EMPTY as STARTED_EMPTY
 lazy from common.features.backups.recovery.search import BackupSearch as BackupSearch
 lazy from common.features.backups.recovery.search import Found as Found
 lazy from common.features.backups.recovery.search import Location as Location
@@ -62,5 +63,7 @@ lazy from common.features.backups.lineage.decision import Decision as Decision
 lazy from common.features.backups.lineage.graph import Cluster as Cluster
 lazy from common.features.backups.lineage.graph import Descent as Descent
 lazy from common.features.backups.lineage.model import OwnerRecord as OwnerRecord
+lazy from common.features.backups.lineage.request import Request as Request
+lazy from common.features.backups.lineage.request import Seed as Seed
 lazy from common.features.backups.recovery.search import NewestBackup as NewestBackup
 lazy from common.features.backups.recovery.search import SearchJob as SearchJob

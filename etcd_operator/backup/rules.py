@@ -90,7 +90,7 @@ def _origin(observed: Observation) -> Origin:
     if origin_is_unspecified(observed):
         return "unspecified"
     if awaits_restore(observed):
-        return "optional" if lineage_decides(observed) else "undecided"
+        return "requested" if lineage_decides(observed) or observed.backup_search.checks_request else "undecided"
     has_unknown_members = not observed.has_quorum and (observed.record is None or observed.record.is_placeholder)
     if observed.claims and has_unknown_members and not (observed.is_standby or state.in_progress):
         return "undecided"  # the retained PVCs may be empty

@@ -301,9 +301,9 @@
       snapshot.
     RestoreFailed: The PrometheusRestore for the annotation `triad.dev/restore-from` failed, so no pod starts. | Read its
       status, fix the cause and delete it. The operator creates it again. To start without the data, set the annotation
-      `triad.dev/skip-initial-restore` to the UID of the Prometheus.
+      to the value in the message.
     RestoreUnfinished: The PVCs are left from a restore that did not finish, so no pod starts. | Set the annotation
-      `triad.dev/restore-from` to `optional` to repeat it, or `triad.dev/skip-initial-restore` to the UID of the Prometheus.
+      `triad.dev/restore-from` to `optional` to repeat it, or to the value in the message to start without the data.
 - title: Prometheus volume moves
   text: The annotation `triad.dev/move` of a staging PVC has the phase. A failed Job reports a reason.
   entries:

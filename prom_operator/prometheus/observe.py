@@ -146,10 +146,11 @@ def _observe_backup_search(key: Key, resource: CustomResource, scheduled: ClassS
     """The schedules of a Prometheus are the PrometheusSnapshots that name it."""
     if key.kind != v1.KIND.key:
         return BackupSearch()
-    return observe_search(key, resource, world, _locations(key, resource.spec, scheduled, world))
+    return observe_search(key, resource, world, backup_locations(key, resource.spec, scheduled, world))
 
 
-def _locations(key: Key, spec: v1.PrometheusSpec, scheduled: ClassSchedules, world: World) -> Iterator[Location]:
+def backup_locations(key: Key, spec: v1.PrometheusSpec, scheduled: ClassSchedules, world: World) -> Iterator[Location]:
+    """Yield the locations of a server's schedules, and then those of their copies."""
     copies = []
     existing = {one.metadata.name: one.spec for one in world.custom[v1_snapshot.KIND.key].of(key.namespace)}
     for name, schedule in sorted((existing | dict(scheduled.pending())).items()):

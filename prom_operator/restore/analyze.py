@@ -31,6 +31,7 @@ from prom_operator.restore.observation import (
     RestoreRun,
     SnapshotLocation,
 )
+from prom_operator.restore.own_history import await_own_history, has_own_history, server_metadata
 from prom_operator.restore.rules import restored_message, restored_status
 from prom_operator.server import names
 
@@ -49,6 +50,12 @@ def analyze_restore(observed: RestoreObservation) -> Plan:
         return _finished(observed)
     if (problem := _permanent_failure(observed)) is not None:
         return _finished(observed, problem)
+    if (searching := await_own_history(observed)) is not None:
+        reason, steps = searching
+        return replace(_in_progress(observed, reason), steps=steps)
+    if has_own_history(observed):
+        step = _create_server(observed, "to recover its own backups")
+        return replace(_in_progress(observed, Reason("Restoring", step.why)), steps=(step,))
     if isinstance(observed.location, str):
         return _in_progress(observed, Reason("SourceMissing", observed.location))
     if observed.missing_secret:
@@ -102,12 +109,17 @@ def _restore(observed: RestoreObservation, location: SnapshotLocation) -> Plan:
         return _in_progress(observed, _waiting_for(pending))
     if observed.initial:
         return _finished(observed)
+    step = _create_server(observed, "on the restored volumes")
+    return _in_progress(observed, Reason("Restoring", f"Creating Prometheus {observed.spec.prometheus_name}"), step)
+
+
+def _create_server(observed: RestoreObservation, how: str) -> Step:
     name = observed.spec.prometheus_name
     meta = observed.meta
     spec = _server_spec(observed)
-    call = create_cluster_call(PROMETHEUS, meta.namespace, name, meta.uid, spec, observed.assignment, observed.new_copy)
-    step = Step(call, f"Creating Prometheus {name} on the restored volumes")
-    return _in_progress(observed, Reason("Restoring", f"Creating Prometheus {name}"), step)
+    metadata = server_metadata(observed)
+    call = create_cluster_call(PROMETHEUS, meta.namespace, name, meta.uid, spec, metadata, observed.new_copy)
+    return Step(call, f"Creating Prometheus {name} {how}")
 
 
 def _server_spec(observed: RestoreObservation) -> dict[str, object]:

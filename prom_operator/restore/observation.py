@@ -9,6 +9,7 @@ from msgspec import Struct
 from common.sdk import Destination, Gate, Manifest, ObjectMeta, ObservedJob
 from common.sdk.backups import NewCopy, OnDemandObservation
 from common.sdk.forecast import InertCall
+from common.sdk.recovery import BackupSearch
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.api.v1_restore import PrometheusRestoreSpec
 from prom_operator.backup.job_results import RestoreResult
@@ -60,6 +61,8 @@ class RestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
     """The metadata that assigns the new Prometheus to the operator instance of the restore."""
     gate: Gate = Gate()
     """The operations of the target, which include other restores to its name."""
+    own_history: BackupSearch = BackupSearch()
+    """The search of the schedules of a Prometheus that this restore creates."""
 
 
 class CreateClaim(InertCall, frozen=True):

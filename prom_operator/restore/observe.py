@@ -6,6 +6,7 @@ from msgspec.structs import replace
 
 from common.sdk import PVC, CustomResource, Key, ObjectMeta, World
 from common.sdk.backups import CREATED_BY_RESTORE, job_image, jobs_with_pods, key_prefix, observe_job
+from common.sdk.recovery import BackupSearch
 from common.sdk.rehearsal import is_rehearsal_copy, observe_new_copy
 from common.sdk.resources import decode, user_keys
 from prom_operator.api import v1_snapshot
@@ -18,6 +19,7 @@ from prom_operator.backup.observe import missing_secret
 from prom_operator.prometheus.replica import Replica, volume_blocker
 from prom_operator.restore.objects import APPLICATION
 from prom_operator.restore.observation import MAX_VOLUMES, RestoreObservation, SnapshotLocation
+from prom_operator.restore.observe_own_history import observe_own_history
 from prom_operator.server.names import RESTORED_COPY
 from prom_operator.server.operations.observe_gate import cached_gate
 from prom_operator.settings import CONTROLLER_ID, Settings, settings_of
@@ -41,6 +43,10 @@ async def observe(key: Key, resource: CustomResource, world: World) -> RestoreOb
         location = replace(location, keys={}, schedule="", owner_uid=_original_uid(spec, namespace, world))
     replicas = _replicas(name, decoded.spec, world) if decoded.spec is not None else ()
     pod_labels = RESTORED_COPY.owned_labels(name) | RESTORED_COPY.pod_selector(name, 0)
+    own_history = BackupSearch()
+    is_creator = found is None or found.metadata.annotations.get(CREATED_BY_RESTORE) == resource.metadata.uid
+    if is_creator and decoded.spec is not None:
+        own_history = observe_own_history(key, resource, decoded.spec, location, world)
     return RestoreObservation(
         key=key,
         meta=resource.metadata,
@@ -60,6 +66,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> RestoreOb
         image=job_image(),
         assignment=_assignment(resource.metadata, settings_of(world)),
         gate=cached_gate(Key(PROMETHEUS.key, namespace, name), world),
+        own_history=own_history,
     )
 
 

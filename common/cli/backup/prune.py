@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 import msgspec
@@ -18,11 +18,12 @@ from common.cli.errors import FAILED, CommandError
 from common.cli.features.backup import Place
 from common.features.backups.formats.listing import COMPLETE, newest_first
 from common.features.backups.formats.report import Report
-from common.features.backups.lineage import messages
 from common.features.backups.lineage.decision import Intent
 from common.features.backups.lineage.model import Inventory
 from common.features.backups.pruning.rules import PrunePlan, PruneRequest, plan_pruning
 from common.features.backups.pruning.survey import BACKUPS_CHANGED, Deletion, Survey, backup_id, owners_digest
+from common.features.backups.recovery.restore_from import read_request, restore_fields
+from common.resources.kind import CustomResource
 
 
 @dataclass(frozen=True)
@@ -81,11 +82,10 @@ def _plan(transfer: Transfer, place: Place, options: PruneOptions) -> tuple[Surv
     others = {name: _read(transfer, one, "inventory", Inventory) for name, one in searched.items() if name != url}
     survey = _read(transfer, place, "survey", Survey)
     sources = (one for one in schedules if url in (url_of(subject, copy) for copy in copy_places([one])))
-    annotations = subject.resource.metadata.annotations if subject.resource else {}
     request = PruneRequest(
         uid=subject.uid,
         is_scheduled=url in searched,
-        intent=_intent(annotations),
+        intent=_intent(subject.resource),
         other_destinations=others,
         originals=tuple(backup for one in sources for backup in others[url_of(subject, one)].backups),
         abandoned=tuple(id_.partition("@")[0] for id_ in options.abandon),
@@ -94,11 +94,8 @@ def _plan(transfer: Transfer, place: Place, options: PruneOptions) -> tuple[Surv
     return survey, plan_pruning(survey, read_usage(transfer.api, subject, place), request)
 
 
-def _intent(annotations: Mapping[str, str]) -> Intent:
-    return Intent(
-        chosen=annotations.get(messages.CHOICE_ANNOTATION, ""),
-        ignored_promotion=annotations.get(messages.IGNORE_PROMOTION, ""),
-    )
+def _intent(resource: CustomResource | None) -> Intent:
+    return Intent.of_recovery(read_request(restore_fields(resource), resource.metadata)) if resource else Intent()
 
 
 def _read[S: msgspec.Struct](transfer: Transfer, place: Place, action: str, type_: type[S]) -> S:

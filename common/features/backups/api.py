@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Mapping
 from typing import Annotated, Any, ClassVar, Literal
 
 import msgspec
@@ -402,13 +402,3 @@ class DrillStatus(Struct, rename="camel", frozen=True, kw_only=True):
     )
     duration_seconds: Annotated[int | None, doc("Time from the creation of the Job to its success.")] = None
     last_success: PassedDrill | None = None
-
-
-def reject_source_with_optional(restore_from: Struct, allowed: Collection[str]) -> None:
-    """Raise ValueError if an optional restore selects its own source. `allowed` names the fields that do not."""
-    for field in msgspec.structs.fields(restore_from):
-        if field.name not in ("optional", *allowed) and getattr(restore_from, field.name):
-            problem = (
-                f"optional restores the newest backup of the cluster's schedules, and excludes {field.encode_name}"
-            )
-            raise ValueError(f"{problem}; remove one of them")

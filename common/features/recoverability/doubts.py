@@ -5,7 +5,7 @@ A recovery reads every destination of the spec before it restores, so one good s
 
 from collections.abc import Iterator, Sequence
 
-from common.control.verdict import CLASS_APPLIED, UPGRADE_REHEARSED
+from common.control.verdict import CLASS_APPLIED, RESTORE_FROM_PENDING, UPGRADE_REHEARSED
 from common.features.backups.schedules.readability import POSSIBLY_UNREADABLE
 from common.features.recoverability.evidence import BACKUP_ACCESS, STREAM_CONDITION, Evidence, StoredCondition
 from common.features.recoverability.proof import failed_drill
@@ -19,6 +19,7 @@ _CONSEQUENCES = {
     (UPGRADE_REHEARSED, "Unknown"): _NOT_IN_EFFECT,
     (CLASS_APPLIED, "False"): "A recovered cluster would not get its class",
     (BACKUP_ACCESS, "False"): "A recovered cluster may not get its credentials or keys",
+    (RESTORE_FROM_PENDING, "True"): "A new cluster would follow restoreFrom, and not recover these backups",
     ("Superseded", "True"): "A recovery would wait, because a standby has replaced the cluster",
 }
 _STORAGE_CONDITIONS = ("SnapshotsSucceed", "CopiesSucceed", STREAM_CONDITION)

@@ -13,7 +13,6 @@ from collections.abc import Collection, Mapping, Sequence
 from msgspec.structs import replace
 
 from common.sdk import Failure, format_names, timestamp
-from common.sdk.backups import SKIP_INITIAL_RESTORE
 from common.sdk.recovery import Ancestry, Fork, Piece, encode_ancestry
 from common.sdk.resources import epoch
 from es_operator.backup.jobs.coverage import CoveredSnapshot, covered_snapshots, failed_indices
@@ -120,7 +119,7 @@ async def _require_new_cluster(snapshots: SnapshotClient, found: Sequence[Snapsh
             raise Failure(
                 INDEX_EXISTS,
                 f"The cluster took {describe(snapshot)} itself, so its volumes already have its data. "
-                f"To open it with that data, set the annotation {SKIP_INITIAL_RESTORE} to its UID.",
+                "To open it with that data, set spec.restoreFrom to {empty: Once, id: UID} with the cluster's UID.",
             )
 
 

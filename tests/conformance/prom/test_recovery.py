@@ -54,3 +54,22 @@ def test_two_recoveries_bring_back_the_samples(interrupted_after):
             assert scenario.wait(600, scenario.oracle.check_data)
             scenario.finish()
             assert condition_of(user.cluster, "EarlierBackupsIgnored")["reason"] == "NotStartedEmpty"
+
+
+def test_a_server_that_started_over_once_recovers_its_own_samples():
+    with open_scenario(Recoverable) as scenario:
+        user = scenario.user
+        user.submit()
+        scenario.settle()
+        back_up_and_lose(scenario)
+        scenario.adapter.scraped.clear()
+        user.annotate("triad.dev/restore-from", "{empty: Once}")
+        user.submit()
+        scenario.settle()
+        assert condition_of(user.cluster, "EarlierBackupsIgnored")["reason"] == "StartedEmpty"
+        assert not condition_of(user.cluster, "RestoreFromPending")
+        back_up_and_lose(scenario)
+        scenario.request("recover")
+        assert scenario.wait(600, scenario.oracle.check_data)
+        scenario.finish()
+        assert condition_of(user.cluster, "EarlierBackupsIgnored")["reason"] == "NotStartedEmpty"

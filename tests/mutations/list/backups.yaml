@@ -12,6 +12,20 @@
     after: 'if False:'
   caught_by: tests/unit/common/features/backups/lineage/test_decision.py::test_successor_with_only_corrupt_backups_is_named
 
+- name: A source that stayed in Git wins over the history that it began
+  edits:
+  - file: common/features/backups/lineage/request.py
+    before: 'if any(map(request.has_started, ancestries)):'
+    after: 'if False:'
+  caught_by: tests/unit/common/features/backups/lineage/test_request.py::test_seed_applies_until_it_has_led_to_a_backup[own history]
+
+- name: A recovery takes the data from before a start over
+  edits:
+  - file: common/features/backups/lineage/decision.py
+    before: ' if not lineage.is_abandoned(tip)]'
+    after: ']'
+  caught_by: tests/unit/common/features/backups/lineage/test_request.py::test_start_over_gives_up_the_earlier_branches[True-request_0]
+
 - name: One of two diverged branches is restored without asking
   edits:
   - file: common/features/backups/lineage/decision.py
@@ -50,7 +64,7 @@
 - name: An unrelated cluster of the same name takes over the prefix
   edits:
   - file: common/features/backups/lineage/ownership.py
-    before: if is_related and restored >= lineage.restored_at(theirs) else None
+    before: if (is_related or starts_over) and restored >= lineage.restored_at(theirs) else None
     after: if restored >= lineage.restored_at(theirs) else None
   caught_by: tests/unit/common/features/backups/lineage/test_store.py::test_copy_or_namesake_with_other_data_changes_nothing[writer1]
 

@@ -9,7 +9,7 @@ from msgspec import Struct
 
 from common.control.plan import Call, Refused
 from common.json_types import JsonDict, JsonMapping
-from common.keys import core_keys, user_keys
+from common.keys import core_keys
 from common.kube.objects import ObjectMeta
 from common.kube.resource import Resource
 from common.workload.copies import COPY_OF, HIDDEN_LABELS
@@ -17,14 +17,7 @@ from common.workload.manifests import owner_reference, to_unstructured
 
 CREATED_BY_RESTORE = core_keys.RESTORE_UID
 """The annotation that holds the UID of the restore that created a cluster."""
-SKIP_INITIAL_RESTORE = user_keys.SKIP_INITIAL_RESTORE
-"""Its value is the resource's UID, so that a copy in Git does not skip the next recovery too."""
 SELECTOR_RETRY_SECONDS = 10.0  # the user's Services are not watched
-
-
-def skips_initial_restore(cluster: ObjectMeta) -> bool:
-    """Whether the user wants a new cluster to serve clients without its data."""
-    return cluster.annotations.get(SKIP_INITIAL_RESTORE) == cluster.uid != ""
 
 
 class NewCopy(Struct, frozen=True, kw_only=True):

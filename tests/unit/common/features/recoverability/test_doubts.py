@@ -34,6 +34,7 @@ def result(found, **objectives):
         ("ClassApplied=False ClassNotFound", "Unknown"),
         ("BackupAccessGranted=False RootKeyRemoved", "Unknown"),
         ("Superseded=True StandbyPromoted", "Unknown"),
+        ("RestoreFromPending=True RequestNotUsed", "Unknown"),
         ("SnapshotsSucceed=False StorageFull", "Met"),
         ("SnapshotsSucceed=False EtcdUnreachable", "Met"),
         ("SnapshotsSucceed=False RunsMissed", "Met"),

@@ -214,7 +214,7 @@ async def test_cluster_that_came_back_on_retained_volumes_is_not_changed():
     es = RecoveryApi("orders")
     await run(es, "nightly")
     es.uuid = OWNER.cluster_id
-    with pytest.raises(Failure, match=r"IndexExists.*took snapshot .* itself.*skip-initial-restore"):
+    with pytest.raises(Failure, match=r"IndexExists.*took snapshot .* itself.*empty: Once"):
         await recover(es, global_state=True)
     assert not any(line.endswith("_restore") for line in es.log)
 

@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from common.sdk import CustomResource, Reason, Window
 from common.sdk.forecast import Edit, Forecast, Restart, effects_after_pause, retention_losses
-from common.sdk.recovery import OPTIONAL_RESTORE_NOTE, BackupSearch
+from common.sdk.recovery import BackupSearch
 from common.sdk.rehearsal import is_copy
 from es_operator.api import v1_config, v1_restore, v1_user
 from es_operator.api.versions import parse_version
@@ -88,7 +88,7 @@ def predict(start: Start) -> Forecast:
             return Forecast(blocked=waiting.reasons[0])
         empty = replace(observed, hub=replace(observed.hub, restore_from=None), backup_search=BackupSearch())
         effects = predict(replace(start, observed=empty))
-        return replace(effects, messages=(*effects.messages, OPTIONAL_RESTORE_NOTE))
+        return replace(effects, messages=(*effects.messages, observed.backup_search.recovery_note))
     try:
         effects = predict_reconciles(
             replace(start, observed=replace(observed, hub=replace(observed.hub, paused=False)))
@@ -96,6 +96,6 @@ def predict(start: Start) -> Forecast:
     except msgspec.ValidationError as error:
         effects = Forecast(blocked=Reason("InvalidSpec", f"A podTemplate is not valid: {error}. Correct it."))
     expired = retention_losses(observed.resource.kind, observed.key.name, start.schedules, observed.hub.snapshots)
-    notes = () if observed.hub.restore_from or observed.taking_over else observed.backup_search.notes
+    notes = () if observed.taking_over else observed.backup_search.notes
     effects = replace(effects, data_loss=(*effects.data_loss, *expired), messages=(*effects.messages, *notes))
     return effects_after_pause(effects) if observed.hub.paused else effects

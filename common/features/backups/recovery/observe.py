@@ -12,7 +12,9 @@ from common.control.operator import World
 from common.control.plan import Condition
 from common.features.backups.api import CopySchedule, SnapshotSchedule
 from common.features.backups.formats.result import decode_result
+from common.features.backups.lineage.request import Request
 from common.features.backups.one_time.restore import CREATED_BY_RESTORE
+from common.features.backups.recovery.restore_from import RestoreFields, read_request, restore_fields, uses_annotation
 from common.features.backups.recovery.search import (
     APPLICATION,
     EARLIER_BACKUPS_IGNORED,
@@ -25,8 +27,8 @@ from common.features.backups.schedules.copy_names import COPY_SUFFIX
 from common.features.backups.schedules.observe import job_image, job_start_error, termination_result
 from common.features.backups.schedules.observed_copies import CopyPod
 from common.features.backups.workloads.arguments import key_prefix
-from common.keys import core_keys
-from common.kube.objects import Job, Pod
+from common.keys import user_keys
+from common.kube.objects import Job, ObjectMeta, Pod
 from common.kube.resource import JOB, POD, PVC, STATEFUL_SET
 from common.resources.kind import CustomResource
 from common.text import epoch
@@ -40,12 +42,24 @@ GRACE_SECONDS = 30.0
 """How long a pod may lag behind its Job in the cache, or take to be scheduled."""
 
 
-def observe_search(key: Key, resource: CustomResource, world: World, locations: Iterable[Location]) -> BackupSearch:
-    """Observe the search of these locations. Without a cluster, no search starts on its own."""
+def observe_search(
+    key: Key, resource: CustomResource, world: World, locations: Iterable[Location], fields: RestoreFields | None = None
+) -> BackupSearch:
+    """Observe the search of these locations. Without a cluster, no search starts on its own.
+
+    `fields` takes the place of `restoreFrom` for a resource that has yet to create its cluster.
+    """
     meta = resource.metadata
     by_job: dict[str, Location] = {}
     for location in locations:
         by_job.setdefault(location.job_name(meta), location)
+    fields = fields or restore_fields(resource)
+    request = _request(fields, meta, world, list(by_job.values()))
+    exists = _predecessor_exists(key, request.predecessor, world)
+    for location in _former_locations(list(by_job.values()), request, exists=exists, name=key.name):
+        by_job.setdefault(location.job_name(meta), location)
+    seed = _seed_location(fields, request, by_job.values())
+    readers = by_job if seed is None else {**by_job, seed.job_name(meta): seed}
     own = (job for job in world.owned(key, JOB) if job.metadata.labels.get(names.APPLICATION_LABEL) == APPLICATION)
     young = not resource.status or world.now - epoch(meta.creation_timestamp) < RECENT_SECONDS
     return BackupSearch(
@@ -55,12 +69,55 @@ def observe_search(key: Key, resource: CustomResource, world: World, locations: 
         image=job_image(),
         now=world.now,
         locations=by_job,
-        jobs={job.metadata.name: _observe_job(job, by_job.get(job.metadata.name), world) for job in own},
+        jobs={job.metadata.name: _observe_job(job, readers.get(job.metadata.name), world) for job in own},
+        request=request,
+        setting=f"the annotation {user_keys.RESTORE_FROM}" if uses_annotation(resource) else "spec.restoreFrom",
+        seed=seed,
+        predecessor_exists=exists,
         reported=_reported(resource),
         recent=young and not world.offline,
         previewed=(world.offline or world.is_preview) and not resource.status,
         inherits_data=CREATED_BY_RESTORE in meta.annotations or _has_earlier_objects(key, resource, world),
     )
+
+
+def _request(fields: RestoreFields | None, meta: ObjectMeta, world: World, locations: list[Location]) -> Request:
+    """A restore that has created a cluster gets what it asks for. Its annotation alone may have come from Git."""
+    request = read_request(fields, meta, ((location.destination, location.prefix) for location in locations))
+    creator = meta.annotations.get(CREATED_BY_RESTORE)
+    if creator is None or request.seed is None or not locations:
+        return request
+    exists = any(one.metadata.uid == creator for store in world.custom.values() for one in store.of(meta.namespace))
+    return replace(request, is_new=request.is_new or exists)
+
+
+def _predecessor_exists(key: Key, name: str, world: World) -> bool:
+    """The pods of a deleted cluster can still store its last writes."""
+    if name in ("", key.name):
+        return False
+    former = key._replace(name=name)
+    is_active = any(pod.status.phase == "Running" for pod in world.owned(former, POD))
+    return is_active or world.custom[key.kind].get(key.namespace, name) is not None
+
+
+def _former_locations(locations: list[Location], request: Request, *, exists: bool, name: str) -> Iterator[Location]:
+    """Yield where the same schedules had their backups under the former name. A class's prefix ends with it too."""
+    if request.predecessor in ("", name):
+        return
+    for location in locations:
+        folder, separator, last = location.prefix.rpartition("/")
+        if last == name:
+            prefix = f"{folder}{separator}{request.predecessor}"
+            yield replace(location, prefix=prefix, former_name="in use" if exists else "deleted")
+
+
+def _seed_location(fields: RestoreFields | None, request: Request, locations: Iterable[Location]) -> Location | None:
+    """Its Job runs like that of the first schedule."""
+    first = next(iter(locations), None)
+    place = None if fields is None else fields.place
+    if first is None or place is None or request.seed is None or request.seed.is_own:
+        return None
+    return replace(first, schedule="", destination=place[0], prefix=place[1], role="seed")
 
 
 def schedule_locations(key: Key, schedules: Iterable[SnapshotSchedule], pod: CopyPod) -> Iterator[Location]:
@@ -108,11 +165,6 @@ def _reported(resource: CustomResource) -> Condition | None:
 
 
 def _observe_job(job: Job, location: Location | None, world: World) -> SearchJob:
-    dismissed_before = core_keys.DISMISSED_BEFORE in job.metadata.annotations
-    return replace(_observe_outcome(job, location, world), dismissed_before=dismissed_before)
-
-
-def _observe_outcome(job: Job, location: Location | None, world: World) -> SearchJob:
     meta = job.metadata
     pods = _pods(job, location, world) if location is not None else []
     end = with_early_success(job, pods).end

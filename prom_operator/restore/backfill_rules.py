@@ -8,7 +8,6 @@ from msgspec.structs import replace
 from common.sdk import Condition, Plan, Step, format_names
 from common.sdk.backups import CREATED_BY_RESTORE, initial_restore_name
 from common.sdk.recovery import BACKUPS_EXIST, DISMISS_ANNOTATION, EARLIER_BACKUPS_IGNORED, LEFT_OUT, BackupSearch
-from common.sdk.resources import user_keys
 from prom_operator.prometheus.observation import Observation
 from prom_operator.restore.initial_objects import recovery_manifest
 from prom_operator.restore.restored_volumes import stored_ancestry
@@ -63,11 +62,10 @@ def _lacks_history(observed: Observation) -> bool:
 
 
 def _asks_for_restore(observed: Observation) -> bool:
-    annotations = observed.meta.annotations
-    if observed.backup_search.dismissed or annotations.get(user_keys.SKIP_INITIAL_RESTORE) == observed.meta.uid:
+    search = observed.backup_search
+    if search.dismissed or search.removed_annotation:
         return False
-    setting = annotations.get(user_keys.RESTORE_FROM)
-    return observed.class_schedules.is_scheduled if setting is None else setting == "optional"
+    return search.request.optional if search.request.digest else observed.class_schedules.is_scheduled
 
 
 def _with_progress(observed: Observation) -> BackupSearch:

@@ -147,8 +147,8 @@ def test_an_edit_waits_for_a_lasting_state(adapter, state):
         scenario.wait(60)
         assert uids(scenario, kinds.POD) == pods
         if state == "pause":
-            # The CronJobs of a Prometheus belong to a snapshot resource, which is not paused.
-            assert all(adapter is Prometheus and "CronJob" in name for name in lacking(scenario, "shop"))
+            # The Jobs and CronJobs of a Prometheus belong to a snapshot resource, which is not paused.
+            assert all(adapter is Prometheus and "Job " in name for name in lacking(scenario, "shop"))
         scenario.finish()
         assert lacking(scenario, "search") == []
 

@@ -72,6 +72,7 @@ def test_the_snapshots_identify_the_data_for_as_long_as_its_pvcs_exist(keeps_pvc
         if not keeps_pvcs:
             delete_pvcs(scenario)
             scenario.adapter.acknowledged.clear()
+            scenario.user.edit({"spec": {"restoreFrom": {"empty": "Once"}}})
         scenario.user.submit()
         scenario.finish()
         assert (data_id() == before) is keeps_pvcs

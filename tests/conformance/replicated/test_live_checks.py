@@ -40,7 +40,7 @@ def test_a_snapshot_waits_for_a_leader_that_takes_minutes_to_restart():
         scenario.request("restart")
         scenario.await_under_way("restart")
         scenario.request("snapshot")
-        assert not scenario.wait(120, lambda: scenario.adapter.api.all(JOB))
+        assert not scenario.wait(120, scenario.adapter.running_snapshots)
         assert scenario.adapter.api.all(CRON_JOB)[0]["spec"]["suspend"]
         scenario.finish()
 

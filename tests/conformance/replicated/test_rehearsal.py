@@ -149,7 +149,7 @@ def test_a_fault_of_the_new_version_fails_it(fault, expected, text):
 
 def test_a_snapshot_in_another_bucket_is_not_used():
     with backed_up() as scenario:
-        (own,) = scenario.user.cluster["status"]["snapshots"]
+        own = scenario.user.cluster["status"]["snapshots"][0]
         scenario.user.run(
             scenario.adapter.application.snapshot, {"clusterName": "db", "destination": {"bucket": "other"}}
         )

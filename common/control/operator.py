@@ -27,6 +27,7 @@ from common.kube.secrets import SecretCache
 from common.kube.store import Store
 from common.kube.unstructured import Unstructured, decode_unstructured
 from common.resources.kind import CustomResource, Kind
+from common.storage.backends.records import OpenRecords
 from common.workload.names import MANAGED_BY_LABEL
 from common.workload.registry import Registry
 from common.workload.rehearsal_copy import is_rehearsal_copy
@@ -66,6 +67,8 @@ class World:
         """Reads the Secrets that are needed to connect to the application; None when offline."""
         self.lookup: Lookup | None = None
         """Reads single objects that are not worth a watch; None when offline."""
+        self.open_records: OpenRecords | None = None
+        """Replaces the storage of the classes' backups in a simulation."""
         self.registry = Registry()
         """The registry mirror and pull secrets that the operator is configured with."""
         self.monitor_labels: dict[str, str] = {}

@@ -37,6 +37,11 @@ class Lookup:
         self._clock = clock
         self._known: OrderedDict[_CacheKey, tuple[float, Any]] = OrderedDict()
 
+    @property
+    def client(self) -> Client:
+        """The client, for the reads of `derived`."""
+        return self._client
+
     async def any(self, resource: Resource, label_selector: str) -> bool:
         """Whether any object matches the label selector. Raises LookupForbidden."""
         return bool(await self.names(resource, None, label_selector))

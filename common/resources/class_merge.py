@@ -15,9 +15,12 @@ from common.resources.class_meta import ClassedMeta
 from common.resources.class_record import ClassRecord
 from common.resources.class_support import ClassSupport
 
+SCHEDULES = "snapshots"
 _LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 _ATOMIC_FIELDS = frozenset({"affinity", "check", "destination", "importFrom", "issuerRef", "restoreFrom", "standby"})
 """Like selectors, these mean something only as a whole. A mix could send the class's credentials to another address."""
+_RETENTIONS = (f"{SCHEDULES}[].retention", f"{SCHEDULES}[].copy.retention")
+"""These too: the class's `count` would delete what the cluster's `maxAge` is meant to keep."""
 
 
 def effective_spec(support: ClassSupport, meta: ClassedMeta, spec: object) -> object:
@@ -38,7 +41,7 @@ def merge_defaults(support: ClassSupport, defaults: JsonMapping, own: JsonMappin
     """Return a spec with defaults. It shares its values with the arguments."""
     excluded = (path for path, rivals in support.excluded_by.items() if any(_is_set(own, rival) for rival in rivals))
     inherited = without_paths(defaults, excluded)
-    if own.get("snapshots") == []:
+    if own.get(SCHEDULES) == []:
         inherited.pop("restoreFrom", None)  # an optional restore would wait for a schedule forever
     return _merged(support, inherited, own, "")
 
@@ -50,8 +53,10 @@ def _merged(support: ClassSupport, defaults: JsonMapping, own: JsonMapping, pref
         path = f"{prefix}{name}"
         if value is None:
             result[name] = default
-        elif isinstance(value, dict) and isinstance(default, dict) and not _is_atomic(name):
+        elif isinstance(value, dict) and isinstance(default, dict) and not _is_atomic(name, path):
             result[name] = _merged(support, default, value, f"{path}.")
+        elif path == SCHEDULES and isinstance(value, list) and isinstance(default, list):
+            result[name] = merge_schedules(default, value)
         elif path in support.merged_lists and isinstance(value, list) and isinstance(default, list):
             result[name] = [_merged_item(support, default, item, f"{path}[].") for item in value]
     return result
@@ -64,8 +69,35 @@ def _merged_item(support: ClassSupport, defaults: list[Any], item: object, prefi
     return _merged(support, next(namesakes, {}), item, prefix)
 
 
-def _is_atomic(name: str) -> bool:
-    return name in _ATOMIC_FIELDS or name.endswith("Selector")
+def merge_schedules(defaults: list[Any], own: list[Any]) -> list[Any]:
+    """Return a cluster's schedules. One without a destination changes the class's schedule of the same name.
+
+    The class's other schedules then stay. A list in which each has its own destination replaces the class's.
+    """
+    if not any(map(_is_override, own)):
+        return own
+    names = [one.get("name") for one in own if isinstance(one, dict)]
+    merged = [
+        next((_overridden(default, one) for one in own if _is_namesake(one, default)), default) for default in defaults
+    ]
+    added = [one for one in own if not any(_is_namesake(one, default) for default in defaults)]
+    return merged + added if all(names.count(name) == 1 for name in names) else own
+
+
+def _is_override(schedule: object) -> bool:
+    return isinstance(schedule, dict) and schedule.get("destination") is None
+
+
+def _is_namesake(schedule: object, default: JsonMapping) -> bool:
+    return isinstance(schedule, dict) and schedule.get("name") == default.get("name")
+
+
+def _overridden(default: JsonMapping, own: JsonDict) -> JsonDict:
+    return _merged(ClassSupport(), default, own, f"{SCHEDULES}[].") if _is_override(own) else own
+
+
+def _is_atomic(name: str, path: str) -> bool:
+    return name in _ATOMIC_FIELDS or name.endswith("Selector") or path in _RETENTIONS
 
 
 def _is_set(spec: JsonMapping, path: str) -> bool:

@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 from common.json_types import JsonDict
-from common.resources.class_merge import without_paths
+from common.resources.class_merge import SCHEDULES, value_at_path, without_paths
 from common.resources.class_meta import CLASS_NAME
 from common.resources.class_record import FIELD
 from common.resources.class_support import ClassSupport
 from common.resources.schema import Schema
+
+_SCHEDULE = f"properties.{SCHEDULES}.items"
+"""It needs only the name of the class's schedule that it changes."""
 
 
 def with_class_fields(support: ClassSupport, spec: Schema) -> tuple[Schema, list[JsonDict]]:
@@ -17,7 +20,12 @@ def with_class_fields(support: ClassSupport, spec: Schema) -> tuple[Schema, list
     class, which the API server does not know, so the operator rejects that one.
     """
     defaults = (f"properties.{path.replace('.', '.properties.')}.default" for path in support.unstored_defaults)
-    relaxed = without_paths(spec, ("required", *defaults))
+    relaxed = without_paths(spec, ("required", *defaults, f"{_SCHEDULE}.properties.copy.required"))
+    if (schedule := value_at_path(relaxed, _SCHEDULE)) is not None:
+        relaxed["properties"] = {
+            **relaxed["properties"],
+            SCHEDULES: {**relaxed["properties"][SCHEDULES], "items": {**schedule, "required": ["name"]}},
+        }
     return relaxed, [rule for name in spec.get("required", ()) for rule in _required_without_class(name)]
 
 

@@ -8,10 +8,12 @@ import msgspec
 from msgspec import Struct
 
 from common.sdk import Apply, CustomResource, Delete, JsonDict, ObjectMeta, Step, owned_object
+from common.sdk.classes import separate_schedules
 from common.sdk.rehearsal import is_copy
 from common.sdk.resources import core_keys
 from common.sdk.workload import standard_labels
 from prom_operator.api import v1_snapshot
+from prom_operator.api.v1_snapshot import ClassSchedules as ScheduleList
 from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec
 from prom_operator.server.names import OPERATOR
 
@@ -35,8 +37,7 @@ class ClassSchedules(Struct, frozen=True):
 
 def class_schedules(server: CustomResource, snapshots: Sequence[CustomResource]) -> ClassSchedules:
     """Compare the schedules that a Prometheus has recorded with the PrometheusSnapshots of its namespace."""
-    record = server.class_record
-    schedules = () if record is None or is_copy(server.metadata) else record.schedules
+    schedules = [] if is_copy(server.metadata) else separate_schedules(server, ScheduleList).schedules
     manifests = {one["metadata"]["name"]: one for one in (_manifest(server, schedule) for schedule in schedules)}
     own = {one.metadata.name: one.metadata for one in snapshots if _is_of_server(one.metadata, server)}
     foreign = {one.metadata.name for one in snapshots} - own.keys()

@@ -9,7 +9,7 @@ from typing import Annotated, Any, ClassVar, cast
 import msgspec
 from msgspec import Struct, defstruct
 
-from common.features.classes.backups.api import ClassBackups
+from common.features.classes.backups.api import ClassBackups, KubernetesClusterId
 from common.features.classes.backups.defaults import SCHEDULES, BackupSupport, backup_faults
 from common.features.classes.rollout import HALTED, ROLLED_OUT, ClassStatus, Rollout
 from common.features.classes.selector import LabelSelector
@@ -37,6 +37,13 @@ class ClassSpec(Struct, rename="camel", frozen=True, kw_only=True):
     defaults: Annotated[Embedded, doc("Any part of a cluster's spec. A value in the cluster's own spec wins.")] = {}
     limits: Limits = Limits()
     backups: ClassBackups | None = None
+    backup_owner: Annotated[
+        KubernetesClusterId | None,
+        doc(
+            "Hands the folders in backups over to the Kubernetes cluster with this ID, which is the UID of its "
+            "namespace kube-system. If unset, a folder belongs to the first Kubernetes cluster that uses it."
+        ),
+    ] = None
     rollout: Rollout = Rollout()
 
     def __post_init__(self) -> None:

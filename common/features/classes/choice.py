@@ -11,19 +11,23 @@ from common.control.plan import Reason, Refused
 from common.control.spec import accepted_spec
 from common.features.classes.admission import admits, for_new_clusters
 from common.features.classes.api import ClassSpec, class_revision
+from common.features.classes.backups.api import location_of
 from common.features.classes.resolve import resolve
 from common.features.classes.selector import NAMESPACE_NOT_SELECTED, selects_by_label
 from common.json_types import JsonMapping
 from common.kube.resource import NAMESPACE_NAME_LABEL
-from common.resources.class_meta import Origin
+from common.resources.class_merge import SCHEDULES
+from common.resources.class_meta import AWAITING_CLASS, Origin
 from common.resources.class_record import MAX_ENCODED_BYTES, ClassRecord, encode_record
 from common.resources.kind import CustomResource, Kind
 from common.workload.label_selector import selects
 from common.workload.manifests import to_unstructured
-from common.workload.pod_template import as_mapping
+from common.workload.pod_template import as_mapping, as_mappings
 
 CLASS_NOT_FOUND = "ClassNotFound"
 CLASS_UNREADABLE = "ClassUnreadable"
+CLASS_WAIT_SECONDS = 60
+"""How long a new cluster waits for a default class that is expected."""
 
 
 class ClassObservation(Struct, frozen=True, kw_only=True):
@@ -39,6 +43,13 @@ class ClassObservation(Struct, frozen=True, kw_only=True):
     """What an earlier resource has left, for a cluster without a record."""
     has_data: bool = False
     """Whether it runs or has run, perhaps as an earlier resource or under another operator."""
+    histories: Mapping[str, str] | None = None
+    """For each class of `unselecting_defaults`, why its folder may hold this cluster's backups; empty if it has none.
+
+    None outside the operator, which alone has the credentials.
+    """
+    expects_class: bool = False
+    """Whether the classes are being installed, and this new cluster may have arrived just before its own."""
 
 
 class Choice(Struct, frozen=True, kw_only=True):
@@ -84,23 +95,85 @@ def needs_labels(cluster_class: CustomResource[ClassSpec]) -> bool:
     return selects_by_label(_selector(cluster_class))
 
 
+def protects_by_default(cluster_class: CustomResource[ClassSpec], kind: Kind) -> bool:
+    """Whether a class is a valid default one, and has schedules for a kind."""
+    spec = cluster_class.spec
+    return cluster_class.problem is None and spec.default and bool(spec.defaults_for(kind).get(SCHEDULES))
+
+
+def relies_on_class(cluster: CustomResource) -> bool:
+    """Whether a cluster can have backups, and its manifest does not say where they are."""
+    schedules = cluster.own_fields.get(SCHEDULES)
+    has_own = schedules == [] or any(schedule.get("destination") for schedule in as_mappings(schedules))
+    return cluster.kind.isolate_copy is not None and not has_own
+
+
+def unselecting_defaults(observed: ClassObservation) -> list[CustomResource[ClassSpec]]:
+    """Return the default classes that would back up a new cluster if its namespace had other labels.
+
+    A namespace that is recreated without its labels would otherwise start empty beside its backups.
+    """
+    cluster = observed.cluster
+    if observed.has_data or not relies_on_class(cluster):
+        return []
+    classes = [one for one in _default_classes(observed) if protects_by_default(one, cluster.kind) and one.spec.backups]
+    chosen = next((one for one in _default_classes(observed) if _is_known_to_select(observed, one)), None)
+    searched = _location(chosen) if chosen in classes else None
+    return [one for one in classes if not _is_known_to_select(observed, one) and _location(one) != searched]
+
+
+def missed_default(observed: ClassObservation) -> CustomResource[ClassSpec] | None:
+    """Return the class with schedules that a cluster would get if it were new."""
+    chosen = next((one for one in _default_classes(observed) if _is_known_to_select(observed, one)), None)
+    return chosen if chosen is not None and protects_by_default(chosen, observed.cluster.kind) else None
+
+
+def _location(cluster_class: CustomResource[ClassSpec] | None) -> object:
+    backups = None if cluster_class is None else cluster_class.spec.backups
+    return None if backups is None else location_of(backups.destination)
+
+
 def _selector(cluster_class: CustomResource[ClassSpec]) -> JsonMapping:
     if cluster_class.problem is not None:
         return as_mapping(cluster_class.own_fields.get("namespaceSelector"))
     return as_mapping(to_unstructured(cluster_class.spec.namespace_selector))
 
 
+def _default_classes(observed: ClassObservation) -> list[CustomResource[ClassSpec]]:
+    """As with StorageClasses, the newest of several wins, so it comes first."""
+    classes = filter(is_default, (observed.classes or {}).values())
+    return sorted(classes, key=lambda one: one.metadata.creation_timestamp, reverse=True)
+
+
 def _default_class(observed: ClassObservation) -> str:
-    """As with StorageClasses, the newest of several wins. A valid resource that is older was not written for it."""
-    cluster = observed.cluster
     if observed.has_data:
         return ""
-    classes = sorted((observed.classes or {}).values(), key=lambda one: one.metadata.creation_timestamp, reverse=True)
-    for candidate in filter(is_default, classes):
-        is_older = cluster.metadata.creation_timestamp < candidate.metadata.creation_timestamp
-        if not (is_older and cluster.problem is None) and _selects_namespace(observed, candidate):
-            return candidate.metadata.name
-    return ""
+    chosen = next((one for one in _default_classes(observed) if _selects_namespace(observed, one)), None)
+    for other in unselecting_defaults(observed):
+        _refuse_to_leave_history(observed, other)
+    if chosen is None and observed.expects_class:
+        cause = f"the Secrets for a class are new, but no {observed.class_kind.resource.kind} with backups exists yet"
+        message = f"Waiting up to {CLASS_WAIT_SECONDS} seconds for a default class, because {cause}"
+        raise Refused(AWAITING_CLASS, f'{message}. To start without one, set this field to ""')
+    return "" if chosen is None else chosen.metadata.name
+
+
+def _refuse_to_leave_history(observed: ClassObservation, cluster_class: CustomResource[ClassSpec]) -> None:
+    cluster = observed.cluster
+    name = cluster_class.metadata.name
+    if observed.histories is not None:
+        history = observed.histories.get(name, "")
+    elif cluster.condition("Accepted").get("reason") == NAMESPACE_NOT_SELECTED:
+        history = "the operator has not ruled out that it has backups of this cluster"
+    else:
+        history = ""
+    if history:
+        problem = f"{cluster_class.kind.resource.kind} {name} does not select namespace {cluster.metadata.namespace}"
+        raise Refused(
+            NAMESPACE_NOT_SELECTED,
+            f"{problem}, but {history}. To restore the cluster, give the namespace the labels of the class's "
+            'namespaceSelector. To start without those backups, name another class, or "" for none',
+        )
 
 
 def _usable_class(observed: ClassObservation, name: str) -> CustomResource[ClassSpec]:
@@ -128,6 +201,11 @@ def _selects_namespace(observed: ClassObservation, cluster_class: CustomResource
         raise Refused(CLASS_UNREADABLE, f"{problem}. Grant get on namespaces")
     labels = {**(observed.namespace_labels or {}), NAMESPACE_NAME_LABEL: namespace}
     return selects(_selector(cluster_class), labels)
+
+
+def _is_known_to_select(observed: ClassObservation, cluster_class: CustomResource[ClassSpec]) -> bool:
+    is_known = observed.namespace_labels is not None or not needs_labels(cluster_class)
+    return is_known and _selects_namespace(observed, cluster_class)
 
 
 def _follow(observed: ClassObservation, cluster_class: CustomResource[ClassSpec]) -> Choice:

@@ -20,11 +20,11 @@ from common.control.spec import accepted_spec
 from common.control.spec.class_hook import ClassHook
 from common.features.classes.backups.grant import recorded_grant
 from common.features.classes.backups.keeper import BackupAccessKeeper
-from common.features.classes.choice import Choice, choose
+from common.features.classes.choice import Choice, choose, is_default
 from common.features.classes.limits import is_new
-from common.features.classes.observe import crd_defaults, has_objects, observe_class
+from common.features.classes.observe import crd_defaults, has_objects, observe_class, observe_missed_class
 from common.features.classes.observe_limits import observe_violations
-from common.features.classes.report import class_condition, origin_annotation
+from common.features.classes.report import class_condition, origin_annotation, schedule_settings_condition
 from common.features.classes.waves.changes import with_backup_trial
 from common.json_types import JsonDict
 from common.keys import core_keys
@@ -49,7 +49,7 @@ def with_classes(operator: Operator, containers: Collection[str]) -> Operator:
     if kind is None:
         return operator
     classes = Classes(kind, operator.shape_status, containers)
-    return dataclasses.replace(operator, classes=classes, upkeep=partial(BackupAccessKeeper, operator.name))
+    return dataclasses.replace(operator, classes=classes, upkeep=partial(BackupAccessKeeper, operator.name, kind))
 
 
 class Classes(ClassHook[World]):
@@ -110,7 +110,7 @@ class Classes(ClassHook[World]):
         if not _can_have_class(resource) or resource.submitted is not None:
             return
         choice = await self.choice(key, resource, world)
-        if choice.is_waiting:
+        if choice.is_waiting or (choice.record is not None and resource.class_record is None):
             cause = choice.obstacle or Reason(AWAITING_CLASS, f"Waiting for the defaults of class {choice.name}")
             field = class_field(resource.kind.operations == "annotations")
             raise Refused.at(cause.code, field, cause.message, RETRY_SECONDS)
@@ -131,9 +131,13 @@ class Classes(ClassHook[World]):
         annotations = {core_keys.CLASS_ORIGIN: origin_annotation(submitted)}
         if submitted.class_record is None:
             has_left = submitted.class_name == "" and core_keys.CLASS_ORIGIN in submitted.metadata.annotations
-            return Plan(annotations=annotations) if has_left else None
+            if has_left:
+                return Plan(annotations=annotations)
+            missed = None if plan.rejects_spec else await observe_missed_class(self._kind, key, submitted, world)
+            return None if missed is None else Plan(conditions=(missed,))
         choice = await self.choice(key, submitted, world)
-        conditions = [class_condition(choice, is_rejected=plan.rejects_spec)]
+        applied = class_condition(choice, is_rejected=plan.rejects_spec)
+        conditions = [schedule_settings_condition(submitted, self._kind) or applied]
         in_effect = accepted_spec.accepted_fallback(submitted) if plan.rejects_spec else submitted
         if in_effect is not None and (found := await self._violations(in_effect, world, with_workload=True)):
             conditions.append(verdict.failing_condition(verdict.WITHIN_CLASS_LIMITS, found))
@@ -159,11 +163,13 @@ class Classes(ClassHook[World]):
         if old is not None and new is not None and (old.spec, old.problem) == (new.spec, new.problem):
             return
         names = {found.metadata.name for found in (old, new) if found is not None}
+        has_default = any(is_default(found) for found in (old, new) if found is not None)
         for kind in self._kind.spec.cluster_kinds:
             for cluster in world.custom[kind.key]:
                 record = cluster.class_record
                 is_waiting = cluster.problem is not None or not accepted_spec.stored_spec(cluster)
-                if is_waiting or (record is not None and record.name in names):
+                is_affected = has_default if record is None else record.name in names
+                if is_waiting or is_affected:
                     world.requeue(resource_key(cluster))
 
 

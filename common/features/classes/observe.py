@@ -4,12 +4,23 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from msgspec.structs import replace
+
 from common.control.key import Key
 from common.control.objects import inventory
 from common.control.operator import World
+from common.control.plan import Condition
 from common.control.spec import accepted_spec
-from common.features.classes.choice import ClassObservation, is_default, needs_labels
+from common.features.classes.choice import (
+    ClassObservation,
+    is_default,
+    needs_labels,
+    protects_by_default,
+    relies_on_class,
+)
 from common.features.classes.namespaces import namespace_labels
+from common.features.classes.observe_new import with_signs_of_class
+from common.features.classes.report import missed_class_condition
 from common.json_types import JsonDict, JsonMapping
 from common.keys import core_keys, user_keys
 from common.kube.errors import Forbidden
@@ -18,12 +29,13 @@ from common.resources.class_merge import value_at_path
 from common.resources.class_meta import recorded_origin
 from common.resources.crd import object_schema
 from common.resources.kind import CustomResource, Kind
+from common.workload.copies import is_copy
 
 _OF_EARLIER_DATA = (inventory.INVENTORY_ANNOTATION, core_keys.RESTORE_UID, user_keys.COPY_OF)
 
 
 async def observe_class(class_kind: Kind, key: Key, cluster: CustomResource, world: World) -> ClassObservation:
-    """Return the observation. It sends no request unless a class that matters selects namespaces by label."""
+    """Return the observation. For a cluster that has started, it reads at most the labels of the namespace."""
     store = world.custom[class_kind.key]
     classes = None if store.forbids("") or store.unknown else {found.metadata.name: found for found in store}
     earlier = cluster.class_record
@@ -35,7 +47,7 @@ async def observe_class(class_kind: Kind, key: Key, cluster: CustomResource, wor
     name = cluster.class_name or next((one.name for one in (earlier, origin) if one is not None), None)
     relevant = (one for one in store if (one.metadata.name == name if name else is_default(one) and not has_data))
     labels = await namespace_labels(key.namespace, world) if any(map(needs_labels, relevant)) else None
-    return ClassObservation(
+    observed = ClassObservation(
         cluster=cluster,
         class_kind=class_kind,
         classes=classes,
@@ -43,6 +55,26 @@ async def observe_class(class_kind: Kind, key: Key, cluster: CustomResource, wor
         origin=origin,
         has_data=has_data,
     )
+    is_in_operator = world.enqueue is not None
+    if name or has_data or cluster.class_name == "" or classes is None or not is_in_operator or world.lookup is None:
+        return observed
+    return await with_signs_of_class(observed, world, world.lookup)
+
+
+async def observe_missed_class(class_kind: Kind, key: Key, cluster: CustomResource, world: World) -> Condition | None:
+    """Return the condition of a cluster without a class, if it lacks the backups that a default class would give it."""
+    has_default = any(protects_by_default(one, cluster.kind) for one in world.custom[class_kind.key])
+    if not has_default or cluster.class_name is not None or is_copy(cluster.metadata):
+        return None
+    if not relies_on_class(cluster) or _has_separate_schedule(key, world):
+        return None
+    observed = await observe_class(class_kind, key, cluster, world)
+    return missed_class_condition(replace(observed, namespace_labels=await namespace_labels(key.namespace, world)))
+
+
+def _has_separate_schedule(key: Key, world: World) -> bool:
+    specs = (one.spec for store in world.custom.values() for one in store.of(key.namespace))
+    return any(getattr(spec, "schedule", None) and spec.cluster_name == key.name for spec in specs)
 
 
 def has_earlier_data(key: Key, cluster: CustomResource, world: World) -> bool:

@@ -20,6 +20,7 @@ from common.storage.backends.azure_credentials import azure_credentials
 from common.storage.backends.cloud import Action, CloudStorage, is_addressable
 from common.storage.backends.transport import Request, ServiceError, Signer, Transport
 from common.storage.failure import Failure, Unavailable
+from common.storage.runtime.mounted_secret import MountedSecret
 from common.storage.transfer.multipart import content_md5
 from common.storage.transfer.remote import BINARY, SMALL_BODY_BYTES, Page, PageQuery
 from common.storage.transfer.s3_errors import foreign_response
@@ -36,10 +37,12 @@ _SAS_PERMISSIONS = {"list": "list (l)", "read": "read (r)", "write": "write (w)"
 class AzureContainer(CloudStorage):
     """A client for one container."""
 
-    def __init__(self, config: BucketConfig, retry_seconds: float | None = None) -> None:
+    def __init__(
+        self, config: BucketConfig, retry_seconds: float | None = None, secret: MountedSecret | None = None
+    ) -> None:
         self._kind = ""
         where = config.endpoint or f"storage account {config.account}"
-        super().__init__(config, f"Container {config.bucket} at {where}", retry_seconds)
+        super().__init__(config, f"Container {config.bucket} at {where}", retry_seconds, secret)
 
     def _public_endpoint(self) -> str:
         return f"https://{self._config.account}.blob.core.windows.net"

@@ -39,10 +39,12 @@ class CloudStorage(RemoteStorage):
 
     _parts_in_flight = PARTS_IN_FLIGHT
 
-    def __init__(self, config: BucketConfig, about: str, retry_seconds: float | None = None) -> None:
+    def __init__(
+        self, config: BucketConfig, about: str, retry_seconds: float | None = None, secret: MountedSecret | None = None
+    ) -> None:
         super().__init__(config, about, retry_seconds)
         self._url = f"{config.endpoint.rstrip('/') or self._public_endpoint()}/{quote(config.bucket)}"
-        self._secret = MountedSecret(config.credentials)
+        self._secret = secret or MountedSecret(config.credentials)
         self._secret_digest = b""
         self.reload_credentials()
 

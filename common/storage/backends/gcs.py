@@ -16,6 +16,7 @@ from common.storage.backends.cloud import Action, CloudStorage, is_addressable
 from common.storage.backends.gcs_credentials import credentials_file, file_signer, metadata_signer
 from common.storage.backends.transport import ServiceError, Signer, Transport
 from common.storage.failure import Failure, Unavailable
+from common.storage.runtime.mounted_secret import MountedSecret
 from common.storage.transfer.remote import BINARY, Page, PageQuery
 from common.storage.transfer.s3_errors import foreign_response
 from common.storage.transfer.storage import BucketConfig, StoredObject
@@ -31,10 +32,12 @@ _PERMISSIONS = {
 class GcsBucket(CloudStorage):
     """A client for one bucket."""
 
-    def __init__(self, config: BucketConfig, retry_seconds: float | None = None) -> None:
+    def __init__(
+        self, config: BucketConfig, retry_seconds: float | None = None, secret: MountedSecret | None = None
+    ) -> None:
         self._has_key = False
         where = config.endpoint or "Google Cloud Storage"
-        super().__init__(config, f"Bucket {config.bucket} at {where}", retry_seconds)
+        super().__init__(config, f"Bucket {config.bucket} at {where}", retry_seconds, secret)
 
     def _public_endpoint(self) -> str:
         return "https://storage.googleapis.com"

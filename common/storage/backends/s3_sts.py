@@ -22,8 +22,10 @@ from common.storage import failure
 from common.storage.backends.s3_policy import session_policy
 from common.storage.failure import Failure
 from common.storage.transfer.s3_errors import connection_remedy, summarize
+from common.storage.transfer.storage import BucketConfig
 
 NOT_CONFINED = "CredentialsNotConfined"
+DEFAULT_REGION = "us-east-1"
 TIMEOUT_SECONDS = 15
 MAX_RESPONSE_BYTES = 64 << 10
 _ABSENT_NAME = ".access-check"
@@ -52,6 +54,18 @@ class Folder(Struct, frozen=True, kw_only=True):
     ca: str = ""
     """PEM certificates that replace the public CAs."""
 
+    @classmethod
+    def of(cls, bucket: BucketConfig, path: str, ca: bytes) -> Folder:
+        """Return a folder of a bucket."""
+        return cls(
+            bucket=bucket.bucket,
+            path=path,
+            region=bucket.region or DEFAULT_REGION,
+            endpoint=bucket.endpoint,
+            virtual_host=bucket.virtual_host,
+            ca=ca.decode(errors="replace").strip(),
+        )
+
     @property
     def bucket_url(self) -> str:
         """The URL that lists the bucket."""
@@ -71,11 +85,16 @@ class Role(Struct, frozen=True, kw_only=True):
     """Defaults to the S3 server, or to AWS."""
 
 
-class _Response(NamedTuple):
+class Response(NamedTuple):
+    """The answer of S3 or STS."""
+
     status: int
+    body: bytes
     document: Element
+    """Empty unless the body is XML."""
 
     def text(self, name: str) -> str:
+        """Return the text of the first element with this name."""
         return self.document.findtext(f".//{{*}}{name}", "")
 
     def __str__(self) -> str:
@@ -94,7 +113,8 @@ async def assume_role(keys: AccessKeys, role: Role, folder: Folder) -> tuple[Acc
     }
     if role.arn:
         form["RoleArn"] = role.arn
-    response = await _send("sts", f"{url.rstrip('/')}/", keys, folder, urlencode(form))
+    headers = {"Content-Type": "application/x-www-form-urlencoded"}
+    response = await send("sts", f"{url.rstrip('/')}/", keys, folder, "POST", headers, urlencode(form).encode())
     issued = [response.text(name) for name in ("AccessKeyId", "SecretAccessKey", "SessionToken")]
     if response.status != 200 or not all(issued):
         raise Failure(failure.IDENTITY_REJECTED, f"STS at {url} issued no credentials ({response})")
@@ -125,44 +145,54 @@ async def check_confinement(keys: AccessKeys, folder: Folder) -> None:
             raise Failure(failure.STORAGE_ERROR, f"Cannot tell whether the credentials reach only {about} ({response})")
 
 
-async def _list_and_read(keys: AccessKeys, folder: Folder, path: str) -> tuple[_Response, _Response]:
+async def _list_and_read(keys: AccessKeys, folder: Folder, path: str) -> tuple[Response, Response]:
     query = urlencode({"list-type": 2, "max-keys": 1, "prefix": f"{path}/"})
-    listing = await _send("s3", f"{folder.bucket_url}/?{query}", keys, folder)
-    return listing, await _send("s3", f"{folder.bucket_url}/{quote(path)}/{_ABSENT_NAME}", keys, folder)
+    listing = await send("s3", f"{folder.bucket_url}/?{query}", keys, folder)
+    return listing, await send("s3", f"{folder.bucket_url}/{quote(path)}/{_ABSENT_NAME}", keys, folder)
 
 
-def _is_allowed(response: _Response) -> bool:
+def _is_allowed(response: Response) -> bool:
     return response.status == 200 or response.text("Code") == "NoSuchKey"
 
 
-async def _send(service: str, url: str, keys: AccessKeys, folder: Folder, form: str = "") -> _Response:
-    method = "POST" if form else "GET"
+async def send(
+    service: str,
+    url: str,
+    keys: AccessKeys,
+    folder: Folder,
+    method: str = "GET",
+    headers: Mapping[str, str] | None = None,
+    body: bytes = b"",
+) -> Response:
+    """Send a signed request once. Raises Failure if there is no answer."""
     try:
         async with (
             aiohttp.ClientSession(timeout=aiohttp.ClientTimeout(TIMEOUT_SECONDS), trust_env=True) as session,
             session.request(
                 method,
                 URL(url, encoded=True),
-                data=form.encode() or None,
-                headers=_signed_headers(service, method, url, form, keys, folder.region),
+                data=body or None,
+                headers=_signed_headers(service, method, url, headers or {}, body, keys, folder.region),
                 ssl=ssl.create_default_context(cadata=folder.ca) if folder.ca else True,
                 allow_redirects=False,
             ) as response,
         ):
-            return _Response(response.status, _parse(await _read(response)))
+            answer = await _read(response)
+            return Response(response.status, answer, _parse(answer))
     except (aiohttp.ClientError, OSError, TimeoutError, ValueError) as error:
         remedy = connection_remedy(error, "check the endpoint, DNS and the operator's network policies")
         problem = f"Cannot reach {urlsplit(url).netloc}: {summarize(error) or 'no answer'}"
         raise Failure(failure.ENDPOINT_UNREACHABLE, f"{problem}; {remedy}") from None
 
 
-def _signed_headers(service: str, method: str, url: str, form: str, keys: AccessKeys, region: str) -> Mapping[str, str]:
+def _signed_headers(
+    service: str, method: str, url: str, headers: Mapping[str, str], body: bytes, keys: AccessKeys, region: str
+) -> Mapping[str, str]:
     from botocore.auth import S3SigV4Auth, SigV4Auth
     from botocore.awsrequest import AWSRequest
     from botocore.credentials import Credentials
 
-    headers = {"Content-Type": "application/x-www-form-urlencoded"} if form else {}
-    request = AWSRequest(method, url, headers, form.encode())
+    request = AWSRequest(method, url, dict(headers), body)
     signer = S3SigV4Auth if service == "s3" else SigV4Auth
     signer(Credentials(keys.access_key, keys.secret_key, keys.session_token), service, region).add_auth(request)
     return dict(request.headers)

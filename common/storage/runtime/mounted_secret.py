@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import hashlib
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 from common.storage.failure import CREDENTIALS_MISSING, Failure
@@ -56,3 +56,19 @@ class MountedSecret:
             with contextlib.suppress(OSError):  # using the key reports it
                 digest.update(name.encode() + Path(self.directory, name).read_bytes())
         return digest.digest()
+
+
+class LoadedSecret(MountedSecret):
+    """A Secret that an operator has read from the API server. Its entries have no files."""
+
+    def __init__(self, data: Mapping[str, bytes]) -> None:
+        super().__init__("(memory)")  # with an empty name, a client would fall back to the pod's identity
+        self._data = data
+
+    def names(self) -> list[str]:
+        """Return the Secret's keys."""
+        return sorted(self._data)
+
+    def text(self, name: str) -> str:
+        """Return the value of a key without surrounding white space; empty if the Secret lacks it."""
+        return self._data.get(name, b"").decode("utf-8-sig", errors="replace").strip()

@@ -13,6 +13,7 @@ from common.testing.kubernetes.jobs import sync_jobs
 from common.testing.kubernetes.kubelet import Kubelet
 from common.testing.kubernetes.nodes import Nodes
 from common.testing.kubernetes.pods import FakePod
+from common.testing.kubernetes.records import FakeBuckets
 from common.testing.kubernetes.volumes import Volumes
 from common.testing.kubernetes.workloads import sync_workloads
 
@@ -48,6 +49,8 @@ class FakeKubernetes(Cluster):
     def __init__(self) -> None:
         self.loop = VirtualLoop()
         super().__init__(Api(self.loop.now))
+        self.api.create({"metadata": {"name": "kube-system"}}, kinds.NAMESPACE)
+        self.buckets = FakeBuckets()
         self.trace: list[str] = []
         self._jobs_due = math.inf
         self._is_dirty = False

@@ -46,6 +46,7 @@ class FakeManager(Instrumentation):
         observed = replace(operator, instrumentation=self, act=self._act)
         self._process = FakeProcess(observed, connect(Client(ACCESS), kubernetes.api, "operator"))
         self.world = self._process.world
+        self.world.open_records = kubernetes.buckets.open
         queue = self._process.controller.queue
         vars(queue)["add_after"] = partial(self._add_after, queue.add_after)
         for event in self._process.initial_events(kubernetes.api):

@@ -15,7 +15,9 @@ from common.kube.resource import SECRET as SECRETS
 from common.kube.secrets import SecretCache, read_secret
 from common.storage.backends.s3_sts import AccessKeys, Folder, Role, assume_role, check_confinement
 from common.storage.secret_keys import OWN_NAMES
+from common.testing.kubernetes.records import FakeBuckets
 from common.workload.manifests import encode_data
+from etcd_operator.api import v1_class
 from etcd_operator.operator import OPERATOR
 from tests.support.class_backups import etcd_cluster
 from tests.support.kube.api_server import ApiServer
@@ -47,7 +49,12 @@ class Platform:
         self.world.store(SECRETS).decode = next(w for w in OPERATOR.watches if w.resource == SECRETS).codec.decode
         self.finished = asyncio.Event()
         self.world.enqueue = lambda key: self.finished.set()
-        self.keeper = BackupAccessKeeper(OPERATOR.name, self.world, self.client)
+        self.keeper = BackupAccessKeeper(OPERATOR.name, v1_class.KIND, self.world, self.client)
+
+    def provide(self, place):
+        """Use a container or bucket in memory. The tests of its real server are in test_folder_owner.py."""
+        self.backups = {"destination": place | PROVIDED}
+        self.world.open_records = FakeBuckets().open
 
     async def offer(self, name, purpose, data, namespace="triad"):
         labels = {"triad.dev/class-secret": purpose} if purpose else {}
@@ -83,7 +90,7 @@ class Platform:
 @pytest.fixture
 async def platform(minio, monkeypatch):
     monkeypatch.setenv("POD_NAMESPACE", "triad")
-    api = ApiServer("triad", "team-a", "team-ab")
+    api = ApiServer("kube-system", "triad", "team-a", "team-ab")
     async with api.client() as client:
         created = Platform(api, client, MinIOBucket(minio))
         await created.offer("platform", "sts", PLATFORM)
@@ -138,7 +145,7 @@ async def test_a_lost_namespace_gets_the_same_key(platform):
 
 @pytest.mark.parametrize("purpose", ["", "sts", "encryption"])
 async def test_a_secret_that_is_not_offered_to_namespaces_is_not_copied(platform, purpose):
-    platform.backups = {"destination": {"azure": {"account": "acme", "containerPrefix": "b-"}} | PROVIDED}
+    platform.provide({"azure": {"account": "acme", "containerPrefix": "b-"}})
     await platform.offer("backups.team-a", purpose, {"sas-token": "sr=c&sig=x"})
     assert (await platform.condition()).reason == "ClassSecretMissing"
     assert await platform.delivered() == []
@@ -167,13 +174,13 @@ async def test_provided_s3_keys_are_copied_only_if_they_are_confined(platform):
     ],
 )
 async def test_azure_needs_a_token_for_one_container(platform, data, status):
-    platform.backups = {"destination": {"azure": {"account": "acme", "containerPrefix": "b-"}} | PROVIDED}
+    platform.provide({"azure": {"account": "acme", "containerPrefix": "b-"}})
     await platform.offer("backups.team-a", "namespace", data)
     assert (await platform.condition()).status == status
 
 
 async def test_two_namespaces_cannot_share_a_google_service_account(platform):
-    platform.backups = {"destination": {"gcs": {"bucketPrefix": "acme-"}} | PROVIDED}
+    platform.provide({"gcs": {"bucketPrefix": "acme-"}})
 
     async def provide(team, account):
         await platform.offer(

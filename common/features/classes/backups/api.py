@@ -20,6 +20,11 @@ ClassPrefix = Annotated[
 NamePrefix = Annotated[
     str, matching(r"[a-z0-9][a-z0-9-]*", "the start of a name such as backups-"), Meta(max_length=40)
 ]
+KubernetesClusterId = Annotated[
+    str,
+    matching(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", "a UID such as 6f1c2a9e-0b7d-4c35-9a41-d2e8f5b3c710"),
+    Meta(max_length=36),
+]
 SessionRole = Annotated[
     str,
     matching(

@@ -6,9 +6,11 @@ from collections.abc import Mapping
 from typing import NamedTuple
 from urllib.parse import parse_qs
 
+import msgspec
 from msgspec.structs import astuple
 
-from common.features.classes.backups.api import ClassDestination
+from common.features.classes.backups.api import MIN_SESSION_SECONDS, ClassDestination, TokenService
+from common.features.classes.backups.grant import Grant
 from common.features.classes.backups.platform_secrets import PlatformSecrets, Purpose, unusable
 from common.json_types import JsonDict
 from common.kube.objects import Secret
@@ -17,7 +19,7 @@ from common.storage.failure import Failure
 from common.storage.secret_keys import CA, GCS_KEY, OWN_NAMES, azure_key_name, gcs_key_name, has_key_pair, key_names
 from common.workload.manifests import decode_or_none
 
-DEFAULT_REGION = "us-east-1"
+WITHDRAWN = "withdrawn"
 MAX_SESSION_NAME_LENGTH = 64
 
 
@@ -35,29 +37,59 @@ async def read_source(place: ClassDestination, namespace: str, secrets: Platform
     return await secrets.read(place.sts.secret_name if place.sts else "", Purpose.STS)
 
 
-async def obtain(place: ClassDestination, namespace: str, source: Secret, secrets: PlatformSecrets) -> Credentials:
+async def obtain(grant: Grant, place: ClassDestination, source: Secret, secrets: PlatformSecrets) -> Credentials:
     """Return credentials that the namespace may see. Raises Failure."""
-    if place.azure is not None:
-        return Credentials(_container_token(source) | _ca(source))
+    namespace = grant.namespace
     if place.gcs is not None:
-        return Credentials(_own_service_account(source, await secrets.of_other_namespaces(namespace)) | _ca(source))
-    folder = Folder(
-        bucket=place.bucket or "",
-        path=place.folder(namespace),
-        region=place.region or DEFAULT_REGION,
-        endpoint=place.endpoint or "",
-        virtual_host=place.path_style is False,
-        ca=_text(source.data.get(CA, b"")),
-    )
+        _require_own_service_account(source, await secrets.of_other_namespaces(namespace))
+    if place.bucket is None:
+        return Credentials(_provided(place, source))
+    folder = Folder.of(grant.bucket(place), place.folder(namespace), source.data.get(CA, b""))
     keys = _access_keys(source)
     expires = None
     if (sts := place.sts) is not None:
-        session = f"triad-{namespace}"[:MAX_SESSION_NAME_LENGTH]
-        role = Role(session_name=session, seconds=sts.seconds, arn=sts.role_arn or "", endpoint=sts.endpoint or "")
-        keys, expires = await assume_role(keys, role, folder)
+        keys, expires = await assume_role(keys, _role(sts, f"triad-{namespace}", sts.seconds), folder)
     await check_confinement(keys, folder)
-    entries = {name: value.encode() for name, value in zip(OWN_NAMES, astuple(keys), strict=True) if value}
-    return Credentials(entries | _ca(source), expires)
+    return Credentials(_entries(keys) | _ca(source), expires)
+
+
+async def for_operator(grant: Grant, place: ClassDestination, path: str, source: Secret) -> dict[str, bytes]:
+    """Return credentials that reach a folder, and that the operator keeps to itself. Raises Failure."""
+    if place.sts is None:
+        return _provided(place, source)
+    folder = Folder.of(grant.bucket(place), path, source.data.get(CA, b""))
+    keys, _ = await assume_role(_access_keys(source), _role(place.sts, "triad", MIN_SESSION_SECONDS), folder)
+    return _entries(keys) | _ca(source)
+
+
+def withdrawn(data: Mapping[str, bytes]) -> dict[str, bytes]:
+    """Return the entries of a Secret with credentials that no server accepts.
+
+    They stay well formed, because Elasticsearch does not start otherwise. Deleting the Secret would not do: a running
+    pod keeps its files.
+    """
+    if GCS_KEY in data:
+        key = (decode_or_none(data[GCS_KEY], JsonDict) or {}) | {"client_email": f"{WITHDRAWN}@triad.invalid"}
+        return {**data, GCS_KEY: msgspec.json.encode(key)}
+    token = WITHDRAWN if azure_key_name(data) is None else f"sr=c&sig={WITHDRAWN}"
+    return {name: value if name == CA else token.encode() for name, value in data.items()}
+
+
+def _provided(place: ClassDestination, source: Secret) -> dict[str, bytes]:
+    if place.azure is not None:
+        return _container_token(source) | _ca(source)
+    if place.gcs is not None:
+        return _service_account_key(source) | _ca(source)
+    return _entries(_access_keys(source)) | _ca(source)
+
+
+def _role(sts: TokenService, session: str, seconds: int) -> Role:
+    name = session[:MAX_SESSION_NAME_LENGTH]
+    return Role(session_name=name, seconds=seconds, arn=sts.role_arn or "", endpoint=sts.endpoint or "")
+
+
+def _entries(keys: AccessKeys) -> dict[str, bytes]:
+    return {name: value.encode() for name, value in zip(OWN_NAMES, astuple(keys), strict=True) if value}
 
 
 def _access_keys(source: Secret) -> AccessKeys:
@@ -75,13 +107,16 @@ def _container_token(source: Secret) -> dict[str, bytes]:
     return {name: source.data[name]}
 
 
-def _own_service_account(source: Secret, others: list[Secret]) -> dict[str, bytes]:
-    account = _service_account(source.data)
-    if not account:
+def _service_account_key(source: Secret) -> dict[str, bytes]:
+    if not _service_account(source.data):
         raise unusable(source, f"needs a service account key as {GCS_KEY}")
-    if account in (_service_account(other.data) for other in others):
-        raise Failure(NOT_CONFINED, f"Secret {source.metadata.name} has the same service account as another namespace")
     return {GCS_KEY: source.data[gcs_key_name(source.data) or GCS_KEY]}
+
+
+def _require_own_service_account(source: Secret, others: list[Secret]) -> None:
+    account = _service_account(source.data)
+    if account and account in (_service_account(other.data) for other in others):
+        raise Failure(NOT_CONFINED, f"Secret {source.metadata.name} has the same service account as another namespace")
 
 
 def _service_account(data: Mapping[str, bytes]) -> str:

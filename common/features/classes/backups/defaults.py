@@ -11,13 +11,14 @@ from common.features.backups.one_time.restore import without_nulls
 from common.features.classes.backups.api import ClassBackups, ClassDestination
 from common.features.classes.backups.grant import Grant, backups_to_record
 from common.json_types import JsonDict, JsonMapping
+from common.resources import class_merge
 from common.resources.class_record import ClassRecord
 from common.resources.kind import CustomResource, Kind
 from common.resources.validate import Fault, FieldPath, find_faults
 from common.workload.manifests import to_unstructured
 from common.workload.pod_template import as_mapping, as_mappings
 
-SCHEDULES = "snapshots"
+SCHEDULES = class_merge.SCHEDULES
 _SOURCES = ("restoreFrom", "standby", "importFrom")
 
 

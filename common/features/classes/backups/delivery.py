@@ -3,20 +3,23 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from typing import NamedTuple
 
 from common.control.errors.failures import failure_of
 from common.control.operator import World
 from common.control.plan import SpecFinding
 from common.features.classes.backups.api import ClassDestination, RootKey
-from common.features.classes.backups.credentials import obtain, read_source
+from common.features.classes.backups.credentials import obtain, read_source, withdrawn
+from common.features.classes.backups.folder import NamespaceFolder, kubernetes_cluster_id, operator_site
 from common.features.classes.backups.grant import Grant
 from common.features.classes.backups.keys import namespace_keys
+from common.features.classes.backups.owner import FOLDER_TAKEN, Claimant, Decision, refusal
 from common.features.classes.backups.platform_secrets import PlatformSecrets, Purpose
 from common.json_types import JsonDict
 from common.keys import class_keys
 from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict
-from common.kube.lookup import LookupForbidden
+from common.kube.lookup import Lookup, LookupForbidden
 from common.kube.objects import Secret
 from common.kube.ownership import create_only, write_secret
 from common.kube.resource import SECRET
@@ -33,47 +36,104 @@ RENEWAL_SHARE = 1 / 3
 MIN_RENEWAL_SECONDS = 60.0
 """A server may grant less than was requested, or have another time."""
 _FAILURES = (Failure, ApiError, LookupForbidden)
+_NO_ACCESS = "Backups and restores cannot run"
+_KEPT_ACCESS = "This cluster keeps the access that it had, but would not get it again if it were recreated"
+
+
+class _Verdict(NamedTuple):
+    """Whether a cluster may use its folder in one destination."""
+
+    source: Secret | None
+    """Where its credentials come from. None if it gets no new ones."""
+    finding: SpecFinding | None = None
+    is_refused: bool = False
+    """Whether it also loses those that it has."""
 
 
 class Delivery:
     """One pass over the Secrets of a cluster."""
 
-    def __init__(self, operator: str, cluster: CustomResource, grant: Grant, world: World, client: Client) -> None:
+    def __init__(
+        self, operator: str, cluster: CustomResource, grant: Grant, decision: Decision, world: World, client: Client
+    ) -> None:
         self._operator = operator
         self._cluster = cluster
         self._grant = grant
+        self._decision = decision
         self._world = world
         self._client = client
-        self._platform = PlatformSecrets(world, client)
+        self._lookup = world.lookup or Lookup(client)
+        self._platform = PlatformSecrets(self._lookup)
 
     async def run(self) -> list[SpecFinding]:
         """Bring the Secrets up to date, and return what is wrong. Raises Conflict if one has changed meanwhile."""
-        root = self._grant.backups.client_encryption
-        findings = [await self._deliver_keys(root)] if root is not None else []
-        findings += [await self._deliver_credentials(place) for place in self._grant.places]
+        backups = self._grant.backups
+        verdicts = {place: await self._judge(place) for place in self._grant.places}
+        findings = []
+        needs_keys = any(one.source for place, one in verdicts.items() if place != backups.copy_destination)
+        if backups.client_encryption is not None and needs_keys:
+            findings.append(await self._deliver_keys(backups.client_encryption))
+        for place, verdict in verdicts.items():
+            findings.append(await self._deliver_credentials(place, verdict) or verdict.finding)
         return list(filter(None, findings))
 
-    async def _deliver_credentials(self, place: ClassDestination) -> SpecFinding | None:
+    async def _judge(self, place: ClassDestination) -> _Verdict:
+        """A cluster gets access only to a folder that is known to be its own, and loses it only to a known owner."""
+        name = self._grant.credentials_secret(place)
+        had_access = name in self._grant.used_before_owners
+        source = None
+        try:
+            source = await read_source(place, self._grant.namespace, self._platform)
+            claimant = await self._claimant()
+            owner = await NamespaceFolder(self._grant, place, source, self._world).claim(claimant)
+        except _FAILURES as error:
+            if had_access and source is not None:
+                action = f"Cannot check who owns {self._grant.folder_url(place)}"
+                return _Verdict(source, _finding(error, action, _KEPT_ACCESS))
+            remaining = self._remaining_access(await self._read(name))
+            return _Verdict(None, _finding(error, f"Cannot get the credentials for Secret {name}", remaining))
+        if owner is not None and owner.kubernetes_cluster == claimant.kubernetes_cluster:
+            return _Verdict(source)
+        problem = refusal(owner, claimant, self._grant.folder_url(place))
+        if had_access and not (owner is not None and owner.decided):
+            return _Verdict(source, SpecFinding(FOLDER_TAKEN, f"{problem}. {_KEPT_ACCESS}", error=False))
+        return _Verdict(None, SpecFinding(FOLDER_TAKEN, f"{problem}. {_NO_ACCESS}", error=False), is_refused=True)
+
+    async def _claimant(self) -> Claimant:
+        return Claimant(
+            kubernetes_cluster=await kubernetes_cluster_id(self._lookup),
+            site=operator_site(self._client),
+            uid=self._cluster.metadata.uid,
+            decision=self._decision,
+        )
+
+    async def _deliver_credentials(self, place: ClassDestination, verdict: _Verdict) -> SpecFinding | None:
         name = self._grant.credentials_secret(place)
         existing = await self._read(name)
         try:
-            source = await read_source(place, self._grant.namespace, self._platform)
-            if existing is not None and self._is_current(existing, place, source):
-                return None
-            credentials = await obtain(place, self._grant.namespace, source, self._platform)
-            annotations = {class_keys.ISSUED_FROM: self._origin(place, source, credentials.data)}
-            if credentials.expires is not None:
-                annotations[class_keys.CREDENTIALS_EXPIRE] = timestamp(credentials.expires)
-                delay = max((credentials.expires - self._world.now) * RENEWAL_SHARE, MIN_RENEWAL_SECONDS)
-                annotations[class_keys.RENEW_AT] = timestamp(self._world.now + delay)
-            manifest = self._manifest(name, credentials.data)
-            manifest["metadata"]["annotations"] = annotations
-            await self._write(manifest, existing)
+            if verdict.source is not None:
+                await self._issue(place, verdict.source, existing)
+            elif verdict.is_refused and existing is not None and existing.data != withdrawn(existing.data):
+                await self._write(self._manifest(name, withdrawn(existing.data)), existing)
         except Conflict:
             raise
         except _FAILURES as error:
-            return _finding(error, f"Cannot get the credentials for Secret {name}", self._remaining_access(existing))
+            action = "withdraw the credentials in" if verdict.is_refused else "get the credentials for"
+            return _finding(error, f"Cannot {action} Secret {name}", self._remaining_access(existing))
         return None
+
+    async def _issue(self, place: ClassDestination, source: Secret, existing: Secret | None) -> None:
+        if existing is not None and self._is_current(existing, place, source):
+            return
+        credentials = await obtain(self._grant, place, source, self._platform)
+        annotations = {class_keys.ISSUED_FROM: self._origin(place, source, credentials.data)}
+        if credentials.expires is not None:
+            annotations[class_keys.CREDENTIALS_EXPIRE] = timestamp(credentials.expires)
+            delay = max((credentials.expires - self._world.now) * RENEWAL_SHARE, MIN_RENEWAL_SECONDS)
+            annotations[class_keys.RENEW_AT] = timestamp(self._world.now + delay)
+        manifest = self._manifest(self._grant.credentials_secret(place), credentials.data)
+        manifest["metadata"]["annotations"] = annotations
+        await self._write(manifest, existing)
 
     def _is_current(self, existing: Secret, place: ClassDestination, source: Secret) -> bool:
         if existing.metadata.annotations.get(class_keys.ISSUED_FROM) != self._origin(place, source, existing.data):
@@ -85,8 +145,8 @@ class Delivery:
         return json_digest([self._cluster.metadata.uid, place, secret_version(source.metadata), credentials])
 
     def _remaining_access(self, existing: Secret | None) -> str:
-        if existing is None:
-            return "Backups and restores cannot run"
+        if existing is None or existing.data == withdrawn(existing.data):
+            return _NO_ACCESS
         if not (expires := _time(existing, class_keys.CREDENTIALS_EXPIRE)):
             return "The earlier credentials stay in use"
         if expires > self._world.now:
@@ -107,7 +167,7 @@ class Delivery:
         except Conflict:
             raise
         except _FAILURES as error:
-            effect = "The keys would be lost with this namespace" if present else "Backups and restores cannot run"
+            effect = "The keys would be lost with this namespace" if present else _NO_ACCESS
             return _finding(error, f"Cannot derive the keys for Secret {name}", effect)
         if not keys.underivable:
             return None

@@ -13,6 +13,7 @@ from common.features.backups.api import AzureBlob, ClientEncryption, Destination
 from common.features.backups.locations.records import has_locations, location_secrets
 from common.features.classes.backups.api import ClassBackups, ClassDestination, location_of
 from common.resources.kind import CustomResource
+from common.storage.transfer.storage import BucketConfig
 from common.workload.manifests import json_digest
 from common.workload.rehearsal_copy import is_rehearsal_copy
 
@@ -22,6 +23,11 @@ class RecordedBackups(ClassBackups, rename="camel", frozen=True, kw_only=True, o
 
     earlier_destinations: tuple[ClassDestination, ...] = ()
     """Those of earlier revisions. They are in the last accepted spec, or still hold backups."""
+    used_before_owners: tuple[str, ...] | None = None
+    """The credentials that the cluster had before folders had owners, by the names of their Secrets.
+
+    Release 0.4.0 did not write the field, so None stands for all of them.
+    """
 
 
 class Grant(Struct, frozen=True, kw_only=True):
@@ -32,6 +38,8 @@ class Grant(Struct, frozen=True, kw_only=True):
     application: str
     name: str
     earlier: tuple[ClassDestination, ...] = ()
+    used_before_owners: tuple[str, ...] = ()
+    """The Secrets that the cluster keeps whoever owns their folders, until a class names another owner."""
 
     @classmethod
     def of(cls, backups: ClassBackups, cluster: CustomResource) -> Grant:
@@ -60,6 +68,24 @@ class Grant(Struct, frozen=True, kw_only=True):
         """The Secrets that the operator writes for the cluster."""
         keys = (self.keys_secret,) if self.backups.client_encryption else ()
         return (*map(self.credentials_secret, self.places), *keys)
+
+    def bucket(self, place: ClassDestination) -> BucketConfig:
+        """Return how the operator itself reaches a destination."""
+        to = self.destination(place)
+        return BucketConfig(
+            provider=to.provider,
+            account=to.azure.account if to.azure else "",
+            bucket=to.name,
+            endpoint=to.endpoint or "",
+            region=to.region or "",
+            virtual_host=to.virtual_host,
+            encryption=to.encryption.algorithm if to.encryption else "",
+            kms_key_id=(to.encryption.kms_key_id or "") if to.encryption else "",
+        )
+
+    def folder_url(self, place: ClassDestination) -> str:
+        """Return the URL of the namespace's folder."""
+        return self.destination(place).url(place.folder(self.namespace))
 
     def destination(self, place: ClassDestination) -> Destination:
         """Return the destination for a schedule or its copy. Backups are copied as they are, so a copy has no keys."""
@@ -90,7 +116,9 @@ def recorded_grant(cluster: CustomResource) -> Grant | None:
         return None
     backups = msgspec.convert(record.backups, RecordedBackups)
     grant = Grant.of(backups, cluster)
-    return replace(grant, earlier=_still_in_use(backups.earlier_destinations, grant, cluster))
+    grant = replace(grant, earlier=_still_in_use(backups.earlier_destinations, grant, cluster))
+    used = backups.used_before_owners
+    return replace(grant, used_before_owners=grant.secret_names if used is None else used)
 
 
 def without_unused(grant: Grant, cluster: CustomResource, runs: Iterable[CustomResource]) -> Grant:
@@ -105,7 +133,8 @@ def backups_to_record(grant: Grant, cluster: CustomResource) -> RecordedBackups:
     """Return what a cluster records when it takes a revision with this access."""
     previous = recorded_grant(cluster)
     earlier = () if previous is None else _still_in_use(previous.places, grant, cluster)
-    return RecordedBackups(**asdict(grant.backups), earlier_destinations=earlier)
+    used = () if previous is None else previous.used_before_owners
+    return RecordedBackups(**asdict(grant.backups), earlier_destinations=earlier, used_before_owners=used)
 
 
 def _still_in_use(

@@ -17,17 +17,18 @@ from common.control.plan import Condition, Plan
 from common.control.upkeep import Upkeep
 from common.control.verdict import failing_condition
 from common.features.classes.backups.grant import Grant, recorded_grant, without_unused
+from common.features.classes.backups.owner import FOLDER_TAKEN, Decision
 from common.kube.client import Client
 from common.kube.errors import Conflict
 from common.kube.secrets import secret_version
-from common.resources.kind import CustomResource
+from common.resources.kind import CustomResource, Kind
 lazy from common.features.classes.backups.delivery import Delivery
 
 log = logging.getLogger(__name__)
 
 BACKUP_ACCESS = "BackupAccessGranted"
 CHECK_SECONDS = 120.0
-"""No watch reports that the platform has changed a Secret, or that a renewal is due."""
+"""No watch reports that the platform has changed a Secret, that a renewal is due, or that a folder has a new owner."""
 RETRY_SECONDS = 30.0
 CONFLICT_RETRY_SECONDS = 1.0
 FIRST_DELIVERY_SECONDS = 5.0
@@ -49,8 +50,9 @@ class _Access:
 class BackupAccessKeeper(Upkeep):
     """Starts the deliveries of one operator, and reports their results."""
 
-    def __init__(self, operator: str, world: World, client: Client) -> None:
+    def __init__(self, operator: str, class_kind: Kind, world: World, client: Client) -> None:
         self._operator = operator
+        self._class_kind = class_kind
         self._world = world
         self._client = client
         self._known: dict[Key, _Access] = {}
@@ -65,10 +67,11 @@ class BackupAccessKeeper(Upkeep):
         runs = (run for store in self._world.custom.values() for run in store.of((key.namespace, key.name)))
         grant = without_unused(grant, resource, runs)
         access = self._known.setdefault(key, _Access())
-        inputs = self._inputs(resource, grant)
+        decision = self._decision(resource)
+        inputs = (self._inputs(resource, grant), decision)
         if access.task is None and (self._world.now >= access.due or inputs != access.inputs):
             access.inputs = inputs
-            access.task = asyncio.create_task(self._deliver(key, resource, grant, access))
+            access.task = asyncio.create_task(self._deliver(key, resource, grant, decision, access))
             if access.condition is None and not resource.condition(BACKUP_ACCESS):
                 await asyncio.wait([access.task], timeout=FIRST_DELIVERY_SECONDS)
         delay = None if access.task is not None else max(access.due - self._world.now, 0)
@@ -83,11 +86,20 @@ class BackupAccessKeeper(Upkeep):
         secrets = filter(None, (self._world.find_secret(grant.namespace, name) for name in grant.secret_names))
         return resource.metadata.uid, grant, [secret_version(secret.metadata) for secret in secrets]
 
-    async def _deliver(self, key: Key, resource: CustomResource, grant: Grant, access: _Access) -> None:
+    def _decision(self, resource: CustomResource) -> Decision:
+        """A handover follows a disaster, so it is read from the class and waits for no rollout."""
+        name = resource.class_record.name if resource.class_record else ""
+        found = self._world.custom[self._class_kind.key].get("", name)
+        owner = None if found is None or found.spec is None else found.spec.backup_owner or ""
+        return Decision(f"{self._class_kind.resource.kind} {name}", owner)
+
+    async def _deliver(
+        self, key: Key, resource: CustomResource, grant: Grant, decision: Decision, access: _Access
+    ) -> None:
         delay = RETRY_SECONDS
         try:
             async with self._slots:
-                findings = await Delivery(self._operator, resource, grant, self._world, self._client).run()
+                findings = await Delivery(self._operator, resource, grant, decision, self._world, self._client).run()
         except Conflict:
             delay = CONFLICT_RETRY_SECONDS
         except Exception as error:
@@ -96,7 +108,7 @@ class BackupAccessKeeper(Upkeep):
             access.condition = Condition(BACKUP_ACCESS, "False", failure.reason, failure.message)
         else:
             access.condition = failing_condition(BACKUP_ACCESS, findings) if findings else _granted(grant)
-            delay = RETRY_SECONDS if findings else CHECK_SECONDS
+            delay = CHECK_SECONDS if all(one.reason == FOLDER_TAKEN for one in findings) else RETRY_SECONDS
         access.due = self._world.now + delay
         access.task = None
         self._world.requeue(key)
@@ -104,7 +116,7 @@ class BackupAccessKeeper(Upkeep):
 
 def _granted(grant: Grant) -> Condition:
     place = grant.backups.destination
-    url = grant.destination(place).url(place.folder(grant.namespace))
+    url = grant.folder_url(place)
     message = f"Secret {grant.credentials_secret(place)} has the credentials of this namespace for {url}"
     if any(one.gcs is not None for one in grant.places):
         message += ". The permissions of the Google service account were not checked"

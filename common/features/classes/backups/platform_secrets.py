@@ -4,15 +4,14 @@ from __future__ import annotations
 
 from enum import StrEnum
 
-from common.control.operator import World
 from common.keys import class_keys
-from common.kube.client import Client
 from common.kube.config import operator_namespace
-from common.kube.lookup import Lookup
+from common.kube.lookup import Lookup, LookupForbidden
 from common.kube.objects import Object, Secret
 from common.kube.resource import SECRET
 from common.kube.secrets import read_secret
 from common.storage.failure import Failure
+from common.text import epoch
 
 SECRET_MISSING = "ClassSecretMissing"  # noqa: S105 - a reason
 SECRET_UNUSABLE = "ClassSecretUnusable"  # noqa: S105 - a reason
@@ -29,10 +28,10 @@ class Purpose(StrEnum):
 class PlatformSecrets:
     """The Secrets whose label offers them to classes. Many clusters share each read."""
 
-    def __init__(self, world: World, client: Client) -> None:
-        self.namespace = operator_namespace(client.access.namespace)
-        self._client = client
-        self._lookup = world.lookup or Lookup(client)
+    def __init__(self, lookup: Lookup) -> None:
+        self.namespace = operator_namespace(lookup.client.access.namespace)
+        self._client = lookup.client
+        self._lookup = lookup
 
     async def read(self, name: str, purpose: Purpose) -> Secret:
         """Return a Secret. Raises Failure, which does not tell a missing one from one that is not offered."""
@@ -43,6 +42,19 @@ class PlatformSecrets:
             label = f"{class_keys.CLASS_SECRET}={purpose}"
             raise Failure(SECRET_MISSING, f"Namespace {self.namespace} has no Secret {name} with the label {label}")
         return found
+
+    async def last_offered(self) -> float:
+        """Return when the newest Secret for a class was created, or 0 if none is known."""
+
+        async def read() -> float:
+            label = class_keys.CLASS_SECRET
+            listed = await self._lookup.live_list(SECRET, self.namespace, Object, label, only_metadata=True)
+            return max((epoch(one.metadata.creation_timestamp) for one in listed), default=0.0)
+
+        try:
+            return await self._lookup.derived(SECRET, self.namespace, "time of the newest", read)
+        except LookupForbidden:
+            return 0.0
 
     async def of_other_namespaces(self, namespace: str) -> list[Secret]:
         """Return the Secrets that are provided for any namespace but this one."""

@@ -21,12 +21,28 @@ ISSUER = {"mode": "CertManager", "issuerRef": {"name": "company"}}
 NODES = [{"name": "hot", "count": 3, "heap": "2g"}, {"name": "cold", "count": 1}]
 EVERYWHERE = {"serviceMonitorNamespaceSelector": {}}
 NARROW = {"serviceMonitorSelector": {"matchLabels": {"tier": "platform"}}}
+SCHEDULE = {"name": "hourly", "destination": {"bucket": "platform"}, "retention": {"count": 24}}
 MERGES = {
     "a cluster without schedules does not wait for a restore": (
         etcd,
         {"snapshots": [{"name": "hourly"}], "restoreFrom": {"optional": True}},
         {"snapshots": []},
         {"snapshots": []},
+    ),
+    "a schedule without a destination changes its namesake": (
+        etcd,
+        {"snapshots": [SCHEDULE, {"name": "daily"}], "restoreFrom": {"optional": True}},
+        {"snapshots": [{"name": "hourly", "retention": {"maxAge": "90d"}}]},
+        {
+            "snapshots": [SCHEDULE | {"retention": {"maxAge": "90d"}}, {"name": "daily"}],
+            "restoreFrom": {"optional": True},
+        },
+    ),
+    "a schedule with its own destination inherits no retention": (
+        etcd,
+        {"snapshots": [SCHEDULE, {"name": "daily"}]},
+        {"snapshots": [{"name": "hourly", "destination": {"bucket": "own"}}]},
+        OWN,
     ),
     "mappings merge by key": (
         etcd,

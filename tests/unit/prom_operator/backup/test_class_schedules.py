@@ -1,9 +1,13 @@
 """A Prometheus gets the schedules of its class as PrometheusSnapshots, and restores from them."""
 
+import pytest
+
 from common.control.plan import Delete
+from common.features.classes.report import schedule_settings_condition
 from common.features.classes.resolve import resolve
 from common.kube.compare import with_applied_hash
 from common.resources.class_record import CLASS_RECORDED, encode_record
+from common.resources.decode import decode
 from prom_operator.api import v1, v1_class
 from tests.support.class_backups import HOURLY, S3, resource
 from tests.support.prom.deployed import STORAGE, actions
@@ -55,3 +59,22 @@ def test_a_resource_of_the_team_takes_the_place_of_its_namesake():
 
 def test_a_copy_gets_no_schedule():
     assert "PrometheusSnapshot" not in kinds(Cluster(server(HOURLY, annotations={"triad.dev/copy-of": "other"})).plan())
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "[{name: hourly, retension: {maxAge: 90d}}]",
+        "[{name: hourly, retention: {maxAge: forever}}]",
+        "[{name: nightly, retention: {maxAge: 90d}}]",
+        "[{name: hourly, destination: {bucket: other}}]",
+        "[{name: hourly}, {name: hourly}]",
+        "[{name: hourly, retention: {1: 2}}]",
+        "{name: hourly",
+    ],
+)
+def test_a_mistake_in_the_own_settings_is_reported_and_deletes_no_backup(text):
+    manifest = server(HOURLY | {"retention": {"count": 2}}, annotations={"triad.dev/snapshots": text})
+    spec = find_applied(Cluster(manifest).plan(), "PrometheusSnapshot", "p-hourly")["spec"]
+    assert (spec["destination"]["bucket"], "retention" in spec) == ("backups", False)
+    assert schedule_settings_condition(decode(v1.KIND, manifest), v1_class.KIND).reason == "InvalidAnnotation"

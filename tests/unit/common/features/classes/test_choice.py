@@ -63,8 +63,8 @@ def test_only_a_new_cluster_gets_the_default_class(resource):
     assert choice(resource, etcd_class("standard")).record is None
 
 
-def test_a_later_default_class_reaches_only_a_resource_that_cannot_do_without_it():
-    assert choice(cluster(**VERSION), etcd_class("standard", LATE)).record is None
+def test_a_later_default_class_reaches_a_resource_that_has_not_started():
+    assert choice(cluster(**VERSION), etcd_class("standard", LATE)).record.name == "standard"
     assert choice(cluster(), etcd_class("standard", LATE)).record.name == "standard"
 
 

@@ -27,10 +27,10 @@ from common.kube.secrets import SecretCache
 from common.kube.store import Store
 from common.kube.unstructured import Unstructured, decode_unstructured
 from common.resources.kind import CustomResource, Kind
-from common.storage.backends.records import OpenRecords
 from common.workload.names import MANAGED_BY_LABEL
 from common.workload.registry import Registry
 from common.workload.rehearsal_copy import is_rehearsal_copy
+lazy from common.storage.backends.records import OpenRecords
 
 
 class World:

@@ -66,15 +66,17 @@ async def observe_missed_class(class_kind: Kind, key: Key, cluster: CustomResour
     has_default = any(protects_by_default(one, cluster.kind) for one in world.custom[class_kind.key])
     if not has_default or cluster.class_name is not None or is_copy(cluster.metadata):
         return None
-    if not relies_on_class(cluster) or _has_separate_schedule(key, world):
+    is_separate = cluster.kind in class_kind.spec.backup_support.separate_schedules
+    if not relies_on_class(cluster) or (is_separate and _has_separate_schedule(key, world)):
         return None
     observed = await observe_class(class_kind, key, cluster, world)
     return missed_class_condition(replace(observed, namespace_labels=await namespace_labels(key.namespace, world)))
 
 
 def _has_separate_schedule(key: Key, world: World) -> bool:
-    specs = (one.spec for store in world.custom.values() for one in store.of(key.namespace))
-    return any(getattr(spec, "schedule", None) and spec.cluster_name == key.name for spec in specs)
+    neighbors = (one for store in world.custom.values() for one in store.of(key.namespace))
+    snapshots = (one.spec for one in neighbors if one.kind.family == "snapshot" and one.spec is not None)
+    return any(spec.schedule and spec.cluster_name == key.name for spec in snapshots)
 
 
 def has_earlier_data(key: Key, cluster: CustomResource, world: World) -> bool:

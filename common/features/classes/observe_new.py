@@ -23,25 +23,25 @@ INSTALLATION_SECONDS = 3600.0
 async def with_signs_of_class(observed: ClassObservation, world: World, lookup: Lookup) -> ClassObservation:
     """Complete the observation of a new cluster that names no class."""
     cluster = observed.cluster
-    secrets = PlatformSecrets(lookup)
     histories = {}
     for cluster_class in unselecting_defaults(observed):
         if (backups := cluster_class.spec.backups) is not None:
             name = cluster_class.metadata.name
-            read = partial(_history, Grant.of(backups, cluster), secrets, world)
+            read = partial(_history, Grant.of(backups, cluster), world, lookup)
             key = f"history of {cluster.metadata.uid} in {name}"
             histories[name] = await lookup.derived(cluster.kind.resource, cluster.metadata.namespace, key, read)
-    return replace(observed, histories=histories, expects_class=await _expects_class(observed, secrets, world.now))
+    expects_class = await _expects_class(observed, PlatformSecrets(lookup), world.now)
+    return replace(observed, histories=histories, expects_class=expects_class)
 
 
-async def _history(grant: Grant, secrets: PlatformSecrets, world: World) -> str:
+async def _history(grant: Grant, world: World, lookup: Lookup) -> str:
     """An unreadable folder is not an empty one. But a namespace for which no Secret is provided has no folder."""
     place = grant.backups.destination
     destination = grant.destination(place)
     url = destination.url(destination.prefix or "")
     try:
-        source = await read_source(place, grant.namespace, secrets)
-        has_history = await NamespaceFolder(grant, place, source, world).has_history()
+        source = await read_source(place, grant.namespace, PlatformSecrets(lookup))
+        has_history = await NamespaceFolder(grant, place, source, lookup, world.open_records).has_history()
     except (Failure, ApiError, LookupForbidden) as error:
         cause = error if isinstance(error, Failure) else failure_of(error)
         if cause.reason == SECRET_MISSING and place.namespace_secrets is not None:

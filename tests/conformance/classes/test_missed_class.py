@@ -8,6 +8,7 @@ from common.kube.resource import NAMESPACE
 from tests.conformance.classes.backed_up import CONTAINER, apply_class, is_open, offer_secrets, prefix, stored
 from tests.conformance.classes.team import CLASS
 from tests.conformance.classes.test_backups import operator_namespace
+from tests.conformance.prom.adapter import SNAPSHOT
 
 __all__ = ["operator_namespace"]
 
@@ -85,3 +86,14 @@ def test_a_namespace_that_the_class_never_backed_up_is_not_held_back(team):
     create(team)
     team.scenario.settle()
     assert (team.record, team.condition("ClassApplied"), len(stored(team))) == (None, None, 1)
+
+
+def test_a_cluster_with_a_schedule_of_its_own_misses_nothing(team):
+    own = {"snapshots": team.schedules} if team.schedules else {}
+    if team.name == "prometheus":
+        schedule = {"metadata": {"name": "own"}, "spec": SNAPSHOT | {"schedule": "@daily"}}
+        team.api.create(schedule, team.scenario.adapter.application.snapshot)
+    team.start(None, **team.whole_spec, **own)
+    offer_secrets(team)
+    apply_class(team, default=True)
+    assert (team.record, team.condition("ClassApplied")) == (None, None)

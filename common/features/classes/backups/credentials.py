@@ -17,6 +17,7 @@ from common.kube.objects import Secret
 from common.storage.backends.s3_sts import NOT_CONFINED, AccessKeys, Folder, Role, assume_role, check_confinement
 from common.storage.failure import Failure
 from common.storage.secret_keys import CA, GCS_KEY, OWN_NAMES, azure_key_name, gcs_key_name, has_key_pair, key_names
+from common.storage.transfer.storage import BucketConfig
 from common.workload.manifests import decode_or_none
 
 WITHDRAWN = "withdrawn"
@@ -44,7 +45,7 @@ async def obtain(grant: Grant, place: ClassDestination, source: Secret, secrets:
         _require_own_service_account(source, await secrets.of_other_namespaces(namespace))
     if place.bucket is None:
         return Credentials(_provided(place, source))
-    folder = Folder.of(grant.bucket(place), place.folder(namespace), source.data.get(CA, b""))
+    folder = Folder.of(bucket_config(grant, place), place.folder(namespace), source.data.get(CA, b""))
     keys = _access_keys(source)
     expires = None
     if (sts := place.sts) is not None:
@@ -57,9 +58,24 @@ async def for_operator(grant: Grant, place: ClassDestination, path: str, source:
     """Return credentials that reach a folder, and that the operator keeps to itself. Raises Failure."""
     if place.sts is None:
         return _provided(place, source)
-    folder = Folder.of(grant.bucket(place), path, source.data.get(CA, b""))
+    folder = Folder.of(bucket_config(grant, place), path, source.data.get(CA, b""))
     keys, _ = await assume_role(_access_keys(source), _role(place.sts, "triad", MIN_SESSION_SECONDS), folder)
     return _entries(keys) | _ca(source)
+
+
+def bucket_config(grant: Grant, place: ClassDestination) -> BucketConfig:
+    """Return how the operator itself reaches a destination."""
+    to = grant.destination(place)
+    return BucketConfig(
+        provider=to.provider,
+        account=to.azure.account if to.azure else "",
+        bucket=to.name,
+        endpoint=to.endpoint or "",
+        region=to.region or "",
+        virtual_host=to.virtual_host,
+        encryption=to.encryption.algorithm if to.encryption else "",
+        kms_key_id=(to.encryption.kms_key_id or "") if to.encryption else "",
+    )
 
 
 def withdrawn(data: Mapping[str, bytes]) -> dict[str, bytes]:

@@ -85,7 +85,8 @@ class Delivery:
         try:
             source = await read_source(place, self._grant.namespace, self._platform)
             claimant = await self._claimant()
-            owner = await NamespaceFolder(self._grant, place, source, self._world).claim(claimant)
+            folder = NamespaceFolder(self._grant, place, source, self._lookup, self._world.open_records)
+            owner = await folder.claim(claimant)
         except _FAILURES as error:
             if had_access and source is not None:
                 action = f"Cannot check who owns {self._grant.folder_url(place)}"

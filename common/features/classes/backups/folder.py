@@ -2,26 +2,27 @@
 
 import hashlib
 from collections.abc import Mapping
+from functools import partial
 from pathlib import Path
 
 import msgspec
 
-from common.control.operator import World
 from common.features.backups.lineage.model import Branch
 from common.features.backups.lineage.store import BRANCH_SUFFIX, LINEAGE_FOLDER
 from common.features.classes.backups.api import ClassDestination
-from common.features.classes.backups.credentials import for_operator
+from common.features.classes.backups.credentials import bucket_config, for_operator
 from common.features.classes.backups.grant import Grant
 from common.features.classes.backups.owner import Claimant, FolderOwner, after_decision, were_written_here
 from common.kube.client import Client
 from common.kube.lookup import Lookup, LookupForbidden
 from common.kube.objects import Object, Secret
-from common.kube.resource import NAMESPACE
-from common.storage.backends.records import CloudRecords, Records
+from common.kube.resource import NAMESPACE, SECRET
+from common.kube.secrets import secret_version
+from common.storage.backends.records import CloudRecords, OpenRecords, Records
 from common.storage.backends.s3_records import S3Records
 from common.storage.failure import Failure
 from common.storage.transfer.storage import BucketConfig
-from common.workload.manifests import decode_or_none
+from common.workload.manifests import decode_or_none, json_digest
 
 OWNERS_FOLDER = ".owners"
 """Beside the folders of the namespaces, so that no team's credentials reach it. No namespace has a dot in its name."""
@@ -33,11 +34,14 @@ MAX_BRANCH_RECORDS = 1000
 class NamespaceFolder:
     """The folder of a cluster's namespace in one destination. Every method raises Failure."""
 
-    def __init__(self, grant: Grant, place: ClassDestination, source: Secret, world: World) -> None:
+    def __init__(
+        self, grant: Grant, place: ClassDestination, source: Secret, lookup: Lookup, replacement: OpenRecords | None
+    ) -> None:
         self._grant = grant
         self._place = place
         self._source = source
-        self._open_records = world.open_records or _open_records
+        self._lookup = lookup
+        self._open_records = replacement or _open_records
         self._path = place.folder(grant.namespace)
 
     async def has_history(self) -> bool:
@@ -74,8 +78,11 @@ class NamespaceFolder:
         ]
 
     async def _open(self, path: str) -> Records:
-        credentials = await for_operator(self._grant, self._place, path, self._source)
-        return self._open_records(self._grant.bucket(self._place), credentials)
+        """The clusters that check their owners at about the same time share one session of the token service."""
+        request = partial(for_operator, self._grant, self._place, path, self._source)
+        key = f"access to {path} with {json_digest([self._place, secret_version(self._source.metadata)])}"
+        credentials = await self._lookup.derived(SECRET, self._source.metadata.namespace, key, request)
+        return self._open_records(bucket_config(self._grant, self._place), credentials)
 
 
 async def kubernetes_cluster_id(lookup: Lookup) -> str:

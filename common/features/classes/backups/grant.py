@@ -13,7 +13,6 @@ from common.features.backups.api import AzureBlob, ClientEncryption, Destination
 from common.features.backups.locations.records import has_locations, location_secrets
 from common.features.classes.backups.api import ClassBackups, ClassDestination, location_of
 from common.resources.kind import CustomResource
-from common.storage.transfer.storage import BucketConfig
 from common.workload.manifests import json_digest
 from common.workload.rehearsal_copy import is_rehearsal_copy
 
@@ -68,20 +67,6 @@ class Grant(Struct, frozen=True, kw_only=True):
         """The Secrets that the operator writes for the cluster."""
         keys = (self.keys_secret,) if self.backups.client_encryption else ()
         return (*map(self.credentials_secret, self.places), *keys)
-
-    def bucket(self, place: ClassDestination) -> BucketConfig:
-        """Return how the operator itself reaches a destination."""
-        to = self.destination(place)
-        return BucketConfig(
-            provider=to.provider,
-            account=to.azure.account if to.azure else "",
-            bucket=to.name,
-            endpoint=to.endpoint or "",
-            region=to.region or "",
-            virtual_host=to.virtual_host,
-            encryption=to.encryption.algorithm if to.encryption else "",
-            kms_key_id=(to.encryption.kms_key_id or "") if to.encryption else "",
-        )
 
     def folder_url(self, place: ClassDestination) -> str:
         """Return the URL of the namespace's folder."""
